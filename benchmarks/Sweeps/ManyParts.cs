@@ -18,7 +18,7 @@ internal static class ManyParts
     /// <summary>The argument that starts it.</summary>
     public const string Verb = "many-parts";
 
-    /// <summary>A part of so large a sweep is as many times longer as <see cref="PartPlan.LargestStretch"/> says.</summary>
+    /// <summary>Large sweeps stretch this to <see cref="PartPlan.LargestStretch"/> scenarios a part.</summary>
     private const int _scenariosPerFullPart = 1;
 
     /// <summary>Makes the folder, and adds up its counts.</summary>

@@ -47,6 +47,12 @@ internal sealed class MergeVerb : Verb
             PartMerger.RequireSameConfig(config, StoredSweep.ConfigOf(new ResultsLayout(other)), other);
         }
 
+        // Adding up the counts finds damaged ones, which must not be copied.
+        foreach (string other in others)
+        {
+            StoredSweep.Count(new ResultsLayout(other), streams, stop);
+        }
+
         using (var folder = SweepFolder.Open(root, config))
         {
             foreach (string other in others)

@@ -7,7 +7,7 @@ internal static class ShardRun
 {
     public static Option<Shard?> Option() => new("--shard")
     {
-        Description = "Makes share i of n, counted from 0, and no report. When all shares are made, merge writes it.",
+        Description = "Runs shard i of n, counted from 0. When all are done, merge writes the report.",
         HelpName = "i/n",
         CustomParser = result =>
         {
@@ -27,9 +27,12 @@ internal static class ShardRun
     /// <exception cref="OperationCanceledException">It was told to stop before all was done.</exception>
     public static int Run(SweepConfig config, string root, RunOptions options, Streams streams) => Interruption.Run(stop =>
     {
-        using var folder = SweepFolder.OpenShared(root, config, () => streams.Say($"Waiting for another process that uses {root} alone"), stop);
+        using var folder = SweepFolder.OpenShared(root, config, () => streams.Say($"Waiting for a run or merge in {root} to finish"), stop);
         var runner = new SweepRunner(folder, options with { CreateTally = () => new SweepTally(folder.Config) });
         var audit = runner.Audit();
+
+        // Also without a part to make: a merge needs the config, with its newest count.
+        folder.GetReady();
         if (audit.IsComplete && audit.Finished.Count == 0)
         {
             streams.Say($"Shard {options.Shard} has nothing to do: the sweep {config.Name} has only {NumberText.Counted(audit.Plan.PartCount, "part")}");

@@ -10,7 +10,7 @@ namespace WalSweep.Cli;
 internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, FolderAudit Audit)
 {
     /// <summary>What to do when two machines made different rows from the same scenarios.</summary>
-    public const string DisagreementHint = "One of the two machines is faulty. On a third one, verify with --sample simulates parts again and names the wrong ones.";
+    public const string DisagreementHint = "One of the two machines is faulty. On a third one, verify with --part and the number of that part shows whether the stored rows are right.";
 
     /// <summary>What to do when a single receipt is for another sweep than the rest of the folder.</summary>
     public const string StrayReceiptHint = "If that receipt was copied here by mistake, remove it and run the sweep again: only its part is missing then.";

@@ -17,56 +17,74 @@ internal sealed class VerifyVerb : Verb
         var folder = SweepArguments.Folder();
         var sample = SweepArguments.Number(
             "--sample", "k", $"How many parts to simulate again and compare byte for byte. 0 for none. [default: {_usualSample}]", "a number of parts", 0);
-        var command = new Command(Name, "Checks that the stored rows are those that were written, and that they can be made again. Exits with 4 if not.") { folder, sample };
-        command.SetAction(result => Interruption.Run(stop => Verify(new ResultsLayout(result.GetRequiredValue(folder)), result.GetValue(sample) ?? _usualSample, streams, stop)));
+        var part = SweepArguments.Number("--part", "n", "Simulates this part again, instead of a sample.", "the number of a part", 0);
+        var command = new Command(Name, "Checks that the stored rows are those that were written, and that they can be made again. Exits with 4 if not.") { folder, sample, part };
+        command.SetAction(result => Interruption.Run(stop =>
+        {
+            // Adding up the counts compares them with their checksums.
+            var sweep = StoredSweep.Count(new ResultsLayout(result.GetRequiredValue(folder)), streams, stop).Sweep;
+            return Verify(sweep, Choose(sweep, result.GetValue(part), result.GetValue(sample) ?? _usualSample), streams, stop);
+        }));
         return command;
     }
 
     public override string? Hint(Exception failure) => StoredSweep.Hint(failure, Name);
 
-    private static int Verify(ResultsLayout layout, int sample, Streams streams, CancellationToken stop)
+    /// <summary>The parts to simulate again. A sample is spread evenly, with the first and the last part.</summary>
+    private static PartReceipt[] Choose(StoredSweep sweep, int? part, int sample)
     {
-        var sweep = StoredSweep.Look(layout, streams, stop);
-        if (sample > 0 && sweep.Config.ModelVersion != Simulation.ModelVersion)
+        var (root, finished) = (sweep.Layout.Root, sweep.Audit.Finished);
+        if ((part is not null || sample > 0) && sweep.Config.ModelVersion != Simulation.ModelVersion)
         {
-            throw new UsageException($"--sample: {layout.Root} has outcomes of model version {sweep.Config.ModelVersion}, and this program has {Simulation.ModelVersion}; use --sample 0");
+            throw new UsageException($"{root} has outcomes of model version {sweep.Config.ModelVersion}, and this program has {Simulation.ModelVersion}; use --sample 0 alone");
         }
 
-        var finished = sweep.Audit.Finished;
-        int wrong = sweep.Audit.Damage.Count;
-        foreach (var receipt in finished)
+        if (part is not null)
+        {
+            return [finished.FirstOrDefault(receipt => receipt.Part == part) ?? throw new UsageException($"--part: {root} has no finished part {part}")];
+        }
+
+        int count = Math.Min(sample, finished.Count);
+        return [.. Enumerable.Range(0, count).Select(index => finished[count == 1 ? finished.Count / 2 : (int)((long)index * (finished.Count - 1) / (count - 1))])];
+    }
+
+    private static int Verify(StoredSweep sweep, PartReceipt[] again, Streams streams, CancellationToken stop)
+    {
+        var (layout, audit) = (sweep.Layout, sweep.Audit);
+        int damaged = audit.Damage.Count;
+        foreach (var receipt in audit.Finished)
         {
             stop.ThrowIfCancellationRequested();
             string path = layout.RowsPath(receipt.Part);
             if (StorageException.Guard(path, () => DigestOf(path)) != receipt.Sha256)
             {
                 streams.Say($"{path} has other bytes than when it was written");
-                wrong++;
+                damaged++;
             }
         }
 
-        streams.Give($"{NumberText.Count(finished.Count)} of {NumberText.Counted(sweep.Audit.Plan.PartCount, "part")} compared with their checksums");
-        int again = Math.Min(sample, finished.Count);
-        for (int index = 0; index < again; index++)
+        streams.Give($"{NumberText.Count(audit.Finished.Count)} of {NumberText.Counted(audit.Plan.PartCount, "part")} compared with their checksums");
+        int disputed = 0;
+        foreach (var receipt in again.Where(receipt => PartSimulator.DigestOf(sweep.Config, audit.Plan[receipt.Part], layout.Root, stop) != receipt.Sha256))
         {
-            // Spread evenly, with the first and the last part.
-            var receipt = finished[again == 1 ? finished.Count / 2 : (int)((long)index * (finished.Count - 1) / (again - 1))];
-            if (PartSimulator.DigestOf(sweep.Config, sweep.Audit.Plan[receipt.Part], layout.Root, stop) != receipt.Sha256)
-            {
-                streams.Say($"{layout.RowsPath(receipt.Part)} has other rows than a new simulation");
-                wrong++;
-            }
+            streams.Say($"{layout.RowsPath(receipt.Part)} has other rows than a new simulation");
+            disputed++;
         }
 
-        streams.Give($"{NumberText.Counted(again, "part")} simulated again");
-        if (wrong == 0)
+        streams.Give($"{NumberText.Counted(again.Length, "part")} simulated again");
+        if (damaged + disputed == 0)
         {
             streams.Give("All are equal.");
+
+            // Missing parts are mentioned, but are no failure: the folder of one shard never has all.
+            sweep.CheckFinished("this check covers", streams);
             return ExitCode.Done;
         }
 
-        streams.Give($"{NumberText.Counted(wrong, "difference")} found.");
-        streams.Say("Remove the files that are named above and run the sweep again. Only their parts are simulated again.");
+        streams.Give($"{NumberText.Counted(damaged + disputed, "difference")} found.");
+        streams.Say(disputed > 0
+            ? "This machine may be the faulty one, so run the same command on another. Remove the files that both name, and run the sweep again."
+            : "Remove the files that are named above and run the sweep again. Only their parts are simulated again.");
         return ExitCode.Unequal;
     }
 

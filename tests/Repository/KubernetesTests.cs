@@ -16,6 +16,7 @@ public sealed class KubernetesTests
         string[] arguments = [.. job.Template.Spec.Containers.Single().Args.Select(argument => argument.Replace("$(JOB_COMPLETION_INDEX)", "7", StringComparison.Ordinal))];
         var call = CommandCall.Read(CommandLine.Build(new Streams(TextWriter.Null, TextWriter.Null, false, false, 120, true)), arguments);
         Assert.Empty(call.Errors);
+        Assert.Equal(("Indexed", "Never"), (job.CompletionMode, job.Template.Spec.RestartPolicy));
         Assert.Equal(new Shard(7, job.Completions!.Value), call.GetValue<Shard?>("--shard"));
     }
 

@@ -5,7 +5,7 @@ using WalSweep.Tests.Running;
 
 namespace WalSweep.Tests.Results;
 
-/// <summary>Today's program opens the results folders that the program of commit 752791f wrote (tests/Results/Released).</summary>
+/// <summary>Today's program opens the results folders that earlier releases wrote (tests/Results/Released).</summary>
 public sealed class StoredFolderTests
 {
     private const string AllRows = "all-rows";
@@ -74,6 +74,16 @@ public sealed class StoredFolderTests
         var (exitCode, output, errors) = Replays.Run("replay", folder.Path, "--scenario", scenario, "--protocol", "v2");
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Matches($"\nEqual to the stored row\\.\n$|\nThe stored row is from model version {StoredFolder.Model}, ", output);
+    }
+
+    /// <summary>Machines of a cluster, and a sweep that is resumed after an update, rely on equal bytes.</summary>
+    [Fact]
+    public void AFolderOfModel4HasTheRowsAndCountsOfToday()
+    {
+        using var folder = new TemporaryFolder();
+        StoredFolder.Copy("model-4", folder.Path);
+        Assert.Equal(ExitCode.Done, Replays.Run("verify", folder.Path).ExitCode);
+        Assert.Equal(ExitCode.Done, Replays.Run("analyze", folder.Path, "--rows").ExitCode);
     }
 
     /// <summary>Unless the model has changed: then see <see cref="RefusedRunTests"/>.</summary>

@@ -167,7 +167,7 @@ public sealed class ShardFailureTests : IDisposable
         byte[] rows = File.ReadAllBytes(Layout.RowsPath(0));
 
         var damage = Assert.Throws<DamagedResultsException>(() => run());
-        Assert.StartsWith($"{Layout.RowsPath(0)}: another process made other bytes of the same scenarios: SHA-256 {other}, and here ", damage.Message, StringComparison.Ordinal);
+        Assert.StartsWith($"{Layout.RowsPath(0)}: another process wrote different bytes for this part: its SHA-256 is {other}, ours is ", damage.Message, StringComparison.Ordinal);
         var (exitCode, words) = Explain(damage);
         Assert.Equal(ExitCode.Unequal, exitCode);
         Assert.Contains("One of the two machines is faulty.", words, StringComparison.Ordinal);
@@ -229,6 +229,8 @@ public sealed class ShardFailureTests : IDisposable
         Forge(new ResultsLayout(_folder["faulty"]));
         Assert.Equal(ExitCode.Done, Type("verify", _folder["faulty"], "--sample", "0"));
         Assert.Equal(ExitCode.Unequal, Type("verify", _folder["faulty"], "--sample", "1"));
+        Assert.Equal(ExitCode.Unequal, Type("verify", _folder["faulty"], "--part", "0"));
+        Assert.Equal(ExitCode.Usage, Type("verify", _folder["faulty"], "--part", "1"));
         Assert.Equal(ExitCode.Unequal, Type("merge", Root, _folder["faulty"], "--no-report"));
         Assert.Equal(ExitCode.Done, Type("run", config, "--out", _folder["other"], "--shard", "0/1", "--set", "seed=77"));
         Assert.Equal(ExitCode.OtherSweep, Type("merge", Root, _folder["other"], "--no-report"));

@@ -123,4 +123,49 @@ public sealed class ShardTests
         Assert.Equal(ExitCode.OtherSweep, Type("merge", folder["new"], folder["earlier"], "--no-report").ExitCode);
         Assert.Empty(Directory.EnumerateFiles(new ResultsLayout(folder["new"]).RowsFolder));
     }
+
+    [Fact]
+    public void AShardWithoutPartsLeavesAFolderThatCanBeMerged()
+    {
+        using var folder = new TemporaryFolder();
+        string config = ConfigFiles.Calm(folder, 100);
+        foreach (string count in (string[])["100", "200"])
+        {
+            Assert.Equal(ExitCode.Done, Type("run", config, "--out", folder["busy"], "--shard", "0/2", "--count", count).ExitCode);
+            Assert.Equal(ExitCode.Done, Type("run", config, "--out", folder["idle"], "--shard", "1/2", "--count", count).ExitCode);
+        }
+
+        Assert.Contains("is not finished: this check covers 0 of 200", Type("verify", folder["idle"]).Errors, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Done, Type("merge", folder["busy"], folder["idle"], "--no-report").ExitCode);
+    }
+
+    [Fact]
+    public void ASweepWithoutPartsCanGrowIntoFewerAndLongerOnes()
+    {
+        using var folder = new TemporaryFolder();
+        Assert.Equal((3052, 2289), (PartsFor(200_000_000), PartsFor(300_000_000)));
+        Assert.Equal("0-39\n", Type("status", folder["out"], "--shards", "40").Output);
+
+        int PartsFor(int count)
+        {
+            using var opened = SweepFolder.Open(folder["out"], ConfigReader.Load(ConfigFiles.Calm(folder, count)));
+            return opened.Plan.PartCount;
+        }
+    }
+
+    [Fact]
+    public void DamagedCountsAreFoundAndNotCopied()
+    {
+        using var folder = new TemporaryFolder();
+        Assert.Equal(ExitCode.Done, Type("run", ConfigFiles.Calm(folder, 100), "--out", folder["a"], "--shard", "0/1").ExitCode);
+        string receipt = new ResultsLayout(folder["a"]).ReceiptPath(0);
+        StoredFolder.Replace(receipt, "\"tally\": \"", "\"tally\": \"AAAA");
+        foreach (var (exitCode, _, errors) in new[] { Type("verify", folder["a"]), Type("merge", folder["new"], folder["a"]) })
+        {
+            Assert.Equal(ExitCode.Unequal, exitCode);
+            Assert.Contains(receipt, errors, StringComparison.Ordinal);
+        }
+
+        Assert.False(Directory.Exists(folder["new"]));
+    }
 }

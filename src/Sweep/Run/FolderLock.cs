@@ -70,7 +70,10 @@ internal sealed class FolderLock : IDisposable
         try
         {
             bool isNewFile = !File.Exists(path);
-            return new FolderLock(new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, share, bufferSize: 0), isNewFile);
+
+            // On NFS and SMB, .NET takes a shared lock only of a file that is opened for reading.
+            var access = share == FileShare.None ? FileAccess.ReadWrite : FileAccess.Read;
+            return new FolderLock(new FileStream(path, FileMode.OpenOrCreate, access, share, bufferSize: 0), isNewFile);
         }
         catch (IOException refusal) when (refusal.HResult is _sharingViolation or _wouldBlockLinux or _wouldBlockMac)
         {

@@ -154,7 +154,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
 
         if (other.Sha256 != own.Sha256)
         {
-            var difference = new InvalidDataException($"another process made other bytes of the same scenarios: SHA-256 {other.Sha256}, and here {own.Sha256}");
+            var difference = new InvalidDataException($"another process wrote different bytes for this part: its SHA-256 is {other.Sha256}, ours is {own.Sha256}");
             throw new DamagedResultsException(layout.RowsPath(own.Part), difference) { IsDisagreement = true };
         }
     }

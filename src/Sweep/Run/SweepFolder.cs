@@ -316,7 +316,7 @@ public sealed class SweepFolder : IDisposable
     private static void RemoveCutPart(ResultsLayout layout, PartPlan before, PartPlan after)
     {
         var last = before[before.PartCount - 1];
-        if (after[last.Index] != last)
+        if (last.Index < after.PartCount && after[last.Index] != last)
         {
             File.Delete(layout.RowsPath(last.Index));
             File.Delete(layout.ReceiptPath(last.Index));
