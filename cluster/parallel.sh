@@ -1,0 +1,8 @@
+#!/bin/bash
+# Runs a sweep with GNU parallel, on the machines that a file names. With 40 shards:
+#   cluster/parallel.sh machines overnight /shared/results/overnight 40
+# Options of "walsweep run", such as --count 1e9, can follow.
+machines=$1 config=$2 folder=$3 shards=${4:?expected a file of machines, a config, a results folder and the number of shards}
+
+seq 0 $((shards - 1)) | parallel --sshloginfile "$machines" --jobs 1 --env PATH --retries 3 --quote \
+  walsweep run "$config" --out "$folder" --shard "{}/$shards" "${@:5}"
