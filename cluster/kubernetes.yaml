@@ -14,6 +14,7 @@ spec:
       - action: Ignore
         onPodConditions:
           - type: DisruptionTarget
+            status: "True"
       - action: Ignore
         onExitCodes:
           operator: In
