@@ -5,8 +5,8 @@ using System.Runtime.Intrinsics.X86;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Minimum and maximum of two numbers, neither of which is NaN. <see cref="Math.Min(double, double)"/> also orders NaN
-/// and the two zeros, which the engine does not need.
+/// Minimum and maximum of two numbers. If one is NaN, the result is the second. <see cref="Math.Min(double, double)"/>
+/// also orders NaN and the two zeros, which takes longer.
 /// </summary>
 /// <remarks>
 /// The compiler makes a jump of a comparison, and the CPU guesses these jumps badly. So the one instruction that does it
@@ -21,6 +21,25 @@ internal static class Ordered
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double Max(double a, double b) =>
         Sse2.IsSupported ? Sse2.MaxScalar(Vector128.CreateScalarUnsafe(a), Vector128.CreateScalarUnsafe(b)).ToScalar() : a > b ? a : b;
+}
+
+/// <summary>The largest of some numbers, in order, without a jump. There is a place for each replica; an empty one has −∞.</summary>
+internal struct Ranking()
+{
+    private double _first = double.NegativeInfinity, _second = double.NegativeInfinity, _third = double.NegativeInfinity, _fourth = double.NegativeInfinity;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Include(double number)
+    {
+        _fourth = Ordered.Max(_fourth, Ordered.Min(_third, number));
+        _third = Ordered.Max(_third, Ordered.Min(_second, number));
+        _second = Ordered.Max(_second, Ordered.Min(_first, number));
+        _first = Ordered.Max(_first, number);
+    }
+
+    /// <summary>The number in a place, from 1 for the largest.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly double NthLargest(int place) => place == 1 ? _first : place == 2 ? _second : place == 3 ? _third : _fourth;
 }
 
 /// <summary>Periodic times, computed when they are needed instead of stepped through.</summary>
@@ -46,6 +65,7 @@ internal static class Periodic
     }
 
     // The quotient is rounded, so its ceiling can be off by one. The times themselves decide.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double FirstIndex(double phaseS, double periodS, double fromS)
     {
         var n = Math.Ceiling((fromS - phaseS) / periodS);
@@ -58,24 +78,28 @@ internal static class Periodic
     }
 }
 
-/// <summary>Copies what every trial begins with.</summary>
+/// <summary>Copies what every trial begins and ends with.</summary>
 internal static class Blocks
 {
     /// <summary>
-    /// Copies a value of at least 64 bytes in blocks of as many, the last of which overlaps the one before. That takes a
-    /// third of the instructions of the runtime's copy.
+    /// Copies a value of at least 32 bytes in blocks of as many, faster than the runtime does. Between the first and the last
+    /// block, each goes to a multiple of 32 in memory, where storing is quickest.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void Copy<T>(in T from, ref T to)
         where T : unmanaged
     {
         ref var source = ref Unsafe.As<T, byte>(ref Unsafe.AsRef(in from));
         ref var target = ref Unsafe.As<T, byte>(ref to);
-        var last = (nuint)(Unsafe.SizeOf<T>() - Vector512<byte>.Count);
-        for (nuint offset = 0; offset < last; offset += (nuint)Vector512<byte>.Count)
+        var size = (nuint)Vector256<byte>.Count;
+        var last = (nuint)Unsafe.SizeOf<T>() - size;
+        var address = (nuint)Unsafe.ByteOffset(ref Unsafe.NullRef<byte>(), ref target);
+        Vector256.LoadUnsafe(ref source).StoreUnsafe(ref target);
+        for (var offset = size - (address % size); offset < last; offset += size)
         {
-            Vector512.LoadUnsafe(ref source, offset).StoreUnsafe(ref target, offset);
+            Vector256.LoadUnsafe(ref source, offset).StoreUnsafe(ref target, offset);
         }
 
-        Vector512.LoadUnsafe(ref source, last).StoreUnsafe(ref target, last);
+        Vector256.LoadUnsafe(ref source, last).StoreUnsafe(ref target, last);
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -126,6 +128,7 @@ public static class Causes
     public static IReadOnlyList<Cause> Reasons { get; } = [.. Enum.GetValues<Cause>().Where(cause => cause <= LastReason), Cause.CopyingFaster];
 
     /// <summary>Whether a protocol can give it as the reason for a rebuild.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static bool CanRefuse(Cause cause) => cause is (> Cause.Recovered and <= LastReason) or Cause.CopyingFaster;
 
     /// <summary>

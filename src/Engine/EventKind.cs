@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -109,6 +111,7 @@ internal static class EventOrder
     public static int TimerRank(EventKind kind, int node) => _timerClass | (node << 8) | (int)kind;
 
     /// <summary>The rank of the event with which a stage ends.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int RankOfEnd(SessionStage stage, int node) => _dataClass | (node << 8) | EndOfStage[(int)stage];
 
     /// <summary>What a rank stands for.</summary>

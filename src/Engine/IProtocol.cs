@@ -1,9 +1,11 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
 /// A protocol version: five pure decisions (hooks), and the constants that belong to them. The simulator applies the
 /// decisions; it knows no version by name. All members are static, so that
-/// <see cref="Simulator{TProtocol, TObserver}"/> is compiled for each version with the decisions inlined.
+/// <see cref="Simulator{TProtocol, TScope, TObserver}"/> is compiled for each version with the decisions inlined.
 /// </summary>
 /// <remarks>
 /// A new version is a struct that implements this interface, and one line in <see cref="ProtocolVersion"/>. A version
@@ -163,6 +165,7 @@ public readonly ref struct ReplayView
     public readonly ref readonly ScenarioParameters Limits;
 
     /// <summary>Creates the view; everything but the budgets is set by name.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReplayView(ref readonly ScenarioParameters limits) => Limits = ref limits;
 }
 

@@ -25,6 +25,7 @@ public struct Motion
     /// Changes its rate at <paramref name="timeS"/>. Does nothing if the rate is the same, so that unrelated events
     /// cause no rounding.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void ChangeRate(double timeS, double ratePerS)
     {
         if (ratePerS != RatePerS)
@@ -36,6 +37,7 @@ public struct Motion
     }
 
     /// <summary>When it reaches a target that is ahead of it, or +∞ if it stands still.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly double ReachesAtS(double target) => RatePerS > 0 ? SinceS + ((target - Value) / RatePerS) : double.PositiveInfinity;
 }
 
@@ -79,6 +81,7 @@ public struct HeadHistory
 
     /// <summary>The position of the head at a time up to now.</summary>
     /// <exception cref="ModelViolationException">The time is further back than what is kept.</exception>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public readonly double At(double timeS) => MotionAt(timeS).At(timeS);
 
     /// <summary>The first time at or after <paramref name="fromS"/> and up to now at which the head moves, or +∞.</summary>

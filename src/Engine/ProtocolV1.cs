@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -20,6 +22,7 @@ public readonly struct ProtocolV1 : IProtocol
     public static bool HoldsBeforePromotion => false;
 
     /// <summary>Any gap means a rebuild.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static GapVerdict RecoverabilityPolicy(in GapView view) => new(view.GapEntries <= 0, Cause.DegradedExcluded);
 
     /// <summary>A rebuild keeps the WAL that it needs without asking, up to the size of the WAL device.</summary>

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -23,6 +25,7 @@ public readonly struct ProtocolV15 : IProtocol
     /// The WAL is there at this moment, and continues what the replica has. Nothing keeps it there, and nobody checks
     /// the payloads.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static GapVerdict RecoverabilityPolicy(in GapView view) =>
         view.DivergentEntries > 0 ? new(false, Cause.Divergent) : new(view.HistoryKept, Cause.NotRetained);
 

@@ -65,6 +65,7 @@ public readonly struct ProtocolV2 : IProtocol
     /// <summary>
     /// Hook 3: the whole gap is there with every payload, and what it needs beyond the window fits a reservation.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static GapVerdict RecoverabilityPolicy(in GapView view) =>
         !view.HistoryKept ? new(false, Cause.NotRetained)
         : !view.PayloadsResolvable ? new(false, Cause.PayloadLost)

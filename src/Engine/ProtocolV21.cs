@@ -61,6 +61,7 @@ public readonly struct ProtocolV21 : IProtocol
     public static bool RecoversInTurn => true;
 
     /// <inheritdoc cref="ProtocolV2.RecoverabilityPolicy"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static GapVerdict RecoverabilityPolicy(in GapView view) => ProtocolV2.RecoverabilityPolicy(in view);
 
     /// <inheritdoc cref="ProtocolV2.GrantsRebuild"/>

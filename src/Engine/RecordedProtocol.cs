@@ -34,7 +34,7 @@ public abstract partial class ProtocolVersion
 
         private NotSupportedException Unknown => new($"only the program that defines {Name} can simulate it");
 
-        internal override void Run(in Scenario scenario, ref TrialState state) => throw Unknown;
+        internal override void Run(in Scenario scenario, Scope scope, ref TrialState state) => throw Unknown;
 
         internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer) => throw Unknown;
     }

@@ -8,10 +8,33 @@ namespace WalSweep.Engine;
 /// </summary>
 public struct Replica
 {
-    private static readonly Replica _inStep = InStep();
+    internal static readonly Replica AlwaysInStep = InStep();
+
+    /// <summary>The primary's view of it.</summary>
+    public ReplicaState State { get; internal set; }
+
+    /// <summary>What the primary and it are doing.</summary>
+    public SessionStage Stage { get; internal set; }
+
+    /// <summary>Whether WAL is kept for it.</summary>
+    public bool Pinned { get; internal set; }
+
+    // What nearly every event reads comes first: instructions that reach the first 128 bytes are shorter.
+    internal bool Live;
+    internal bool Known;
+    internal Hindrances Hindered;
+    internal Motion Position;
+    internal double StateSinceS;
+    internal double PinExpiresS;
+
+    // What is due.
+    internal double ProgressAtS;
+    internal double HoldOverAtS;
+    internal double OverdueAtS;
+    internal double InterruptAtS;
+    internal int InterruptRank;
 
     // The node itself.
-    internal Hindrances Hindered;
     internal double PresentSinceS;
     internal double ReachableSinceS;
     internal double SpikeStartS;
@@ -20,7 +43,6 @@ public struct Replica
     internal double AppliesPerS;
 
     // How it is known.
-    internal bool Known;
     internal double ProcessDownSinceS;
     internal bool RestartUnnoticed;
     internal RejoinRoute Route;
@@ -29,9 +51,7 @@ public struct Replica
     internal double StaleRetries;
 
     // Its data.
-    internal bool Live;
     internal bool DiskValid;
-    internal Motion Position;
     internal double AcknowledgedLsn;
     internal double PossiblyCommittedLsn;
     internal double BaseLsn;
@@ -53,7 +73,6 @@ public struct Replica
     internal double HoldSinceS;
     internal int Sessions;
     internal int Attempts;
-    internal double StateSinceS;
     internal double SessionEndedS;
 
     // The session.
@@ -74,26 +93,9 @@ public struct Replica
     internal double AskedReplayPerS;
 
     // Its pin, with the time in which the replay may still gain nothing, and the order it waits for.
-    internal double PinExpiresS;
     internal double StallsLeftS;
     internal double NotBeforeS;
     internal double RefusedAtS;
-
-    // What is due.
-    internal double ProgressAtS;
-    internal double HoldOverAtS;
-    internal double OverdueAtS;
-    internal double InterruptAtS;
-    internal int InterruptRank;
-
-    /// <summary>The primary's view of it.</summary>
-    public ReplicaState State { get; internal set; }
-
-    /// <summary>What the primary and it are doing.</summary>
-    public SessionStage Stage { get; internal set; }
-
-    /// <summary>Whether WAL is kept for it.</summary>
-    public bool Pinned { get; internal set; }
 
     /// <summary>Whether the primary streams to it and nothing has broken the session.</summary>
     public readonly bool IsLive => Live;
@@ -146,7 +148,7 @@ public struct Replica
     internal void Set(Hindrances hindrance, bool on) => Hindered = on ? Hindered | hindrance : Hindered & ~hindrance;
 
     /// <summary>In step and as if it had always been, like every replica when a trial starts.</summary>
-    internal void Begin() => Blocks.Copy(in _inStep, ref this);
+    internal void Begin() => Blocks.Copy(in AlwaysInStep, ref this);
 
     private static Replica InStep() => new()
     {
@@ -176,6 +178,7 @@ public struct Replica
     /// The primary that a trial starts with. Most trials never use it as a replica, so only what is read of a primary
     /// is set.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void BeginAsPrimary()
     {
         State = ReplicaState.Primary;

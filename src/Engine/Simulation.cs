@@ -16,7 +16,7 @@ public static class Simulation
     /// <exception cref="ModelViolationException">A bug: the simulator broke its own rules.</exception>
     public static ref readonly Outcome Run(ProtocolVersion version, in Scenario scenario, ref TrialState state)
     {
-        version.Run(in scenario, ref state);
+        version.Run(in scenario, Scopes.Of(in scenario), ref state);
         return ref state.Outcome;
     }
 
@@ -177,9 +177,9 @@ public abstract partial class ProtocolVersion
 {
     /// <summary>
     /// Runs a trial without an observer. This is the only virtual call of a trial; inside, every decision is compiled
-    /// for the version.
+    /// for the version and the scope, which must cover the scenario.
     /// </summary>
-    internal abstract void Run(in Scenario scenario, ref TrialState state);
+    internal abstract void Run(in Scenario scenario, Scope scope, ref TrialState state);
 
     /// <summary>Runs a trial with an observer.</summary>
     internal abstract void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
@@ -214,11 +214,24 @@ public abstract partial class ProtocolVersion
             }
         }
 
-        internal override void Run(in Scenario scenario, ref TrialState state) =>
-            Simulator<TProtocol, NoObserver>.Run(in scenario, ref state);
+        internal override void Run(in Scenario scenario, Scope scope, ref TrialState state)
+        {
+            switch (scope)
+            {
+                case Scope.OneFaultyReplica:
+                    Simulator<TProtocol, OneFaultyReplicaScope, NoObserver>.Run(in scenario, ref state);
+                    break;
+                case Scope.TwoReplicas:
+                    Simulator<TProtocol, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
+                    break;
+                default:
+                    Simulator<TProtocol, FullScope, NoObserver>.Run(in scenario, ref state);
+                    break;
+            }
+        }
 
         internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer) =>
-            Simulator<TProtocol, TObserver>.Run(in scenario, ref state, ref observer);
+            Simulator<TProtocol, FullScope, TObserver>.Run(in scenario, ref state, ref observer);
     }
 }
 

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: handshake, replay, final barrier, and the way back into step.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     private void BeginHandshake(ref Replica replica)
     {
@@ -13,14 +13,15 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>The round trip of a barrier sent now.</summary>
-    private double RoundTripS(in Replica replica) =>
-        ScenarioParameters.RoundTripS(_s.Parameters.LatencyS + replica.ExtraAtS(_s.NowS), _s.Parameters.FsyncS);
+    private double RoundTripS(in Replica replica) => !HasSpikes ? _s.RoundTripS
+        : ScenarioParameters.RoundTripS(_s.Parameters.LatencyS + replica.ExtraAtS(_s.NowS), _s.Parameters.FsyncS);
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void EndHandshake(int node, ref Replica replica)
     {
         EndWait(ref replica);
         _s.Outcome.Reconnects++;
-        var divergentEntries = _s.TermCount > 1 ? MeetDivergentTail(node, ref replica) : 0;
+        var divergentEntries = IsLaterTerm ? MeetDivergentTail(node, ref replica) : 0;
         var gap = ViewGap(in replica, divergentEntries);
         var verdict = JudgeGap(node, in gap);
         if (!verdict.Recoverable)
@@ -61,14 +62,16 @@ internal partial struct Simulator<TProtocol, TObserver>
         TakeStep(node, ref replica, step);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private GapView ViewGap(in Replica replica, double divergentEntries) => new(
         Math.Floor(_s.HeadEntries) - replica.Position.Value,
-        replica.DiskValid && replica.Position.Value >= Math.Floor(_s.TailEntries),
+        replica.DiskValid && replica.Position.Value >= Math.Floor(TailEntries),
         _s.HeadEntries - replica.Position.Value - _s.AlwaysKept,
         _s.ReservationEntries,
         divergentEntries,
         replica.Position.Value >= _s.PayloadMarkLsn);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private GapVerdict JudgeGap(int node, in GapView view)
     {
         var verdict = TProtocol.RecoverabilityPolicy(in view);
@@ -98,6 +101,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>Asks the protocol how a replay goes on from the position that the replica has now.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ConvergenceVerdict Judge(int node, in Replica replica, double position)
     {
         var verdict = TProtocol.CatchupConvergencePolicy(ViewReplay(in replica, position));
@@ -110,6 +114,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     [UnscopedRef]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ReplayView ViewReplay(in Replica replica, double position) => new(in _s.Parameters)
     {
         AfterRebuild = replica.IsRebuild,
@@ -177,8 +182,8 @@ internal partial struct Simulator<TProtocol, TObserver>
             replica.Position = Motion.Still(replica.Position.At(_s.NowS), _s.NowS);
             _s.Outcome.TransferredBytes += (replica.Position.Value - replica.SessionStart) * _s.Parameters.EntryBytes;
             _s.Replaying--;
-            _s.Dirty |= _volumeDirty;
-            if (_s.Replaying != 0)
+            _s.VolumeDirty = true;
+            if (RatesAreShared && _s.Replaying != 0)
             {
                 ShareReplay();
             }
@@ -187,8 +192,8 @@ internal partial struct Simulator<TProtocol, TObserver>
         {
             _s.Outcome.TransferredBytes += replica.Copied.At(_s.NowS);
             _s.Copying--;
-            _s.Dirty |= TProtocol.RecoversInTurn ? AllReplicas : 0;
-            if (_s.Copying != 0)
+            Touch(TProtocol.RecoversInTurn ? AllReplicas : 0);
+            if (RatesAreShared && _s.Copying != 0)
             {
                 ShareCopy();
             }
@@ -201,7 +206,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         if (replica.Stage == SessionStage.Round)
         {
-            PlanEndOfRound(ref replica);
+            replica.ProgressAtS = EndOfRoundS(in replica, replica.Target);
         }
         else if (replica.Stage == SessionStage.Chase)
         {
@@ -215,11 +220,12 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
-    private void PlanEndOfRound(ref Replica replica)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double EndOfRoundS(in Replica replica, double target)
     {
         // Another's turn may begin at the very moment at which this one reaches its target.
-        var isThere = TProtocol.RecoversInTurn && replica.Position.At(_s.NowS) >= replica.Target;
-        replica.ProgressAtS = isThere ? _s.NowS : Ordered.Max(_s.NowS, replica.Position.ReachesAtS(replica.Target));
+        var isThere = TProtocol.RecoversInTurn && replica.Position.At(_s.NowS) >= target;
+        return isThere ? _s.NowS : Ordered.Max(_s.NowS, replica.Position.ReachesAtS(target));
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -239,36 +245,50 @@ internal partial struct Simulator<TProtocol, TObserver>
             return;
         }
 
-        EndRound(node, ref replica);
+        EndRounds(node, ref replica);
     }
 
-    /// <summary>Ends a round. If another follows at the same rate, only its end is scheduled anew.</summary>
-    private void EndRound(int node, ref Replica replica)
+    /// <summary>
+    /// Ends a round, and the next ones too while nothing else is due. Half of V2's events are ends of rounds, and so they
+    /// need not go through the event loop.
+    /// </summary>
+    private void EndRounds(int node, ref Replica replica)
     {
+        var undisturbedUntilS = Ordered.Min(replica.InterruptAtS, OthersDueS(node));
         var position = replica.Target;
-        SetPosition(ref replica, position);
-        replica.Rounds++;
-        var shrank = _s.HeadEntries - position < replica.RoundEntries;
-        replica.FruitlessRounds = shrank ? 0 : replica.FruitlessRounds + 1;
-        var verdict = Judge(node, in replica, position);
-        if (verdict.Step == ReplayStep.Round)
+        double endS;
+        do
         {
-            SetTarget(ref replica, position);
-            PlanEndOfRound(ref replica);
-            SetDueOfSession(node, in replica, EventOrder.DataRank(EventKind.TargetReached, node));
-            return;
-        }
+            SetPosition(ref replica, position);
+            replica.Rounds++;
+            var shrank = _s.HeadEntries - position < replica.RoundEntries;
+            replica.FruitlessRounds = shrank ? 0 : replica.FruitlessRounds + 1;
+            var verdict = Judge(node, in replica, position);
+            if (verdict.Step != ReplayStep.Round)
+            {
+                TakeStep(node, ref replica, verdict);
+                return;
+            }
 
-        TakeStep(node, ref replica, verdict);
+            position = SetTarget(ref replica, position);
+            endS = EndOfRoundS(in replica, position);
+        }
+        while (endS < undisturbedUntilS && TryBeginEvent(endS));
+
+        replica.ProgressAtS = endS;
+        SetDueOfSession(node, in replica, EventOrder.DataRank(EventKind.TargetReached, node));
     }
 
-    private void SetTarget(ref Replica replica, double position)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double SetTarget(ref Replica replica, double position)
     {
         var target = Math.Floor(_s.HeadEntries);
         replica.Target = target;
         replica.RoundEntries = target - position;
+        return target;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void SetPosition(ref Replica replica, double position)
     {
         replica.Position.Value = position;
@@ -284,9 +304,10 @@ internal partial struct Simulator<TProtocol, TObserver>
         var roundTripS = RoundTripS(in replica);
         replica.BarrierFails = roundTripS > _s.Parameters.BarrierTimeoutS;
         replica.ProgressAtS = _s.NowS + Ordered.Min(roundTripS, _s.Parameters.BarrierTimeoutS);
-        _s.Dirty |= 1 << node;
+        Touch(Only(node));
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void EndFinalBarrier(int node, ref Replica replica)
     {
         if (replica.BarrierFails)
@@ -319,6 +340,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void EnterInSync(int node, ref Replica replica)
     {
         replica.HoldOverAtS = double.PositiveInfinity;
@@ -329,6 +351,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>
     /// A fault or a late final barrier ends the session. A catch-up keeps what was durable; a rebuild keeps nothing.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void CutSession(int node, ref Replica replica)
     {
         if (replica.IsRebuild)
@@ -353,11 +376,12 @@ internal partial struct Simulator<TProtocol, TObserver>
         else if (replica.Pinned)
         {
             replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;
-            _s.Dirty |= _volumeDirty;
+            _s.VolumeDirty = true;
         }
     }
 
     /// <summary>The session is given up for a stated reason.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void Abort(int node, ref Replica replica, Cause cause)
     {
         _s.Outcome.Aborts++;

@@ -1,15 +1,18 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace WalSweep.Engine;
 
 // docs/model.md §3 and §5: the head, what is committed, and when writes block.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
     /// Whether the InSync replicas are enough, however few: sync_all under a version that drops excluded replicas.
     /// </summary>
-    private bool RequiresThoseInStep => TProtocol.DropsExcludedFromRequired && _s.Parameters.Durability == Durability.SyncAll;
+    private bool RequiresThoseInStep
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => CommitsCanRest && TProtocol.DropsExcludedFromRequired && _s.Parameters.Durability == Durability.SyncAll;
+    }
 
     /// <summary>Acknowledgements of replicas that a write needs now.</summary>
     private int RequiredAcknowledgements => RequiresThoseInStep ? _s.InSync : _s.PromisedCopies - 1;
@@ -24,14 +27,21 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// </summary>
     private void UpdateCommitting()
     {
-        if (_s.Parameters.Durability == Durability.BestEffort || !_s.Serves)
+        if (_s.Parameters.Durability == Durability.BestEffort || !Serves)
+        {
+            return;
+        }
+
+        _s.VolumeDirty = true;
+        if (!CommitsCanRest)
         {
             return;
         }
 
         var acknowledging = 0;
-        foreach (ref readonly var replica in MemoryMarshal.CreateReadOnlySpan(ref ReplicaAt(_s.FirstNode), _s.NodesFromFirst))
+        for (var node = FirstNode; node <= LastNode; node++)
         {
+            ref readonly var replica = ref ReplicaAt(node);
             acknowledging += Unsafe.BitCast<bool, byte>(replica.State == ReplicaState.InSync & replica.Live & !replica.ExpectsOverdue);
         }
 
@@ -42,18 +52,17 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
 
         // A commit that has moved leaves the head room again, even if it rests.
-        _s.Blocked = _s.Blocked && !committing && _s.HeadEntries >= _s.CommittedLsn + _s.UncommittedEntries;
+        _s.Blocked = Blocked && !committing && _s.HeadEntries >= _s.CommittedLsn + _s.UncommittedEntries;
         _s.Committing = committing;
-        _s.Dirty |= _volumeDirty;
         KeepUncommitted();
     }
 
-    private bool IsCommitPinned => (_s.PinnedNodes >> Replicas.Commit & 1) != 0;
+    private bool IsCommitPinned => CommitsCanRest && (_s.PinnedNodes >> Replicas.Commit & 1) != 0;
 
     /// <summary>While commits rest, a pin keeps what is not committed, since nobody else may have it.</summary>
     private void KeepUncommitted()
     {
-        if (!_s.Committing || IsCommitPinned)
+        if (!Committing || IsCommitPinned)
         {
             PinCommit();
         }
@@ -63,7 +72,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void PinCommit()
     {
         // Most trials never need the pin, because what is always kept reaches further back.
-        var isNeeded = !_s.Committing && Ordered.Max(_s.HeadEntries - _s.CommittedLsn, _s.UncommittedEntries) > _s.AlwaysKept;
+        var isNeeded = !Committing && Ordered.Max(_s.HeadEntries - _s.CommittedLsn, _s.UncommittedEntries) > _s.AlwaysKept;
         if (!isNeeded && !IsCommitPinned)
         {
             return;
@@ -77,12 +86,13 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
 
         AddUpPins();
-        _s.TailFloor = Ordered.Min(_s.TailEntries, position);
+        _s.TailFloor = Ordered.Min(TailEntries, position);
         commit.Position = Motion.Still(position, _s.NowS);
         _s.PinnedNodes = isNeeded ? _s.PinnedNodes | (1 << Replicas.Commit) : _s.PinnedNodes & ~(1 << Replicas.Commit);
 
         // A replay without a pin of its own may depend on this one.
-        _s.Dirty |= _volumeDirty | (!Reserves && _s.Replaying != 0 ? AllReplicas : 0);
+        _s.VolumeDirty = true;
+        Touch(!Reserves && _s.Replaying != 0 ? AllReplicas : 0);
     }
 
     /// <summary>
@@ -90,12 +100,13 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// nothing older than its base.
     /// </summary>
     private double UncommittedFromLsn() =>
-        Ordered.Max(Ordered.Max(_s.CommittedLsn, _s.HeadEntries - _s.CapacityEntries), ReplicaAt(_s.Primary).BaseLsn);
+        Ordered.Max(Ordered.Max(_s.CommittedLsn, _s.HeadEntries - _s.CapacityEntries), ReplicaAt(Primary).BaseLsn);
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void NoteCommit() => _s.CommittedLsn = Ordered.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired()));
 
     /// <summary>The committed LSN at this moment, which is not tracked while commits go on.</summary>
-    private double CommittedNow() => _s.Committing ? Ordered.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired())) : _s.CommittedLsn;
+    private double CommittedNow() => Committing ? Ordered.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired())) : _s.CommittedLsn;
 
     /// <summary>The position that as many replicas as required have acknowledged, or −∞ while there are not so many.</summary>
     private double AcknowledgedByRequired()
@@ -107,34 +118,17 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>The position that so many replicas have acknowledged, or −∞ if there are not so many.</summary>
     private double AcknowledgedBy(int required, bool onlyInSync)
     {
-        // The required-th largest is the one that is exceeded by required − 1 others.
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        var positions = new Ranking();
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (node == _s.Primary || (onlyInSync && replica.State != ReplicaState.InSync))
+            if (!IsPrimary(node) && (!onlyInSync || replica.State == ReplicaState.InSync))
             {
-                continue;
-            }
-
-            var acknowledged = AcknowledgedEntries(in replica);
-            var before = 0;
-            for (var other = _s.FirstNode; other <= _s.ReplicaCount; other++)
-            {
-                ref var rival = ref ReplicaAt(other);
-                if (other != node && other != _s.Primary && (!onlyInSync || rival.State == ReplicaState.InSync))
-                {
-                    var theirs = AcknowledgedEntries(in rival);
-                    before += theirs > acknowledged || (theirs == acknowledged && other < node) ? 1 : 0;
-                }
-            }
-
-            if (before == required - 1)
-            {
-                return acknowledged;
+                positions.Include(AcknowledgedEntries(in replica));
             }
         }
 
-        return double.NegativeInfinity;
+        return positions.NthLargest(required);
     }
 
     private double AcknowledgedEntries(in Replica replica) =>
@@ -142,13 +136,14 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     /// <summary>The time up to which everything the primary sent is known to it as durable on a live replica.</summary>
     private double AcknowledgedSentS(in Replica replica) =>
-        replica.SentByS(replica.SentByS(_s.NowS, _s.Parameters.LatencyS) - _s.Parameters.FsyncS, _s.Parameters.LatencyS);
+        SentByS(in replica, SentByS(in replica, _s.NowS) - _s.Parameters.FsyncS);
 
     /// <summary>Sets the head to the rate that the commit and the device admit.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void Admit()
     {
-        var rate = _s.Blocked ? 0
-            : _s.Full ? Ordered.Min(WelcomePerS, ReplicaAt(_s.FullHolder).Position.RatePerS)
+        var rate = Blocked ? 0
+            : DeviceIsFull ? Ordered.Min(WelcomePerS, ReplicaAt(_s.FullHolder).Position.RatePerS)
             : WelcomePerS;
         var before = HeadRatePerS;
         if (rate == before)
@@ -160,8 +155,9 @@ internal partial struct Simulator<TProtocol, TObserver>
         AddUpPins();
         _s.Head.Add(_s.NowS, _s.HeadEntries, rate);
         _s.HeadMotion = new Motion { Value = _s.HeadEntries, SinceS = _s.NowS, RatePerS = rate };
-        _s.Dirty |= _volumeDirty | AllReplicas;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        _s.VolumeDirty = true;
+        Touch(AllReplicas);
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if (TProtocol.JudgesByGain && IsReplaying(in replica))
@@ -183,9 +179,10 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void ApplyVolume(EventKind kind)
     {
-        _s.Dirty |= _volumeDirty;
+        _s.VolumeDirty = true;
         if (kind == EventKind.HeadBlocked)
         {
             _s.HeadEntries = Ordered.Max(_s.HeadEntries, _s.CommittedLsn + _s.UncommittedEntries);
@@ -209,7 +206,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void ScheduleVolume()
     {
         _s.VolumeAtS = double.PositiveInfinity;
-        if (!_s.Committing && !_s.Blocked)
+        if (!Committing && !Blocked)
         {
             _s.VolumeAtS = CrossingS(_s.CommittedLsn + _s.UncommittedEntries - _s.HeadEntries, HeadRatePerS);
             _s.VolumeRank = EventOrder.VolumeRank(EventKind.HeadBlocked);
@@ -217,7 +214,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
         if (PinnedReplicas != 0)
         {
-            var fullAtS = _s.Full ? NextHolderS() : DeviceFullS();
+            var fullAtS = DeviceIsFull ? NextHolderS() : DeviceFullS();
             if (fullAtS < _s.VolumeAtS)
             {
                 _s.VolumeAtS = fullAtS;
@@ -231,13 +228,13 @@ internal partial struct Simulator<TProtocol, TObserver>
             _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalSlow);
         }
 
-        if (Holds && _s.NextSyncS < _s.VolumeAtS)
+        if (SyncsAtTimes && _s.NextSyncS < _s.VolumeAtS)
         {
             _s.VolumeAtS = _s.NextSyncS;
             _s.VolumeRank = EventOrder.VolumeRank(EventKind.Synced);
         }
 
-        if (_s.PrimaryAtS < _s.VolumeAtS)
+        if (TScope.Everything && _s.PrimaryAtS < _s.VolumeAtS)
         {
             // At the same time, events of the volume come first.
             _s.VolumeAtS = _s.PrimaryAtS;
@@ -248,6 +245,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>
     /// When a distance that shrinks at a rate reaches 0: now if it is below 0 already, never if it does not shrink.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double CrossingS(double distance, double closingPerS) =>
         distance < 0 ? _s.NowS : closingPerS > 0 ? _s.NowS + (distance / closingPerS) : double.PositiveInfinity;
 }

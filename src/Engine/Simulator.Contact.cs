@@ -4,14 +4,18 @@ namespace WalSweep.Engine;
 
 // docs/model.md §8: how a replica that is out of step is found, made known, and given an order. Periodic times are
 // computed here when they are needed.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
     /// Whether a restarted process can be unknown at its new address. The compiler knows the answer for each version.
     /// </summary>
-    private static bool MayHaveStaleAddress =>
-        TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: true)) == RejoinRoute.AddressRefresh
-        || TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.AddressRefresh;
+    private static bool MayHaveStaleAddress
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get =>
+            TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: true)) == RejoinRoute.AddressRefresh
+            || TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.AddressRefresh;
+    }
 
     /// <summary>
     /// Whether a rebuild order carries the address. The control plane knows every address, an orchestrator has to be
@@ -35,7 +39,7 @@ internal partial struct Simulator<TProtocol, TObserver>
                 SetDue(node, replica.HoldOverAtS, EventOrder.TimerRank(EventKind.HoldOver, node));
             }
 
-            if (replica.AppliesPerS < HeadRatePerS)
+            if (IsTooSlow(in replica))
             {
                 SetDue(node, _s.NowS, EventOrder.DataRank(EventKind.TooSlow, node));
             }
@@ -43,7 +47,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             return;
         }
 
-        if (node == _s.Primary)
+        if (IsPrimary(node))
         {
             SchedulePrimary();
             return;
@@ -114,7 +118,11 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>Whether clients write enough for replicas to be probed.</summary>
-    private bool Probes => _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS;
+    private bool Probes
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => !TScope.Everything || _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS;
+    }
 
     /// <summary>
     /// When a replica without a session is next probed, made known or given an order, and which of these.
@@ -166,6 +174,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         ? double.PositiveInfinity
         : Periodic.FirstAtOrAfter(_s.Parameters.ControlPhaseS, _s.Parameters.ControlCycleS, Ordered.Max(fromS, _s.ControlPlaneSinceS));
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double CycleOrderS(in Replica replica)
     {
         var fromS = Ordered.Max(replica.NotBeforeS, replica.ReachableSinceS + _s.Parameters.HeartbeatDelayS);
@@ -192,6 +201,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>Counts the probes that went to an old address, once that is over.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void CountStaleProbes(int node, ref Replica replica)
     {
         if (replica.State == ReplicaState.Lagging && Probes && replica.Reachable && !replica.Known && replica.Route == RejoinRoute.AddressRefresh)
@@ -206,6 +216,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void CloseStaleProbes(int node, ref Replica replica, double untilS)
     {
         var probes = Periodic.CountTicks(replica.AnchorS, _s.Parameters.ReconnectIntervalS, replica.StaleSinceS, untilS);
@@ -219,6 +230,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>The restarted process registers. Its old session is over, and a handshake begins at once.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void Register(int node, ref Replica replica)
     {
         replica.Known = true;
@@ -226,7 +238,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         if (replica.State is ReplicaState.InSync or ReplicaState.PromotionHold)
         {
             var wasInSync = replica.State == ReplicaState.InSync;
-            if (_s.Committing)
+            if (CommitsCanRest && Committing)
             {
                 // It leaves so soon that others may not yet have acknowledged what it has, but the commit does not go back.
                 NoteCommit();
@@ -249,7 +261,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private bool AnyDegraded()
     {
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             if (ReplicaAt(node).State == ReplicaState.Degraded)
             {

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §12 and §13: who becomes primary, and how everybody joins a new term.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     [InlineArray(ScenarioParameters.MaxReplicas)]
     private struct Reports
@@ -22,7 +22,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (node != _s.Primary && replica.Heard && replica.State != ReplicaState.Failed)
+            if (!IsPrimary(node) && replica.Heard && replica.State != ReplicaState.Failed)
             {
                 all[count++] = ReportOf(node, in replica);
             }
@@ -40,7 +40,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         {
             _s.NobodyEligible = true;
             _s.AskFromS = double.PositiveInfinity;
-            Note(_s.Primary, Cause.NoEligibleCandidate);
+            Note(Primary, Cause.NoEligibleCandidate);
         }
         else if (chosen >= count)
         {
@@ -62,9 +62,9 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// </summary>
     private CandidateReport ReportOf(int node, in Replica replica)
     {
-        var held = replica.Live ? HeadAt(replica.SentByS(_s.NowS, _s.Parameters.LatencyS)) : replica.IsRebuild ? replica.SessionStart : replica.Position.At(_s.NowS);
+        var held = replica.Live ? HeadAt(SentByS(in replica, _s.NowS)) : replica.IsRebuild ? replica.SessionStart : replica.Position.At(_s.NowS);
         var isValid = replica.DiskValid && !replica.IsRebuild;
-        var durableLsn = _s.TermCount > 1 && isValid ? Ordered.Max(Math.Floor(held), LastLsnOf(node)) : Math.Floor(held);
+        var durableLsn = IsLaterTerm && isValid ? Ordered.Max(Math.Floor(held), LastLsnOf(node)) : Math.Floor(held);
         return new CandidateReport
         {
             Node = node,
@@ -86,12 +86,12 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private void Promote(int promoted, double startLsn)
     {
-        if (_s.Committing)
+        if (Committing)
         {
             NoteCommit();
         }
 
-        var old = _s.Primary;
+        var old = Primary;
         var lostSinceS = _s.LostSinceS;
         var followers = FollowersOfStalePrimary(promoted);
         CutOffEverybody();
@@ -101,7 +101,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         ref var primary = ref ReplicaAt(promoted);
         TakeOver(promoted, ref primary);
         BeginTerm(startLsn, newEpoch: true);
-        var keptFromLsn = _s.Committing ? startLsn - _s.AlwaysKept : Ordered.Min(startLsn - _s.AlwaysKept, _s.CommittedLsn);
+        var keptFromLsn = Committing ? startLsn - _s.AlwaysKept : Ordered.Min(startLsn - _s.AlwaysKept, _s.CommittedLsn);
         _s.TailFloor = Ordered.Min(startLsn, Ordered.Max(keptFromLsn, primary.BaseLsn));
         if (_s.FirstStreamEndedS >= lostSinceS)
         {
@@ -154,7 +154,6 @@ internal partial struct Simulator<TProtocol, TObserver>
         primary.Set(Hindrances.PrimaryGone, on: true);
         _s.Primary = node;
         _s.FirstNode = 0;
-        _s.NodesFromFirst = _s.ReplicaCount + 1;
         DueOf(node).AtS = double.PositiveInfinity;
         _s.LostSinceS = double.PositiveInfinity;
         _s.HeardSinceS = _s.NowS;
@@ -181,34 +180,34 @@ internal partial struct Simulator<TProtocol, TObserver>
             return;
         }
 
-        ref var primary = ref ReplicaAt(_s.Primary);
+        ref var primary = ref ReplicaAt(Primary);
         var startLsn = primary.Position.Value;
         AddUpPins();
         StartContents();
-        AcknowledgeContent(_s.Primary, _s.TermCount - 1, _s.CommittedLsn);
-        _s.TailFloor = Ordered.Min(_s.TailEntries, startLsn);
+        AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
+        _s.TailFloor = Ordered.Min(TailEntries, startLsn);
         BeginTerm(startLsn, TProtocol.StartsEpochOnRestart);
         if (!primary.Is(Hindrances.LinkDown))
         {
             RegainReach();
         }
 
-        JoinTerm(except: _s.Primary);
+        JoinTerm(except: Primary);
     }
 
     /// <summary>From now on the primary writes entries after a given one.</summary>
     private void BeginTerm(double startLsn, bool newEpoch)
     {
         _s.Epoch += newEpoch ? 1 : 0;
-        ReplicaAt(_s.Primary).Epoch = _s.Epoch;
-        ExcludeAllBut(in _s.Contents[_s.Primary]);
+        ReplicaAt(Primary).Epoch = _s.Epoch;
+        ExcludeAllBut(in _s.Contents[Primary]);
         _s.CommittedLsn = Ordered.Min(_s.CommittedLsn, startLsn);
         _s.Terms[_s.TermCount] = Term.Begin(startLsn, _s.Epoch, _s.CommittedLsn);
-        if (_s.Contents[_s.Primary].Count == 0)
+        if (_s.Contents[Primary].Count == 0)
         {
             // Nothing on the disk was valid. The missing entries are marked by the new term.
-            _s.Contents[_s.Primary].Add(_s.TermCount, startLsn);
-            ReplicaAt(_s.Primary).DiskValid = true;
+            _s.Contents[Primary].Add(_s.TermCount, startLsn);
+            ReplicaAt(Primary).DiskValid = true;
         }
 
         _s.TermCount++;
@@ -231,7 +230,9 @@ internal partial struct Simulator<TProtocol, TObserver>
         KeepUncommitted();
         Admit();
         _s.ContactMatters = true;
-        _s.Dirty |= AllReplicas | (1 << _s.Primary) | _volumeDirty | _commitDirty;
+        _s.VolumeDirty = true;
+        _s.CommitDirty = true;
+        Touch(AllReplicas | (1 << Primary));
     }
 
     private void JoinTerm(int except)
@@ -239,7 +240,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         JudgeBestAgain();
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
-            if (node != _s.Primary && node != except)
+            if (!IsPrimary(node) && node != except)
             {
                 Join(node, ref ReplicaAt(node));
             }

@@ -3,20 +3,22 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §4 and §9: what faults do, to the stream of a live replica above all.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void ApplyFault(in Fault fault)
     {
         if (fault.NamesNode)
         {
-            _s.Dirty |= 1 << fault.Node;
-            if (fault.Node == _s.Primary || _s.ContactMatters)
+            var node = AsConstant(fault.Node);
+            Touch(Only(node));
+            if (IsPrimary(node) || (TScope.Everything && _s.ContactMatters))
             {
-                ApplyFaultInFailover(in fault, ref ReplicaAt(fault.Node));
+                ApplyFaultInFailover(in fault, ref ReplicaAt(node));
                 return;
             }
 
-            ApplyNodeFault(in fault, ref ReplicaAt(fault.Node));
+            ApplyNodeFault(in fault, ref ReplicaAt(node));
             return;
         }
 
@@ -29,12 +31,14 @@ internal partial struct Simulator<TProtocol, TObserver>
                 return;
             case FaultKind.ControlPlaneDown:
                 _s.ControlPlaneDown = true;
-                _s.Dirty |= AllReplicas | (1 << _s.Primary);
+                Touch(AllReplicas);
+                TouchPrimary();
                 return;
             case FaultKind.ControlPlaneUp:
                 _s.ControlPlaneDown = false;
                 _s.ControlPlaneSinceS = _s.NowS;
-                _s.Dirty |= AllReplicas | (1 << _s.Primary);
+                Touch(AllReplicas);
+                TouchPrimary();
                 return;
             case FaultKind.PayloadLoss:
                 LosePayloads();
@@ -49,9 +53,10 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ApplyNodeFault(in Fault fault, ref Replica replica)
     {
-        var node = fault.Node;
+        var node = AsConstant(fault.Node);
         switch (fault.Kind)
         {
             case FaultKind.LinkDown:
@@ -156,7 +161,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
         // An acknowledgement on its way back is late if one way is slow. Otherwise the first thing sent from now on is
         // late twice, if the spike lasts.
-        _s.Dirty |= replica.State == ReplicaState.InSync ? _commitDirty : 0;
+        _s.CommitDirty |= replica.State == ReplicaState.InSync;
         replica.SecondWayDecides = _s.RoundTripS + extraS <= _s.Parameters.BarrierTimeoutS;
         ExpectOverdue(ref replica, replica.SecondWayDecides ? _s.NowS : _s.NowS - _s.Parameters.LatencyS - _s.Parameters.FsyncS);
     }
@@ -168,7 +173,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             && _s.NowS <= replica.SpikeStartS + _s.Parameters.LatencyS + replica.ExtraS + _s.Parameters.FsyncS)
         {
             ExpectNothing(ref replica);
-            _s.Dirty |= replica.State == ReplicaState.InSync ? _commitDirty : 0;
+            _s.CommitDirty |= replica.State == ReplicaState.InSync;
         }
 
         if (replica.Is(Hindrances.Slow))
@@ -202,7 +207,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         var receivedByS = isCrash ? _s.NowS - _s.Parameters.FsyncS : _s.NowS;
         if (replica.Live)
         {
-            BreakStream(node, ref replica, Math.Floor(HeadAt(replica.SentByS(receivedByS, _s.Parameters.LatencyS))), isCrash ? double.NegativeInfinity : _s.NowS);
+            BreakStream(node, ref replica, Math.Floor(HeadAt(SentByS(in replica, receivedByS))), isCrash ? double.NegativeInfinity : _s.NowS);
             return;
         }
 
@@ -212,7 +217,7 @@ internal partial struct Simulator<TProtocol, TObserver>
                 // It crashed before it had made durable what it had received when the link went down. A hold then
                 // reaches further back, if the device has room for that.
                 AddUpPins();
-                var sentS = Ordered.Min(replica.SentByS(receivedByS, _s.Parameters.LatencyS), replica.SentByS(replica.BrokenAtS, _s.Parameters.LatencyS));
+                var sentS = Ordered.Min(SentByS(in replica, receivedByS), SentByS(in replica, replica.BrokenAtS));
                 var position = Ordered.Min(replica.Position.Value, Math.Floor(HeadAt(sentS)));
                 if (_s.HeadEntries - position > _s.CapacityEntries)
                 {
@@ -222,12 +227,12 @@ internal partial struct Simulator<TProtocol, TObserver>
                 replica.Position = Motion.Still(position, _s.NowS);
                 replica.MissesFromLsn = Ordered.Min(replica.MissesFromLsn, position);
                 _s.TailFloor = replica.Pinned ? Ordered.Min(_s.TailFloor, replica.Position.Value) : _s.TailFloor;
-                if (_s.TermCount > 1)
+                if (IsLaterTerm)
                 {
                     _s.Contents[node].Truncate(Ordered.Max(position, _s.Contents[node].HeldLsn));
                 }
 
-                _s.Dirty |= _volumeDirty;
+                _s.VolumeDirty = true;
                 break;
             case SessionStage.Handshake:
                 EndStage(ref replica);
@@ -259,7 +264,11 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void StopStream(int node, ref Replica replica, double position, double acknowledgedSentS, double linkBrokenAtS)
     {
         SetLive(node, ref replica, live: false);
-        replica.AcknowledgedLsn = Math.Floor(HeadAt(acknowledgedSentS));
+        if (CommitsCanRest)
+        {
+            replica.AcknowledgedLsn = Math.Floor(HeadAt(acknowledgedSentS));
+        }
+
         Unpin(node, ref replica);
         replica.Position = Motion.Still(position, _s.NowS);
         replica.BrokenAtS = linkBrokenAtS;
@@ -322,9 +331,11 @@ internal partial struct Simulator<TProtocol, TObserver>
         return treatment;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ContactView ViewContact(in Replica replica) => new(Answers: replica.Reachable && replica.Known);
 
     /// <summary>An acknowledgement is overdue, so the replica leaves step.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void LeaveStep(int node, ref Replica replica)
     {
         ExpectNothing(ref replica);
@@ -334,7 +345,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         if (replica.Live)
         {
             // It is slow but alive, and its position is what has arrived so far.
-            StopStream(node, ref replica, Math.Floor(HeadAt(replica.SentByS(_s.NowS, _s.Parameters.LatencyS))), AcknowledgedSentS(in replica), double.NegativeInfinity);
+            StopStream(node, ref replica, Math.Floor(HeadAt(SentByS(in replica, _s.NowS))), AcknowledgedSentS(in replica), double.NegativeInfinity);
         }
 
         Enter(node, ref replica, excluded ? ReplicaState.Degraded : ReplicaState.Lagging, excluded ? Cause.DegradedExcluded : Cause.AcknowledgementOverdue);

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §11: episodes, the first recovery, and the best one in its place.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     private bool IsFirstRecovery(int node) => node == _s.FirstReplica && !_s.FirstIsOver;
 
@@ -120,7 +120,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     /// <summary>Whether the imagined catch-up has valid data to start from, and the history to go on with.</summary>
     private bool CouldCatchUp(in Replica replica, double gapEntries) =>
-        replica.DiskValid && (gapEntries <= _s.KeepEntries || replica.Position.Value >= Math.Floor(_s.TailEntries));
+        replica.DiskValid && (gapEntries <= _s.KeepEntries || replica.Position.Value >= Math.Floor(TailEntries));
 
     /// <summary>
     /// Judges the imagined catch-up again: a new term's head may be further back, or its WAL reach further.
@@ -141,7 +141,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void JudgeBestByCommit()
     {
-        if (_s.Best.Open && !_s.Committing)
+        if (_s.Best.Open && !Committing)
         {
             ref var first = ref ReplicaAt(_s.FirstReplica);
             _s.Best.AllowCatchUp(first.DiskValid && first.Position.Value >= UncommittedFromLsn());

@@ -5,11 +5,11 @@ namespace WalSweep.Engine;
 
 // docs/model.md §14: what each node's log holds, and whether what was acknowledged is still there. In the first term
 // all logs hold entries of that term, so nothing is recorded.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     private void StartContents()
     {
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
             return;
         }
@@ -19,7 +19,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         {
             ref var replica = ref ReplicaAt(node);
             _s.Contents[node].Clear();
-            if (replica.DiskValid && (node != _s.Primary || !(_s.Serves || _s.Fenced)))
+            if (replica.DiskValid && (!IsPrimary(node) || !(Serves || _s.Fenced)))
             {
                 _s.Contents[node].Add(term: 0, Math.Floor(replica.Position.Value));
             }
@@ -29,9 +29,9 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>The primary's log as it is now.</summary>
     private void ExtendPrimary()
     {
-        if (_s.Serves || _s.Fenced)
+        if (Serves || _s.Fenced)
         {
-            _s.Contents[_s.Primary].Add(_s.TermCount - 1, Math.Floor(_s.HeadEntries));
+            _s.Contents[Primary].Add(_s.TermCount - 1, Math.Floor(_s.HeadEntries));
         }
     }
 
@@ -39,7 +39,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void FollowPrimary(int node, double lastLsn)
     {
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
             FollowContent(node, lastLsn);
         }
@@ -52,7 +52,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         _s.JoinStaleStreams(node, ref _s.Contents[node]);
         ExtendPrimary();
         _s.Contents[node].HeldLsn = _s.Contents[node].LastLsn;
-        _s.Contents[node].Follow(in _s.Contents[_s.Primary], lastLsn);
+        _s.Contents[node].Follow(in _s.Contents[Primary], lastLsn);
     }
 
     /// <summary>
@@ -62,14 +62,14 @@ internal partial struct Simulator<TProtocol, TObserver>
     private double WholePosition(int node, in Replica replica)
     {
         var position = replica.Position.At(_s.NowS);
-        return _s.TermCount == 1 || replica.Stage is SessionStage.Chase or SessionStage.Round or SessionStage.FinalBarrier ? position : Ordered.Min(position, AgreesUpTo(node));
+        return !IsLaterTerm || replica.Stage is SessionStage.Chase or SessionStage.Round or SessionStage.FinalBarrier ? position : Ordered.Min(position, AgreesUpTo(node));
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private double AgreesUpTo(int node)
     {
         ExtendPrimary();
-        return _s.Contents[node].AgreesUpTo(in _s.Contents[_s.Primary]);
+        return _s.Contents[node].AgreesUpTo(in _s.Contents[Primary]);
     }
 
     /// <summary>Nothing on the disk is valid any more, and the position is only a claim.</summary>
@@ -78,7 +78,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         replica.DiskValid = false;
         replica.BaseLsn = replica.Position.Value;
         replica.Hollow = default;
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
             _s.Contents[node].Clear();
         }
@@ -88,7 +88,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void TakeBase(int node, ref Replica replica)
     {
         replica.DiskValid = true;
-        replica.Hollow = ReplicaAt(_s.Primary).Hollow;
+        replica.Hollow = ReplicaAt(Primary).Hollow;
         FollowPrimary(node, replica.Position.Value);
     }
 
@@ -102,7 +102,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         ExtendPrimary();
         ref var content = ref _s.Contents[node];
-        ref var primary = ref _s.Contents[_s.Primary];
+        ref var primary = ref _s.Contents[Primary];
         if (TProtocol.TruncatesDivergentTail)
         {
             var divergesAfterLsn = content.AgreesUpTo(in primary);
@@ -135,9 +135,9 @@ internal partial struct Simulator<TProtocol, TObserver>
         {
             // Setting a pin back does not bring back WAL.
             AddUpPins();
-            _s.TailFloor = _s.TailEntries;
+            _s.TailFloor = TailEntries;
             replica.Position = Motion.Still(lsn, _s.NowS);
-            _s.Dirty |= _volumeDirty;
+            _s.VolumeDirty = true;
         }
 
         replica.PossiblyCommittedLsn = Ordered.Min(replica.PossiblyCommittedLsn, lsn);
@@ -190,26 +190,26 @@ internal partial struct Simulator<TProtocol, TObserver>
         for (var number = 0; number < _s.TermCount; number++)
         {
             ref var term = ref _s.Terms[number];
-            var served = _s.Serves ? OwnEntriesOf(_s.Primary, number) : default;
+            var served = Serves ? OwnEntriesOf(Primary, number) : default;
             var held = served;
             var inStep = default(Stretches);
             inStep.Add(served);
             for (var node = 0; node <= _s.ReplicaCount; node++)
             {
                 var entries = OwnEntriesOf(node, number);
-                held = _s.Serves ? held : held.HullWith(entries);
+                held = Serves ? held : held.HullWith(entries);
                 if (ReplicaAt(node).State == ReplicaState.InSync)
                 {
                     inStep.Add(entries);
                 }
             }
 
-            _s.Outcome.LostEntries += term.AcknowledgedOutside(held, _s.Serves ? CountedAfterLsn(in _s.Contents[_s.Primary], in term, _s.HeadEntries) : number == 0 ? 0 : term.StartLsn);
+            _s.Outcome.LostEntries += term.AcknowledgedOutside(held, Serves ? CountedAfterLsn(in _s.Contents[Primary], in term, _s.HeadEntries) : number == 0 ? 0 : term.StartLsn);
             _s.Outcome.LeakedEntries += inStep.EntriesOutside(term.ExcludedUpToLsn, term.ExcludedAfterLsn);
         }
 
-        var hollow = ReplicaAt(_s.Primary).Hollow;
-        if (_s.Serves && hollow.Entries > 0)
+        var hollow = ReplicaAt(Primary).Hollow;
+        if (Serves && hollow.Entries > 0)
         {
             _s.Outcome.LostEntries += Math.Floor(_s.Parameters.ExtentFraction * new Stretch(hollow.AfterLsn, Ordered.Min(hollow.LastLsn, _s.CommittedLsn)).Entries);
         }
@@ -226,25 +226,25 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private void CloseTerms()
     {
-        if (_s.Committing)
+        if (Committing)
         {
             NoteCommit();
         }
 
-        for (var nodes = _s.StaleNodes; nodes != 0; nodes &= nodes - 1)
+        for (var nodes = StaleNodes; nodes != 0; nodes &= nodes - 1)
         {
             var node = BitOperations.TrailingZeroCount(nodes);
             EndStalePrimary(node, Math.Floor(_s.Stale[node].HeadAt(_s.NowS)));
         }
 
         ExtendPrimary();
-        AcknowledgeContent(_s.Primary, _s.TermCount - 1, _s.CommittedLsn);
+        AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (node != _s.Primary && replica.DiskValid && (replica.Live || replica.State is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild))
+            if (!IsPrimary(node) && replica.DiskValid && (replica.Live || replica.State is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild))
             {
-                FollowPrimary(node, Math.Floor(replica.Live ? HeadAt(replica.SentByS(_s.NowS, _s.Parameters.LatencyS)) : replica.Position.Value));
+                FollowPrimary(node, Math.Floor(replica.Live ? HeadAt(SentByS(in replica, _s.NowS)) : replica.Position.Value));
             }
         }
     }

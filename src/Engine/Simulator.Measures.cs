@@ -1,11 +1,12 @@
-using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
 // docs/model.md §11: what is measured.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>Closes the time spent in the state a replica is in.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void CloseState(ref Replica replica)
     {
         var spentS = _s.NowS - replica.StateSinceS;
@@ -24,18 +25,19 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// Adds up what pins keep beyond what is always kept, and finds the most that is kept. Called before a pin, its
     /// motion or the head changes. Until then each lag is a line, so the highest of them can be integrated exactly.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void AddUpPins()
     {
-        var lengthS = _s.NowS - _s.PinnedUntilS;
-        if (_s.PinnedNodes != 0 && lengthS > 0)
+        if (_s.PinnedNodes != 0 && _s.NowS > _s.PinnedUntilS)
         {
-            AddUpPins(lengthS);
+            AddUpPinsOver(_s.NowS - _s.PinnedUntilS);
         }
 
         _s.PinnedUntilS = _s.NowS;
     }
 
-    private void AddUpPins(double lengthS)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void AddUpPinsOver(double lengthS)
     {
         var pinned = _s.PinnedNodes;
         if (IsCommitPinned && _s.HeadEntries - ReplicaAt(Replicas.Commit).Position.Value <= _s.AlwaysKept)
@@ -44,11 +46,11 @@ internal partial struct Simulator<TProtocol, TObserver>
             pinned = PinnedReplicas;
         }
 
-        if ((pinned & (pinned - 1)) == 0)
+        if (RestOf(pinned) == 0)
         {
             if (pinned != 0)
             {
-                AddUpPin(in ReplicaAt(BitOperations.TrailingZeroCount(pinned)), lengthS);
+                AddUpPin(in ReplicaAt(FirstOf(pinned)), lengthS);
             }
         }
         else if (!AddUpFurthest(pinned, lengthS))
@@ -61,9 +63,9 @@ internal partial struct Simulator<TProtocol, TObserver>
     private bool AddUpFurthest(int pinned, double lengthS)
     {
         var (excess, excessAfter) = (0.0, 0.0);
-        for (; pinned != 0; pinned &= pinned - 1)
+        for (; pinned != 0; pinned = RestOf(pinned))
         {
-            var (other, growsPerS) = ExcessOf(in ReplicaAt(BitOperations.TrailingZeroCount(pinned)));
+            var (other, growsPerS) = ExcessOf(in ReplicaAt(FirstOf(pinned)));
             var otherAfter = other + (growsPerS * lengthS);
             if (other >= excess && otherAfter >= excessAfter)
             {
@@ -80,6 +82,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>With one pin there is one line.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void AddUpPin(in Replica replica, double lengthS)
     {
         var (excess, growsPerS) = ExcessOf(in replica);
@@ -98,12 +101,14 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void AddExcess(double excess, double excessAfter, double lengthS)
     {
         _s.PinnedEntryS += (excess + excessAfter) * lengthS * 0.5;
         _s.PeakEntries = Ordered.Max(_s.PeakEntries, _s.AlwaysKept + Ordered.Max(excess, excessAfter));
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void WalkPins(double lengthS)
     {
         var atS = 0.0;
@@ -121,9 +126,9 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         var highest = 0.0;
         var growsPerS = 0.0;
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
         {
-            ref var replica = ref ReplicaAt(BitOperations.TrailingZeroCount(pinned));
+            ref var replica = ref ReplicaAt(FirstOf(pinned));
             var (excess, rate) = ExcessOf(in replica, inS);
             if (excess > highest || (excess == highest && rate > growsPerS))
             {
@@ -142,9 +147,9 @@ internal partial struct Simulator<TProtocol, TObserver>
             untilS = Earlier(atS, untilS, excess / -growsPerS);
         }
 
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
         {
-            ref var replica = ref ReplicaAt(BitOperations.TrailingZeroCount(pinned));
+            ref var replica = ref ReplicaAt(FirstOf(pinned));
             var (other, otherPerS) = ExcessOf(in replica, atS);
             if (otherPerS > growsPerS && other + (otherPerS * (untilS - atS)) > excess + (growsPerS * (untilS - atS)))
             {
@@ -158,52 +163,41 @@ internal partial struct Simulator<TProtocol, TObserver>
     // A change too near to move the time is skipped, so that the walk always advances.
     private static double Earlier(double atS, double untilS, double inS) => atS + inS > atS ? Ordered.Min(untilS, atS + inS) : untilS;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private (double Excess, double GrowsPerS) ExcessOf(in Replica replica, double inS)
     {
         var (excess, growsPerS) = ExcessOf(in replica);
         return (excess + (growsPerS * inS), growsPerS);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private (double Excess, double GrowsPerS) ExcessOf(in Replica replica)
     {
         var lag = _s.HeadMotion.At(_s.PinnedUntilS) - replica.Position.At(_s.PinnedUntilS);
         return (lag - _s.AlwaysKept, HeadRatePerS - replica.Position.RatePerS);
     }
 
-    /// <summary>How long, within a time from now on, fewer nodes than promised hold everything acknowledged.</summary>
+    /// <summary>How long, within a time in which commits rest, fewer nodes than promised hold everything acknowledged.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private double ExposedSeconds(double lengthS)
     {
         var missing = _s.PromisedCopies - _s.Live - 1;
-        if (_s.Committing)
-        {
-            return lengthS;
-        }
 
         // The commit stands still, so each further replica holds all of it from some moment on. The missing-th of these
-        // moments ends the exposure.
-        var exposedS = lengthS;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        // moments ends the exposure. They are ranked with a minus, so that the earliest comes first.
+        var moments = new Ranking();
+        for (var node = FirstNode; node <= LastNode; node++)
         {
-            var heldAfterS = HoldsCommittedAfterS(node, in ReplicaAt(node));
-            var earlier = 0;
-            for (var other = _s.FirstNode; other <= _s.ReplicaCount; other++)
-            {
-                var otherAfterS = HoldsCommittedAfterS(other, in ReplicaAt(other));
-                earlier += otherAfterS < heldAfterS || (otherAfterS == heldAfterS && other < node) ? 1 : 0;
-            }
-
-            if (earlier == missing - 1)
-            {
-                exposedS = Ordered.Min(lengthS, heldAfterS);
-            }
+            moments.Include(-HoldsCommittedAfterS(node, in ReplicaAt(node)));
         }
 
-        return exposedS;
+        return Ordered.Min(lengthS, -moments.NthLargest(missing));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double HoldsCommittedAfterS(int node, in Replica replica)
     {
-        if (replica.Live || !replica.DiskValid || replica.State == ReplicaState.Primary || replica.WholeUpToLsn < double.PositiveInfinity)
+        if (replica.Live || !replica.DiskValid || (TScope.Everything && (replica.State == ReplicaState.Primary || replica.WholeUpToLsn < double.PositiveInfinity)))
         {
             return double.PositiveInfinity;
         }
@@ -214,7 +208,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private void Finish()
     {
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             CloseState(ref replica);
@@ -231,12 +225,12 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
 
         AddUpPins();
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
             JudgeSafety();
         }
 
-        _s.Outcome.UnavailableS += _s.Serves ? 0 : _s.NowS - _s.UnservedSinceS;
+        _s.Outcome.UnavailableS += Serves ? 0 : _s.NowS - _s.UnservedSinceS;
         ref var outcome = ref _s.Outcome;
         FollowBest(_s.Parameters.HorizonS);
         outcome.EndS = _s.NowS;
@@ -251,8 +245,10 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>What a version that keeps a recent window for all keeps beyond the checkpoint window, over the trial.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double WindowEntryS() => Reserves ? (_s.AlwaysKept - (_s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes)) * _s.NowS : 0;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private RecoveryPath FirstPath()
     {
         if (_s.FirstCaughtUp)
@@ -267,7 +263,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private Cause FirstReason()
     {
-        if (!_s.Serves && _s.NobodyEligible && !_s.FirstIsOver && _s.Outcome.Ended != Ending.EventBudget
+        if (!Serves && _s.NobodyEligible && !_s.FirstIsOver && _s.Outcome.Ended != Ending.EventBudget
             && (_s.FirstReplica < 0 || ReplicaAt(_s.FirstReplica).State != ReplicaState.Failed))
         {
             return Cause.NoEligibleCandidate;
@@ -292,7 +288,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             ReplicaState.NeedsRebuild or ReplicaState.Degraded when !double.IsNaN(replica.RefusedAtS) => Cause.ReservationRefused,
             ReplicaState.NeedsRebuild or ReplicaState.Degraded => replica.Reachable ? Cause.WaitingControlPlane : Cause.Horizon,
             ReplicaState.Lagging when replica.Reachable && !replica.Known => replica.Route == RejoinRoute.AddressRefresh ? Cause.StaleAddress : Cause.WaitingControlPlane,
-            _ => _s.Full ? Cause.WalFull : Cause.Horizon,
+            _ => DeviceIsFull ? Cause.WalFull : Cause.Horizon,
         };
     }
 }

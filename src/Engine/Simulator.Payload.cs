@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §15 and §16: payloads outside the WAL, the base at hand, and what a trial may start with.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
     /// Payloads of entries up to the checkpoint are lost. Reservations keep theirs; other replays go on and do not
@@ -18,7 +18,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
 
         _s.PayloadMarkLsn = markLsn;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount && !Reserves; node++)
+        for (var node = FirstNode; node <= LastNode && !Reserves; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if ((replica.Stage == SessionStage.Copy && !StreamsBesideCopy) || IsReplaying(in replica))
@@ -36,9 +36,10 @@ internal partial struct Simulator<TProtocol, TObserver>
         replica.HollowSinceLsn = replica.Position.Value < _s.PayloadMarkLsn ? replica.Position.Value : double.PositiveInfinity;
 
     /// <summary>Ends the hollow stretch of a session at the replica's position.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void CloseHollow(ref Replica replica)
     {
-        if (replica.HollowSinceLsn < double.PositiveInfinity)
+        if (TScope.Everything && replica.HollowSinceLsn < double.PositiveInfinity)
         {
             replica.Hollow = replica.Hollow.HullWith(new(replica.HollowSinceLsn, Ordered.Min(_s.PayloadMarkLsn, Math.Floor(replica.Position.Value))));
             replica.HollowSinceLsn = double.PositiveInfinity;
@@ -55,8 +56,12 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>Whether the version ever refuses a rebuild. The compiler knows the answer.</summary>
-    private static bool MayRefuseRebuilds =>
-        !TProtocol.GrantsRebuild(new RebuildView(double.PositiveInfinity, ReservationEntries: 0, BaseIsVersionCorrect: false)).Granted;
+    private static bool MayRefuseRebuilds
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get =>
+            !TProtocol.GrantsRebuild(new RebuildView(double.PositiveInfinity, ReservationEntries: 0, BaseIsVersionCorrect: false)).Granted;
+    }
 
     /// <summary>
     /// Plans the next orders of refused rebuilds. The answer depends only on the offered rate and on the base, so this
@@ -65,13 +70,13 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void AskAllAgain()
     {
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if (replica.State == ReplicaState.NeedsRebuild && replica.NotBeforeS == double.PositiveInfinity)
             {
                 replica.NotBeforeS = Periodic.FirstTick(replica.RefusedAtS, _s.Parameters.RebuildBackoffS, _s.NowS, double.NegativeInfinity);
-                _s.Dirty |= 1 << node;
+                Touch(Only(node));
             }
         }
     }

@@ -3,13 +3,13 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §12: whether the primary serves and holds its lease, and what its faults do to everybody else.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BeginPrimary()
     {
         _s.Primary = 0;
         _s.FirstNode = 1;
-        _s.NodesFromFirst = _s.ReplicaCount;
         _s.Serves = true;
         _s.Fenced = _s.NobodyEligible = _s.ContactMatters = false;
         _s.PrimaryAtS = _s.LostSinceS = double.PositiveInfinity;
@@ -23,6 +23,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         DueOf(0).AtS = double.PositiveInfinity;
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void ApplyPrimary(EventKind kind)
     {
         switch (kind)
@@ -48,20 +49,20 @@ internal partial struct Simulator<TProtocol, TObserver>
         if (_s.LostSinceS < double.PositiveInfinity)
         {
             var expiresS = _s.LostSinceS + _s.Parameters.LeaseTimeoutS;
-            if (TProtocol.Fencing == FencingRule.AtLeaseExpiry && _s.Serves)
+            if (TProtocol.Fencing == FencingRule.AtLeaseExpiry && Serves)
             {
-                Consider(expiresS, EventOrder.TimerRank(EventKind.Fence, _s.Primary), ref atS, ref rank);
+                Consider(expiresS, EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
             }
 
             if (_s.AskFromS < double.PositiveInfinity)
             {
-                Consider(FirstCycleS(Ordered.Max(expiresS, _s.AskFromS)), EventOrder.TimerRank(EventKind.Failover, _s.Primary), ref atS, ref rank);
+                Consider(FirstCycleS(Ordered.Max(expiresS, _s.AskFromS)), EventOrder.TimerRank(EventKind.Failover, Primary), ref atS, ref rank);
             }
         }
-        else if (!_s.Serves && !_s.ControlPlaneDown)
+        else if (!Serves && !_s.ControlPlaneDown)
         {
             Consider(
-                Ordered.Max(_s.HeardSinceS + _s.Parameters.RegistrationDelayS, _s.ControlPlaneSinceS), EventOrder.TimerRank(EventKind.Resume, _s.Primary), ref atS, ref rank);
+                Ordered.Max(_s.HeardSinceS + _s.Parameters.RegistrationDelayS, _s.ControlPlaneSinceS), EventOrder.TimerRank(EventKind.Resume, Primary), ref atS, ref rank);
         }
 
         _s.PrimaryAtS = atS;
@@ -83,7 +84,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             case FaultKind.LinkUp:
                 primary.Set(Hindrances.LinkDown, on: false);
                 UpdateLease(in primary);
-                if (_s.Serves || _s.Fenced)
+                if (Serves || _s.Fenced)
                 {
                     RegainReach();
                 }
@@ -115,12 +116,12 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>The primary loses what is not yet durable, and nobody is left to miss an acknowledgement.</summary>
     private void CrashPrimary(ref Replica primary)
     {
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
             ExtendPrimary();
         }
 
-        if (_s.Serves || _s.Fenced)
+        if (Serves || _s.Fenced)
         {
             primary.Position = Motion.Still(Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)), _s.NowS);
         }
@@ -133,9 +134,9 @@ internal partial struct Simulator<TProtocol, TObserver>
             ExpectNothing(ref ReplicaAt(node));
         }
 
-        if (_s.TermCount > 1)
+        if (IsLaterTerm)
         {
-            _s.Contents[_s.Primary].Truncate(primary.Position.Value);
+            _s.Contents[Primary].Truncate(primary.Position.Value);
         }
 
         primary.Set(Hindrances.ProcessDown, on: true);
@@ -148,7 +149,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (node != _s.Primary && !replica.Is(Hindrances.PrimaryGone))
+            if (!IsPrimary(node) && !replica.Is(Hindrances.PrimaryGone))
             {
                 Break(node, ref replica, isCrash: false);
                 replica.Set(Hindrances.PrimaryGone, on: true);
@@ -156,7 +157,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             }
         }
 
-        _s.Dirty |= AllReplicas;
+        Touch(AllReplicas);
     }
 
     private void RegainReach()
@@ -164,24 +165,24 @@ internal partial struct Simulator<TProtocol, TObserver>
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (node != _s.Primary)
+            if (!IsPrimary(node))
             {
                 replica.Set(Hindrances.PrimaryGone, on: false);
                 BecomePresent(node, ref replica);
             }
         }
 
-        _s.Dirty |= AllReplicas;
+        Touch(AllReplicas);
     }
 
     private void CeaseServing()
     {
-        if (!_s.Serves)
+        if (!Serves)
         {
             return;
         }
 
-        if (_s.Committing)
+        if (Committing)
         {
             NoteCommit();
         }
@@ -194,16 +195,16 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private void Serve()
     {
-        if (_s.Serves)
+        if (Serves)
         {
             return;
         }
 
         _s.Serves = true;
         _s.Committing = _s.Parameters.Durability == Durability.BestEffort;
-        _s.Blocked &= !_s.Committing;
+        _s.Blocked &= !Committing;
         _s.Outcome.UnavailableS += _s.NowS - _s.UnservedSinceS;
-        _s.Dirty |= _commitDirty;
+        _s.CommitDirty = true;
         KeepUncommitted();
         TakeClients();
     }
@@ -211,8 +212,8 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>Offers the primary the clients' writes, without those that go to stale primaries.</summary>
     private void TakeClients()
     {
-        var offeredPerS = _s.Serves ? _s.ClientsPerS * (1 - _s.StaleFraction) : 0;
-        _s.Dirty |= _volumeDirty;
+        var offeredPerS = Serves ? _s.ClientsPerS * (1 - _s.StaleFraction) : 0;
+        _s.VolumeDirty = true;
         if (MayRefuseRebuilds && offeredPerS != _s.OfferedPerS)
         {
             AskAllAgain();
@@ -222,7 +223,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         if (_s.Parameters.ProbeFromRatePerS > 0)
         {
             // Probes may begin or end.
-            _s.Dirty |= AllReplicas;
+            Touch(AllReplicas);
         }
     }
 
@@ -232,7 +233,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void ApplyFaultInFailover(in Fault fault, ref Replica replica)
     {
-        if (fault.Node == _s.Primary)
+        if (IsPrimary(fault.Node))
         {
             ApplyPrimaryFault(in fault, ref replica);
         }
@@ -256,10 +257,10 @@ internal partial struct Simulator<TProtocol, TObserver>
         if (_s.LostSinceS < double.PositiveInfinity && _s.AskFromS == double.PositiveInfinity)
         {
             _s.AskFromS = _s.NowS;
-            _s.Dirty |= 1 << _s.Primary;
+            Touch(1 << Primary);
         }
 
-        if (node == _s.Primary)
+        if (IsPrimary(node))
         {
             UpdateLease(in replica);
         }

@@ -3,16 +3,18 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: how fast replicas replay, and what a protocol is asked when a rate changes.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>The remainder that the live stream carries: none for a replica that cannot follow it.</summary>
-    private double BarrierEntriesOf(in Replica replica) => replica.AppliesPerS < HeadRatePerS ? 0 : BarrierEntries(HeadRatePerS);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double BarrierEntriesOf(in Replica replica) => IsTooSlow(in replica) ? 0 : BarrierEntries(HeadRatePerS);
 
     /// <summary>The rate at which a replica replays, or would if it began now. In turn: its rate once it is its turn.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double ReplayPerS(in Replica replica) =>
-        TProtocol.RecoversInTurn ? Ordered.Min(_s.Parameters.CatchupRatePerS, replica.AppliesPerS)
+        TProtocol.RecoversInTurn ? AppliedPerS(in replica, _s.Parameters.CatchupRatePerS)
         : IsReplaying(in replica) ? replica.Position.RatePerS
-        : Ordered.Min(_s.Parameters.CatchupRatePerS / (_s.Replaying + 1), replica.AppliesPerS);
+        : AppliedPerS(in replica, ShareOf(_s.Parameters.CatchupRatePerS, _s.Replaying + 1));
 
     private void JoinReplay(ref Replica replica, SessionStage stage)
     {
@@ -30,32 +32,33 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void ShareReplay()
     {
         AddUpPins();
-        var rate = _s.Parameters.CatchupRatePerS / (TProtocol.RecoversInTurn ? 1 : _s.Replaying);
+        var rate = ShareOf(_s.Parameters.CatchupRatePerS, TProtocol.RecoversInTurn ? 1 : _s.Replaying);
         var turn = TProtocol.RecoversInTurn ? FirstInTurn() : -1;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if (IsReplaying(in replica))
             {
-                replica.Position.ChangeRate(_s.NowS, turn < 0 || turn == node ? Ordered.Min(rate, replica.AppliesPerS) : 0);
+                replica.Position.ChangeRate(_s.NowS, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
                 if (TProtocol.JudgesByGain)
                 {
                     TimeStalls(ref replica);
                 }
 
-                _s.Dirty |= _volumeDirty | (1 << node);
+                _s.VolumeDirty = true;
+                Touch(Only(node));
             }
         }
 
         // A replay without a pin of its own depends on the others' pins.
-        _s.Dirty |= (Holds || RollsRebuildTail) && _s.Replaying > 1 ? AllReplicas : 0;
+        Touch((Holds || RollsRebuildTail) && _s.Replaying > 1 ? AllReplicas : 0);
     }
 
     /// <summary>The replica whose turn it is to replay; −1 if none replays.</summary>
     private int FirstInTurn()
     {
         var first = -1;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             if (IsReplaying(in ReplicaAt(node)) && (first < 0 || GoesFirst(in ReplicaAt(node), in ReplicaAt(first))))
             {
@@ -71,13 +74,14 @@ internal partial struct Simulator<TProtocol, TObserver>
         one.AppliesPerS > other.AppliesPerS || (one.AppliesPerS == other.AppliesPerS && one.StateSinceS < other.StateSinceS);
 
     /// <summary>Whether a rate has changed since the protocol was asked how a replay goes on, if that matters to it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool MustAskAgain(in Replica replica) =>
         TProtocol.JudgesByGain && (replica.AskedHeadPerS != HeadRatePerS || replica.AskedReplayPerS != replica.Position.RatePerS);
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void AskAgain(int node, ref Replica replica)
     {
-        _s.Dirty |= 1 << node;
+        Touch(Only(node));
         var verdict = Judge(node, in replica, replica.Position.At(_s.NowS));
         if (verdict.Step == ReplayStep.ChaseHead)
         {

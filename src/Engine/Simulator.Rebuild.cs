@@ -1,10 +1,12 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 // docs/model.md §8: rebuilds, from the verdict that one is needed to the end of its copy.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>Whether live WAL flows to a replica while it is copied, so that none is kept for it.</summary>
-    private bool StreamsBesideCopy => _s.Parameters.RebuildTail == RebuildTail.Streamed;
+    private bool StreamsBesideCopy => TScope.Everything && _s.Parameters.RebuildTail == RebuildTail.Streamed;
 
     private void RequireRebuild(int node, ref Replica replica, Cause cause)
     {
@@ -15,8 +17,13 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>From a verdict to the earliest order.</summary>
-    private double PlanningS => TProtocol.OrdersRebuilds == RebuildOrders.Orchestrator ? _s.Parameters.PlanDelayS : 0;
+    private double PlanningS
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.OrdersRebuilds == RebuildOrders.Orchestrator ? _s.Parameters.PlanDelayS : 0;
+    }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void OrderRebuild(int node, ref Replica replica)
     {
         replica.Known = true;
@@ -71,25 +78,27 @@ internal partial struct Simulator<TProtocol, TObserver>
         replica.Copied = Motion.Still(0, _s.NowS);
         replica.Stage = SessionStage.Copy;
         _s.Copying++;
-        _s.Dirty |= TProtocol.RecoversInTurn ? AllReplicas : 0;
+        Touch(TProtocol.RecoversInTurn ? AllReplicas : 0);
         ShareCopy();
     }
 
     /// <summary>Gives every copy its share of the rebuild rate.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ShareCopy()
     {
-        var rate = _s.Parameters.RebuildRateBytesPerS / _s.Copying;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        var rate = ShareOf(_s.Parameters.RebuildRateBytesPerS, _s.Copying);
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if (replica.Stage == SessionStage.Copy)
             {
                 replica.Copied.ChangeRate(_s.NowS, rate);
-                _s.Dirty |= 1 << node;
+                Touch(Only(node));
             }
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void EndCopy(int node, ref Replica replica)
     {
         replica.Copied = Motion.Still(replica.CopyBytes, _s.NowS);
@@ -99,7 +108,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             return;
         }
 
-        if (!replica.Pinned && !StreamsBesideCopy && replica.Position.Value < Math.Floor(_s.TailEntries))
+        if (!replica.Pinned && !StreamsBesideCopy && replica.Position.Value < Math.Floor(TailEntries))
         {
             // The log has rolled on beyond the base (RebuildTail.Rolling).
             Abort(node, ref replica, Cause.HistoryLostMidway);
@@ -126,6 +135,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>An aborted rebuild counts as an attempt.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void AbortRebuild(int node, ref Replica replica, Cause cause)
     {
         replica.Attempts++;

@@ -1,10 +1,9 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
 // docs/model.md §7: writes are slowed down before the WAL device is full.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
     /// How far the WAL must fall below the mark before writes are at full speed again. Otherwise a log that is emptied
@@ -12,10 +11,14 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// </summary>
     private const double _easedShare = 0.875;
 
-    private bool MaySlowWrites => _s.SlowFromEntries < double.PositiveInfinity;
+    private bool MaySlowWrites
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.Everything && _s.SlowFromEntries < double.PositiveInfinity;
+    }
 
     /// <summary>What the device would take of the clients' writes, if it were not full.</summary>
-    private double WelcomePerS => _s.Slowed ? Ordered.Min(_s.OfferedPerS, _s.Parameters.WalSlowRatePerS) : _s.OfferedPerS;
+    private double WelcomePerS => TScope.Everything && _s.Slowed ? Ordered.Min(_s.OfferedPerS, _s.Parameters.WalSlowRatePerS) : _s.OfferedPerS;
 
     /// <summary>When a pin passes the mark, or, while writes are slowed down, when none is beyond it any more.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -25,9 +28,9 @@ internal partial struct Simulator<TProtocol, TObserver>
         var passedS = double.PositiveInfinity;
         var easedFromS = _s.NowS;
         var easedUntilS = double.PositiveInfinity;
-        for (var pinned = PinnedReplicas; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = PinnedReplicas; pinned != 0; pinned = RestOf(pinned))
         {
-            ref var replica = ref ReplicaAt(BitOperations.TrailingZeroCount(pinned));
+            ref var replica = ref ReplicaAt(FirstOf(pinned));
             var room = mark - (_s.HeadEntries - replica.Position.At(_s.NowS));
             var shrinksPerS = HeadRatePerS - replica.Position.RatePerS;
             passedS = Ordered.Min(passedS, CrossingS(room, shrinksPerS));

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §13: a primary that was replaced and does not know it.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
     /// The nodes that will go on acknowledging to the old primary after a promotion, if it still serves then.
@@ -17,11 +17,11 @@ internal partial struct Simulator<TProtocol, TObserver>
             ref var replica = ref ReplicaAt(node);
             if (node != promoted && replica.State == ReplicaState.InSync && replica.Live)
             {
-                followers |= 1 << node;
+                followers |= Only(node);
             }
         }
 
-        return TProtocol.Fencing == FencingRule.None && _s.Serves ? followers : 0;
+        return TProtocol.Fencing == FencingRule.None && Serves ? followers : 0;
     }
 
     /// <summary>The old primary does not know of its successor. If it still serves, it goes on writing.</summary>
@@ -35,17 +35,17 @@ internal partial struct Simulator<TProtocol, TObserver>
 
         old.Set(Hindrances.Replaced, on: true);
         old.BrokenAtS = double.NegativeInfinity;
-        if (_s.Serves || !old.Is(Hindrances.ProcessDown))
+        if (Serves || !old.Is(Hindrances.ProcessDown))
         {
             // If it has restarted but not resumed, it has only what was durable at its crash.
-            var lastLsn = _s.Serves || _s.Fenced ? Math.Floor(_s.HeadEntries) : old.Position.Value;
+            var lastLsn = Serves || _s.Fenced ? Math.Floor(_s.HeadEntries) : old.Position.Value;
             old.Position = Motion.Still(lastLsn, _s.NowS);
             _s.Contents[node].Add(_s.TermCount - 1, lastLsn);
         }
 
         old.PossiblyCommittedLsn = old.Position.Value;
         old.Epoch = _s.Epoch;
-        if (!_s.Serves)
+        if (!Serves)
         {
             AcknowledgeContent(node, _s.TermCount - 1, _s.CommittedLsn);
             return;
@@ -59,7 +59,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         stale.CommittedLsn = _s.CommittedLsn;
         stale.Followers = followers;
         stale.Acknowledges = true;
-        _s.StaleNodes |= 1 << node;
+        _s.StaleNodes |= Only(node);
         var goesOn = _s.Parameters.Durability == Durability.BestEffort
             || (TProtocol.Fencing == FencingRule.None && BitOperations.PopCount((uint)followers) >= AlwaysRequired);
         if (!goesOn)
@@ -74,7 +74,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void CountStaleClients()
     {
         var fraction = 0.0;
-        for (var nodes = _s.StaleNodes; nodes != 0; nodes &= nodes - 1)
+        for (var nodes = StaleNodes; nodes != 0; nodes &= nodes - 1)
         {
             fraction += _s.Stale[BitOperations.TrailingZeroCount(nodes)].Fraction;
         }
@@ -86,7 +86,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void MoveStalePrimaries()
     {
-        for (var nodes = _s.StaleNodes; nodes != 0; nodes &= nodes - 1)
+        for (var nodes = StaleNodes; nodes != 0; nodes &= nodes - 1)
         {
             ref var stale = ref _s.Stale[BitOperations.TrailingZeroCount(nodes)];
             stale.Head.ChangeRate(_s.NowS, _s.ClientsPerS * stale.Fraction);
@@ -99,7 +99,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BreakWithStalePrimaries(int node, bool isOwnCrash)
     {
-        if (_s.StaleNodes != 0)
+        if (StaleNodes != 0)
         {
             BreakWithThem(node, isOwnCrash);
         }
@@ -120,7 +120,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             }
         }
 
-        for (var nodes = _s.StaleNodes; nodes != 0; nodes &= nodes - 1)
+        for (var nodes = StaleNodes; nodes != 0; nodes &= nodes - 1)
         {
             ref var stale = ref _s.Stale[BitOperations.TrailingZeroCount(nodes)];
             if ((stale.Followers >> node & 1) != 0)
@@ -135,7 +135,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         _s.JoinStaleStreams(node, ref _s.Contents[node]);
         stale.CommittedLsn = _s.CommitOf(in stale);
-        stale.Followers &= ~(1 << node);
+        stale.Followers &= ~Only(node);
         if (stale.Acknowledges && BitOperations.PopCount((uint)stale.Followers) < AlwaysRequired)
         {
             stale.Acknowledges = false;
@@ -183,8 +183,8 @@ internal partial struct Simulator<TProtocol, TObserver>
         AcknowledgeContent(node, stale.Term, committedLsn);
         replica.Position = Motion.Still(lastLsn, _s.NowS);
         replica.PossiblyCommittedLsn = lastLsn;
-        _s.StaleNodes &= ~(1 << node);
-        _s.Dirty |= 1 << node;
+        _s.StaleNodes &= ~Only(node);
+        Touch(Only(node));
         CountStaleClients();
     }
 }

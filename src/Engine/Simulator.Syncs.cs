@@ -1,22 +1,28 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 // docs/model.md §6: live replicas that make WAL durable only now and then, and so keep it on the primary's device.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
-    private bool SyncsAtTimes => Holds && _s.Parameters.SyncIntervalS > 0;
+    private bool SyncsAtTimes
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.Everything && Holds && _s.Parameters.SyncIntervalS > 0;
+    }
 
     /// <summary>Keeps WAL for a live replica from what it has made durable now.</summary>
     private void PinSynced(int node, ref Replica replica)
     {
         Unpin(node, ref replica);
-        replica.Position = Motion.Still(Math.Floor(HeadAt(replica.SentByS(_s.NowS - _s.Parameters.FsyncS, _s.Parameters.LatencyS))), _s.NowS);
+        replica.Position = Motion.Still(Math.Floor(HeadAt(SentByS(in replica, _s.NowS - _s.Parameters.FsyncS))), _s.NowS);
         Pin(node, ref replica);
     }
 
     private void Sync()
     {
         _s.NextSyncS = Periodic.FirstTick(0, Ordered.Max(_s.Parameters.SyncIntervalS, _s.RoundTripS), _s.NowS, _s.NowS);
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
             if (replica.Live)

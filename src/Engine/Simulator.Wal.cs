@@ -1,29 +1,36 @@
-using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
 // docs/model.md §6 and §7: what WAL is kept, and what happens when it does not fit.
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     private static bool Reserves => TProtocol.Retention == RetentionRule.WindowAndReservations;
 
     private static bool Holds => TProtocol.Retention == RetentionRule.Holds;
 
     /// <summary>Whether a rebuild's WAL is kept only as far back as the retention.</summary>
-    private bool RollsRebuildTail => !Reserves && _s.Parameters.RebuildTail == RebuildTail.Rolling;
+    private bool RollsRebuildTail
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.Everything && !Reserves && _s.Parameters.RebuildTail == RebuildTail.Rolling;
+    }
+
+    private readonly double TailEntries => _s.TailIn<TScope>();
 
     private int PinnedReplicas => _s.PinnedNodes & ~(1 << Replicas.Commit);
 
     /// <summary>Keeps WAL from the replica's position on. Its position is set already.</summary>
     private void Pin(int node, ref Replica replica)
     {
-        _s.Dirty |= _volumeDirty | (1 << node);
+        _s.VolumeDirty = true;
+        Touch(Only(node));
         if (!replica.Pinned)
         {
             AddUpPins();
-            _s.TailFloor = Ordered.Min(_s.TailEntries, replica.Position.Value);
+            _s.TailFloor = Ordered.Min(TailEntries, replica.Position.Value);
             replica.Pinned = true;
-            _s.PinnedNodes |= 1 << node;
+            _s.PinnedNodes |= Only(node);
         }
     }
 
@@ -34,14 +41,16 @@ internal partial struct Simulator<TProtocol, TObserver>
         {
             // Replays without a pin of their own may depend on this one.
             AddUpPins();
-            _s.Dirty |= _volumeDirty | (Holds || RollsRebuildTail ? AllReplicas : 0);
-            _s.TailFloor = _s.TailEntries;
+            _s.VolumeDirty = true;
+            Touch(Holds || RollsRebuildTail ? AllReplicas : 0);
+            _s.TailFloor = TailEntries;
             replica.Pinned = false;
-            _s.PinnedNodes &= ~(1 << node);
+            _s.PinnedNodes &= ~Only(node);
             _s.FullHolder = _s.FullHolder == node ? -1 : _s.FullHolder;
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void ReachPinLimit(int node, ref Replica replica)
     {
         if (Reserves)
@@ -54,6 +63,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void ExpirePin(int node, ref Replica replica)
     {
         if (Holds)
@@ -67,6 +77,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>When the replica's pin reaches its limit, or, where a replay goes on without one, when its history is lost.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double LimitS(in Replica replica, out EventKind kind)
     {
         kind = EventKind.PinLimit;
@@ -88,6 +99,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         return double.PositiveInfinity;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double PinLimitEntries(in Replica replica)
     {
         if (Reserves)
@@ -102,15 +114,16 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>
     /// The first time at which neither the window nor another pin keeps what the replica replays next.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private double HistoryLostS(in Replica replica)
     {
         var position = replica.Position.At(_s.NowS);
         var fromS = _s.NowS;
         var untilS = double.PositiveInfinity;
         Overtakes(_s.HeadEntries - _s.AlwaysKept - position, HeadRatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
         {
-            ref var other = ref ReplicaAt(BitOperations.TrailingZeroCount(pinned));
+            ref var other = ref ReplicaAt(FirstOf(pinned));
             Overtakes(other.Position.At(_s.NowS) - position, other.Position.RatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
         }
 
@@ -131,27 +144,32 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>When the retained WAL reaches the size of its device.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double DeviceFullS()
     {
         var atS = double.PositiveInfinity;
-        for (var pinned = PinnedReplicas; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = PinnedReplicas; pinned != 0; pinned = RestOf(pinned))
         {
-            ref var replica = ref ReplicaAt(BitOperations.TrailingZeroCount(pinned));
-            var room = _s.CapacityEntries - (_s.HeadEntries - replica.Position.At(_s.NowS));
+            ref var replica = ref ReplicaAt(FirstOf(pinned));
             var growsPerS = HeadRatePerS - replica.Position.RatePerS;
-            atS = growsPerS > 0 ? Ordered.Min(atS, _s.NowS + (Ordered.Max(0, room) / growsPerS)) : atS;
+            if (growsPerS > 0)
+            {
+                var room = _s.CapacityEntries - (_s.HeadEntries - replica.Position.At(_s.NowS));
+                atS = Ordered.Min(atS, _s.NowS + (Ordered.Max(0, room) / growsPerS));
+            }
         }
 
         return atS;
     }
 
     /// <summary>When, the device being full, another pin becomes the lowest because the present one overtakes it.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private double NextHolderS()
     {
         ref var holder = ref ReplicaAt(_s.FullHolder);
         var position = holder.Position.At(_s.NowS);
         var atS = double.PositiveInfinity;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var other = ref ReplicaAt(node);
             if (node != _s.FullHolder && other.Pinned && holder.Position.RatePerS > other.Position.RatePerS)
@@ -165,7 +183,7 @@ internal partial struct Simulator<TProtocol, TObserver>
 
     private void FillDevice()
     {
-        if (_s.Full)
+        if (DeviceIsFull)
         {
             MeetNextHolder();
             return;
@@ -193,7 +211,7 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         ref var holder = ref ReplicaAt(_s.FullHolder);
         var met = double.PositiveInfinity;
-        for (var node = _s.FirstNode; node <= _s.ReplicaCount; node++)
+        for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var other = ref ReplicaAt(node);
             if (other.Pinned && other.Position.RatePerS < holder.Position.RatePerS)
@@ -207,10 +225,11 @@ internal partial struct Simulator<TProtocol, TObserver>
         holder.Position.SinceS = _s.NowS;
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void UpdateFull()
     {
         var lowest = LowestPin();
-        var before = _s.Full;
+        var before = DeviceIsFull;
         if (lowest < 0 || (lowest != _s.FullHolder && _s.HeadEntries - ReplicaAt(lowest).Position.At(_s.NowS) < _s.CapacityEntries))
         {
             _s.Full = false;
@@ -218,12 +237,12 @@ internal partial struct Simulator<TProtocol, TObserver>
         else
         {
             _s.FullHolder = lowest;
-            _s.Full = ReplicaAt(lowest).Position.RatePerS <= (_s.Blocked ? 0 : WelcomePerS);
+            _s.Full = ReplicaAt(lowest).Position.RatePerS <= (Blocked ? 0 : WelcomePerS);
         }
 
-        if (before != _s.Full)
+        if (before != DeviceIsFull)
         {
-            _s.Dirty |= _volumeDirty;
+            _s.VolumeDirty = true;
         }
     }
 
@@ -233,9 +252,9 @@ internal partial struct Simulator<TProtocol, TObserver>
         var lowest = -1;
         var lowestPosition = 0.0;
         var lowestRate = 0.0;
-        for (var pinned = PinnedReplicas; pinned != 0; pinned &= pinned - 1)
+        for (var pinned = PinnedReplicas; pinned != 0; pinned = RestOf(pinned))
         {
-            var node = BitOperations.TrailingZeroCount(pinned);
+            var node = FirstOf(pinned);
             ref var replica = ref ReplicaAt(node);
             var position = replica.Position.At(_s.NowS);
             if (lowest < 0 || position < lowestPosition || (position == lowestPosition && replica.Position.RatePerS < lowestRate))

@@ -1,7 +1,4 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Numerics;
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace WalSweep.Engine;
 
@@ -11,21 +8,17 @@ namespace WalSweep.Engine;
 /// event.
 /// </summary>
 /// <typeparam name="TProtocol">The protocol version.</typeparam>
+/// <typeparam name="TScope">What can happen in the scenario.</typeparam>
 /// <typeparam name="TObserver">Who watches; <see cref="NoObserver"/> for nobody.</typeparam>
-internal partial struct Simulator<TProtocol, TObserver>
+internal partial struct Simulator<TProtocol, TScope, TObserver>
     where TProtocol : struct, IProtocol
+    where TScope : struct, IScope
     where TObserver : struct, ITrialObserver
 {
-    private const int _nodesDirty = (1 << (ScenarioParameters.MaxReplicas + 1)) - 1;
-    private const int _volumeDirty = 1 << 6;
-    private const int _commitDirty = 1 << 7;
-
     // The state comes first, so that a trial without an observer can run in the worker's buffer itself. Behind
     // references the runtime would load one of them for nearly every field.
     private TrialState _s;
     private TObserver _observer;
-
-    private int AllReplicas => ((2 << _s.ReplicaCount) - 1) & ~(1 << _s.Primary);
 
     private double HeadAt(double timeS) => _s.HeadAt(timeS);
 
@@ -34,25 +27,16 @@ internal partial struct Simulator<TProtocol, TObserver>
     // Comparing bits saves a jump, twice per event. Zeros of different sign count as throttled, which changes nothing.
     private bool IsThrottled => BitConverter.DoubleToInt64Bits(HeadRatePerS) != BitConverter.DoubleToInt64Bits(_s.OfferedPerS);
 
-    // Without a check of bounds, since this is called all the time. A valid scenario keeps nodes within 0..R.
-    [UnscopedRef]
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref Replica ReplicaAt(int node) => ref Unsafe.Add(ref _s.Replicas[0], (nuint)node);
-
-    [UnscopedRef]
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref Due DueOf(int node) => ref Unsafe.Add(ref _s.DueTimes[0], (nuint)node);
-
     /// <summary>Runs a valid scenario without an observer, in the worker's buffer, where a simulator begins.</summary>
     /// <exception cref="ModelViolationException">A bug: the simulator broke its own rules.</exception>
     public static void Run(in Scenario scenario, ref TrialState state) =>
-        Unsafe.As<TrialState, Simulator<TProtocol, NoObserver>>(ref state).RunTrial(in scenario);
+        Unsafe.As<TrialState, Simulator<TProtocol, TScope, NoObserver>>(ref state).RunTrial(in scenario);
 
     /// <summary>Runs it with an observer, in a copy of the state. Both are given back however the trial ends.</summary>
     /// <inheritdoc cref="Run(in Scenario, ref TrialState)"/>
     public static void Run(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
     {
-        var simulator = new Simulator<TProtocol, TObserver> { _observer = observer };
+        var simulator = new Simulator<TProtocol, TScope, TObserver> { _observer = observer };
         try
         {
             simulator.RunTrial(in scenario);
@@ -81,11 +65,13 @@ internal partial struct Simulator<TProtocol, TObserver>
     private void Begin(ReadOnlySpan<Fault> timeline)
     {
         var replicas = _s.ReplicaCount;
-        _s.Dirty = 0;
+        _s.DirtyNodes = 0;
+        _s.VolumeDirty = _s.CommitDirty = false;
+        _s.TracksOnlyFirstReplica = TScope.OneFaultyReplica;
         _s.HeadMotion = new Motion { RatePerS = _s.Parameters.WriteRatePerS };
         _s.Head.Begin(_s.Parameters.WriteRatePerS);
         BeginPrimary();
-        for (var node = 1; node <= replicas; node++)
+        for (var node = 1; node <= LastNode; node++)
         {
             ReplicaAt(node).Begin();
             DueOf(node).AtS = double.PositiveInfinity;
@@ -101,7 +87,7 @@ internal partial struct Simulator<TProtocol, TObserver>
         _s.Blocked = false;
         _s.Committing = true;
         _s.CommittedLsn = double.NegativeInfinity;
-        _s.HighestCatchupPerS = HighestCatchupPerS(timeline);
+        _s.HighestCatchupPerS = TScope.Everything ? HighestCatchupPerS(timeline) : _s.Parameters.CatchupRatePerS;
         _s.AlwaysKept = TProtocol.Retention == RetentionRule.WindowAndReservations
             ? Ordered.Min(_s.KeepEntries, _s.CapacityEntries)
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
@@ -128,53 +114,88 @@ internal partial struct Simulator<TProtocol, TObserver>
     {
         while (true)
         {
+            // At the same time, a fault comes before everything else.
             var atS = _s.NextFaultS;
             var rank = EventOrder.Fault;
-            foreach (ref readonly var due in MemoryMarshal.CreateReadOnlySpan(ref DueOf(_s.FirstNode), _s.NodesFromFirst))
+            for (var node = FirstNode; node <= LastNode; node++)
             {
-                if (due.AtS <= atS && (due.AtS < atS || due.Rank < rank))
+                ref readonly var due = ref DueOf(node);
+                if (due.AtS < atS || (node > FirstNode && due.AtS <= atS && due.Rank < rank))
                 {
                     atS = due.AtS;
                     rank = due.Rank;
                 }
             }
 
-            if (atS >= double.PositiveInfinity && _s.LiveInSync + _s.FailedReplicas == _s.ReplicaCount && _s.Serves && _s.LostSinceS == double.PositiveInfinity)
+            // For most events, this one comparison rules out the end, an event of the volume and the horizon.
+            if (atS >= Ordered.Min(_s.VolumeAtS, _s.Parameters.HorizonS))
             {
-                // Nothing to come: the primary serves and holds its lease, and every replica is in step with nothing overdue, or given up.
-                _s.Outcome.Ended = _s.FailedReplicas > 0 ? Ending.Failed : Ending.Completed;
-                return;
+                if (atS >= double.PositiveInfinity && _s.LiveInSync + _s.FailedReplicas == _s.ReplicaCount && Serves && HoldsLease)
+                {
+                    // Nothing to come: the primary serves and holds its lease, and every replica is in step with nothing overdue, or given up.
+                    _s.Outcome.Ended = _s.FailedReplicas > 0 ? Ending.Failed : Ending.Completed;
+                    return;
+                }
+
+                if (_s.VolumeAtS <= atS && (_s.VolumeAtS < atS || _s.VolumeRank < rank))
+                {
+                    atS = _s.VolumeAtS;
+                    rank = _s.VolumeRank;
+                }
+
+                if (atS > _s.Parameters.HorizonS)
+                {
+                    Advance(_s.Parameters.HorizonS);
+                    _s.Outcome.Ended = !Serves ? Ending.Unavailable : AnyDegraded() ? Ending.Degraded : Ending.Stalled;
+                    return;
+                }
             }
 
-            if (_s.VolumeAtS <= atS && (_s.VolumeAtS < atS || _s.VolumeRank < rank))
-            {
-                atS = _s.VolumeAtS;
-                rank = _s.VolumeRank;
-            }
-
-            if (atS > _s.Parameters.HorizonS)
-            {
-                Advance(_s.Parameters.HorizonS);
-                _s.Outcome.Ended = !_s.Serves ? Ending.Unavailable : AnyDegraded() ? Ending.Degraded : Ending.Stalled;
-                return;
-            }
-
-            if (_s.Outcome.Events >= _s.Parameters.EventBudget)
+            if (!TryBeginEvent(atS))
             {
                 _s.Outcome.Ended = Ending.EventBudget;
                 return;
             }
 
-            _s.Outcome.Events++;
-            Advance(atS);
             Apply(rank, timeline);
         }
     }
 
+    /// <summary>Counts an event and moves the trial to its time, unless the events are used up.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TryBeginEvent(double atS)
+    {
+        if (_s.Outcome.Events >= _s.Parameters.EventBudget)
+        {
+            return false;
+        }
+
+        _s.Outcome.Events++;
+        Advance(atS);
+        return true;
+    }
+
+    /// <summary>
+    /// When the event loop is next needed for anything but a node's own events. An observer and a full device need it
+    /// after every event.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double OthersDueS(int node)
+    {
+        var atS = Ordered.Min(Ordered.Min(_s.NextFaultS, _s.VolumeAtS), _s.Parameters.HorizonS);
+        for (var others = AllReplicas & ~Only(node); others != 0; others = RestOf(others))
+        {
+            atS = Ordered.Min(atS, DueOf(FirstOf(others)).AtS);
+        }
+
+        return TObserver.IsWatching || DeviceIsFull ? _s.NowS : atS;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Apply(int rank, ReadOnlySpan<Fault> timeline)
     {
         var kind = EventOrder.KindOf(rank);
-        var node = EventOrder.NodeOf(rank);
+        var node = AsConstant(EventOrder.NodeOf(rank));
         if (EventOrder.IsOfNode(rank))
         {
             ApplyReplica(kind, node);
@@ -190,11 +211,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             ApplyVolume(kind);
         }
 
-        if (_s.Dirty != 0 || _s.Full)
-        {
-            Settle();
-        }
-
+        Settle();
         if (TObserver.IsWatching)
         {
             _s.WatchedCommitted = CommittedNow();
@@ -204,12 +221,14 @@ internal partial struct Simulator<TProtocol, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void SeekFault(int index, ReadOnlySpan<Fault> timeline)
     {
         _s.NextFault = index;
         _s.NextFaultS = index < timeline.Length ? timeline[index].TimeS : double.PositiveInfinity;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ApplyReplica(EventKind kind, int node)
     {
         ref var replica = ref ReplicaAt(node);
@@ -219,7 +238,7 @@ internal partial struct Simulator<TProtocol, TObserver>
             return;
         }
 
-        _s.Dirty |= 1 << node;
+        Touch(Only(node));
         switch (kind)
         {
             case EventKind.HandshakeDone:
@@ -275,54 +294,57 @@ internal partial struct Simulator<TProtocol, TObserver>
     }
 
     /// <summary>Updates what depends on the event: the commit, the device, the head, and what is due next.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {
-        if ((_s.Dirty & _commitDirty) != 0)
+        if (_s.CommitDirty)
         {
             UpdateCommitting();
         }
 
-        if (_s.Full)
+        if (DeviceIsFull)
         {
             UpdateFull();
         }
 
-        if (_s.Blocked || _s.Full || IsThrottled)
+        if (Blocked || DeviceIsFull || IsThrottled)
         {
             Admit();
         }
 
-        if ((_s.Dirty & _volumeDirty) != 0)
+        if (_s.VolumeDirty)
         {
             ScheduleVolume();
         }
 
-        for (var dirty = _s.Dirty & _nodesDirty; dirty != 0; dirty &= dirty - 1)
+        for (var dirty = _s.DirtyNodes; dirty != 0; dirty = RestOf(dirty))
         {
-            var node = BitOperations.TrailingZeroCount(dirty);
+            var node = FirstOf(dirty);
             Schedule(node, ref ReplicaAt(node));
         }
 
-        _s.Dirty = 0;
+        _s.DirtyNodes = 0;
+        _s.VolumeDirty = _s.CommitDirty = false;
     }
 
     /// <summary>Moves the trial to a time not before now, and adds up what accumulates over time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Advance(double untilS)
     {
-        var lengthS = untilS - _s.NowS;
-        if (!(lengthS > 0))
+        if (!(untilS > _s.NowS))
         {
             return;
         }
 
+        var lengthS = untilS - _s.NowS;
         if (IsThrottled && _s.OfferedPerS > 0)
         {
             _s.Outcome.BlockedS += (1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS;
         }
 
-        if (_s.Live + 1 < _s.PromisedCopies)
+        if (CommitsCanRest && _s.Live + 1 < _s.PromisedCopies)
         {
-            _s.Outcome.ExposedS += ExposedSeconds(lengthS);
+            _s.Outcome.ExposedS += Committing ? lengthS : ExposedSeconds(lengthS);
         }
 
         _s.NowS = untilS;
@@ -332,66 +354,4 @@ internal partial struct Simulator<TProtocol, TObserver>
     /// <summary>The remainder that the live stream carries at a rate of the head.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double BarrierEntries(double headPerS) => Ordered.Max(_s.Parameters.BarrierEntries, headPerS * _s.RoundTripS);
-
-    private void Enter(int node, ref Replica replica, ReplicaState to, Cause cause)
-    {
-        var from = replica.State;
-        if (!Transitions.IsLegal(from, to))
-        {
-            throw new ModelViolationException(FormattableString.Invariant($"replica {node} may not go from {from} to {to} ({cause}) at {_s.NowS} s"));
-        }
-
-        if (from == ReplicaState.InSync)
-        {
-            replica.PossiblyCommittedLsn = replica.Position.Value;
-            _s.InSync--;
-            _s.LiveInSync -= replica.Live ? 1 : 0;
-            _s.Dirty |= _commitDirty;
-        }
-
-        if (to == ReplicaState.InSync)
-        {
-            if (RequiresThoseInStep && _s.Committing)
-            {
-                // One more acknowledgement is required from now on, but the commit does not go back.
-                NoteCommit();
-            }
-
-            _s.InSync++;
-            _s.LiveInSync += replica.Live ? 1 : 0;
-            _s.Dirty |= _commitDirty;
-        }
-
-        _s.Dirty |= 1 << node;
-        CloseState(ref replica);
-        replica.State = to;
-        _s.CausesSeen |= 1UL << (int)cause;
-        if (TObserver.IsWatching)
-        {
-            _observer.OnTransition(in _s, node, from, to, cause);
-        }
-    }
-
-    /// <summary>Records a cause without a change of state.</summary>
-    private void Note(int node, Cause cause)
-    {
-        _s.CausesSeen |= 1UL << (int)cause;
-        if (TObserver.IsWatching)
-        {
-            _observer.OnDecision(in _s, node, cause);
-        }
-    }
-
-    private void SetLive(int node, ref Replica replica, bool live)
-    {
-        if (replica.State == ReplicaState.InSync)
-        {
-            _s.LiveInSync += live ? 1 : -1;
-            _s.Dirty |= _commitDirty;
-        }
-
-        replica.Live = live;
-        _s.Live += replica.IsHollow ? 0 : live ? 1 : -1;
-        _s.Dirty |= 1 << node;
-    }
 }

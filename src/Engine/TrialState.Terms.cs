@@ -36,7 +36,7 @@ public partial struct TrialState
     public readonly LogContent ContentOf(int node)
     {
         var content = TermCount > 1 ? Contents[node] : default;
-        ref readonly var replica = ref Replicas[node];
+        ref readonly var replica = ref ReplicaOf(node);
         if (node == Primary)
         {
             content.Add(PrimaryTerm, Serves || Fenced ? Math.Floor(HeadEntries) : TermCount > 1 ? content.LastLsn : replica.Position.Value);

@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 
 /// <summary>
 /// All that a trial needs besides its timeline: the scenario's numbers, and what changes. A worker owns it and reuses
-/// it from trial to trial; <see cref="Simulator{TProtocol, TObserver}"/> resets what it uses. Times are in seconds,
+/// it from trial to trial; <see cref="Simulator{TProtocol, TScope, TObserver}"/> resets what it uses. Times are in seconds,
 /// positions in entries.
 /// </summary>
 public partial struct TrialState
@@ -20,8 +20,23 @@ public partial struct TrialState
     /// <summary>The head's position now.</summary>
     public double HeadEntries { get; internal set; }
 
-    // What must be updated after the present event: bit i node i, bit 6 the volume, bit 7 the commit.
-    internal int Dirty;
+    // What must be updated after the present event. In DirtyNodes, bit i is node i.
+    internal int DirtyNodes;
+    internal bool VolumeDirty;
+    internal bool CommitDirty;
+
+    // What nearly every event reads comes early: instructions that reach the first 128 bytes are shorter. HeadMotion is a
+    // copy of the last motion in Head.
+    internal bool Blocked;
+    internal bool Full;
+    internal Motion HeadMotion;
+    internal double OfferedPerS;
+    internal double AlwaysKept;
+    internal double PinnedUntilS;
+    internal double VolumeAtS;
+
+    // For whom WAL is kept: bit i is replica i, and the last one the commit (Replicas.Commit).
+    internal int PinnedNodes;
 
     internal int NextFault;
     internal double NextFaultS;
@@ -34,9 +49,11 @@ public partial struct TrialState
     internal int Primary;
 
     // Replicas are looked for from this node on: from 1 while node 0 is the primary, as it is in most trials to the
-    // end. NodesFromFirst says how many nodes that makes.
+    // end.
     internal int FirstNode;
-    internal int NodesFromFirst;
+
+    // Whether all replicas but the first stay in step. Then their places in Replicas are not filled.
+    internal bool TracksOnlyFirstReplica;
 
     // Whether a lease has been lost or a second term has begun. Without that, a trial skips all that only failover
     // needs.
@@ -62,27 +79,17 @@ public partial struct TrialState
     internal double PayloadMarkLsn;
     internal bool BaseNewer;
 
-    // The head and the commit. HeadMotion is a copy of the last motion in Head, because it is needed all the time.
-    internal Motion HeadMotion;
-    internal double OfferedPerS;
-    internal bool Blocked;
+    // The commit.
     internal bool Committing;
     internal double CommittedLsn;
 
     // The WAL.
-    internal double AlwaysKept;
     internal double TailFloor;
     internal double PeakEntries;
     internal double PinnedEntryS;
-    internal double PinnedUntilS;
-
-    // For whom WAL is kept: bit i is replica i, and the last one the commit (Replicas.Commit).
-    internal int PinnedNodes;
-    internal bool Full;
     internal bool Slowed;
     internal int FullHolder;
     internal double NextSyncS;
-    internal double VolumeAtS;
     internal int VolumeRank;
 
     // How many replicas are in which condition.
@@ -136,18 +143,20 @@ public partial struct TrialState
     internal readonly double HeadAt(double timeS) => timeS >= HeadMotion.SinceS ? HeadMotion.At(timeS) : Head.At(timeS);
 
     /// <summary>The tail now: entries after this position are kept.</summary>
-    public readonly double TailEntries
-    {
-        get
-        {
-            var tail = HeadEntries - AlwaysKept;
-            for (var pinned = PinnedNodes; pinned != 0; pinned &= pinned - 1)
-            {
-                tail = Ordered.Min(tail, Replicas[BitOperations.TrailingZeroCount(pinned)].Position.At(NowS));
-            }
+    public readonly double TailEntries => TailIn<FullScope>();
 
-            return Ordered.Max(tail, TailFloor);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal readonly double TailIn<TScope>()
+        where TScope : struct, IScope
+    {
+        var tail = HeadEntries - AlwaysKept;
+        for (var pinned = PinnedNodes; pinned != 0; pinned = TScope.OneFaultyReplica ? 0 : pinned & (pinned - 1))
+        {
+            ref readonly var replica = ref TScope.OneFaultyReplica ? ref Replicas[1] : ref Replicas[BitOperations.TrailingZeroCount(pinned)];
+            tail = Ordered.Min(tail, replica.Position.At(NowS));
         }
+
+        return Ordered.Max(tail, TailFloor);
     }
 
     /// <summary>The committed LSN after the present event; kept up to date only with an observer.</summary>
@@ -207,7 +216,7 @@ public partial struct TrialState
 
     /// <summary>A node by its number, 0..R.</summary>
     [UnscopedRef]
-    public readonly ref readonly Replica ReplicaOf(int node) => ref Replicas[node];
+    public readonly ref readonly Replica ReplicaOf(int node) => ref TracksOnlyFirstReplica && node > 1 && node <= ReplicaCount ? ref Replica.AlwaysInStep : ref Replicas[node];
 }
 
 /// <summary>What is due next for a node.</summary>

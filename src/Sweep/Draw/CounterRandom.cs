@@ -116,35 +116,52 @@ public static class CounterRandomBatch
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    [MethodImpl(MethodImplOptions.NoInlining | MethodImplOptions.AggressiveOptimization)]
     private static void DrawEight(ulong seed, ulong scenarioIndex, ref readonly uint purposes, Vector256<uint> ordinals, ref double uniforms)
     {
-        var multiplier0 = Vector256.Create((ulong)CounterRandom.Multiplier0);
-        var multiplier1 = Vector256.Create((ulong)CounterRandom.Multiplier1);
-        var key0 = Vector256.Create((ulong)(uint)seed);
-        var key1 = Vector256.Create(seed >> 32);
-        Vector256<ulong> a0 = Vector256.Create((ulong)(uint)scenarioIndex), b0 = a0;
-        Vector256<ulong> a1 = Vector256.Create(scenarioIndex >> 32), b1 = a1;
-        var (a2, b2) = Vector256.Widen(Vector256.LoadUnsafe(in purposes));
-        var (a3, b3) = Vector256.Widen(ordinals);
-        for (var round = 0; round < CounterRandom.Rounds; round++)
-        {
-            var (aProduct0, aProduct1) = (Multiply(a0, multiplier0), Multiply(a2, multiplier1));
-            var (bProduct0, bProduct1) = (Multiply(b0, multiplier0), Multiply(b2, multiplier1));
-            a0 = Vector256.ShiftRightLogical(aProduct1, 32) ^ a1 ^ key0;
-            b0 = Vector256.ShiftRightLogical(bProduct1, 32) ^ b1 ^ key0;
-            a1 = aProduct1;
-            b1 = bProduct1;
-            a2 = Vector256.ShiftRightLogical(aProduct0, 32) ^ a3 ^ key1;
-            b2 = Vector256.ShiftRightLogical(bProduct0, 32) ^ b3 ^ key1;
-            a3 = aProduct0;
-            b3 = bProduct0;
-            key0 += Vector256.Create((ulong)CounterRandom.KeyStep0);
-            key1 += Vector256.Create((ulong)CounterRandom.KeyStep1);
-        }
+        var a = new FourBlocks { Word0 = Vector256.Create(scenarioIndex), Word1 = Vector256.Create(scenarioIndex >> 32) };
+        var b = a;
+        (a.Word2, b.Word2) = Vector256.Widen(Vector256.LoadUnsafe(in purposes));
+        (a.Word3, b.Word3) = Vector256.Widen(ordinals);
+        var (key0, key1) = (Vector256.Create(seed), Vector256.Create(seed >> 32));
 
-        ToUniforms(a0, a1).StoreUnsafe(ref uniforms);
-        ToUniforms(b0, b1).StoreUnsafe(ref uniforms, Width / 2);
+        // The ten rounds. In a loop, a third of the instructions would only move words between registers.
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        Round(ref a, ref b, ref key0, ref key1);
+        ToUniforms(a.Word0, a.Word1).StoreUnsafe(ref uniforms);
+        ToUniforms(b.Word0, b.Word1).StoreUnsafe(ref uniforms, Width / 2);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Round(ref FourBlocks a, ref FourBlocks b, ref Vector256<ulong> key0, ref Vector256<ulong> key1)
+    {
+        a.Mix(key0, key1);
+        b.Mix(key0, key1);
+        key0 += Vector256.Create((ulong)CounterRandom.KeyStep0);
+        key1 += Vector256.Create((ulong)CounterRandom.KeyStep1);
+    }
+
+    private struct FourBlocks
+    {
+        public Vector256<ulong> Word0, Word1, Word2, Word3;
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Mix(Vector256<ulong> key0, Vector256<ulong> key1)
+        {
+            var (keyed1, keyed3) = (Word1 ^ key0, Word3 ^ key1);
+            Word3 = Multiply(Word0, Vector256.Create((ulong)CounterRandom.Multiplier0));
+            Word1 = Multiply(Word2, Vector256.Create((ulong)CounterRandom.Multiplier1));
+            Word0 = Vector256.ShiftRightLogical(Word1, 32) ^ keyed1;
+            Word2 = Vector256.ShiftRightLogical(Word3, 32) ^ keyed3;
+        }
     }
 
     /// <summary>The products of the low halves.</summary>

@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 
 namespace WalSweep.Sweep.Space;
 
@@ -62,8 +60,23 @@ public sealed class ScenarioSource
     [MethodImpl(MethodImplOptions.NoInlining)] // The kilobyte of its locals would be cleared by whatever it is inlined into.
     public int Draw(long scenario, out ScenarioParameters parameters, Span<Fault> timeline, Span<double> varied, out WeatherSummary weather)
     {
-        _plan.Draw(scenario, out var values, out var draws);
+        var values = ConstantValues;
         parameters = _template;
+        return DrawOver(scenario, ref values, ref parameters, timeline, varied, out weather);
+    }
+
+    /// <summary>The values that are the same in every scenario.</summary>
+    internal ref readonly ParameterValues ConstantValues => ref _plan.Constants;
+
+    /// <summary>The parameters that are the same in every scenario.</summary>
+    internal ref readonly ScenarioParameters ConstantParameters => ref _template;
+
+    /// <summary>Like <see cref="Draw"/>, but sets only what varies. Values and parameters must have the constants already.</summary>
+    [SkipLocalsInit]
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    internal int DrawOver(long scenario, ref ParameterValues values, ref ScenarioParameters parameters, Span<Fault> timeline, Span<double> varied, out WeatherSummary weather)
+    {
+        _plan.Draw(scenario, ref values, out var draws);
         foreach (ref readonly var assignment in _assignments.AsSpan())
         {
             assignment.Field.Set(ref parameters, values[assignment.Slot]);
@@ -86,7 +99,7 @@ public sealed class ScenarioSource
         var layout = new WeatherTimeline(_plan, scenario, in draws, timeline);
         var burstFactor = values[WeatherParameters.BurstFactor];
         layout.LayOut(ref values, out weather);
-        var extent = new WeatherExtent(weather.Burst ? Math.Max(1, burstFactor) : 1, weather.OutageTotalS + layout.PrimaryLossTotalS, layout.LastS);
+        var extent = new WeatherExtent(weather.Burst ? Ordered.Max(1, burstFactor) : 1, weather.OutageTotalS + layout.PrimaryLossTotalS, layout.LastS);
         foreach (var rule in _autoRules)
         {
             rule.Compute(ref parameters, in extent);
@@ -170,6 +183,8 @@ internal sealed class SamplePlan
         PrimaryLosses = new RepeatPlan(seed, steps.Where(step => step.DrawnFor == DrawnFor.PrimaryLoss), WeatherParameters.MaxPrimaryLosses);
     }
 
+    public ref readonly ParameterValues Constants => ref _constants;
+
     /// <summary>Whether any scenario can lose a primary, payloads or a sound base.</summary>
     public bool HasLosses { get; }
 
@@ -181,10 +196,10 @@ internal sealed class SamplePlan
     /// <summary>The slots that <see cref="Draw"/> gives another value in each scenario.</summary>
     public IEnumerable<int> Slots => _steps.Select(step => step.Slot);
 
-    /// <summary>All values of a scenario; those of each outage and each primary loss for the first one. What "auto" computes is left at 0.</summary>
+    /// <summary>Sets the values of a scenario that vary; those of each outage and each primary loss for the first one. What "auto" computes is left at 0.</summary>
     [SkipLocalsInit]
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Draw(long scenario, out ParameterValues values, out ScenarioDraws draws)
+    public void Draw(long scenario, ref ParameterValues values, out ScenarioDraws draws)
     {
         Unsafe.SkipInit(out draws);
         CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
@@ -196,7 +211,6 @@ internal sealed class SamplePlan
         }
 
         _logUniforms.Sample(samples[distributions.Length..]);
-        values = _constants;
         foreach (ref readonly var step in _steps.AsSpan())
         {
             step.Take(in draws, ref values);
@@ -322,71 +336,4 @@ internal static class DrawPurposes
     public const int PayloadLoss = 85;
     public const int BaseNewer = 86;
     public const int Durability = 87;
-}
-
-/// <summary>
-/// Samples several log-uniform distributions at once, four side by side, since most parameters of a sweep are log-uniform. Each lane does
-/// the operations of <see cref="Distribution.Sample"/> in their order, so it gets the same bits in a fraction of the time.
-/// </summary>
-internal sealed class LogUniformBatch
-{
-    private readonly Four[] _fours;
-
-    /// <param name="distributions">Distributions that <see cref="Takes"/> accepts.</param>
-    public LogUniformBatch(IReadOnlyList<Distribution> distributions)
-    {
-        _fours = new Four[(distributions.Count + Vector256<double>.Count - 1) / Vector256<double>.Count];
-        for (var i = 0; i < _fours.Length; i++)
-        {
-            _fours[i] = new Four([.. distributions.Skip(i * Vector256<double>.Count).Take(Vector256<double>.Count)]);
-        }
-    }
-
-    /// <summary>How many samples it makes: whole fours, those without a distribution included.</summary>
-    public int Length => _fours.Length * Vector256<double>.Count;
-
-    /// <summary>Whether a distribution can be among them.</summary>
-    public static bool Takes(Distribution distribution) => distribution.IsSimpleLogUniform;
-
-    /// <summary>Puts samples in the place of uniforms. Allocates nothing.</summary>
-    /// <param name="draws">At least <see cref="Length"/> uniforms; beyond the distributions they may be anything, and are overwritten with nonsense.</param>
-    public void Sample(Span<double> draws)
-    {
-        draws = draws[..Length];
-        ref var draw = ref MemoryMarshal.GetReference(draws);
-        foreach (ref readonly var four in _fours.AsSpan())
-        {
-            four.Sample(Vector256.LoadUnsafe(ref draw)).StoreUnsafe(ref draw);
-            draw = ref Unsafe.Add(ref draw, Vector256<double>.Count);
-        }
-    }
-
-    /// <summary>The numbers of four distributions, one in each lane.</summary>
-    private readonly struct Four
-    {
-        private readonly Vector256<double> _scale, _span, _min, _max, _isWhole;
-
-        public Four(Distribution[] distributions)
-        {
-            for (var lane = 0; lane < distributions.Length; lane++)
-            {
-                var (scale, span) = distributions[lane].ScaleAndSpan;
-                _scale = _scale.WithElement(lane, scale);
-                _span = _span.WithElement(lane, span);
-                _min = _min.WithElement(lane, distributions[lane].Min);
-                _max = _max.WithElement(lane, distributions[lane].Max);
-                _isWhole = _isWhole.WithElement(lane, distributions[lane].IsWhole ? BitConverter.Int64BitsToDouble(-1) : 0);
-            }
-        }
-
-        /// <summary>The same steps as <see cref="Distribution.Sample"/> takes.</summary>
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public Vector256<double> Sample(Vector256<double> u)
-        {
-            var value = _scale * DeterministicMath.ExpOfSimple(u * _span);
-            value = Vector256.ConditionalSelect(_isWhole, Vector256.Floor(value), value);
-            value = Vector256.ConditionalSelect(Vector256.GreaterThan(value, _max), _max, value);
-            return Vector256.ConditionalSelect(Vector256.LessThan(value, _min), _min, value);
-        }
-    }
 }

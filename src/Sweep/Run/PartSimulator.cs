@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Sweep.Running;
 
 /// <summary>
@@ -16,23 +18,24 @@ internal sealed class PartSimulator
     /// A row group may end after a multiple of so many scenarios. Requests to stop are checked then too, for trials
     /// with few events. The bytes of a file depend on this number, so it is part of the format.
     /// </summary>
-    private const int _scenariosPerBatch = 256;
+    private const int _scenariosPerStep = 256;
 
     /// <summary>The most scenarios of a row group. This number is part of the format too.</summary>
     private const int _mostScenariosPerRowGroup = 1 << 15;
 
     private readonly SweepJob _job;
     private readonly ITally _tally;
-    private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
-    private readonly double[] _varied;
+    private readonly ScenarioBatch _batch;
     private readonly RowBuffer _rows;
     private readonly ITableWriter _writer;
     private TrialState _state;
     private InvariantObserver _invariants;
-    private ScenarioParameters _parameters;
-    private WeatherSummary _weather;
+
+    // The trial at hand, to name it if it fails.
     private long _scenario;
     private int _protocolIndex;
+
+    private long _batchLength;
     private long _trialsDone;
     private long _events;
     private long _rowsStored;
@@ -41,7 +44,7 @@ internal sealed class PartSimulator
     {
         _job = job;
         _tally = job.Options.CreateTally();
-        _varied = new double[job.Source.VariedCount];
+        _batch = new ScenarioBatch(job.Source, job.Protocols.Length, _scenariosPerStep);
         _rows = new RowBuffer(job.Schema, Math.Min(_mostScenariosPerRowGroup, RowGroupBuffer.MaxRowCapacity / job.Protocols.Length),
             job.Options.Poison);
         _writer = ITableWriter.For(job.Schema.Table);
@@ -78,12 +81,12 @@ internal sealed class PartSimulator
         _tally.Clear();
         _rows.Clear(); // A part that was dropped may have left rows.
         _rowsStored = 0;
-        _events = 0;
+        (_events, _batchLength) = (0, 1);
         _writer.Begin(output, _job.Metadata);
-        for (long from = part.FirstScenario; from < part.EndScenario; from += _scenariosPerBatch)
+        for (long from = part.FirstScenario; from < part.EndScenario; from += _scenariosPerStep)
         {
-            long to = Math.Min(from + _scenariosPerBatch, part.EndScenario);
-            if (_rows.ScenarioCount + _scenariosPerBatch > _rows.ScenarioCapacity)
+            long to = Math.Min(from + _scenariosPerStep, part.EndScenario);
+            if (_rows.ScenarioCount + _scenariosPerStep > _rows.ScenarioCapacity)
             {
                 WriteRows();
             }
@@ -108,18 +111,53 @@ internal sealed class PartSimulator
         _rows.Clear();
     }
 
+    /// <summary>
+    /// Batches grow while trials are quick. If trials are slow, a long batch would spend minutes on the first version
+    /// alone, and the progress would say nothing about the others.
+    /// </summary>
     private bool TrySimulate(long from, long to, CancellationToken cancel)
+    {
+        for (; from < to; from += _batch.Count)
+        {
+            long eventsBefore = _events;
+            if (!TrySimulateBatch(from, Math.Min(from + _batchLength, to), cancel))
+            {
+                return false;
+            }
+
+            bool wasSlow = _events - eventsBefore >= EventsPerLook;
+            if (wasSlow && cancel.IsCancellationRequested)
+            {
+                return false;
+            }
+
+            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, _scenariosPerStep);
+        }
+
+        return true;
+    }
+
+    private bool TrySimulateBatch(long from, long to, CancellationToken cancel)
     {
         try
         {
-            for (_scenario = from; _scenario < to; _scenario++)
+            _batch.Clear();
+            for ((_scenario, _protocolIndex) = (from, 0); _scenario < to; _scenario++)
             {
-                if (!TrySimulateScenario(cancel))
+                _batch.Draw(_scenario);
+            }
+
+            var order = _batch.OrderByGroup();
+            for (; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
+            {
+                if (!TryRunTrials(_job.Protocols[_protocolIndex], from, order, cancel))
                 {
                     return false;
                 }
             }
 
+            Count(from);
+            Store(from);
             return true;
         }
 #pragma warning disable CA1031 // Any failure of the simulator is a bug. It is passed on with what it takes to replay the trial.
@@ -131,34 +169,22 @@ internal sealed class PartSimulator
         }
     }
 
-    private bool TrySimulateScenario(CancellationToken cancel)
+    /// <summary>Simulates the batch under one version.</summary>
+    private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<int> order, CancellationToken cancel)
     {
-        _protocolIndex = 0;
-        int faults = _job.Source.Draw(_scenario, out _parameters, _timeline, _varied, out _weather);
-        var scenario = new Scenario(in _parameters, _timeline.AsSpan(0, faults));
-        bool isStored = _scenario % _job.RowsEvery == 0;
-        if (isStored)
+        foreach (int place in order)
         {
-            _rows.Begin(_scenario, _varied, in _weather);
-        }
-
-        for (; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
-        {
-            ref readonly var outcome = ref RunTrial(_job.Protocols[_protocolIndex], in scenario);
-            if (_scenario % _scenariosPerBatch == 0 && !ProtocolVersion.All.Contains(_job.Protocols[_protocolIndex]))
+            _scenario = from + place;
+            RunTrial(version, place);
+            Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(place, _protocolIndex));
+            if (_scenario % _scenariosPerStep == 0 && !ProtocolVersion.All.Contains(version))
             {
-                RequireRepeatable(_job.Protocols[_protocolIndex], in scenario, outcome);
-            }
-
-            _tally.Add(_protocolIndex, _varied, in _weather, in outcome);
-            if (isStored)
-            {
-                _rows.Add(_protocolIndex, in outcome);
+                RequireRepeatable(version, place);
             }
 
             Volatile.Write(ref _trialsDone, _trialsDone + 1);
             long before = _events;
-            _events += outcome.Events;
+            _events += _state.Result.Events;
             if (before / EventsPerLook != _events / EventsPerLook && cancel.IsCancellationRequested)
             {
                 return false;
@@ -171,23 +197,57 @@ internal sealed class PartSimulator
     /// <summary>
     /// A protocol of another program may keep something from trial to trial. Then its rows would depend on the threads.
     /// </summary>
-    private void RequireRepeatable(ProtocolVersion version, in Scenario scenario, Outcome before)
+    private void RequireRepeatable(ProtocolVersion version, int place)
     {
-        if (!RunTrial(version, in scenario).Equals(before))
+        RunTrial(version, place);
+        if (!_state.Result.Equals(_batch.OutcomeAt(place, _protocolIndex)))
         {
             throw new ModelViolationException("the same scenario had another outcome the second time; a protocol must decide by what it is asked, not by chance, time or static fields");
         }
     }
 
-    private ref readonly Outcome RunTrial(ProtocolVersion version, in Scenario scenario)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void RunTrial(ProtocolVersion version, int place)
     {
-        if (!_job.Options.Check)
+        var scenario = _batch.ScenarioAt(place);
+        if (_job.Options.Check)
         {
-            return ref Simulation.Run(version, in scenario, ref _state);
+            _invariants.Reset();
+            Simulation.Run(version, in scenario, ref _state, ref _invariants);
         }
+        else
+        {
+            version.Run(in scenario, _batch.ScopeAt(place), ref _state);
+        }
+    }
 
-        _invariants.Reset();
-        return ref Simulation.Run(version, in scenario, ref _state, ref _invariants);
+    private void Count(long from)
+    {
+        for (int place = 0; place < _batch.Count; place++)
+        {
+            _scenario = from + place;
+            var varied = _batch.VariedAt(place);
+            for (_protocolIndex = 0; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
+            {
+                _tally.Add(_protocolIndex, varied, in _batch.WeatherAt(place), in _batch.OutcomeAt(place, _protocolIndex));
+            }
+        }
+    }
+
+    /// <summary>Makes rows of every k-th scenario.</summary>
+    private void Store(long from)
+    {
+        long every = _job.RowsEvery;
+        for (_scenario = (from + every - 1) / every * every; _scenario < from + _batch.Count; _scenario += every)
+        {
+            int place = (int)(_scenario - from);
+            _protocolIndex = 0;
+            _rows.Begin(_scenario, _batch.VariedAt(place), in _batch.WeatherAt(place));
+            for (; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
+            {
+                _rows.Add(_protocolIndex, in _batch.OutcomeAt(place, _protocolIndex));
+            }
+        }
     }
 }
 

@@ -1,0 +1,82 @@
+using System.Runtime.CompilerServices;
+
+namespace WalSweep.Engine;
+
+/// <summary>
+/// What can happen in a trial. The simulator is compiled once for each scope, and the compiler leaves out the rules that
+/// cannot apply. So each rule is written once, and a simple trial does not pay for failovers.
+/// </summary>
+/// <remarks>A scenario has the same outcome, to the last bit, in every scope that covers it (ScopeTests).</remarks>
+internal interface IScope
+{
+    /// <summary>Whether only replica 1 has faults, none of them a latency spike, and the others are enough to commit.</summary>
+    static virtual bool OneFaultyReplica => false;
+
+    /// <summary>
+    /// Whether it covers what most sweeps lack: faults of the primary, lost payloads, slow replicas, and the settings in
+    /// <see cref="Scopes.Of"/>.
+    /// </summary>
+    static virtual bool Everything => false;
+}
+
+/// <summary>Outages of one replica and of the control plane, and changes of the write rate.</summary>
+internal readonly struct OneFaultyReplicaScope : IScope
+{
+    public static bool OneFaultyReplica => true;
+}
+
+/// <summary>The same for both replicas of a volume with two, and latency spikes.</summary>
+internal readonly struct TwoReplicasScope : IScope;
+
+/// <summary>Every scenario.</summary>
+internal readonly struct FullScope : IScope
+{
+    public static bool Everything => true;
+}
+
+/// <summary>Names the scopes.</summary>
+internal enum Scope : byte
+{
+    OneFaultyReplica,
+    TwoReplicas,
+    Full,
+}
+
+/// <summary>Chooses among the scopes.</summary>
+internal static class Scopes
+{
+    /// <summary>The narrowest scope that covers a scenario. A kind of fault that is not named here gets the full one.</summary>
+    public static Scope Of(in Scenario scenario)
+    {
+        ref readonly var p = ref scenario.Parameters;
+        if (p.RebuildTail != RebuildTail.Held || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0)
+        {
+            return Scope.Full;
+        }
+
+        // Two sets of bits. Comparing fault by fault would need jumps that the processor cannot predict.
+        var outages = Bit(FaultKind.LinkDown) | Bit(FaultKind.LinkUp) | Bit(FaultKind.Crash) | Bit(FaultKind.RestartSameAddress) | Bit(FaultKind.RestartNewAddress);
+        var spikes = Bit(FaultKind.SpikeStart) | Bit(FaultKind.SpikeEnd);
+        var ofVolume = Bit(FaultKind.WriteRate) | Bit(FaultKind.ControlPlaneDown) | Bit(FaultKind.ControlPlaneUp);
+        var (kinds, nodes) = (0, 0);
+        foreach (ref readonly var fault in scenario.Timeline)
+        {
+            kinds |= Bit(fault.Kind);
+            nodes |= (~ofVolume >> (int)fault.Kind & 1) << fault.Node;
+        }
+
+        const int Primary = 1 << 0, FirstReplica = 1 << 1;
+        if ((kinds & ~(outages | spikes | ofVolume)) != 0 || (nodes & Primary) != 0)
+        {
+            return Scope.Full;
+        }
+
+        var othersCommit = p.Durability == Durability.BestEffort || (p.Durability == Durability.SyncQuorum && p.Replicas > 1);
+        return othersCommit && (kinds & spikes) == 0 && (nodes & ~FirstReplica) == 0 ? Scope.OneFaultyReplica
+            : p.Replicas == 2 ? Scope.TwoReplicas
+            : Scope.Full;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int Bit(FaultKind kind) => 1 << (int)kind;
+}

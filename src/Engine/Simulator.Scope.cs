@@ -1,0 +1,110 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
+namespace WalSweep.Engine;
+
+// Facts that are constants in a narrow scope (IScope). The rules ask for them here, so the compiler can drop what
+// depends on them.
+internal partial struct Simulator<TProtocol, TScope, TObserver>
+{
+    private static bool CommitsCanRest => !TScope.OneFaultyReplica;
+
+    private static bool RatesAreShared => !TScope.OneFaultyReplica;
+
+    private static bool HasSpikes => !TScope.OneFaultyReplica;
+
+    private readonly int Primary => TScope.Everything ? _s.Primary : 0;
+
+    private readonly bool Serves => !TScope.Everything || _s.Serves;
+
+    private readonly bool HoldsLease => !TScope.Everything || _s.LostSinceS == double.PositiveInfinity;
+
+    private readonly bool IsLaterTerm => TScope.Everything && _s.TermCount > 1;
+
+    private readonly int StaleNodes => TScope.Everything ? _s.StaleNodes : 0;
+
+    private readonly bool Committing => !CommitsCanRest || _s.Committing;
+
+    private readonly bool Blocked => CommitsCanRest && _s.Blocked;
+
+    /// <summary>A version with reservations revokes one before the device is full.</summary>
+    private readonly bool DeviceIsFull
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => !Reserves && _s.Full;
+    }
+
+    /// <summary>The first node to check. Before it is only the primary, and nodes after <see cref="LastNode"/> stay in step.</summary>
+    private readonly int FirstNode => TScope.Everything ? _s.FirstNode : 1;
+
+    private readonly int LastNode
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.OneFaultyReplica ? 1 : TScope.Everything ? _s.ReplicaCount : 2;
+    }
+
+    /// <summary>The replicas as a set: bit i is node i.</summary>
+    private readonly int AllReplicas => ((2 << LastNode) - 1) & ~(1 << Primary);
+
+    /// <summary>Marks a set of nodes to be scheduled anew after the present event.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Touch(int nodes)
+    {
+        if (nodes != 0)
+        {
+            _s.DirtyNodes = TScope.OneFaultyReplica ? nodes : _s.DirtyNodes | nodes;
+        }
+    }
+
+    /// <summary>Scheduling the primary schedules the volume too. If the primary cannot fail, it does nothing else.</summary>
+    private void TouchPrimary()
+    {
+        Touch(TScope.Everything ? Only(Primary) : 0);
+        _s.VolumeDirty = true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly bool IsPrimary(int node) => TScope.Everything && node == _s.Primary;
+
+    /// <summary>The same number, as a constant if it can only be 1.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int AsConstant(int node) => TScope.OneFaultyReplica ? 1 : node;
+
+    /// <summary>The set that holds one node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int Only(int node) => 1 << AsConstant(node);
+
+    /// <summary>The first node of a set that is not empty.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int FirstOf(int nodes) => AsConstant(BitOperations.TrailingZeroCount(nodes));
+
+    /// <summary>A set without its first node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int RestOf(int nodes) => TScope.OneFaultyReplica ? 0 : nodes & (nodes - 1);
+
+    // Without a check of bounds, since this is called all the time. A valid scenario keeps nodes within 0..R.
+    [UnscopedRef]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref Replica ReplicaAt(int node) => ref Unsafe.Add(ref Unsafe.As<Replicas, Replica>(ref _s.Replicas), (uint)node);
+
+    [UnscopedRef]
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref Due DueOf(int node) => ref Unsafe.Add(ref Unsafe.As<DueTimes, Due>(ref _s.DueTimes), (uint)node);
+
+    /// <summary>The share of a rate that each of so many sessions gets.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double ShareOf(double rate, int sessions) => RatesAreShared ? rate / sessions : rate;
+
+    /// <summary>A rate, or as much of it as a slow replica can apply.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double AppliedPerS(in Replica replica, double ratePerS) => TScope.Everything ? Ordered.Min(ratePerS, replica.AppliesPerS) : ratePerS;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly bool IsTooSlow(in Replica replica) => TScope.Everything && replica.AppliesPerS < _s.HeadMotion.RatePerS;
+
+    /// <inheritdoc cref="Replica.SentByS"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly double SentByS(in Replica replica, double timeS) =>
+        !HasSpikes ? timeS - _s.Parameters.LatencyS : replica.SentByS(timeS, _s.Parameters.LatencyS);
+}

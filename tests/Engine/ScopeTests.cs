@@ -1,0 +1,74 @@
+namespace WalSweep.Tests.Engine;
+
+/// <summary>
+/// The short cuts of the simulator change no outcome. A trial with an observer takes none: it has the full scope, and each
+/// round goes through the event loop.
+/// </summary>
+public sealed class ScopeTests
+{
+    private static readonly Fault[] _outage = [new(1, FaultKind.LinkDown, Node: 1), new(6, FaultKind.LinkUp, Node: 1)];
+
+    private static int Scenarios => LongTier.IsOn ? 1_000_000 : 3_000;
+
+    [Fact]
+    public void Every_scope_gives_the_outcome_of_a_watched_trial()
+    {
+        var source = ConfigReader.Load(Golden.PathOf("configs/overnight.json")).CreateSource();
+        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        var random = new Random(22);
+        var (state, watched, invariants) = (new TrialState(), new TrialState(), new InvariantObserver());
+        var seen = new int[Enum.GetValues<Scope>().Length];
+        for (var index = 0; index < Scenarios; index++)
+        {
+            var faults = source.Draw(index, out var parameters, timeline, varied, out _);
+            parameters.Replicas = random.Next(timeline.Take(faults).Max(fault => fault.Node), ScenarioParameters.MaxReplicas + 1);
+            parameters.RebuildTail = index % 8 == 0 ? (RebuildTail)random.Next(3) : RebuildTail.Held;
+            parameters.Durability = (Durability)random.Next(3);
+            parameters.EventBudget = index % 2 == 0 ? random.Next(1, 60) : parameters.EventBudget;
+            var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
+            seen[(int)Scopes.Of(in scenario)]++;
+            foreach (var version in ProtocolVersion.All)
+            {
+                invariants.Reset();
+                Simulation.Run(version, in scenario, ref watched, ref invariants);
+                Simulation.Run(version, in scenario, ref state);
+                Assert.True(BytesOf(in watched.Result).SequenceEqual(BytesOf(in state.Result)), $"scenario {index}, {version}");
+                for (var node = 0; node <= parameters.Replicas; node++)
+                {
+                    Assert.Equal(watched.ReplicaOf(node).State, state.ReplicaOf(node).State);
+                    Assert.Equal(watched.ContentOf(node).LastLsn, state.ContentOf(node).LastLsn);
+                }
+            }
+        }
+
+        Assert.All(seen, count => Assert.True(count > Scenarios / 10, $"only {count} scenarios in a scope"));
+
+        static ReadOnlySpan<byte> BytesOf(in Outcome outcome) => System.Runtime.InteropServices.MemoryMarshal.AsBytes(new ReadOnlySpan<Outcome>(in outcome));
+    }
+
+    [Fact]
+    public void A_scenario_gets_the_narrowest_scope_that_covers_it()
+    {
+        var usual = new ScenarioParameters();
+        Assert.Equal(Scope.OneFaultyReplica, ScopeOf(usual, new Fault(7, FaultKind.WriteRate, Value: 1)));
+        Assert.Equal(Scope.OneFaultyReplica, ScopeOf(usual with { Replicas = 1, Durability = Durability.BestEffort }));
+        Assert.Equal(Scope.TwoReplicas, ScopeOf(usual with { Durability = Durability.SyncAll }));
+        Assert.Equal(Scope.TwoReplicas, ScopeOf(usual, new Fault(7, FaultKind.Crash, Node: 2)));
+        Assert.Equal(Scope.TwoReplicas, ScopeOf(usual, new Fault(7, FaultKind.SpikeStart, Node: 1, Value: 1)));
+        Assert.Equal(Scope.Full, ScopeOf(usual with { Replicas = 1 }));
+        Assert.Equal(Scope.Full, ScopeOf(usual with { SyncIntervalS = 1 }));
+        Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.Crash, Node: 0)));
+        Assert.Equal(Scope.Full, ScopeOf(usual, new Fault(7, FaultKind.PayloadLoss)));
+    }
+
+    [Fact]
+    public void A_ranking_has_a_place_for_every_replica()
+    {
+        var ranking = new Ranking();
+        var places = Enumerable.Range(1, ScenarioParameters.MaxReplicas).ToList();
+        places.ForEach(place => ranking.Include(place));
+        Assert.Equal(places.OrderDescending(), places.Select(place => (int)ranking.NthLargest(place)));
+    }
+
+    private static Scope ScopeOf(ScenarioParameters parameters, params Fault[] later) => Scopes.Of(new Scenario(in parameters, [.. _outage, .. later]));
+}
