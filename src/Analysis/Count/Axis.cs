@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>
@@ -103,6 +105,7 @@ public sealed class Axis
     /// The cell a value falls into: lower edge ≤ value &lt; upper edge, the last one closed; −1 outside the range and
     /// for NaN. Where each cell holds a single value, −1 for any other value.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int CellOf(double value)
     {
         if (_listed is not null)
@@ -115,9 +118,13 @@ public sealed class Axis
             return -1;
         }
 
-        // The bits of a positive double grow nearly like its logarithm, so this is off by a cell at most. Comparing with
+        // The bits of a positive double grow nearly like its logarithm, so this is seldom off by more than a cell. Comparing with
         // every edge takes five times as long (benchmarks/Analysis/TallyBenchmarks.cs).
-        var cell = (int)((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _cellsPerStep);
+        var cell = double.ConvertToIntegerNative<int>((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _cellsPerStep);
+
+        // The first step takes no jump. So the loops hardly ever run, and the processor predicts that.
+        cell -= _lowerEdges[cell] > value ? 1 : 0;
+        cell += _lowerEdges[cell + 1] <= value ? 1 : 0;
         while (_lowerEdges[cell] > value)
         {
             cell--;
@@ -134,6 +141,7 @@ public sealed class Axis
     /// <summary>The cells that values fall into.</summary>
     /// <param name="values">Any values.</param>
     /// <param name="cells">Takes what <see cref="CellOf"/> gives for each.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void FindCells(ReadOnlySpan<double> values, Span<int> cells)
     {
         cells = cells[..values.Length];
@@ -338,6 +346,7 @@ public sealed class MapQuantity
     /// <summary>Calculates it for the trials of a batch. NaN if it has no value.</summary>
     /// <param name="batch">The trials.</param>
     /// <param name="values">Takes a value for each trial if <see cref="IsOfTrial"/>, else for each scenario.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Of(TrialBatch batch, Span<double> values)
     {
         if (_kind == Kind.FirstOutage)
@@ -347,13 +356,14 @@ public sealed class MapQuantity
         }
 
         ReadOnlySpan<double> above = _above.In(batch), below = _below.In(batch);
-        var perScenario = IsOfTrial ? batch.ProtocolCount : 1;
+        var (isOfTrial, backlogs) = (IsOfTrial, batch.BacklogEntries);
+        var perScenario = isOfTrial ? batch.ProtocolCount : 1;
         for (int index = 0, scenario = 0; index < values.Length; scenario++)
         {
             var (numerator, denominator) = (above.IsEmpty ? _above.Constant : above[scenario], below.IsEmpty ? _below.Constant : below[scenario]);
             for (var trial = 0; trial < perScenario; trial++, index++)
             {
-                values[index] = (IsOfTrial ? batch.BacklogEntries[index] * numerator : numerator) / denominator;
+                values[index] = (isOfTrial ? backlogs[index] * numerator : numerator) / denominator;
             }
         }
     }

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Analysis.Maps;
 
@@ -27,18 +28,20 @@ public sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     /// <summary>Converts pinned WAL into units, rounded.</summary>
     /// <param name="pinnedByteS">What was pinned, in byte·s, at least 0.</param>
     /// <param name="units">As many places for the units.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void FindUnits(ReadOnlySpan<double> pinnedByteS, Span<long> units)
     {
         units = units[..pinnedByteS.Length];
         for (var trial = 0; trial < pinnedByteS.Length; trial++)
         {
-            units[trial] = Math.Min((long)Math.Round(pinnedByteS[trial] / UnitByteS), _carryAt);
+            units[trial] = double.ConvertToIntegerNative<long>(Math.Round(Ordered.Min(Ordered.Max(pinnedByteS[trial] / UnitByteS, 0), _carryAt)));
         }
     }
 
     /// <summary>Adds what trials pinned.</summary>
     /// <param name="cells">The cell of each.</param>
     /// <param name="units">What each trial pinned, from <see cref="FindUnits"/>.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ReadOnlySpan<int> cells, ReadOnlySpan<long> units)
     {
         for (var trial = 0; trial < cells.Length; trial++)
@@ -136,6 +139,7 @@ public sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddSquares(ReadOnlySpan<int> cells, ReadOnlySpan<long> units)
     {
         for (var trial = 0; trial < cells.Length; trial++)

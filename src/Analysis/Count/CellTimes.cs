@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>
@@ -25,6 +27,7 @@ public sealed class CellTimes : CountGroup
     /// <summary>The slot for trials without a time.</summary>
     public const int NoTimeSlot = SlotCount;
 
+    private const double _inFirstSlotS = LowestS * (1 - RelativeError);
     private const int _partBits = 2;
     private const int _shift = 52 - _partBits;
     private const long _lowestPrefix = (1023L - 7) << _partBits;
@@ -43,20 +46,23 @@ public sealed class CellTimes : CountGroup
     /// <summary>Finds the slots of times.</summary>
     /// <param name="timesS">Times, each at least 0, or NaN for a trial that has none.</param>
     /// <param name="slots">As many bytes, for <see cref="Add(ReadOnlySpan{int}, ReadOnlySpan{byte})"/>.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void FindSlots(ReadOnlySpan<double> timesS, Span<byte> slots)
     {
         slots = slots[..timesS.Length];
         for (var trial = 0; trial < timesS.Length; trial++)
         {
-            var timeS = timesS[trial];
-            var slot = (int)Math.Clamp((BitConverter.DoubleToInt64Bits(timeS) >> _shift) - _lowestPrefix + 1, 0, SlotCount - 1);
-            slots[trial] = (byte)(double.IsNaN(timeS) ? NoTimeSlot : slot);
+            // NaN lands in the first slot, and is moved from there without a jump.
+            var timeS = Ordered.Min(Ordered.Max(timesS[trial], _inFirstSlotS), HighestS);
+            var slot = (BitConverter.DoubleToInt64Bits(timeS) >> _shift) - _lowestPrefix + 1;
+            slots[trial] = (byte)(slot + (NoTimeSlot * (double.IsNaN(timesS[trial]) ? 1 : 0)));
         }
     }
 
     /// <summary>Counts trials.</summary>
     /// <param name="cells">The cell of each.</param>
     /// <param name="slots">The slot of its time.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ReadOnlySpan<int> cells, ReadOnlySpan<byte> slots)
     {
         var counts = _slots.ForAdding(cells.Length);

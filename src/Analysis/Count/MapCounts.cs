@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>
@@ -86,6 +88,7 @@ public sealed class MapCounts : CountGroup
         return cells;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddPairs(TrialBatch batch, ReadOnlySpan<int> cells)
     {
         ReadOnlySpan<byte> kinds = batch.Kinds;
@@ -122,8 +125,13 @@ public sealed class BatchPlaces
     /// <param name="maps">The maps.</param>
     /// <param name="protocolCount">Protocols of the sweep.</param>
     public BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount)
+        : this(maps, protocolCount, TrialBatch.Capacity)
     {
-        var rows = TrialBatch.Capacity * protocolCount;
+    }
+
+    internal BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount, int capacity)
+    {
+        var rows = capacity * protocolCount;
         _batch = new TrialBatch(protocolCount, 0);
         _quantities = [.. maps.SelectMany(map => new[] { map.X, map.Y }).Distinct()];
         _places = [.. _quantities.Select(_ => new int[rows])];
@@ -150,7 +158,7 @@ public sealed class BatchPlaces
         CellTimes.FindSlots(batch.RecoveryS.AsSpan(0, batch.TrialCount), _slots);
         CellPinned.FindUnits(batch.PinnedByteS.AsSpan(0, batch.TrialCount), _pinned);
         ReadOnlySpan<byte> kinds = batch.Kinds;
-        for (var trial = 0; trial < RecoveredSlots.Length; trial++)
+        for (int trial = 0, count = RecoveredSlots.Length; trial < count; trial++)
         {
             _recoveredSlots[trial] = TrialKind.FateOf(kinds[trial]) == Fate.NotRecovered ? (byte)CellTimes.NoTimeSlot : _slots[trial];
         }
@@ -167,19 +175,33 @@ public sealed class BatchPlaces
     /// <summary>The number of each trial's cell on a map. Valid until the next call.</summary>
     /// <param name="map">One of the maps.</param>
     /// <param name="numbers">How its cells are numbered.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public ReadOnlySpan<int> CellsOf(SweepMap map, CellNumbers numbers)
     {
         ReadOnlySpan<int> x = _places[Array.IndexOf(_quantities, map.X)], y = _places[Array.IndexOf(_quantities, map.Y)];
-        var trial = 0;
-        for (var scenario = 0; scenario < _batch.ScenarioCount; scenario++)
+        var cells = _cells.AsSpan(0, _batch.TrialCount);
+        var protocols = _batch.ProtocolCount;
+        var (xStep, yStep) = (map.X.IsOfTrial ? protocols : 1, map.Y.IsOfTrial ? protocols : 1);
+        for (var protocol = 0; protocol < protocols; protocol++)
         {
-            for (var protocol = 0; protocol < _batch.ProtocolCount; protocol++, trial++)
+            if (protocol > 0 && !map.X.IsOfTrial && !map.Y.IsOfTrial)
             {
-                _cells[trial] = numbers.Of(protocol, x[map.X.IsOfTrial ? trial : scenario], y[map.Y.IsOfTrial ? trial : scenario]);
+                // All trials of a scenario are at the same place.
+                for (int trial = protocol, next = numbers.PerProtocol; trial < cells.Length; trial += protocols)
+                {
+                    cells[trial] = cells[trial - 1] + next;
+                }
+
+                continue;
+            }
+
+            for (int trial = protocol, xAt = protocol % xStep, yAt = protocol % yStep; trial < cells.Length; trial += protocols, xAt += xStep, yAt += yStep)
+            {
+                cells[trial] = numbers.Of(protocol, x[xAt], y[yAt]);
             }
         }
 
-        return _cells.AsSpan(0, trial);
+        return cells;
     }
 }
 
@@ -228,6 +250,7 @@ public sealed class CellKinds : CountGroup
     /// <see cref="OutsideCount"/>.
     /// </param>
     /// <param name="kinds">The <see cref="TrialKind"/> of each trial.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ReadOnlySpan<int> cells, ReadOnlySpan<byte> kinds)
     {
         var counts = _kinds.ForAdding(cells.Length);
@@ -304,6 +327,7 @@ public sealed class CellNumbers(Axis x, Axis y)
     public int PerProtocol { get; } = (x.CellCount * y.CellCount) + 1;
 
     /// <summary>The number of a cell. If an index is −1, the number for trials outside.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int Of(int protocolIndex, int xIndex, int yIndex) => (protocolIndex * PerProtocol) + ((xIndex | yIndex) < 0 ? PerProtocol - 1 : (yIndex * _perRow) + xIndex);
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Analysis.Pairs;
 
@@ -49,11 +50,13 @@ public sealed class PairCounts : CountGroup
     /// <summary>Counts scenarios.</summary>
     /// <param name="batch">Trials of all protocols.</param>
     /// <param name="pair">The pair to compare.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch, ProtocolPair pair)
     {
-        for (var row = 0; row < batch.TrialCount; row += batch.ProtocolCount)
+        var kinds = batch.Kinds.AsSpan(0, batch.TrialCount);
+        for (var row = 0; row < kinds.Length; row += batch.ProtocolCount)
         {
-            _kinds[(batch.Kinds[row + pair.First] * TrialKind.Count) + batch.Kinds[row + pair.Second]]++;
+            _kinds[(kinds[row + pair.First] * TrialKind.Count) + kinds[row + pair.Second]]++;
         }
 
         foreach (var time in PairedTimes.All)

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Counting;
 
 /// <summary>
@@ -14,9 +16,6 @@ public sealed class SweepTally : ITally
 
     private readonly SweepAccumulator _counts;
     private readonly ModeOfScenario _mode;
-
-    // Scenarios are collected and counted in batches. Simulating and writing would otherwise drive the counters out of
-    // the processor's caches after each trial.
     private readonly TrialBatch _batch;
 
     /// <summary>Makes a tally for a sweep.</summary>
@@ -24,7 +23,7 @@ public sealed class SweepTally : ITally
     {
         _counts = CountsOf(config);
         _mode = new ModeOfScenario(config);
-        _batch = new TrialBatch(config.Protocols.Count, config.Specs.VariedCount(config.Durability));
+        _batch = new TrialBatch(config.Protocols.Count, config.Specs.VariedCount(config.Durability), BatchScenarios(config.Protocols.Count));
         Format = FormatOf(config);
     }
 
@@ -33,6 +32,12 @@ public sealed class SweepTally : ITally
 
     /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
     public static string FormatOf(SweepConfig config) => string.Create(CultureInfo.InvariantCulture, $"counts {_version}, {new MapPlan(config).Cells}");
+
+    /// <summary>
+    /// Scenarios are collected and counted in batches. The counters of all maps do not fit the processor's caches, so
+    /// each should be used several times once it is fetched.
+    /// </summary>
+    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 24_576 / Math.Max(1, protocolCount));
 
     /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
     public static SweepAccumulator CountsOf(SweepConfig config) => new(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]));
@@ -117,6 +122,8 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 /// (<see cref="SweepTally"/>), or from stored rows (<see cref="SweepRows"/>).
 /// <para>Everything in it is a whole number, so the order of adding does not matter. Both sides must give the same
 /// bytes, which a test compares.</para>
+/// <para>The loops that count are marked AggressiveOptimization. Each is called once a batch, which is too seldom for
+/// the runtime to optimise it soon.</para>
 /// </summary>
 public sealed class SweepAccumulator : CountGroup
 {
@@ -135,7 +142,7 @@ public sealed class SweepAccumulator : CountGroup
         _totals = [.. Enumerable.Range(0, protocolCount).Select(_ => new ProtocolTotals())];
         _pairs = [.. pairs.Select(_ => new PairCounts())];
         _maps = [.. maps.Select(map => new MapCounts(map, protocolCount, pairs))];
-        _found = new BatchPlaces(maps, protocolCount);
+        _found = new BatchPlaces(maps, protocolCount, SweepTally.BatchScenarios(protocolCount));
     }
 
     /// <summary>The maps, in the given order.</summary>
@@ -296,6 +303,7 @@ public sealed class ProtocolTotals : CountGroup
     /// <summary>Counts the trials of one protocol.</summary>
     /// <param name="batch">Trials of all protocols.</param>
     /// <param name="protocolIndex">The protocol to count.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch, int protocolIndex)
     {
         for (int row = protocolIndex, scenario = 0; row < batch.TrialCount; row += batch.ProtocolCount, scenario++)

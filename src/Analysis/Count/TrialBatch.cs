@@ -1,14 +1,16 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>
-/// Some hundred scenarios with their trials, column by column, so that each counter can go through a whole column at
+/// Many scenarios with their trials, column by column, so that each counter can go through a whole column at
 /// once. That is twice as fast as trial by trial.
 /// <para>Trials are ordered by scenario, and within it in the order of the protocols: protocol p of scenario s is at s ×
 /// protocols + p. Filling allocates nothing.</para>
 /// </summary>
 public sealed class TrialBatch
 {
-    /// <summary>The most scenarios of a batch.</summary>
+    /// <summary>The most scenarios of a batch, except for the longer ones of a running sweep.</summary>
     public const int Capacity = 512;
 
     private static readonly byte[] _fates = FatesByColumns();
@@ -22,12 +24,18 @@ public sealed class TrialBatch
     /// How many values vary from scenario to scenario, a drawn durability mode included.
     /// </param>
     public TrialBatch(int protocolCount, int variedCount)
+        : this(protocolCount, variedCount, Capacity)
+    {
+    }
+
+    /// <summary>An empty batch for another number of scenarios than <see cref="Capacity"/>.</summary>
+    internal TrialBatch(int protocolCount, int variedCount, int capacity)
     {
         ProtocolCount = protocolCount;
-        (FirstOutageS, Modes) = (new double[Capacity], new Durability[Capacity]);
-        Varied = [.. Enumerable.Range(0, variedCount).Select(_ => new double[Capacity])];
-        double[] Numbers() => new double[protocolCount * Capacity];
-        (Kinds, Causes) = (new byte[protocolCount * Capacity], new byte[protocolCount * Capacity]);
+        (FirstOutageS, Modes) = (new double[capacity], new Durability[capacity]);
+        Varied = [.. Enumerable.Range(0, variedCount).Select(_ => new double[capacity])];
+        double[] Numbers() => new double[protocolCount * capacity];
+        (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
         (RecoveryWithoutHoldS, RegretS, _othersOfTrials) = (Numbers(), Numbers(), [.. _others.Select(_ => Numbers())]);
         Columns = new()
         {
@@ -124,7 +132,7 @@ public sealed class TrialBatch
             Varied[index][ScenarioCount] = varied[index];
         }
 
-        return ++ScenarioCount == Capacity;
+        return ++ScenarioCount == Modes.Length;
     }
 
     /// <summary>Empties it.</summary>
@@ -153,6 +161,7 @@ public sealed class TrialBatch
     }
 
     /// <summary>Sets what follows from the numbers of a trial and from these columns of its row.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void SetKind(int row, byte ended, byte path, bool isExplicit, bool isNeedlessRebuild, bool isAborted)
     {
         var fate = (Fate)_fates[PlaceOf(ended, path, isExplicit)];
@@ -160,7 +169,7 @@ public sealed class TrialBatch
         RecoveryWithoutHoldS[row] = RecoveryS[row] - HoldS[row];
 
         // Both may be the same event, calculated in two ways, so a rounding error below 0 becomes 0.
-        RegretS[row] = Math.Max(0, RecoveryS[row] - BestRecoveryS[row]);
+        RegretS[row] = Ordered.Max(0, RecoveryS[row] - BestRecoveryS[row]);
     }
 
     internal void CopyTrial(int row, TrialBatch other, int otherRow)
@@ -220,11 +229,15 @@ public static class TrialKind
     public const int Unsafe = 1 << 5;
 
     /// <summary>The kind of a trial.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static byte Of(Fate fate, bool isExplicit, bool isNeedlessRebuild, bool isAborted, bool isUnsafe) => (byte)((int)fate
-        | (isExplicit ? Explicit : 0) | (isNeedlessRebuild ? NeedlessRebuild : 0) | (isAborted ? Aborted : 0) | (isUnsafe ? Unsafe : 0));
+        | If(isExplicit, Explicit) | If(isNeedlessRebuild, NeedlessRebuild) | If(isAborted, Aborted) | If(isUnsafe, Unsafe));
 
     /// <summary>The fate.</summary>
     public static Fate FateOf(int kind) => (Fate)(kind & FateMask);
+
+    /// <summary>A product needs no jump.</summary>
+    private static int If(bool isSet, int bit) => (isSet ? 1 : 0) * bit;
 }
 
 /// <summary>Finds the durability mode of a scenario.</summary>
@@ -236,6 +249,7 @@ public sealed class ModeOfScenario(SweepConfig config)
 
     /// <summary>The mode.</summary>
     /// <param name="varied">The varying values of the scenario.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Durability Of(ReadOnlySpan<double> varied) => _index < 0 ? _mode : (Durability)varied[_index];
 
     internal void Find(TrialBatch batch)

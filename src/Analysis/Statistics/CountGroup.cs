@@ -274,19 +274,16 @@ public sealed class CountWriter
 
     private void WriteVarint(ulong value)
     {
-        while (value > 0x7F)
+        const int MostBytes = 10;
+        var room = _bytes.GetSpan(MostBytes);
+        var length = 0;
+        for (; value > 0x7F; value >>= 7)
         {
-            WriteByte((byte)(value | 0x80));
-            value >>= 7;
+            room[length++] = (byte)(value | 0x80);
         }
 
-        WriteByte((byte)value);
-    }
-
-    private void WriteByte(byte value)
-    {
-        _bytes.GetSpan(1)[0] = value;
-        _bytes.Advance(1);
+        room[length] = (byte)value;
+        _bytes.Advance(length + 1);
     }
 }
 

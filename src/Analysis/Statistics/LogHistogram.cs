@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace WalSweep.Analysis.Statistics;
 
 /// <summary>
@@ -23,6 +26,7 @@ public sealed class LogHistogram : ICounts
     /// </summary>
     public const double Highest = 4294967296.0 * 4294967296.0;
 
+    private const double _inFirstSlot = Lowest * (1 - RelativeError);
     private const int _partBits = 6;
     private const int _shift = 52 - _partBits;
     private const long _lowestPrefix = (1023L - 20) << _partBits;
@@ -49,36 +53,38 @@ public sealed class LogHistogram : ICounts
     public void AddEvery(int step, ReadOnlySpan<double> values) => AddEvery(step, values, unit: 1);
 
     /// <summary>The same for numbers that are counted in another unit, which must be a power of 2.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     internal void AddEvery(int step, ReadOnlySpan<double> values, double unit)
     {
+        if (!values.IsEmpty && AreAllZero(values))
+        {
+            var zeros = ((values.Length - 1) / step) + 1;
+            (_slots[0], Count, Min, Max) = (_slots[0] + zeros, Count + zeros, 0, Ordered.Max(Max, 0));
+            return;
+        }
+
         var perUnit = 1 / unit;
-        const long Infinity = 0x7FF0_0000_0000_0000;
         var slots = _slots.AsSpan();
-        var (added, min, max) = (0L, long.MaxValue, -1L);
+        var (added, min, max) = (0L, double.PositiveInfinity, 0.0);
         for (int index = 0; index < values.Length; index += step)
         {
-            // Without the sign bit, which NaN and zero may have, the bits have the same order as the numbers, and NaN
-            // comes last. Comparing bits is faster than comparing doubles.
-            long bits = BitConverter.DoubleToInt64Bits(values[index] * perUnit) & long.MaxValue;
-            if (bits > Infinity)
-            {
-                continue;
-            }
-
-            slots[SlotOf(bits)]++;
-            added++;
-            min = Math.Min(min, bits);
-            max = Math.Max(max, bits);
+            // Without a jump, which would often be mispredicted: NaN adds 0 to the first slot, and is no minimum or maximum.
+            var value = Math.Abs(values[index] * perUnit);
+            long one = double.IsNaN(value) ? 0 : 1;
+            slots[SlotOf(value)] += one;
+            added += one;
+            min = Ordered.Min(value, min);
+            max = Ordered.Max(value, max);
         }
 
         if (added > 0)
         {
-            Count += added;
-            var (least, most) = (BitConverter.Int64BitsToDouble(min), BitConverter.Int64BitsToDouble(max));
-            Min = Min <= least ? Min : least;
-            Max = Max >= most ? Max : most;
+            (Count, Min, Max) = (Count + added, Ordered.Min(Min, min), Ordered.Max(Max, max));
         }
     }
+
+    /// <summary>In many sweeps writes never block, for example. That is much quicker to see than to count.</summary>
+    internal static bool AreAllZero(ReadOnlySpan<double> values) => !MemoryMarshal.AsBytes(values).ContainsAnyExcept((byte)0);
 
     /// <summary>Adds all numbers of another histogram.</summary>
     public void Merge(LogHistogram other)
@@ -242,9 +248,9 @@ public sealed class LogHistogram : ICounts
         ? double.IsNaN(Min) && double.IsNaN(Max)
         : Min >= 0 && Min <= Max && double.IsFinite(Max) && SlotOf(Min) == SlotAtRank(1) && SlotOf(Max) == SlotAtRank(Count);
 
-    private static int SlotOf(double value) => SlotOf(BitConverter.DoubleToInt64Bits(value));
-
-    private static int SlotOf(long bits) => (int)Math.Min(Math.Max((bits >> _shift) - (_lowestPrefix - 1), 0), _slotCount - 1);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int SlotOf(double value) =>
+        (int)((BitConverter.DoubleToInt64Bits(Ordered.Min(Ordered.Max(value, _inFirstSlot), Highest)) >> _shift) - (_lowestPrefix - 1));
 
     private int SlotAtRank(long rank)
     {

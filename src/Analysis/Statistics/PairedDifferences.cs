@@ -20,6 +20,9 @@ public sealed class PairedDifferences : ICounts
 
     private const double _microseconds = 1e6;
 
+    /// <summary>So many rows are added at a time. With more than 4,096, sums of 64 bits could overflow.</summary>
+    private const int _mostRows = 512;
+
     /// <summary>In µs.</summary>
     private Int128 _sum;
 
@@ -65,8 +68,7 @@ public sealed class PairedDifferences : ICounts
     }
 
     /// <summary>
-    /// Adds the pairs in two columns of a table, except those in which a time is NaN. It works on copies of the sums,
-    /// which the processor can keep in registers.
+    /// Adds the pairs in two columns of a table, except those in which a time is NaN.
     /// </summary>
     /// <param name="timesS">The table, row by row.</param>
     /// <param name="columns">Its columns.</param>
@@ -75,35 +77,59 @@ public sealed class PairedDifferences : ICounts
     /// <param name="having">Four counts of rows: without both times, with v alone, with w alone, and with both.</param>
     internal void AddRows(ReadOnlySpan<double> timesS, int columns, int v, int w, Span<long> having)
     {
-        var (both, below, above, sum, squares) = (0L, 0L, 0L, _sum, _squares);
-        for (var row = 0; row < timesS.Length; row += columns)
+        for (var length = _mostRows * columns; timesS.Length > length; timesS = timesS[length..])
+        {
+            AddRows(timesS[..length], columns, v, w, having);
+        }
+
+        // First the differences that are not 0 are collected, without a jump. Of some times there are hardly any.
+        Span<double> differencesS = stackalloc double[_mostRows];
+        var (differing, withoutV, withoutW, withoutBoth) = (0, 0, 0, 0);
+        for (var row = LogHistogram.AreAllZero(timesS) ? timesS.Length : 0; row < timesS.Length; row += columns)
         {
             var (vS, wS) = (timesS[row + v], timesS[row + w]);
-            var differenceS = vS - wS;
-            if (!(Math.Abs(differenceS) <= LargestS))
-            {
-                if (!double.IsNaN(differenceS))
-                {
-                    Refuse(differenceS);
-                }
+            differencesS[differing] = vS - wS;
+            differing += Math.Abs(vS - wS) > 0 ? 1 : 0;
+            var (lacksV, lacksW) = (double.IsNaN(vS) ? 1 : 0, double.IsNaN(wS) ? 1 : 0);
+            (withoutV, withoutW, withoutBoth) = (withoutV + lacksV, withoutW + lacksW, withoutBoth + (lacksV & lacksW));
+        }
 
-                having[(double.IsNaN(vS) ? 0 : 1) + (double.IsNaN(wS) ? 0 : 2)]++;
-                continue;
+        AddDifferences(differencesS[..differing]);
+        var both = (timesS.Length / columns) - withoutV - withoutW + withoutBoth;
+        Count += both;
+        having[0] += withoutBoth;
+        having[1] += withoutW - withoutBoth;
+        having[2] += withoutV - withoutBoth;
+        having[3] += both;
+    }
+
+    /// <summary>Each difference is split into two halves of 25 bits, so that the sums of their products fit 64 bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddDifferences(ReadOnlySpan<double> differencesS)
+    {
+        const int HalfBits = 25;
+        var (below, above, sum, highSquares, products, lowSquares) = (0L, 0L, 0L, 0L, 0L, 0L);
+        foreach (var differenceS in differencesS)
+        {
+            if (Math.Abs(differenceS) > LargestS)
+            {
+                Refuse(differenceS);
             }
 
             // In this range the fast conversion gives the same result on every machine. The sign bit counts as 0 or −1,
             // because a branch would often be mispredicted.
             var microseconds = double.ConvertToIntegerNative<long>(Math.Round(differenceS * _microseconds));
-            both++;
             below -= microseconds >> 63;
             above -= -microseconds >> 63;
             sum += microseconds;
-            squares.Add((ulong)Math.Abs(microseconds));
+            var (high, low) = (microseconds >> HalfBits, microseconds & ((1 << HalfBits) - 1));
+            highSquares += high * high;
+            products += high * low;
+            lowSquares += low * low;
         }
 
-        having[3] += both;
-        (Count, Below, Above) = (Count + both, Below + below, Above + above);
-        (_sum, _squares) = (sum, squares);
+        (Below, Above, _sum) = (Below + below, Above + above, _sum + sum);
+        _squares.AddSquares((UInt128)(((Int128)highSquares << (2 * HalfBits)) + ((Int128)products << (HalfBits + 1)) + lowSquares));
     }
 
     /// <summary>Adds all pairs of another.</summary>
@@ -210,6 +236,8 @@ internal struct SquareSum
         var middle = Math.BigMul(number, number, out var low);
         AddParts(low, middle, 0);
     }
+
+    public void AddSquares(UInt128 sum) => AddParts((ulong)sum, (ulong)(sum >> 64), 0);
 
     public void Add(SquareSum other) => AddParts(other._low, other._middle, other._high);
 
