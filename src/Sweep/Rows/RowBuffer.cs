@@ -141,7 +141,8 @@ public sealed class RowBuffer
     /// <exception cref="ArgumentException">It is not whole.</exception>
     internal static long Whole(double value, string name)
     {
-        long whole = (long)value;
+        // Most are 0, and converting takes longer than comparing.
+        long whole = value == 0 ? 0 : (long)value;
         return whole == value ? whole : throw NotWhole(name, value);
     }
 

@@ -105,13 +105,21 @@ public sealed class AtomicFile : IDisposable
 
     /// <summary>Flushes the content to the disk. Nothing may be written afterwards.</summary>
     /// <exception cref="StorageException">The disk is full or broken.</exception>
-    public void Flush() => StorageException.Guard(_path, () =>
+    public void Flush() => Flush(isReadSoon: true);
+
+    /// <inheritdoc cref="Flush()"/>
+    internal void Flush(bool isReadSoon) => StorageException.Guard(_path, () =>
     {
         _file.Flush(flushToDisk: true);
+        if (!isReadSoon)
+        {
+            PageCache.Release(_file.SafeFileHandle);
+        }
+
         _file.Dispose();
     });
 
-    /// <summary>Gives the file its name, in place of the file that had it. Call <see cref="Flush"/> first.</summary>
+    /// <summary>Gives the file its name, in place of the file that had it. Call <see cref="Flush()"/> first.</summary>
     /// <exception cref="StorageException">The folder can no longer be written to, or the name now belongs to something
     /// else than a regular file.</exception>
     public void Publish()

@@ -97,7 +97,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
     {
         using (file)
         {
-            file.Flush();
+            file.Flush(isReadSoon: false);
             target.Folder.RequireOwnConfig();
 
             // A receipt counts only if the part is finished. The audit found this part missing, so any other receipt is worth

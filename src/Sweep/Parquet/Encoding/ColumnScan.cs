@@ -61,8 +61,14 @@ internal static class ColumnScan
     public static void Extremes<T>(ReadOnlySpan<T> values, out T min, out T max)
         where T : struct, IBinaryInteger<T>, IMinMaxValue<T>
     {
-        (min, max) = (T.MaxValue, T.MinValue);
-        int i = 0;
+        // Many columns have one value only, and equal values are skipped much faster than they are compared.
+        min = max = values[0];
+        int i = values.IndexOfAnyExcept(min);
+        if (i < 0)
+        {
+            return;
+        }
+
         int lanes = Vector256<T>.Count;
         Vector256<T> lows = Vector256.Create(min), highs = Vector256.Create(max);
         for (; i + lanes <= values.Length; i += lanes)

@@ -107,6 +107,7 @@ internal sealed partial class ColumnEncoder(TableSchema schema)
 
     /// <summary>Values given once per run, repeated for each row; others as they are.</summary>
     private ReadOnlySpan<T> PerRow<T>(ReadOnlySpan<T> values, ref T[] scratch)
+        where T : IEquatable<T>
     {
         if (!_column.IsOncePerRun || _runLength == 1)
         {
@@ -114,6 +115,12 @@ internal sealed partial class ColumnEncoder(TableSchema schema)
         }
 
         Span<T> target = ByteBuffer.Sized(ref scratch, _rows);
+        if (!values.ContainsAnyExcept(values[0]))
+        {
+            target.Fill(values[0]);
+            return target;
+        }
+
         int row = 0;
         if (_runLength == 3)
         {
