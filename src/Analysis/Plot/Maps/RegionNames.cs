@@ -10,10 +10,14 @@ namespace WalSweep.Analysis.Charts;
 internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area, MapCurves curves)
 {
     private readonly List<BoxPx> _taken = [];
+    private readonly BoxPx _firstCell = area.CellBox(0, 0);
+
+    /// <summary>The names of all cells, row by row. The search looks at each many times.</summary>
+    private readonly string?[] _names = [.. Enumerable.Range(0, area.X.CellCount * area.Y.CellCount).Select(cell => nameOf(cell % area.X.CellCount, cell / area.X.CellCount))];
 
     internal void Draw(ICanvas canvas, IEnumerable<string> names)
     {
-        foreach (var name in names)
+        foreach (var name in names.Where(name => _names.Contains(name)))
         {
             // Try one line, two lines, and a line for each word.
             string[][] forms = [[name], name.Split(' ', 2), name.Split(' ')];
@@ -45,7 +49,7 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
     {
         BoxPx? best = null;
         var bestGrowth = -1;
-        var first = area.CellBox(0, 0);
+        var first = _firstCell;
         for (double y = 0; y < area.Y.CellCount; y += cellsApart)
         {
             for (double x = 0; x < area.X.CellCount; x += cellsApart)
@@ -64,10 +68,10 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
 
     private bool IsFree(BoxPx box, string name)
     {
-        var cell = area.CellBox(0, 0);
+        var cell = _firstCell;
         var (left, right) = ((int)Math.Floor((box.X - area.Box.X) / cell.Width), (int)Math.Ceiling((box.Right - area.Box.X) / cell.Width) - 1);
         var (low, high) = ((int)Math.Floor((area.Box.Bottom - box.Bottom) / cell.Height), (int)Math.Ceiling((area.Box.Bottom - box.Y) / cell.Height) - 1);
-        if (left < 0 || low < 0 || right >= area.X.CellCount || high >= area.Y.CellCount || _taken.Exists(other => other.Overlaps(box)))
+        if (left < 0 || low < 0 || right >= area.X.CellCount || high >= area.Y.CellCount)
         {
             return false;
         }
@@ -76,13 +80,15 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
         {
             for (var x = left; x <= right; x++)
             {
-                if (nameOf(x, y) != name)
+                if (_names[(y * area.X.CellCount) + x] != name)
                 {
                     return false;
                 }
             }
         }
 
-        return !curves.Meet(box);
+        return !IsTaken(box) && !curves.Meet(box);
     }
+
+    private bool IsTaken(BoxPx box) => _taken.Exists(other => other.Overlaps(box));
 }
