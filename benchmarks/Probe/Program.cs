@@ -5,7 +5,14 @@ using WalSweep.Sweep.Config;
 
 // Usage: CONFIG. Measures drawing and each protocol on the configuration's first scenarios and prints the readings as JSON. It uses as
 // little of the product as it can, because it must compile against every revision it is to compare.
-const int WarmUpCpuMs = 2000;
+// With CONFIG FOLDER, it measures running sweeps instead.
+if (args is [var config, var folder])
+{
+    RunningSweep.Serve(ConfigReader.Load(config), folder);
+    return;
+}
+
+const int WarmUpCpuMs = 4000;
 const int Passes = 48;
 
 var engine = new EnginePasses(ConfigReader.Load(args[0]).CreateSource());
@@ -18,7 +25,7 @@ Stage[] stages =
 ];
 
 // The runtime compiles anew what is called often, on a timer and on another thread: wait it out at work. The wait is for processor time,
-// because on a busy machine little happens in two seconds by the clock.
+// because on a busy machine little happens in that time by the clock.
 while (Environment.CpuUsage.TotalTime.TotalMilliseconds < WarmUpCpuMs)
 {
     foreach (var stage in stages)

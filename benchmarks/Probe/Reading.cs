@@ -2,8 +2,11 @@ namespace WalSweep.Benchmarks.Probe;
 
 /// <summary>What one process measured of one thing.</summary>
 /// <param name="Name">What was measured: draw, a protocol, the whole sweep, its rows counted anew, or its report.</param>
-/// <param name="Unit">What <paramref name="CpuNs"/> is spent on: a scenario, a trial, a row.</param>
-/// <param name="CpuNs">Processor time of one unit, in nanoseconds.</param>
+/// <param name="Unit">What <paramref name="TimeNs"/> is spent on: a scenario, a trial, a row.</param>
+/// <param name="TimeNs">Time of one unit, in nanoseconds. It is processor time unless the name says "clock".</param>
 /// <param name="Events">Events of a unit on average, or null where nothing is simulated or events are not counted.</param>
 /// <param name="AllocatedBytes">Bytes that all measured units together allocated, or null where that is not measured.</param>
-internal sealed record Reading(string Name, string Unit, double CpuNs, double? Events, long? AllocatedBytes);
+internal sealed record Reading(string Name, string Unit, double TimeNs, double? Events, long? AllocatedBytes);
+
+/// <summary>How far a running sweep got in some time, in seconds of processor time and by the clock.</summary>
+internal sealed record SweepStretch(long Scenarios, double CpuS, double ClockS);

@@ -36,24 +36,34 @@ internal static class ChildProcess
         var cpuBefore = ChildTimes.Total();
         var clock = Stopwatch.StartNew();
         using var process = Start(folder, program, arguments);
+        process.StandardInput.Close();
         using var registration = stop.Register(() => process.Kill(entireProcessTree: true));
         var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
         var errors = process.StandardError.ReadToEndAsync(CancellationToken.None);
         process.WaitForExit();
         var elapsed = clock.Elapsed;
-        if (stop.IsCancellationRequested || (process.ExitCode != 0 && stop.WaitHandle.WaitOne(_signalDelayMs)))
-        {
-            throw new OperationCanceledException(stop);
-        }
-
+        ThrowIfStopped(process, stop);
         return new ChildResult(process.ExitCode, output.Result, errors.Result, ChildTimes.Of(process, cpuBefore), elapsed);
     }
 
-    private static Process Start(string folder, string program, string[] arguments)
+    /// <summary>Tells a program that was stopped from one that ended by itself.</summary>
+    /// <exception cref="OperationCanceledException">It was stopped.</exception>
+    public static void ThrowIfStopped(Process ended, CancellationToken stop)
+    {
+        if (stop.IsCancellationRequested || (ended.ExitCode != 0 && stop.WaitHandle.WaitOne(_signalDelayMs)))
+        {
+            throw new OperationCanceledException(stop);
+        }
+    }
+
+    /// <summary>Starts a program whose input and output are ours.</summary>
+    /// <exception cref="UsageException">It cannot be started.</exception>
+    public static Process Start(string folder, string program, string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
             WorkingDirectory = folder,
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,

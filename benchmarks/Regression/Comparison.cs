@@ -24,8 +24,8 @@ internal enum Finding
 internal sealed record Comparison(Reading Old, Reading New, RatioInterval Ratio, Finding Finding)
 {
     /// <summary>
-    /// Confidence of each interval. A false alarm needs the interval to lie too high, so seven things are falsely blamed in at most
-    /// 7 × 0.5 % of all checks; with no true difference the tolerance makes it fewer.
+    /// Confidence of each interval. A false alarm needs the interval to lie too high, so 17 things are falsely blamed in at most
+    /// 17 × 0.5 % of all checks; with no true difference the tolerance makes it fewer.
     /// </summary>
     public const double Confidence = 0.99;
 
@@ -38,14 +38,14 @@ internal sealed record Comparison(Reading Old, Reading New, RatioInterval Ratio,
     /// <param name="tolerance">A slowdown not worth an alarm, as a share: 0.01 is one per cent.</param>
     public static Comparison Of(IReadOnlyList<Reading> olds, IReadOnlyList<Reading> news, double tolerance)
     {
-        var ratio = PairedRatios.Of([.. news.Zip(olds, (newer, older) => newer.CpuNs / older.CpuNs)], Confidence);
+        var ratio = PairedRatios.Of([.. news.Zip(olds, (newer, older) => newer.TimeNs / older.TimeNs)], Confidence);
         var finding = ratio.Lower > 1 + tolerance ? Finding.Slower : ratio.Upper < 1 ? Finding.Faster : Finding.Same;
         return new Comparison(Summary(olds), Summary(news), ratio, finding);
     }
 
     private static Reading Summary(IReadOnlyList<Reading> readings) => readings[^1] with
     {
-        CpuNs = readings.Select(reading => reading.CpuNs).Median(),
+        TimeNs = readings.Select(reading => reading.TimeNs).Median(),
         AllocatedBytes = readings[^1].AllocatedBytes is null ? null : readings.Sum(reading => reading.AllocatedBytes),
     };
 }

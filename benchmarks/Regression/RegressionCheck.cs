@@ -32,6 +32,9 @@ internal sealed record CheckResult(
     double NewRowsPerS,
     bool SameRows)
 {
+    /// <summary>For each mix, how many times as fast the newer revision is on two threads as on one.</summary>
+    public IReadOnlyList<(string Mix, RatioInterval Gain)> SecondThread { get; init; } = [];
+
     /// <summary>Whether the newer revision must not pass.</summary>
     public bool IsRegression => Comparisons.Any(comparison => comparison.IsRegression);
 }
@@ -43,7 +46,14 @@ internal sealed record CheckResult(
 /// </remarks>
 internal static class RegressionCheck
 {
+    /// <summary>Scenarios of the short run, which shows what starting costs.</summary>
+    public const long ShortRunScenarios = 200_000;
+
+    /// <summary>More than any machine makes while a mix is measured.</summary>
+    private const long _endlessScenarios = 200_000_000;
+
     private const string _configPath = "benchmarks/Regression/sweep.json";
+    private static readonly string[] _mixes = ["quickstart", "overnight"];
     private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Runs it.</summary>
@@ -63,79 +73,97 @@ internal static class RegressionCheck
         var older = git.Resolve(options.Old);
         var newer = git.Resolve(options.New);
         using var workspace = new Workspace();
-        var config = WriteConfig(git, workspace, options.Scenarios);
+        var config = WriteConfig(git, _configPath, workspace["sweep.json"], options.Scenarios);
+        var shortRun = WriteConfig(git, "configs/quickstart.json", workspace["short.json"], ShortRunScenarios);
+        var mixes = _mixes.ToDictionary(mix => mix, mix => WriteConfig(git, $"configs/{mix}.json", workspace[$"{mix}.json"], _endlessScenarios));
 
         streams.Say($"building old: {older.Name}");
         var oldRuns = new Runs(Subject.Build(git, older, workspace["old"], config, stop));
         streams.Say($"building new: {newer.Name}");
         var newRuns = new Runs(Subject.Build(git, newer, workspace["new"], config, stop));
-        Alternate(oldRuns, newRuns, options.Pairs, streams);
 
-        var comparisons = oldRuns.Readings.Zip(newRuns.Readings, (olds, news) => Comparison.Of(olds, news, options.Tolerance));
-        return new CheckResult(
-            options, older, newer, [.. comparisons], oldRuns.RowsPerS.Median(), newRuns.RowsPerS.Median(), oldRuns.Digests == newRuns.Digests);
-    }
-
-    /// <summary>
-    /// Each pair measures both revisions one right after the other, and every other pair in reverse order: what drifts slowly (load,
-    /// temperature) meets both alike.
-    /// </summary>
-    private static void Alternate(Runs olds, Runs news, int pairs, Streams streams)
-    {
-        for (var pair = 0; pair < pairs; pair++)
+        // Each pair measures both revisions one right after the other, and every other pair in reverse order. So what drifts
+        // slowly, such as load or temperature, meets both alike.
+        for (var pair = 0; pair < options.Pairs; pair++)
         {
-            streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pair + 1} of {pairs}"));
-            Runs[] order = pair % 2 == 0 ? [olds, news] : [news, olds];
-            foreach (var runs in order)
+            streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pair + 1} of {options.Pairs}"));
+            List<Runs> order = pair % 2 == 0 ? [oldRuns, newRuns] : [newRuns, oldRuns];
+            order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureEngine()));
+            order.ForEach(runs => runs.AddSweep());
+            order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureShortRun(shortRun)));
+            foreach (var (mix, path) in mixes)
             {
-                runs.AddEngine();
-            }
-
-            foreach (var runs in order)
-            {
-                runs.AddSweep();
+                MeasureMix(mix, path, order[0], order[1]);
             }
         }
+
+        var comparisons = oldRuns.ByName.Zip(newRuns.ByName, (olds, news) => Comparison.Of([.. olds], [.. news], options.Tolerance));
+        return new CheckResult(
+            options, older, newer, [.. comparisons], oldRuns.RowsPerS.Median(), newRuns.RowsPerS.Median(), oldRuns.Digests == newRuns.Digests)
+        {
+            SecondThread = [.. _mixes.Select(mix => (mix, PairedRatios.Of(newRuns.SecondThread[mix], Comparison.Confidence)))],
+        };
     }
 
-    /// <summary>The committed configuration, with another count if one was asked for.</summary>
-    private static string WriteConfig(Git git, Workspace workspace, long? scenarios)
+    /// <summary>Both warm up at the same time. Then they take turns, forwards and backwards.</summary>
+    private static void MeasureMix(string mix, string config, Runs first, Runs second)
     {
-        var config = JsonNode.Parse(File.ReadAllText(Path.Combine(git.Root, _configPath)), documentOptions: _lenient)!;
+        using var one = first.Subject.StartSweep(config);
+        using var other = second.Subject.StartSweep(config);
+        one.WaitUntilWarm();
+        other.WaitUntilWarm();
+        (SweepProbe Probe, int Threads)[] turns = [(one, 1), (other, 1), (one, 2), (other, 2)];
+        foreach (var (probe, threads) in turns.Concat(Enumerable.Reverse(turns)))
+        {
+            probe.Measure(threads);
+        }
+
+        first.AddMix(mix, one);
+        second.AddMix(mix, other);
+    }
+
+    /// <summary>Copies a config, with another count if one is given. The copy has V1, V1.5 and V2, which every revision knows.</summary>
+    private static string WriteConfig(Git git, string from, string to, long? scenarios)
+    {
+        var config = JsonNode.Parse(File.ReadAllText(Path.Combine(git.Root, from)), documentOptions: _lenient)!.AsObject();
+        config.Remove("protocols");
         if (scenarios is not null)
         {
             config["count"] = scenarios;
         }
 
-        var path = workspace["sweep.json"];
-        File.WriteAllText(path, config.ToJsonString());
-        return path;
+        File.WriteAllText(to, config.ToJsonString());
+        return to;
     }
 
     /// <summary>All that was measured of one revision.</summary>
     private sealed class Runs(Subject subject)
     {
-        private readonly List<IReadOnlyList<Reading>> _engine = [];
-        private readonly List<IReadOnlyList<Reading>> _sweeps = [];
+        public Subject Subject => subject;
+
+        public List<Reading> Readings { get; } = [];
 
         public List<double> RowsPerS { get; } = [];
 
+        public Dictionary<string, List<double>> SecondThread { get; } = _mixes.ToDictionary(mix => mix, _ => new List<double>());
+
         public string Digests { get; private set; } = "";
 
-        /// <summary>For each thing measured, what was read of it in each run.</summary>
-        public IEnumerable<IReadOnlyList<Reading>> Readings => [.. ByThing(_engine), .. ByThing(_sweeps)];
-
-        public void AddEngine() => _engine.Add(subject.MeasureEngine());
+        /// <summary>For each thing measured, what was read of it in each pair.</summary>
+        public IEnumerable<IEnumerable<Reading>> ByName => Readings.GroupBy(reading => reading.Name);
 
         public void AddSweep()
         {
             var run = subject.MeasureSweep();
-            _sweeps.Add(run.Readings);
+            Readings.AddRange(run.Readings);
             RowsPerS.Add(run.RowsPerS);
             Digests = run.Digests;
         }
 
-        private static IEnumerable<IReadOnlyList<Reading>> ByThing(List<IReadOnlyList<Reading>> runs) =>
-            Enumerable.Range(0, runs[0].Count).Select(thing => (IReadOnlyList<Reading>)[.. runs.Select(run => run[thing])]);
+        public void AddMix(string mix, SweepProbe probe)
+        {
+            Readings.AddRange(probe.Readings(mix));
+            SecondThread[mix].Add(probe.GainOfSecondThread);
+        }
     }
 }

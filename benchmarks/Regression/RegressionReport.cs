@@ -9,7 +9,7 @@ namespace WalSweep.Benchmarks.Regression;
 internal static class RegressionReport
 {
     private static readonly string[] _headings =
-        ["processor time", "old", "new", "new/old", "interval", "finding", "events", "ns an event", "bytes allocated"];
+        ["processor time, or by the clock", "old", "new", "new/old", "interval", "finding", "events", "ns an event", "bytes allocated"];
 
     /// <summary>The report.</summary>
     /// <param name="result">What was found.</param>
@@ -25,6 +25,11 @@ internal static class RegressionReport
             ? "Both wrote the same files of rows (equal SHA-256 of all parts).\n"
             : "Their files of rows differ, in values or in the descriptions of columns. So they did not do quite the same work.\n");
         text.Append(invariant, $"Whole sweep on one thread by the clock, in rows: {NumberText.Rate(result.OldRowsPerS)} old, {NumberText.Rate(result.NewRowsPerS)} new.\n");
+        foreach (var (mix, gain) in result.SecondThread)
+        {
+            text.Append(invariant, $"New, {mix}: two threads are {gain.Estimate:0.00} times as fast as one ({gain.Lower:0.00} to {gain.Upper:0.00}).\n");
+        }
+
         text.Append(invariant, $"{result.Options.Pairs} pairs of runs; signed-rank intervals of {Percent(result.Comparisons[0].Ratio.Confidence)} confidence.\n");
         text.Append(invariant, $"{processor}; {RuntimeInformation.FrameworkDescription}; {RuntimeInformation.OSDescription}; {today:yyyy-MM-dd}.\n\n");
         text.Append(invariant, $"    {CommandOf(result.Options)}\n");
@@ -45,7 +50,7 @@ internal static class RegressionReport
         List<string> complaints = [];
         if (slower.Count > 0)
         {
-            complaints.Add($"slower beyond the noise and a tolerance of {Percent(result.Options.Tolerance)}: {string.Join(", ", slower)}");
+            complaints.Add($"slower beyond the noise and a tolerance of {Percent(result.Options.Tolerance)}: {string.Join("; ", slower)}");
         }
 
         if (allocating.Count > 0)
@@ -71,13 +76,13 @@ internal static class RegressionReport
         return
         [
             $"{Name(comparison)}, ns a {current.Unit}",
-            Number(old.CpuNs, "0.0"),
-            Number(current.CpuNs, "0.0"),
+            Number(old.TimeNs, "0.0"),
+            Number(current.TimeNs, "0.0"),
             Number(ratio.Estimate, "0.000"),
             $"{Number(ratio.Lower, "0.000")} to {Number(ratio.Upper, "0.000")}",
             comparison.Finding switch { Finding.Slower => "slower", Finding.Faster => "faster", _ => "" },
             Change(old.Events, current.Events, "0.00"),
-            Change(old.CpuNs / old.Events, current.CpuNs / current.Events, "0.0"),
+            Change(old.TimeNs / old.Events, current.TimeNs / current.Events, "0.0"),
             Change(old.AllocatedBytes, current.AllocatedBytes, "0"),
         ];
     }

@@ -30,6 +30,11 @@ internal sealed class Subject
     /// <summary>What it is.</summary>
     public Revision Revision { get; }
 
+    private string Program => Path.Combine(_folder, "built", "walsweep", "walsweep.dll");
+
+    /// <summary>Starts the probe with the settings that this revision's program gives the runtime.</summary>
+    private string[] Probe => ["exec", "--runtimeconfig", Path.ChangeExtension(Program, "runtimeconfig.json"), Path.Combine(_folder, "built", "probe", "WalSweep.Probe.dll")];
+
     /// <summary>Copies and builds a revision.</summary>
     /// <param name="git">The repository.</param>
     /// <param name="revision">The revision.</param>
@@ -50,7 +55,7 @@ internal sealed class Subject
     /// <summary>Measures drawing and the engine in a process of its own.</summary>
     public IReadOnlyList<Reading> MeasureEngine()
     {
-        var result = Require("exec", Path.Combine(_folder, "built", "probe", "WalSweep.Probe.dll"), _config);
+        var result = Require([.. Probe, _config]);
         return JsonSerializer.Deserialize<List<Reading>>(result.Output)!;
     }
 
@@ -58,17 +63,42 @@ internal sealed class Subject
     public SweepRun MeasureSweep()
     {
         var results = _folder + ".results";
-        var program = Path.Combine(_folder, "built", "walsweep", "walsweep.dll");
-        var result = Require("exec", program, "run", _config, "--out", results, "--threads", "1", "--no-report");
+        var result = Require("exec", Program, "run", _config, "--out", results, "--threads", "1", "--no-report");
         using var manifest = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(results, "manifest.json")));
         var rows = manifest.RootElement.GetProperty("rows").GetInt64();
         var digests = manifest.RootElement.GetProperty("parts").EnumerateArray().Select(part => part.GetProperty("sha256").GetString());
-        var counted = Require("exec", program, "analyze", results, "--rows", "--threads", "1");
-        var told = Require("exec", program, "report", results);
+
+        // A sweep may leave its rows in memory or not. Counting shall find them there in both revisions.
+        foreach (var part in Directory.EnumerateFiles(results, "*.parquet", SearchOption.AllDirectories))
+        {
+            File.ReadAllBytes(part);
+        }
+
+        var counted = Require("exec", Program, "analyze", results, "--rows", "--threads", "1");
+        var told = Require("exec", Program, "report", results);
         Reading Of(string name, ChildResult result) => new(name, "row", result.Cpu.TotalNanoseconds / rows, Events: null, AllocatedBytes: null);
         var run = new SweepRun([Of("whole sweep", result), Of("rows counted", counted), Of("report", told)], rows / result.Elapsed.TotalSeconds, string.Join(' ', digests));
         Directory.Delete(results, recursive: true);
         return run;
+    }
+
+    /// <summary>Starts a process that measures a long sweep.</summary>
+    public SweepProbe StartSweep(string config)
+    {
+        var results = Directory.CreateDirectory(_folder + ".results");
+        return new SweepProbe(Revision, ChildProcess.Start(_folder, "dotnet", [.. Probe, config, results.FullName]), results, _stop);
+    }
+
+    /// <summary>Measures a short sweep from start to end, on all processors, with its report but without pictures for slides.</summary>
+    public IReadOnlyList<Reading> MeasureShortRun(string config)
+    {
+        var results = _folder + ".results";
+        string[] noSlides = Require("exec", Program, "run", "--help").Output.Contains("--no-slides", StringComparison.Ordinal) ? ["--no-slides"] : [];
+        var result = Require(["exec", Program, "run", config, "--out", results, .. noSlides]);
+        Directory.Delete(results, recursive: true);
+        return [Of("quickstart with report", result.Cpu), Of("quickstart with report, clock", result.Elapsed)];
+
+        static Reading Of(string name, TimeSpan time) => new(name, "scenario", time.TotalNanoseconds / RegressionCheck.ShortRunScenarios, Events: null, AllocatedBytes: null);
     }
 
     /// <summary>Both revisions are measured by the probe of this checkout, whatever they held in its place.</summary>

@@ -73,7 +73,7 @@ public sealed class ComparisonTests
     internal static Comparison Compare(double ratio, long allocatedBytes)
     {
         var olds = Enumerable.Range(0, Pairs).Select(pair => Trial(100 + pair, 0)).ToList();
-        var news = olds.Select((old, pair) => Trial(old.CpuNs * ratio * (1 + 0.0002 * (pair - 4.5)), allocatedBytes)).ToList();
+        var news = olds.Select((old, pair) => Trial(old.TimeNs * ratio * (1 + 0.0002 * (pair - 4.5)), allocatedBytes)).ToList();
         return Comparison.Of(olds, news, Tolerance);
     }
 
