@@ -105,36 +105,10 @@ public sealed class Axis
     /// The cell a value falls into: lower edge ≤ value &lt; upper edge, the last one closed; −1 outside the range and
     /// for NaN. Where each cell holds a single value, −1 for any other value.
     /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int CellOf(double value)
     {
-        if (_listed is not null)
-        {
-            return _listed.CellOf(value);
-        }
-
-        if (!(value >= Min && value <= Max))
-        {
-            return -1;
-        }
-
-        // The bits of a positive double grow nearly like its logarithm, so this is seldom off by more than a cell. Comparing with
-        // every edge takes five times as long (benchmarks/Analysis/TallyBenchmarks.cs).
-        var cell = double.ConvertToIntegerNative<int>((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _cellsPerStep);
-
-        // The first step takes no jump. So the loops hardly ever run, and the processor predicts that.
-        cell -= _lowerEdges[cell] > value ? 1 : 0;
-        cell += _lowerEdges[cell + 1] <= value ? 1 : 0;
-        while (_lowerEdges[cell] > value)
-        {
-            cell--;
-        }
-
-        while (_lowerEdges[cell + 1] <= value)
-        {
-            cell++;
-        }
-
+        var cell = 0;
+        FindCells([value], new Span<int>(ref cell));
         return cell;
     }
 
@@ -145,9 +119,37 @@ public sealed class Axis
     public void FindCells(ReadOnlySpan<double> values, Span<int> cells)
     {
         cells = cells[..values.Length];
+        if (_listed is not null)
+        {
+            for (int index = 0; index < values.Length; index++)
+            {
+                cells[index] = _listed.CellOf(values[index]);
+            }
+
+            return;
+        }
+
+        var (min, max, edges, isLinear) = (Min, Max, _lowerEdges, Scale == AxisScale.Linear);
         for (int index = 0; index < values.Length; index++)
         {
-            cells[index] = CellOf(values[index]);
+            // The bits of a positive double grow nearly like its logarithm, so this is seldom off by more than a cell.
+            // Comparing with every edge takes five times as long (benchmarks/Analysis/TallyBenchmarks.cs).
+            var value = Ordered.Min(Ordered.Max(values[index], min), max);
+            cells[index] = double.ConvertToIntegerNative<int>((isLinear ? value - min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _cellsPerStep);
+        }
+
+        for (int index = 0; index < values.Length; index++)
+        {
+            // The first step takes no jump. So the loop hardly ever runs, and the processor predicts that.
+            var (value, cell) = (Ordered.Min(Ordered.Max(values[index], min), max), cells[index]);
+            cell -= edges[cell] > value ? 1 : 0;
+            cell += edges[cell + 1] <= value ? 1 : 0;
+            while (edges[cell] > value || edges[cell + 1] <= value)
+            {
+                cell += edges[cell] > value ? -1 : 1;
+            }
+
+            cells[index] = cell | ((value == values[index] ? 1 : 0) - 1);
         }
     }
 

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Counting;
 /// reads receipts and no rows. This makes a sweep a little slower. The alternative, reading all rows again for each
 /// report, would not work for sweeps that store only some of their rows.
 /// </summary>
-public sealed class SweepTally : ITally
+public sealed class SweepTally : ITally, IBulkTally
 {
     /// <summary>
     /// Increase it when the counts, their order in the saved bytes or the meaning of the format change.
@@ -62,6 +62,16 @@ public sealed class SweepTally : ITally
         {
             Count();
         }
+    }
+
+    void IBulkTally.Add(in SimulatedScenarios scenarios)
+    {
+        if (!_batch.HasRoomFor(scenarios.Count))
+        {
+            Count();
+        }
+
+        _batch.AddScenarios(in scenarios, _mode);
     }
 
     /// <inheritdoc/>
@@ -338,7 +348,7 @@ public sealed class ProtocolTotals : CountGroup
     private long CountOfKinds(int bits) => _kinds.Where((_, kind) => (kind & bits) == bits).Sum();
 }
 
-internal delegate double NumberOf(in Outcome outcome);
+internal delegate ref readonly double NumberOf(in Outcome outcome);
 
 /// <summary>
 /// A number of each trial whose mean and quantiles a report shows for each version. To count another column of the rows,
@@ -365,7 +375,7 @@ internal sealed record TrialNumber(string Name, string Label, AxisUnit Unit, Fun
         new("blocked_s", "writes blocked", AxisUnit.Seconds, batch => batch.BlockedS),
         new("exposed_s", PairedTimes.Label(PairedTime.Exposed), AxisUnit.Seconds, batch => batch.ExposedS),
         new("wal_pinned_byte_s", "WAL pinned, byte·s", AxisUnit.ByteSeconds, batch => batch.PinnedByteS, _miB),
-        new(RowColumns.TransferredBytes, "bytes moved", AxisUnit.Bytes, (in outcome) => outcome.TransferredBytes, _miB),
+        new(RowColumns.TransferredBytes, "bytes moved", AxisUnit.Bytes, (in outcome) => ref outcome.TransferredBytes, _miB),
     ];
 
     /// <summary>How many the first release counts. Its receipts have no others.</summary>
@@ -374,6 +384,6 @@ internal sealed record TrialNumber(string Name, string Label, AxisUnit Unit, Fun
     /// <summary>The column whose values these are, if batches have no other use for it.</summary>
     internal RowColumn? Column { get; }
 
-    /// <summary>Reads what that column stores.</summary>
+    /// <summary>Finds the field that this column stores.</summary>
     internal NumberOf? FromOutcome { get; }
 }

@@ -139,25 +139,51 @@ public sealed class TrialBatch
     public void Clear() => ScenarioCount = 0;
 
     /// <summary>Sets a trial of the next scenario, which <see cref="AddScenario"/> then adds.</summary>
-    public void SetTrial(int protocolIndex, in Outcome outcome)
+    public void SetTrial(int protocolIndex, in Outcome outcome) => SetTrials(TrialCount + protocolIndex, new(in outcome));
+
+    internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
+
+    /// <summary>Adds scenarios with all their trials.</summary>
+    internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode)
     {
-        var row = TrialCount + protocolIndex;
-        Causes[row] = (byte)Engine.Causes.NumberOf(outcome.Reason);
-        BacklogEntries[row] = outcome.BacklogEntries;
-        RecoveryS[row] = outcome.RecoveryS;
-        HoldS[row] = outcome.HoldS;
-        BestRecoveryS[row] = outcome.BestRecoveryS;
-        BlockedS[row] = outcome.BlockedS;
-        ExposedS[row] = outcome.ExposedS;
-        PinnedByteS[row] = outcome.WalPinnedByteS;
-        LostEntries[row] = outcome.LostEntries;
-        LeakedEntries[row] = outcome.LeakedEntries;
-        for (var index = 0; index < _others.Length; index++)
+        SetTrials(TrialCount, scenarios.Outcomes);
+        new Fields<WeatherSummary>(scenarios.Weather, ScenarioCount).Copy(in scenarios.Weather[0].FirstOutageS, FirstOutageS);
+        for (var index = 0; index < Varied.Length; index++)
         {
-            _othersOfTrials[index][row] = _others[index].FromOutcome!(in outcome);
+            scenarios.CopyVaried(index, Varied[index].AsSpan(ScenarioCount));
         }
 
-        SetKind(row, (byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0);
+        for (var index = 0; index < scenarios.Count; index++)
+        {
+            Modes[ScenarioCount + index] = mode.Of(scenarios.VariedOf(index));
+        }
+
+        ScenarioCount += scenarios.Count;
+    }
+
+    private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
+    {
+        var fields = new Fields<Outcome>(outcomes, row);
+        ref readonly var first = ref outcomes[0];
+        fields.Copy(in first.BacklogEntries, BacklogEntries);
+        fields.Copy(in first.RecoveryS, RecoveryS);
+        fields.Copy(in first.HoldS, HoldS);
+        fields.Copy(in first.BestRecoveryS, BestRecoveryS);
+        fields.Copy(in first.BlockedS, BlockedS);
+        fields.Copy(in first.ExposedS, ExposedS);
+        fields.Copy(in first.WalPinnedByteS, PinnedByteS);
+        fields.Copy(in first.LostEntries, LostEntries);
+        fields.Copy(in first.LeakedEntries, LeakedEntries);
+        for (var index = 0; index < _others.Length; index++)
+        {
+            fields.Copy(in _others[index].FromOutcome!(in first), _othersOfTrials[index]);
+        }
+
+        foreach (ref readonly var outcome in outcomes)
+        {
+            Causes[row] = (byte)Engine.Causes.NumberOf(outcome.Reason);
+            SetKind(row++, (byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0);
+        }
     }
 
     /// <summary>Sets what follows from the numbers of a trial and from these columns of its row.</summary>

@@ -100,7 +100,7 @@ public sealed class RowBuffer
 
         (ScenarioCount, _nextProtocol) = (index + 1, 0);
         _scenarios[index] = scenario;
-        _weather.Store(in weather, index);
+        _weather.Store(new(in weather), index);
     }
 
     /// <summary>Adds the row of the next version.</summary>
@@ -118,7 +118,39 @@ public sealed class RowBuffer
         _nextProtocol = protocolIndex + 1;
         int row = _rowCount++;
         _protocols[row] = (byte)protocolIndex;
-        _outcome.Store(in outcome, row);
+        _outcome.Store(new(in outcome), row);
+    }
+
+    /// <summary>Adds consecutive scenarios with all their rows.</summary>
+    internal void AddScenarios(long first, in SimulatedScenarios scenarios)
+    {
+        for (int i = 0; i < _varied.Length; i++)
+        {
+            if (_varied[i].Column.Type == ColumnType.Double)
+            {
+                scenarios.CopyVaried(i, _varied[i].Doubles.AsSpan(ScenarioCount));
+                continue;
+            }
+
+            for (int index = 0; index < scenarios.Count; index++)
+            {
+                PutVaried(_varied[i], ScenarioCount + index, scenarios.VariedOf(index)[i]);
+            }
+        }
+
+        _weather.Store(scenarios.Weather, ScenarioCount);
+        _outcome.Store(scenarios.Outcomes, _rowCount);
+        int row = _rowCount;
+        foreach (ref long scenario in _scenarios.AsSpan(ScenarioCount, scenarios.Count))
+        {
+            scenario = first++;
+            for (int protocol = 0; protocol < _protocolCount; protocol++)
+            {
+                _protocols[row++] = (byte)protocol;
+            }
+        }
+
+        (ScenarioCount, _rowCount) = (ScenarioCount + scenarios.Count, row);
     }
 
     private static void PutVaried(ColumnBuffer column, int index, double value)
@@ -167,22 +199,28 @@ public sealed class RowBuffer
         private readonly byte[] _payloadLost = of(RowColumns.PayloadLost).Bytes;
         private readonly byte[] _baseNewer = of(RowColumns.BaseNewer).Bytes;
 
-        public void Store(in WeatherSummary weather, int index)
+        public void Store(ReadOnlySpan<WeatherSummary> weather, int firstIndex)
         {
-            _outages[index] = weather.Outages;
-            _firstOutageS[index] = weather.FirstOutageS;
-            _outageTotalS[index] = weather.OutageTotalS;
-            _restarted[index] = weather.Restarted ? (byte)1 : (byte)0;
-            _addressChanged[index] = weather.AddressChanged ? (byte)1 : (byte)0;
-            _correlated[index] = weather.Correlated ? (byte)1 : (byte)0;
-            _burst[index] = weather.Burst ? (byte)1 : (byte)0;
-            _spike[index] = weather.Spike ? (byte)1 : (byte)0;
-            _controlOutage[index] = weather.ControlOutage ? (byte)1 : (byte)0;
-            _primaryLost[index] = weather.PrimaryLosses > 0 ? (byte)1 : (byte)0;
-            _primaryLosses[index] = weather.PrimaryLosses;
-            _primaryIsolated[index] = weather.PrimaryIsolated ? (byte)1 : (byte)0;
-            _payloadLost[index] = weather.PayloadLost ? (byte)1 : (byte)0;
-            _baseNewer[index] = weather.BaseNewer ? (byte)1 : (byte)0;
+            for (int index = 0; index < weather.Length; index++)
+            {
+                _primaryLost[firstIndex + index] = weather[index].PrimaryLosses > 0 ? (byte)1 : (byte)0;
+            }
+
+            var fields = new Fields<WeatherSummary>(weather, firstIndex);
+            ref readonly var first = ref weather[0];
+            fields.Copy(in first.Outages, _outages);
+            fields.Copy(in first.FirstOutageS, _firstOutageS);
+            fields.Copy(in first.OutageTotalS, _outageTotalS);
+            fields.Copy(in first.Restarted, _restarted);
+            fields.Copy(in first.AddressChanged, _addressChanged);
+            fields.Copy(in first.Correlated, _correlated);
+            fields.Copy(in first.Burst, _burst);
+            fields.Copy(in first.Spike, _spike);
+            fields.Copy(in first.ControlOutage, _controlOutage);
+            fields.Copy(in first.PrimaryLosses, _primaryLosses);
+            fields.Copy(in first.PrimaryIsolated, _primaryIsolated);
+            fields.Copy(in first.PayloadLost, _payloadLost);
+            fields.Copy(in first.BaseNewer, _baseNewer);
         }
     }
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>
@@ -301,7 +303,41 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
     private readonly ulong[] _hasBacklog = of(RowColumns.BacklogEntries).Validity;
 
     /// <exception cref="ArgumentException">A number of entries lost or leaked is not whole.</exception>
-    public void Store(in Outcome outcome, int row)
+    public void Store(ReadOnlySpan<Outcome> outcomes, int firstRow)
+    {
+        for (int index = 0; index < outcomes.Length; index++)
+        {
+            StoreConverted(in outcomes[index], firstRow + index);
+        }
+
+        var fields = new Fields<Outcome>(outcomes, firstRow);
+        ref readonly var first = ref outcomes[0];
+        fields.Copy(in first.Ended, _ended);
+        fields.Copy(in first.RecoveryS, _recoveryS);
+        fields.Copy(in first.HoldS, _holdS);
+        fields.Copy(in first.WorstRecoveryS, _worstRecoveryS);
+        fields.Copy(in first.Path, _path);
+        fields.Copy(in first.Catchups, _catchups);
+        fields.Copy(in first.Rebuilds, _rebuilds);
+        fields.Copy(in first.Aborts, _aborts);
+        fields.Copy(in first.Explicit, _explicit);
+        fields.Copy(in first.CatchupTimeS, _catchupTimeS);
+        fields.Copy(in first.RebuildTimeS, _rebuildTimeS);
+        fields.Copy(in first.BlockedS, _blockedS);
+        fields.Copy(in first.UnavailableS, _unavailableS);
+        fields.Copy(in first.ExposedS, _exposedS);
+        fields.Copy(in first.WalPeakBytes, _walPeakBytes);
+        fields.Copy(in first.WalPinnedByteS, _walPinnedByteS);
+        fields.Copy(in first.TransferredBytes, _transferredBytes);
+        fields.Copy(in first.Reconnects, _reconnects);
+        fields.Copy(in first.Promotions, _promotions);
+        fields.Copy(in first.Events, _events);
+        fields.Copy(in first.NeedlessRebuild, _needlessRebuild);
+        fields.Copy(in first.BestRecoveryS, _bestRecoveryS);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void StoreConverted(in Outcome outcome, int row)
     {
         // NaN converts to 0, and the row becomes NULL because its bit is not set.
         double backlog = outcome.BacklogEntries;
@@ -313,29 +349,7 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
         _lostEntries[row] = RowBuffer.Whole(outcome.LostEntries, "lost_entries");
         _lineageClean[row] = outcome.LeakedEntries == 0 ? (byte)1 : (byte)0;
         _leakedEntries[row] = RowBuffer.Whole(outcome.LeakedEntries, "leaked_entries");
-        _ended[row] = (byte)outcome.Ended;
-        _recoveryS[row] = outcome.RecoveryS;
-        _holdS[row] = outcome.HoldS;
-        _worstRecoveryS[row] = outcome.WorstRecoveryS;
-        _path[row] = (byte)outcome.Path;
-        _catchups[row] = outcome.Catchups;
-        _rebuilds[row] = outcome.Rebuilds;
-        _aborts[row] = outcome.Aborts;
-        _explicit[row] = outcome.Explicit ? (byte)1 : (byte)0;
         _reason[row] = (byte)Causes.NumberOf(outcome.Reason);
-        _catchupTimeS[row] = outcome.CatchupTimeS;
-        _rebuildTimeS[row] = outcome.RebuildTimeS;
-        _blockedS[row] = outcome.BlockedS;
-        _unavailableS[row] = outcome.UnavailableS;
-        _exposedS[row] = outcome.ExposedS;
-        _walPeakBytes[row] = outcome.WalPeakBytes;
-        _walPinnedByteS[row] = outcome.WalPinnedByteS;
-        _transferredBytes[row] = outcome.TransferredBytes;
-        _reconnects[row] = outcome.Reconnects;
         _staleAddressRetries[row] = (long)outcome.StaleAddressRetries;
-        _promotions[row] = outcome.Promotions;
-        _events[row] = outcome.Events;
-        _needlessRebuild[row] = outcome.NeedlessRebuild ? (byte)1 : (byte)0;
-        _bestRecoveryS[row] = outcome.BestRecoveryS;
     }
 }

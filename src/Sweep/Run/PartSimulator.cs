@@ -23,6 +23,9 @@ internal sealed class PartSimulator
     /// <summary>The most scenarios of a row group. This number is part of the format too.</summary>
     private const int _mostScenariosPerRowGroup = 1 << 15;
 
+    /// <summary>So many scenarios are counted and stored together. Their outcomes fit the fastest cache.</summary>
+    private const int _scenariosPerSlice = 32;
+
     private readonly SweepJob _job;
     private readonly ITally _tally;
     private readonly ScenarioBatch _batch;
@@ -156,8 +159,7 @@ internal sealed class PartSimulator
                 }
             }
 
-            Count(from);
-            Store(from);
+            CountAndStore(from);
             return true;
         }
 #pragma warning disable CA1031 // Any failure of the simulator is a bug. It is passed on with what it takes to replay the trial.
@@ -221,31 +223,42 @@ internal sealed class PartSimulator
         }
     }
 
-    private void Count(long from)
+    /// <summary>Counts all scenarios of the batch, and makes rows of every k-th.</summary>
+    private void CountAndStore(long from)
     {
-        for (int place = 0; place < _batch.Count; place++)
+        long every = _job.RowsEvery;
+        for (int place = 0; place < _batch.Count; place += _scenariosPerSlice)
         {
-            _scenario = from + place;
-            var varied = _batch.VariedAt(place);
-            for (_protocolIndex = 0; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
+            (_scenario, _protocolIndex) = (from + place, 0);
+            var slice = _batch.Slice(place, Math.Min(_scenariosPerSlice, _batch.Count - place));
+            if (every == 1)
             {
-                _tally.Add(_protocolIndex, varied, in _batch.WeatherAt(place), in _batch.OutcomeAt(place, _protocolIndex));
+                _rows.AddScenarios(_scenario, in slice);
             }
+
+            Count(in slice);
+        }
+
+        for (_scenario = (from + every - 1) / every * every; every > 1 && _scenario < from + _batch.Count; _scenario += every)
+        {
+            _rows.AddScenarios(_scenario, _batch.Slice((int)(_scenario - from), 1));
         }
     }
 
-    /// <summary>Makes rows of every k-th scenario.</summary>
-    private void Store(long from)
+    private void Count(in SimulatedScenarios scenarios)
     {
-        long every = _job.RowsEvery;
-        for (_scenario = (from + every - 1) / every * every; _scenario < from + _batch.Count; _scenario += every)
+        if (_tally is IBulkTally bulk)
         {
-            int place = (int)(_scenario - from);
-            _protocolIndex = 0;
-            _rows.Begin(_scenario, _batch.VariedAt(place), in _batch.WeatherAt(place));
-            for (; _protocolIndex < _job.Protocols.Length; _protocolIndex++)
+            bulk.Add(in scenarios);
+            return;
+        }
+
+        for (int index = 0, row = 0; index < scenarios.Count; index++, _scenario++)
+        {
+            for (int protocol = 0; protocol < _job.Protocols.Length; protocol++)
             {
-                _rows.Add(_protocolIndex, in _batch.OutcomeAt(place, _protocolIndex));
+                _protocolIndex = protocol;
+                _tally.Add(protocol, scenarios.VariedOf(index), in scenarios.Weather[index], in scenarios.Outcomes[row++]);
             }
         }
     }

@@ -288,6 +288,12 @@ public interface ITally
     bool TryAdd(byte[] saved) => false;
 }
 
+/// <summary>A tally that counts several scenarios at once faster than their trials one by one.</summary>
+internal interface IBulkTally
+{
+    void Add(in SimulatedScenarios scenarios);
+}
+
 /// <summary>Counts nothing.</summary>
 public sealed class NoTally : ITally
 {

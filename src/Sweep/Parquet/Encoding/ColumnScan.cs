@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -15,6 +16,7 @@ internal static class ColumnScan
     /// 0, or equal to the value before or to the value at the same position of the run before.
     /// </summary>
     /// <returns>False if a value is NaN. Then the results are undefined.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool CopyDoubles(ReadOnlySpan<double> source, Span<double> target, int runLength, out double min, out double max, out int repeats)
     {
         int count = source.Length;

@@ -124,6 +124,7 @@ internal sealed partial class ColumnEncoder
     /// value before and from the value at the same position of the run before. These are the repeats of outcomes: equal
     /// rows in a scenario, equal outcomes of a version in scenario after scenario, and zero for what did not happen.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private ReadOnlySpan<int> FindRepeats(ReadOnlySpan<ulong> values)
     {
         Span<int> indices = ByteBuffer.Sized(ref _indices, values.Length);

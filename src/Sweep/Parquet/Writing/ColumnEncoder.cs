@@ -145,6 +145,9 @@ internal sealed partial class ColumnEncoder(TableSchema schema)
 
     private void EncodeDoubles(ReadOnlySpan<double> values)
     {
+        // If all are the same, the first stands for them, and the others need not be copied.
+        var bits = MemoryMarshal.Cast<double, long>(values);
+        values = bits.ContainsAnyExcept(bits[0]) ? values : values[..1];
         bool isOncePerRun = _column.IsOncePerRun && _runLength > 1;
         ByteBuffer target = isOncePerRun ? Dictionary : Data;
         int start = target.Length;

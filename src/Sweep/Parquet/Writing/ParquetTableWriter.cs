@@ -147,8 +147,12 @@ internal sealed class DataPageWriter
         while (bytes.Length > _pieceBytes - _pieceLength)
         {
             int fits = _pieceBytes - _pieceLength;
-            bytes[..fits].CopyTo(_piece.AsSpan(_pieceLength));
-            _output.Write(_piece);
+            if (_pieceLength > 0)
+            {
+                bytes[..fits].CopyTo(_piece.AsSpan(_pieceLength));
+            }
+
+            _output.Write(_pieceLength > 0 ? _piece : bytes[..fits]);
             _pieceLength = 0;
             bytes = bytes[fits..];
         }

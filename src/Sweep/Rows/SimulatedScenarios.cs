@@ -1,0 +1,30 @@
+namespace WalSweep.Sweep.Rows;
+
+/// <summary>Consecutive scenarios, at least one, with their outcomes: what is counted, and what becomes rows.</summary>
+internal readonly ref struct SimulatedScenarios(ReadOnlySpan<double> varied, ReadOnlySpan<WeatherSummary> weather, ReadOnlySpan<Outcome> outcomes)
+{
+    private readonly ReadOnlySpan<double> _varied = varied;
+    private readonly int _variedCount = varied.Length / weather.Length;
+
+    public ReadOnlySpan<WeatherSummary> Weather { get; } = weather;
+
+    /// <summary>In the order of rows: by scenario, then by version.</summary>
+    public ReadOnlySpan<Outcome> Outcomes { get; } = outcomes;
+
+    public int Count => Weather.Length;
+
+    /// <summary>The values of the parameters that vary, in one scenario.</summary>
+    public ReadOnlySpan<double> VariedOf(int scenario) => _varied.Slice(scenario * _variedCount, _variedCount);
+
+    /// <summary>Copies the values of one parameter in all scenarios.</summary>
+    public void CopyVaried(int parameter, Span<double> column)
+    {
+        var values = _varied;
+        var (at, step) = (parameter, _variedCount);
+        foreach (ref var value in column[..Count])
+        {
+            value = values[at];
+            at += step;
+        }
+    }
+}
