@@ -159,8 +159,16 @@ internal sealed class PartSimulator
                 }
             }
 
-            CountAndStore(from);
-            return true;
+            try
+            {
+                CountAndStore(from);
+                return true;
+            }
+            catch (ArgumentException refusal) when (_tally is IBulkTally)
+            {
+                // Whole columns are handled at once, so the trial itself is not known.
+                throw new ModelViolationException($"a trial of this scenario or of one near it, under any version, has an impossible outcome: {refusal.Message}");
+            }
         }
 #pragma warning disable CA1031 // Any failure of the simulator is a bug. It is passed on with what it takes to replay the trial.
         catch (Exception failure)
