@@ -61,7 +61,11 @@ internal struct BestRecovery
         var fromS = _followedS;
         var bestS = _canCatchUp ? MeetsAtS(_catchup, in head, barrierEntries, fromS) : double.PositiveInfinity;
         var copiedS = Ordered.Max(fromS, _startS + _copyS);
-        bestS = Ordered.Min(bestS, _behind <= barrierEntries ? copiedS : MeetsAtS(_rebuild, in head, barrierEntries, copiedS));
+        if (copiedS <= Ordered.Min(bestS, untilS))
+        {
+            bestS = Ordered.Min(bestS, _behind <= barrierEntries ? copiedS : MeetsAtS(_rebuild, in head, barrierEntries, copiedS));
+        }
+
         if (bestS <= untilS)
         {
             DurationS = bestS - _startS;

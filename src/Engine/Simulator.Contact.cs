@@ -53,6 +53,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
+        if (MayHaveStaleAddress && replica.Stage == SessionStage.None)
+        {
+            CountStaleProbes(node, ref replica);
+        }
+
         // In the order of their ranks, so that of two at the same time the first stays.
         var atS = LimitS(in replica, out var limitKind);
         var rank = EventOrder.DataRank(limitKind, node);
@@ -64,11 +69,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         if (replica.Stage == SessionStage.None)
         {
-            if (MayHaveStaleAddress)
-            {
-                CountStaleProbes(node, ref replica);
-            }
-
             if (replica.Present)
             {
                 var contactS = ContactS(in replica, out var contactKind);

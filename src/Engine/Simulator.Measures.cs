@@ -188,7 +188,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         var moments = new Ranking();
         for (var node = FirstNode; node <= LastNode; node++)
         {
-            moments.Include(-HoldsCommittedAfterS(node, in ReplicaAt(node)));
+            var afterS = HoldsCommittedAfterS(node, in ReplicaAt(node));
+            if (afterS == 0 && missing == 1)
+            {
+                return 0;
+            }
+
+            moments.Include(-afterS);
         }
 
         return Ordered.Min(lengthS, -moments.NthLargest(missing));

@@ -17,6 +17,7 @@ public sealed class SweepTally : ITally, IBulkTally
     private readonly SweepAccumulator _counts;
     private readonly ModeOfScenario _mode;
     private readonly TrialBatch _batch;
+    private readonly int[] _variedOnMaps;
 
     /// <summary>Makes a tally for a sweep.</summary>
     public SweepTally(SweepConfig config)
@@ -24,6 +25,7 @@ public sealed class SweepTally : ITally, IBulkTally
         _counts = CountsOf(config);
         _mode = new ModeOfScenario(config);
         _batch = new TrialBatch(config.Protocols.Count, config.Specs.VariedCount(config.Durability), BatchScenarios(config.Protocols.Count));
+        _variedOnMaps = [.. Enumerable.Range(0, _batch.Varied.Length).Where(index => _counts.Maps.Any(map => map.Map.X.Reads(index) || map.Map.Y.Reads(index)))];
         Format = FormatOf(config);
     }
 
@@ -71,7 +73,7 @@ public sealed class SweepTally : ITally, IBulkTally
             Count();
         }
 
-        _batch.AddScenarios(in scenarios, _mode);
+        _batch.AddScenarios(in scenarios, _mode, _variedOnMaps);
     }
 
     /// <inheritdoc/>

@@ -143,12 +143,12 @@ public sealed class TrialBatch
 
     internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
 
-    /// <summary>Adds scenarios with all their trials.</summary>
-    internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode)
+    /// <summary>Adds scenarios with all their trials, but only some of their <see cref="Varied"/> values.</summary>
+    internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode, ReadOnlySpan<int> variedIndexes)
     {
         SetTrials(TrialCount, scenarios.Outcomes);
         new Fields<WeatherSummary>(scenarios.Weather, ScenarioCount).Copy(in scenarios.Weather[0].FirstOutageS, FirstOutageS);
-        for (var index = 0; index < Varied.Length; index++)
+        foreach (var index in variedIndexes)
         {
             scenarios.CopyVaried(index, Varied[index].AsSpan(ScenarioCount));
         }

@@ -205,12 +205,12 @@ internal sealed class SamplePlan
         CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
         Span<double> samples = draws[DrawPurposes.Count..];
         var distributions = _distributions;
+        _logUniforms.Sample(samples[distributions.Length..]);
         for (var i = 0; i < distributions.Length; i++)
         {
             samples[i] = distributions[i].Sample(samples[i]);
         }
 
-        _logUniforms.Sample(samples[distributions.Length..]);
         foreach (ref readonly var step in _steps.AsSpan())
         {
             step.Take(in draws, ref values);

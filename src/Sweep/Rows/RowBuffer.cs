@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>
@@ -171,6 +173,7 @@ public sealed class RowBuffer
 
     /// <summary>A value that is stored as a whole number.</summary>
     /// <exception cref="ArgumentException">It is not whole.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static long Whole(double value, string name)
     {
         // Most are 0, and converting takes longer than comparing.
