@@ -17,6 +17,16 @@ public sealed class RecoveryFigureTests
     [InlineData("ar-SA")]
     public void Bytes_do_not_depend_on_the_culture(string culture) => Assert.Equal(Draw(Content()), SweepSummaryTests.In(culture, () => Draw(Content())));
 
+    /// <summary>A report draws it once for its file, and again for the page.</summary>
+    [Fact]
+    public void Names_stay_in_their_places_when_a_figure_is_drawn_again()
+    {
+        var figure = new RecoveryFigure(Content(), FigureShape.Wide);
+        string first = Drawn.Alone(figure);
+        Assert.Contains("class=\"curvelabel", first, StringComparison.Ordinal);
+        Assert.Equal(first, Drawn.Alone(figure));
+    }
+
     [Fact]
     public void Each_version_has_a_group_with_its_curve_its_band_and_its_line_of_the_legend()
     {

@@ -83,9 +83,12 @@ public sealed class ChangeCounts
     /// <param name="countOf">Scenarios with one outcome under the first version and another under the second.</param>
     public ChangeCounts(Func<Fate, Fate, long> countOf)
     {
-        foreach (var (first, second) in Fates.All.SelectMany(first => Fates.All.Select(second => (first, second))))
+        foreach (var first in Fates.All)
         {
-            _counts[(int)FateChanges.Of(first, second)] += countOf(first, second);
+            foreach (var second in Fates.All)
+            {
+                _counts[(int)FateChanges.Of(first, second)] += countOf(first, second);
+            }
         }
 
         PValue = McNemar.PValue(Worse, Better);
@@ -95,7 +98,7 @@ public sealed class ChangeCounts
     public long this[FateChange change] => _counts[(int)change];
 
     /// <summary>All scenarios.</summary>
-    public long Total => _counts.Sum();
+    public long Total => Better + Worse + this[FateChange.Unchanged];
 
     /// <summary>Scenarios with a better outcome under the second version.</summary>
     public long Better => this[FateChange.CatchesUp] + this[FateChange.RebuildsBetter];
@@ -110,25 +113,17 @@ public sealed class ChangeCounts
     /// The change that a cell shows. If better and worse differ significantly, it is the most frequent change in the
     /// direction that prevails, else <see cref="FateChange.Unchanged"/>.
     /// </summary>
-    public FateChange Leading
-    {
-        get
-        {
-            if (PValue >= Significance)
-            {
-                return FateChange.Unchanged;
-            }
-
-            var isBetter = Better > Worse;
-            return FateChanges.Changes.Where(change => FateChanges.IsBetter(change) == isBetter).MaxBy(change => this[change]);
-        }
-    }
+    public FateChange Leading => PValue >= Significance ? FateChange.Unchanged
+        : Better > Worse ? MoreFrequent(FateChange.CatchesUp, FateChange.RebuildsBetter)
+        : MoreFrequent(FateChange.RebuildsInstead, FateChange.FaresWorse);
 
     /// <summary>
     /// The change of a typical scenario: <see cref="Leading"/> if the cell shows a change, else the most frequent one.
     /// </summary>
-    public FateChange Typical => Leading == FateChange.Unchanged ? Enum.GetValues<FateChange>().MaxBy(change => this[change]) : Leading;
+    public FateChange Typical => Leading == FateChange.Unchanged ? MoreFrequent(FateChanges.Changes.Aggregate(MoreFrequent), FateChange.Unchanged) : Leading;
 
     /// <summary>Scenarios that change in the direction of <see cref="Leading"/>; 0 if it shows no change.</summary>
     public long InDirection => Leading == FateChange.Unchanged ? 0 : Math.Max(Better, Worse);
+
+    private FateChange MoreFrequent(FateChange one, FateChange other) => this[one] >= this[other] ? one : other;
 }

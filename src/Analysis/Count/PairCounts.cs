@@ -65,7 +65,16 @@ public sealed class PairCounts : CountGroup
         }
     }
 
-    private long CountOf(Func<int, int, bool> isCounted) => _kinds.Where((_, index) => isCounted(index / TrialKind.Count, index % TrialKind.Count)).Sum();
+    private long CountOf(Func<int, int, bool> isCounted)
+    {
+        long count = 0;
+        for (var index = 0; index < _kinds.Length; index++)
+        {
+            count += _kinds[index] != 0 && isCounted(index / TrialKind.Count, index % TrialKind.Count) ? _kinds[index] : 0;
+        }
+
+        return count;
+    }
 
     private static int IndexOf(bool first, bool second) => (first ? 2 : 0) + (second ? 1 : 0);
 }

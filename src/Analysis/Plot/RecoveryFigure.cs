@@ -38,29 +38,35 @@ public sealed class RecoveryFigure : Figure
         return panel with
         {
             YTicks = [.. panel.YTicks.Select(tick => tick with { Label = tick.Label.Length == 0 ? "" : NumberText.ExactPercent(tick.Value) })],
-            Layers = [.. _content.Curves.Select((curve, index) => (Panel.Layer)((canvas, _) =>
-            {
-                canvas.BeginGroup("version", curve.Protocol.Name);
-                DrawBand(canvas, area, curve, index);
-                foreach (var part in curves[index])
-                {
-                    canvas.Line(Polyline.Thinned(part, _finestPx), VersionTheme.StyleOf(index));
-                }
-
-                labels.Draw(canvas, index, curve.Protocol.Label);
-                canvas.EndGroup();
-            }))],
+            Layers = [.. _content.Curves.Select((curve, index) => LayerOf(area, curve, index, curves[index], labels.Place(index, curve.Protocol.Label)))],
         };
     }
 
-    private static void DrawBand(ICanvas canvas, PlotArea area, RecoveryCurve curve, int index)
+    private static Panel.Layer LayerOf(PlotArea area, RecoveryCurve curve, int index, List<List<PointPx>> parts, PointPx? labelAt)
     {
-        foreach (var low in area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.Low))]))
+        // Both edges of the band are cut at the same time on the left, and nowhere else.
+        var lows = area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.Low))]);
+        var highs = area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.High))]);
+        return (canvas, _) =>
         {
-            // Both edges of the band are cut at the same time on the left, and nowhere else.
-            var high = area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.High))])[0];
-            canvas.Area([.. Polyline.Thinned(low, _finestPx), .. Enumerable.Reverse(Polyline.Thinned(high, _finestPx))], VersionTheme.BandOf(index));
-        }
+            canvas.BeginGroup("version", curve.Protocol.Name);
+            foreach (var low in lows)
+            {
+                canvas.Area([.. Polyline.Thinned(low, _finestPx), .. Enumerable.Reverse(Polyline.Thinned(highs[0], _finestPx))], VersionTheme.BandOf(index));
+            }
+
+            foreach (var part in parts)
+            {
+                canvas.Line(Polyline.Thinned(part, _finestPx), VersionTheme.StyleOf(index));
+            }
+
+            if (labelAt is { } at)
+            {
+                canvas.Text(at, curve.Protocol.Label, VersionTheme.LabelOf(index));
+            }
+
+            canvas.EndGroup();
+        };
     }
 }
 
@@ -121,7 +127,7 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
 }
 
 /// <summary>
-/// Writes the names of versions beside their curves, where the curve is farthest from the others. A curve that lies on
+/// Places the names of versions beside their curves, where the curve is farthest from the others. A curve that lies on
 /// another, or has no room, gets no name; the legend has it.
 /// </summary>
 /// <param name="plot">The plot.</param>
@@ -146,12 +152,14 @@ internal sealed class CurveLabels(BoxPx plot, List<List<PointPx>>[] curves)
     private readonly List<BoxPx> _taken = [];
     private readonly PointPx[][] _dense = [.. curves.Select(parts => parts.SelectMany(part => Polyline.Spaced(part, _stepPx)).ToArray())];
 
-    internal void Draw(ICanvas canvas, int index, string name)
+    /// <summary>Takes room for a name, and returns where its baseline begins; null if there is no room.</summary>
+    internal PointPx? Place(int index, string name)
     {
         var widthPx = DisplayText.WidthPx(name, Theme.LabelSizePx * DisplayText.BoldFactor);
         (BoxPx Box, double ApartPx)? best = null;
-        foreach (var at in _dense[index].AsEnumerable().Reverse())
+        for (var point = _dense[index].Length - 1; point >= 0 && best?.ApartPx != _farPx; point--)
         {
+            var at = _dense[index][point];
             var apartPx = ApartPx(index, at);
             if (apartPx <= (best?.ApartPx ?? _leastApartPx))
             {
@@ -169,20 +177,22 @@ internal sealed class CurveLabels(BoxPx plot, List<List<PointPx>>[] curves)
             }
         }
 
-        if (best is { Box: var box })
+        if (best is not { Box: var box })
         {
-            _taken.Add(box);
-            canvas.Text(new PointPx(box.X, box.Bottom - 3), name, VersionTheme.LabelOf(index));
+            return null;
         }
+
+        _taken.Add(box);
+        return new PointPx(box.X, box.Bottom - 3);
     }
 
-    /// <summary>The distance from a point to the nearest other curve, at most the one above. A loop, because there are millions of pairs.</summary>
+    /// <summary>The distance from a point to the nearest other curve, at most <see cref="_farPx"/>.</summary>
     private double ApartPx(int index, PointPx at)
     {
         var nearestPx = _farPx;
         for (var other = 0; other < _dense.Length; other++)
         {
-            foreach (var point in other == index ? [] : _dense[other])
+            foreach (var point in other == index ? [] : Between(_dense[other], at.X - _farPx, at.X + _farPx))
             {
                 nearestPx = Math.Min(nearestPx, Polyline.Distance(point, at));
             }
@@ -194,7 +204,35 @@ internal sealed class CurveLabels(BoxPx plot, List<List<PointPx>>[] curves)
     private bool IsFree(BoxPx box)
     {
         var near = box.Grown(_clearPx);
-        return plot.Holds(box, 0) && !_taken.Exists(box.Overlaps)
-            && !Array.Exists(_dense, points => Array.Exists(points, point => point.X > near.X && point.X < near.Right && point.Y > near.Y && point.Y < near.Bottom));
+        foreach (var points in _dense)
+        {
+            foreach (var point in Between(points, near.X, near.Right))
+            {
+                if (point.Y > near.Y && point.Y < near.Bottom)
+                {
+                    return false;
+                }
+            }
+        }
+
+        return plot.Holds(box, 0) && !_taken.Exists(box.Overlaps);
+    }
+
+    /// <summary>The points of a curve between two places. Curves run from left to right.</summary>
+    private static ReadOnlySpan<PointPx> Between(PointPx[] points, double leftPx, double rightPx)
+    {
+        return points.AsSpan(CountLeftOf(leftPx)..CountLeftOf(rightPx));
+
+        int CountLeftOf(double x)
+        {
+            var (low, high) = (0, points.Length);
+            while (low < high)
+            {
+                var middle = (low + high) / 2;
+                (low, high) = points[middle].X < x ? (middle + 1, high) : (low, middle);
+            }
+
+            return low;
+        }
     }
 }

@@ -75,12 +75,13 @@ public static class PageWriter
         page.Note.Split('\n').Where(line => line.Trim().Length > 0).Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))));
 
     /// <summary>The sections. After the first, which continues the opening, a list names the others.</summary>
-    private static IEnumerable<XElement> Sections(IReadOnlyList<ReportSection> sections)
+    private static XElement[] Sections(IReadOnlyList<ReportSection> sections)
     {
         var contents = Html.Of(
             "nav", ("aria-label", "More on this page"),
             Html.Of("ol", sections.Skip(1).Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
-        return [.. sections.Take(1).Select(SectionWriter.Write), .. sections.Count > 1 ? [contents] : (XElement[])[], .. sections.Skip(1).Select(SectionWriter.Write)];
+        var written = Together.Make(sections, SectionWriter.Write);
+        return written.Length > 1 ? [written[0], contents, .. written.Skip(1)] : written;
     }
 
     /// <summary>The switches, which the script shows, since it alone can do anything on them.</summary>
@@ -119,7 +120,7 @@ internal static class SectionWriter
     internal static XElement Write(ReportSection section)
     {
         IFigure[] shapes = [.. section.Figures.SelectMany(figure => figure.Shapes)];
-        var drawn = shapes.Zip(SvgWriter.Together(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
+        var drawn = shapes.Zip(Together.Make(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
 
         // What is shown at once, and what is folded away.
         XElement[] Data(bool isFolded) =>

@@ -1,26 +1,25 @@
+using System.Collections.Concurrent;
+
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The data of a report. The opening and all sections are made from it. An unfinished sweep has that of its finished parts.</summary>
+/// <summary>The data of a report. The opening and all sections are made from it, on several threads. An unfinished sweep has that of its finished parts.</summary>
 /// <param name="Config">The sweep.</param>
 /// <param name="Scenarios">Scenarios simulated so far.</param>
 /// <param name="Summary">Totals for each version.</param>
 /// <param name="Counts">Everything that was counted: maps, pairs, totals.</param>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
-    private readonly Dictionary<string, MapBoundary?> _boundaries = [];
+    private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _boundaries = [];
 
     // Null is an answer, and is not looked for again.
     private readonly Lazy<KnobFindings?> _knobs = new(() => KnobFindings.Of(Config.Protocols, Counts.Maps));
-    private LimitsOfSweep? _limits;
+    private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
     private readonly Lazy<TypicalScenarios> _typical = new(() => new TypicalScenarios(Config, [.. Counts.Maps.Select(map => map.Map)], Counts.Pairs));
-
-    /// <summary>The limits that analysis knows.</summary>
-    private LimitsOfSweep Limits => _limits ??= new LimitsOfSweep(Config);
 
     /// <summary>A typical scenario for each cell of a map, found when first needed, on any thread.</summary>
     internal TypicalScenarios Typical => _typical.Value;
 
-    /// <summary>Finds them now, while others write files, so that no figure has to wait for them.</summary>
+    /// <summary>Finds them now, so that no figure has to wait for them.</summary>
     internal void PrepareTypical() => _ = Counts.Maps.Count > 0 && Scenarios > 0 ? _typical.Value : null;
 
     /// <summary>The note on a cell that gives the command to replay a typical scenario. Its values are scenario numbers.</summary>
@@ -35,16 +34,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal MapCounts? MapOf(string name) => Counts.Maps.FirstOrDefault(map => map.Map.Name == name);
 
     /// <summary>Where catching up ends on a map, found when first needed; null if the map has no such boundary (<see cref="MapBoundary.Of"/>).</summary>
-    internal MapBoundary? BoundaryOf(MapCounts map)
-    {
-        if (!_boundaries.TryGetValue(map.Map.Name, out var boundary))
-        {
-            boundary = MapBoundary.Of(map, Config.Protocols, Limits);
-            _boundaries.Add(map.Map.Name, boundary);
-        }
-
-        return boundary;
-    }
+    internal MapBoundary? BoundaryOf(MapCounts map) =>
+        _boundaries.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _limits.Value))).Value;
 
     /// <summary>Whether every scenario has been simulated.</summary>
     internal bool IsComplete => Scenarios == Config.Count;

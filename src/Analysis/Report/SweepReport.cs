@@ -24,11 +24,13 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     public ReportPage Page()
     {
         var findings = Findings();
+        var typical = Task.Run(findings.PrepareTypical);
         var opening = Opening.Of(findings);
+        var sections = ReportSections.Build(findings, opening.NextSection);
+        typical.GetAwaiter().GetResult();
         string each = config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version";
-        findings.PrepareTypical();
         string origin = $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, {each} · seed {config.Seed} · config {ConfigLock.ShortDigest(config)}";
-        return new ReportPage(config.Title, config.Note, origin, opening.Findings, config.Protocols, ReportSections.Build(findings, opening.NextSection))
+        return new ReportPage(config.Title, config.Note, origin, opening.Findings, config.Protocols, sections)
         {
             Finding = opening.Heading,
             Numbers = opening.Numbers,
@@ -86,7 +88,7 @@ internal static class ReportSections
             return [Reproduce(findings)];
         }
 
-        List<ReportSection> sections = [.. All.Select(build => build(findings)).OrderBy(section => section.Id == firstId ? 0 : 1)];
+        List<ReportSection> sections = [.. Together.Make(All, build => build(findings)).OrderBy(section => section.Id == firstId ? 0 : 1)];
         List<MissingData> missing = [.. RegionSection.MissingMaps(findings), .. sections.Select(section => section.Missing).OfType<MissingData>()];
         return [.. sections.Where(section => section.Missing is null), .. missing.Count == 0 ? Array.Empty<ReportSection>() : [Others(missing)], Reproduce(findings)];
     }
@@ -166,6 +168,10 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
         IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
         string[] names = [.. tables.Select(table => table.FileName), .. shapes.Select(FigureFile), _pageFile];
         var files = OwnFiles.Begin(folder, names);
+        var drawings = Together.Make(shapes, SvgWriter.ToBytes, stop);
+
+        // The page is made while the other files wait for the disk.
+        var html = Task.Run(() => Encoding.UTF8.GetBytes(PageWriter.Write(page)), CancellationToken.None);
         foreach (var table in tables)
         {
             stop.ThrowIfCancellationRequested();
@@ -174,14 +180,14 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
             files.Write(table.FileName, Encoding.UTF8.GetBytes(csv.ToString()));
         }
 
-        foreach (var (shape, svg) in shapes.Zip(SvgWriter.Together(shapes, SvgWriter.ToBytes, stop)))
+        foreach (var (shape, svg) in shapes.Zip(drawings))
         {
             stop.ThrowIfCancellationRequested();
             WriteFigure(files, FigureFile(shape), svg);
         }
 
         stop.ThrowIfCancellationRequested();
-        byte[] content = Encoding.UTF8.GetBytes(PageWriter.Write(page));
+        byte[] content = html.GetAwaiter().GetResult();
 
         // Before the page is replaced, so that no picture of an earlier report ever lies beside a new page.
         files.Keep(_pageFile);

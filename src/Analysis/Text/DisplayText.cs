@@ -16,6 +16,10 @@ public static class DisplayText
 
     private const char _ellipsis = '…';
 
+    /// <summary>Nearly all of the many thousand texts of a report have only these characters, which need no cleaning.</summary>
+    private static readonly SearchValues<char> _usual = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 \u00a0.,:;()/%<>=+-_–−·µ⁻⁶");
+
     /// <summary>
     /// The text with line breaks and tabs as spaces, and with unpaired surrogates, control characters, directional controls (which could reorder
     /// the words around them) and non-characters replaced by U+FFFD.
@@ -24,9 +28,15 @@ public static class DisplayText
     /// <param name="maxLength">Where it is cut, in Unicode scalar values.</param>
     public static string Clean(string? text, int maxLength = MaxLength)
     {
+        text ??= "";
+        if (text.Length <= maxLength && !text.AsSpan().ContainsAnyExcept(_usual))
+        {
+            return text.Trim();
+        }
+
         var clean = new StringBuilder();
         int length = 0;
-        foreach (Rune rune in (text ?? "").EnumerateRunes())
+        foreach (Rune rune in text.EnumerateRunes())
         {
             if (length++ == maxLength)
             {

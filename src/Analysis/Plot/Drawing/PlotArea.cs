@@ -13,7 +13,13 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
     /// <summary>All cells by column and row, from the lowest row upwards.</summary>
     internal IEnumerable<(int X, int Y)> Cells => CellsOf(X.CellCount, Y.CellCount);
 
-    private static IEnumerable<(int X, int Y)> CellsOf(int columns, int rows) => from y in Enumerable.Range(0, rows) from x in Enumerable.Range(0, columns) select (x, y);
+    private static IEnumerable<(int X, int Y)> CellsOf(int columns, int rows)
+    {
+        for (int cell = 0; cell < columns * rows; cell++)
+        {
+            yield return (cell % columns, cell / columns);
+        }
+    }
 
     /// <summary>The box of a run of cells in one row.</summary>
     internal BoxPx CellBox(int xIndex, int yIndex, int length = 1)
@@ -30,11 +36,12 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
     {
         var parts = new List<List<PointPx>>();
         PointPx? lastEnd = null;
-        for (int i = 1; i < points.Count; i++)
+        PointPx to = default;
+        for (int i = 0; i < points.Count; i++)
         {
-            var from = new PointPx(XOf(points[i - 1].X), YOf(points[i - 1].Y));
-            var to = new PointPx(XOf(points[i].X), YOf(points[i].Y));
-            if (ClipSegment(from, to) is not (PointPx start, PointPx end))
+            var from = to;
+            to = new PointPx(XOf(points[i].X), YOf(points[i].Y));
+            if (i == 0 || ClipSegment(from, to) is not (PointPx start, PointPx end))
             {
                 continue;
             }

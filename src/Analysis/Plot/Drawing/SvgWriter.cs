@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Runtime.ExceptionServices;
 using System.Xml;
 
 namespace WalSweep.Analysis.Charts;
@@ -39,26 +37,6 @@ public static class SvgWriter
         using var buffer = new MemoryStream();
         Write(figure, buffer);
         return buffer.ToArray();
-    }
-
-    /// <summary>
-    /// Draws figures on all processors, because drawing takes most of the time of a report. A figure depends on its
-    /// content alone, so its bytes do not depend on the processors. The result is in the order of the figures; the
-    /// first exception is rethrown.
-    /// </summary>
-    /// <exception cref="OperationCanceledException">It was told to stop.</exception>
-    internal static IReadOnlyList<TDrawing> Together<TDrawing>(IReadOnlyList<IFigure> figures, Func<IFigure, TDrawing> draw, CancellationToken stop = default)
-    {
-        try
-        {
-            // Figures take different times, so each processor takes the next one.
-            return [.. Partitioner.Create([.. figures], loadBalance: true).AsParallel().AsOrdered().WithCancellation(stop).Select(draw)];
-        }
-        catch (AggregateException failures)
-        {
-            ExceptionDispatchInfo.Throw(failures.InnerExceptions[0]);
-            throw;
-        }
     }
 
     /// <summary>

@@ -142,6 +142,9 @@ internal static class TickLadders
         6 * _hour, 12 * _hour, _day, 2 * _day, 5 * _day, 10 * _day, 50 * _day, 100 * _day,
     ];
 
+    private static readonly double[] _numberSteps = Decades(-30, 30, 1, 2, 5);
+    private static readonly double[][] _numberLadders = [ThirdDecades(), Decades(-30, 30, 1), _numberSteps, Decades(-30, 30, 1, 1.5, 2, 3, 4, 5, 7)];
+
     internal static IEnumerable<double[]> Of(Axis axis)
     {
         var (ladders, steps) = Of(axis.Unit);
@@ -153,7 +156,7 @@ internal static class TickLadders
     {
         AxisUnit.Seconds => ([_coarseTimes, _times, _fineTimes, _finestTimes], _timeSteps),
         AxisUnit.Bytes or AxisUnit.ByteSeconds => ([PowersOfTwo(10), PowersOfTwo(4), PowersOfTwo(2), PowersOfTwo(1)], PowersOfTwo(1)),
-        _ => ([ThirdDecades(), Decades(-30, 30, 1), Decades(-30, 30, 1, 2, 5), Decades(-30, 30, 1, 1.5, 2, 3, 4, 5, 7)], Decades(-30, 30, 1, 2, 5)),
+        _ => (_numberLadders, _numberSteps),
     };
 
     private static IEnumerable<double[]> Linear(Axis axis, double[] steps)
@@ -177,7 +180,7 @@ internal static class TickLadders
     /// 10^<paramref name="to"/>.
     /// </summary>
     private static double[] Decades(int from, int to, params double[] mantissas) =>
-        [.. Enumerable.Range(from, to - from).SelectMany(exponent => mantissas.Select(mantissa => mantissa * TenTo(exponent)))];
+        [.. Enumerable.Range(from, to - from).SelectMany(exponent => Times(TenTo(exponent), mantissas))];
 
     private static IEnumerable<double> Times(double unit, params double[] counts) => counts.Select(count => count * unit);
 

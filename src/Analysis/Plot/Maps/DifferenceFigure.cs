@@ -67,6 +67,7 @@ public sealed class DifferenceFigure : Figure
             cells[x, y] = new ChangeCounts((first, second) => map.PairAt(pair.PairIndex, x, y, first, second));
         }
 
+        RegionNames? names = null;
         return MapPanels.Of(
             rows, index, $"{pair.First.Name} {pair.Second.Name}", caption, Texts(index, cells),
             (x, y) => cells[x, y] is { Total: > 0 } cell ? DifferenceTheme.StyleOf(cell.Leading, DifferenceTheme.ShadeOf(cell.InDirection, cell.Total)) : null,
@@ -86,7 +87,8 @@ public sealed class DifferenceFigure : Figure
         void Names(ICanvas canvas, PlotArea area)
         {
             static string LabelOf(FateChange change) => change == FateChange.Unchanged ? _neutral : FateChanges.Label(change);
-            new RegionNames((x, y) => cells[x, y] is { Total: > 0 } cell ? LabelOf(cell.Leading) : null, area, new MapCurves([], area, [], [])).Draw(canvas, _changes.Select(LabelOf));
+            names ??= new RegionNames((x, y) => cells[x, y] is { Total: > 0 } cell ? LabelOf(cell.Leading) : null, area, new MapCurves([], area, [], [])).Place(_changes.Select(LabelOf));
+            names.Draw(canvas);
         }
     }
 

@@ -89,7 +89,21 @@ internal sealed class MapCurves
         return spaces.Length == 0 ? [label] : spaces.MinBy(at => Math.Abs((2 * at) - label.Length)) is var cut ? [label[..cut], label[(cut + 1)..]] : [];
     }
 
-    private static bool Crosses(List<PointPx> points, BoxPx box) => points.Exists(point => box.Overlaps(BoxPx.Around(point, _spacingPx)));
+    private static bool Crosses(List<PointPx> points, BoxPx box)
+    {
+        // Nearly all points are far above or below.
+        var near = box.Grown(_spacingPx);
+        var (top, bottom) = (near.Y, near.Bottom);
+        foreach (var point in points)
+        {
+            if (point.Y > top && point.Y < bottom && box.Overlaps(BoxPx.Around(point, _spacingPx)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>Finds room for a label; false if there is none.</summary>
     private bool Label(string[] text, int curveIndex, BoxPx[] avoided, double besidePx, double clearPx)
@@ -97,17 +111,30 @@ internal sealed class MapCurves
         var points = _points[curveIndex];
         var width = text.Max(line => DisplayText.WidthPx(line, Theme.LabelSizePx * DisplayText.BoldFactor));
         var height = text.Length * LabelStepPx;
-        var places = from percent in points.Count > 0 ? _places : []
-                     let at = points[(points.Count - 1) * percent / 100]
-                     from top in new[] { at.Y - height, at.Y }
-                     from anchor in new[] { Anchor.Start, Anchor.End }
-                     let side = at.X + (anchor == Anchor.Start ? besidePx : -besidePx)
-                     let box = new BoxPx(anchor == Anchor.Start ? side : side - width, top, width, height)
-                     where IsFree(box, curveIndex, clearPx) && !Array.Exists(avoided, bar => bar.Overlaps(box))
-                     // The text is anchored at the curve, because its width is only an estimate.
-                     select (text, new PointPx(side, top + LabelStepPx - 3), anchor, box);
-        _labels.AddRange(places.Take(1));
-        return _labels.Count > 0 && ReferenceEquals(_labels[^1].Text, text);
+        foreach (var percent in points.Count > 0 ? _places : [])
+        {
+            var at = points[(points.Count - 1) * percent / 100];
+            if (TryAt(at.X, at.Y - height, Anchor.Start) || TryAt(at.X, at.Y - height, Anchor.End) || TryAt(at.X, at.Y, Anchor.Start) || TryAt(at.X, at.Y, Anchor.End))
+            {
+                return true;
+            }
+        }
+
+        return false;
+
+        // The text is anchored at the curve, because its width is only an estimate.
+        bool TryAt(double x, double top, Anchor anchor)
+        {
+            var side = x + (anchor == Anchor.Start ? besidePx : -besidePx);
+            var box = new BoxPx(anchor == Anchor.Start ? side : side - width, top, width, height);
+            var isFree = !Array.Exists(avoided, box.Overlaps) && IsFree(box, curveIndex, clearPx);
+            if (isFree)
+            {
+                _labels.Add((text, new PointPx(side, top + LabelStepPx - 3), anchor, box));
+            }
+
+            return isFree;
+        }
     }
 
     private bool IsFree(BoxPx box, int curveIndex, double clearPx)

@@ -51,6 +51,12 @@ public sealed class RegionFigure : Figure
     private Panel PanelOf(int version, PanelRows rows, MapCaption caption)
     {
         var texts = RegionWords.Texts(_content, version);
+        var band = _content.Bands.ElementAtOrDefault(version);
+        var compared = _content.Compared.ElementAtOrDefault(version);
+
+        // Finding room for texts takes long. It is done when the figure is first drawn, and only then.
+        MapCurves? curves = null;
+        RegionNames? names = null;
         return MapPanels.Of(rows, version, _content.Summary.Protocols[version].Protocol.Name, caption, texts, (x, y) => _looks[version, x, y]?.Style, [MixedCells, Lines]);
 
         void MixedCells(ICanvas canvas, PlotArea area)
@@ -63,13 +69,12 @@ public sealed class RegionFigure : Figure
 
         void Lines(ICanvas canvas, PlotArea area)
         {
-            var band = _content.Bands.ElementAtOrDefault(version);
-            var compared = _content.Compared.ElementAtOrDefault(version);
-            var curves = new MapCurves([.. _content.Curves.Where(curve => curve.IsOver(version))], area, BoundaryMarks.BoxesOf(band, area), BoundaryMarks.BoxesOf(compared, area));
+            curves ??= new MapCurves([.. _content.Curves.Where(curve => curve.IsOver(version))], area, BoundaryMarks.BoxesOf(band, area), BoundaryMarks.BoxesOf(compared, area));
             curves.DrawLines(canvas);
             BoundaryMarks.Draw(canvas, band, compared, area);
             curves.DrawLabels(canvas);
-            new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Draw(canvas, [.. Fates.All.Select(Fates.Label), CellLook.Mixed]);
+            names ??= new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Place([.. Fates.All.Select(Fates.Label), CellLook.Mixed]);
+            names.Draw(canvas);
         }
     }
 

@@ -9,23 +9,38 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="curves">The curves and labels on the map.</param>
 internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area, MapCurves curves)
 {
-    private readonly List<BoxPx> _taken = [];
+    private readonly List<Label> _labels = [];
     private readonly BoxPx _firstCell = area.CellBox(0, 0);
 
     /// <summary>The names of all cells, row by row. The search looks at each many times.</summary>
     private readonly string?[] _names = [.. Enumerable.Range(0, area.X.CellCount * area.Y.CellCount).Select(cell => nameOf(cell % area.X.CellCount, cell / area.X.CellCount))];
 
-    internal void Draw(ICanvas canvas, IEnumerable<string> names)
+    /// <summary>Finds room for names. The first have the first choice.</summary>
+    internal RegionNames Place(IEnumerable<string> names)
     {
         foreach (var name in names.Where(name => _names.Contains(name)))
         {
             // Try one line, two lines, and a line for each word.
             string[][] forms = [[name], name.Split(' ', 2), name.Split(' ')];
-            _ = Array.Exists(forms, lines => TryDraw(canvas, name, lines));
+            _ = Array.Exists(forms, lines => TryPlace(name, lines));
+        }
+
+        return this;
+    }
+
+    internal void Draw(ICanvas canvas)
+    {
+        foreach (var (lines, box) in _labels)
+        {
+            foreach (var (index, line) in lines.Index())
+            {
+                var at = new PointPx(box.Middle.X, box.Y + ((index + 1) * MapCurves.LabelStepPx) - 3);
+                canvas.Text(at, line, curves.MeetFlag(box) ? $"region {Theme.CoveringStyle}" : "region", Anchor.Middle);
+            }
         }
     }
 
-    private bool TryDraw(ICanvas canvas, string name, string[] lines)
+    private bool TryPlace(string name, string[] lines)
     {
         var width = lines.Max(line => DisplayText.WidthPx(line, Theme.LabelSizePx * DisplayText.BoldFactor));
         var height = lines.Length * MapCurves.LabelStepPx;
@@ -34,13 +49,7 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
             return false;
         }
 
-        _taken.Add(box);
-        foreach (var (index, line) in lines.Index())
-        {
-            var at = new PointPx(box.Middle.X, box.Y + ((index + 1) * MapCurves.LabelStepPx) - 3);
-            canvas.Text(at, line, curves.MeetFlag(box) ? $"region {Theme.CoveringStyle}" : "region", Anchor.Middle);
-        }
-
+        _labels.Add(new Label(lines, box));
         return true;
     }
 
@@ -49,11 +58,17 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
     {
         BoxPx? best = null;
         var bestGrowth = -1;
-        var first = _firstCell;
-        for (double y = 0; y < area.Y.CellCount; y += cellsApart)
+        var (first, columns, rows) = (_firstCell, area.X.CellCount, area.Y.CellCount);
+        for (double y = 0; y + 0.5 < rows; y += cellsApart)
         {
-            for (double x = 0; x < area.X.CellCount; x += cellsApart)
+            for (double x = 0; x + 0.5 < columns; x += cellsApart)
             {
+                // The cell under the middle of the box rules out most positions.
+                if (_names[((int)(y + 0.5) * columns) + (int)(x + 0.5)] != name)
+                {
+                    continue;
+                }
+
                 var box = new BoxPx(first.X + (x * first.Width) + ((first.Width - width) / 2), first.Y - (y * first.Height) + ((first.Height - height) / 2), width, height);
                 while (IsFree(box.Grown(4 * (bestGrowth + 1)), name))
                 {
@@ -90,5 +105,7 @@ internal sealed class RegionNames(Func<int, int, string?> nameOf, PlotArea area,
         return !IsTaken(box) && !curves.Meet(box);
     }
 
-    private bool IsTaken(BoxPx box) => _taken.Exists(other => other.Overlaps(box));
+    private bool IsTaken(BoxPx box) => _labels.Exists(other => other.Box.Overlaps(box));
+
+    private sealed record Label(string[] Lines, BoxPx Box);
 }
