@@ -4,4 +4,4 @@ using WalSweep.Cli;
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 FileSizeLimit.LetWritesFail();
-return CommandLine.Run(args, Streams.OfProcess());
+return CommandLine.Run(args, Streams.OfProcess() with { OwnsProcess = true });

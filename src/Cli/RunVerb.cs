@@ -87,10 +87,24 @@ internal sealed class RunVerb : Verb
     private static int Run(SweepConfig config, string root, bool isUsualFolder, RunRequest request, Streams streams)
     {
         using var interruption = new Interruption();
-        var options = new RunOptions { Origin = request.Origin, Threads = request.Threads, Check = request.Check, CreateTally = () => new SweepTally(config) };
+        using var warmUp = new CancellationTokenSource();
+        if (streams.OwnsProcess && request.Threads > 1)
+        {
+            WarmUp.Begin(config, warmUp.Token);
+        }
+
+        var options = new RunOptions
+        {
+            Origin = request.Origin,
+            Threads = request.Threads,
+            Check = request.Check,
+            CreateTally = () => new SweepTally(config),
+            IsColdStart = streams.OwnsProcess,
+        };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request.Threads, streams));
         var (runner, audit) = isUsualFolder ? start.OpenOrSetAside(streams) : start.Open();
         using var folder = runner.Folder;
+        warmUp.Cancel();
         return Run(runner, audit, request, streams, interruption.Token);
     }
 
@@ -231,7 +245,13 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         }
     }
 
-    private void RequireRoom(FolderAudit audit) => SweepEstimate.OfSize(config, audit, options).RequireRoom(root);
+    private void RequireRoom(FolderAudit audit)
+    {
+        if (SweepEstimate.FreeBytes(root) < SweepEstimate.AmpleBytes(config, audit))
+        {
+            SweepEstimate.OfSize(config, audit, options).RequireRoom(root);
+        }
+    }
 }
 
 /// <summary>How a verb names a config, and the values on the command line that take the place of some in it.</summary>
@@ -258,7 +278,7 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>Whether other values than a count take the place of some in the config.</summary>
     public bool ChangesSettings(ParseResult call) => call.GetValue(_set) is { Length: > 0 };
 
-    /// <summary>Reads the config with these values in it, and names what is odd in it.</summary>
+    /// <summary>Reads the config with these values in it, and names what is odd in it. For a long sweep, the program may start anew here.</summary>
     /// <exception cref="ConfigException">It is refused.</exception>
     /// <exception cref="UsageException">It is no config of a sweep.</exception>
     public SweepConfig Load(ParseResult call, Streams streams)
@@ -269,6 +289,11 @@ internal sealed class ConfigArguments(Argument<string> path)
         try
         {
             var config = ConfigReader.LoadChanged(file, all);
+            if (streams.OwnsProcess)
+            {
+                ProfileGuidedRestart.IfLong(config);
+            }
+
             streams.Warn(config.Warnings);
             return config;
         }

@@ -21,6 +21,9 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
     /// <summary>Opens a page in the browser, and returns whether there is one. Null without a desktop, as in a test.</summary>
     internal Func<string, bool>? OpenPage { get; init; }
 
+    /// <summary>Whether the process is walsweep itself, and not another program or a test that calls it.</summary>
+    internal bool OwnsProcess { get; init; }
+
     /// <summary>The streams of this process.</summary>
     public static Streams OfProcess()
     {

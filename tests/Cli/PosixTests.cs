@@ -6,6 +6,12 @@ public sealed class PosixFactAttribute : FactAttribute
     public PosixFactAttribute() => Skip = OperatingSystem.IsWindows() ? "needs a POSIX system" : null;
 }
 
+/// <summary>A test of what the program does only on Linux.</summary>
+public sealed class LinuxTheoryAttribute : TheoryAttribute
+{
+    public LinuxTheoryAttribute() => Skip = OperatingSystem.IsLinux() ? null : "needs Linux";
+}
+
 /// <summary>A test of the signals that ask a process to end. A process that was started with one of them ignored (by <c>nohup</c>, or in the background of a script) hands that on to those it starts.</summary>
 public sealed class SignalTheoryAttribute : TheoryAttribute
 {

@@ -40,6 +40,16 @@ public sealed class SweepEstimateTests
         Assert.Equal(FolderProblem.NoRoom, refusal.Problem);
     }
 
+    [Theory]
+    [InlineData("quickstart")]
+    [InlineData("knobs")]
+    public void No_estimate_would_refuse_a_disk_with_ample_room(string name)
+    {
+        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var audit = FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery));
+        Assert.InRange(SweepEstimate.OfSize(config, audit, SmallSweep.Options(1, config)).Bytes, 1, SweepEstimate.AmpleBytes(config, audit) / 2);
+    }
+
     /// <summary>2,048 scenarios of the largest budget would take an hour or so.</summary>
     [Fact]
     public void Where_trials_are_long_the_size_is_judged_by_few()

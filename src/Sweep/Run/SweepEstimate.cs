@@ -18,6 +18,9 @@ public sealed record SweepEstimate
     /// <summary>Bytes of a receipt without its tally, and of the folder entries of a part.</summary>
     private const int _bytesPerPart = 8192;
 
+    /// <summary>The tally of a part has some megabytes in a sweep with many maps and versions.</summary>
+    private const double _ampleBytesPerPart = 64 * Units.MiB;
+
     private SweepEstimate()
     {
     }
@@ -62,8 +65,7 @@ public sealed record SweepEstimate
             sample = Simulate(simulator, scenarios);
         }
 
-        // Scenarios with rows are the multiples of k.
-        long rows = ((config.Count + config.RowsEvery - 1) / config.RowsEvery * config.Protocols.Count) - audit.FinishedRows;
+        long rows = MissingRows(config, audit);
         double bytesPerPart = _bytesPerPart + (2 * sample.Tally.Length);
         return new SweepEstimate
         {
@@ -100,6 +102,12 @@ public sealed record SweepEstimate
         }
     }
 
+    /// <summary>
+    /// Far more bytes than the missing parts can take. If a disk has so many free, a sweep can begin without an estimate.
+    /// </summary>
+    internal static double AmpleBytes(SweepConfig config, FolderAudit audit) =>
+        (2.0 * sizeof(double) * SweepColumns.SchemaOf(config).Table.Columns.Count * MissingRows(config, audit)) + (_ampleBytesPerPart * audit.MissingPartCount);
+
     /// <summary>Free bytes on the disk of a folder. The folder need not exist.</summary>
     public static long FreeBytes(string folder)
     {
@@ -133,6 +141,10 @@ public sealed record SweepEstimate
 
     private static (double Size, string Name) UnitOf(double bytes) =>
         bytes >= Units.TiB ? (Units.TiB, "TiB") : bytes >= Units.GiB ? (Units.GiB, "GiB") : (Units.MiB, "MiB");
+
+    /// <summary>Scenarios with rows are the multiples of k.</summary>
+    private static long MissingRows(SweepConfig config, FolderAudit audit) =>
+        ((config.Count + config.RowsEvery - 1) / config.RowsEvery * config.Protocols.Count) - audit.FinishedRows;
 
     /// <summary>Simulates the first scenarios of the sweep, all with rows, which are thrown away.</summary>
     private static PartContent Simulate(PartSimulator simulator, long scenarios)

@@ -123,6 +123,9 @@ public sealed record RunOptions
     /// <summary>The share of the sweep that this process makes.</summary>
     internal Shard Shard { get; init; } = Shard.Whole;
 
+    /// <summary>Whether .NET has yet to compile the simulator: see <see cref="WarmUp"/>.</summary>
+    internal bool IsColdStart { get; init; }
+
     /// <summary>Creates the tally of a worker.</summary>
     public Func<ITally> CreateTally { get; init; } = () => new NoTally();
 
@@ -173,7 +176,8 @@ internal sealed class Workers : IDisposable
 {
     private readonly IEnumerator<Part> _missing;
     private readonly CancellationTokenSource _stop;
-    private readonly Func<PartWriter> _createWriter;
+    private readonly SweepJob _job;
+    private readonly PartTarget? _target;
     private readonly PartWriter?[] _writers;
     private readonly CountdownEvent _running;
     private readonly Lock _gate = new();
@@ -183,7 +187,7 @@ internal sealed class Workers : IDisposable
     public Workers(SweepJob job, FolderAudit audit, CancellationTokenSource stop, PartTarget? target)
     {
         (_missing, _stop) = (audit.Missing.GetEnumerator(), stop);
-        _createWriter = () => new PartWriter(job, target);
+        (_job, _target) = (job, target);
         _writers = new PartWriter?[Math.Min(job.Options.Threads, audit.MissingPartCount)];
         _running = new CountdownEvent(_writers.Length);
     }
@@ -236,8 +240,13 @@ internal sealed class Workers : IDisposable
     {
         try
         {
-            using var writer = _createWriter();
+            using var writer = new PartWriter(_job, _target);
             Volatile.Write(ref _writers[index], writer);
+            if (_job.Options.IsColdStart && index > 0 && index == Environment.ProcessorCount - 1)
+            {
+                WarmUp.LeaveProcessorToCompiler(() => ScenariosDone, _stop.Token);
+            }
+
             while (!_stop.IsCancellationRequested && Claim() is { } part)
             {
                 writer.Write(part, _stop.Token);

@@ -1,0 +1,52 @@
+using System.Diagnostics;
+
+namespace WalSweep.Sweep.Running;
+
+/// <summary>
+/// Helps .NET to optimise the simulator early. Until it has, a trial takes several times as long, and that is much of
+/// the time of a short sweep.
+/// </summary>
+internal static class WarmUp
+{
+    /// <summary>After so many, the methods that most trials call are waiting for the optimising compiler.</summary>
+    private const int _scenarios = 4096;
+
+    /// <summary>One thread makes about so many while they are compiled. It is less than a full part has.</summary>
+    private const int _scenariosWhileCompiling = 40_000;
+
+    private const int _longestWaitMs = 1000;
+    private const int _lookMs = 10;
+
+    /// <summary>
+    /// Simulates the first scenarios of a sweep in the background, while its folder is prepared. Outcomes and failures are
+    /// thrown away: the sweep itself meets them again.
+    /// </summary>
+    public static void Begin(SweepConfig config, CancellationToken stop) => _ = Task.Run(() => Simulate(config, stop), stop);
+
+    /// <summary>Holds back the worker that would take the last free processor, so that the compiler can have it.</summary>
+    /// <param name="scenariosDone">How far the other workers are.</param>
+    /// <param name="stop">Ends the wait.</param>
+    public static void LeaveProcessorToCompiler(Func<long> scenariosDone, CancellationToken stop)
+    {
+        var clock = Stopwatch.StartNew();
+        while (scenariosDone() < _scenariosWhileCompiling && clock.ElapsedMilliseconds < _longestWaitMs && !stop.IsCancellationRequested)
+        {
+            Thread.Sleep(_lookMs);
+        }
+    }
+
+    private static void Simulate(SweepConfig config, CancellationToken stop)
+    {
+        var batch = new ScenarioBatch(config.CreateSource(), config.Protocols.Count, capacity: 1);
+        var state = new TrialState();
+        for (long number = 0; number < Math.Min(_scenarios, config.Count) && !stop.IsCancellationRequested; number++)
+        {
+            batch.Clear();
+            batch.Draw(number);
+            foreach (var version in config.Protocols)
+            {
+                version.Run(batch.ScenarioAt(0), batch.ScopeAt(0), ref state);
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+using WalSweep.Tests.Running;
+
+namespace WalSweep.Tests.Cli;
+
+public sealed class ProfileGuidedRestartTests
+{
+    private const string _pgo = ProfileGuidedRestart.Variable;
+    private const long _longestShortSweep = (ProfileGuidedRestart.LeastTrials - 1) / 3;
+
+    [LinuxTheory]
+    [InlineData(_longestShortSweep + 1, $"unset {_pgo}", $"{_pgo}=1")]
+    [InlineData(_longestShortSweep + 1, $"export {_pgo}=0", $"{_pgo}=0")]
+    [InlineData(_longestShortSweep, $"unset {_pgo}", null)]
+    public void A_long_sweep_turns_PGO_on_in_the_same_process_unless_the_user_has_chosen(long scenarios, string choice, string? expected)
+    {
+        using var folder = new TemporaryFolder();
+        string results = folder["Ausfälle im Mai"], temporary = Directory.CreateDirectory(folder["t"]).FullName;
+        using var run = Walsweep.StartIn($"{choice}; export TMPDIR='{temporary}'", "run", "overnight", "--count", $"{scenarios}", "--out", results, "--threads", "1");
+        while (!File.Exists(new ResultsLayout(results).WriterLockPath))
+        {
+            Assert.False(run.HasExited, run.Errors);
+            Thread.Sleep(10);
+        }
+
+        // This file has the variables with which the program last started.
+        string[] variables = File.ReadAllText($"/proc/{run.Id}/environ").Split('\0');
+        Assert.Equal(expected, variables.SingleOrDefault(variable => variable.StartsWith($"{_pgo}=", StringComparison.Ordinal)));
+        run.Signal("TERM");
+        Assert.Equal(ExitCode.Interrupted, run.WaitForExit());
+        Assert.Single(run.Errors.Split('\n'), line => line.StartsWith("Sweep overnight", StringComparison.Ordinal));
+        Assert.Empty(Directory.GetFileSystemEntries(temporary));
+    }
+}
