@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using WalSweep.Benchmarks.Probe;
 using WalSweep.Engine;
@@ -5,10 +6,10 @@ using WalSweep.Sweep.Config;
 
 // Usage: CONFIG. Measures drawing and each protocol on the configuration's first scenarios and prints the readings as JSON. It uses as
 // little of the product as it can, because it must compile against every revision it is to compare.
-// With CONFIG FOLDER, it measures running sweeps instead.
-if (args is [var config, var folder])
+// With CONFIG FOLDER THREADS, it runs a sweep instead.
+if (args is [var config, var folder, var threads])
 {
-    RunningSweep.Serve(ConfigReader.Load(config), folder);
+    RunningSweep.Serve(ConfigReader.Load(config), folder, int.Parse(threads, CultureInfo.InvariantCulture));
     return;
 }
 

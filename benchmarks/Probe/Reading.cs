@@ -7,6 +7,3 @@ namespace WalSweep.Benchmarks.Probe;
 /// <param name="Events">Events of a unit on average, or null where nothing is simulated or events are not counted.</param>
 /// <param name="AllocatedBytes">Bytes that all measured units together allocated, or null where that is not measured.</param>
 internal sealed record Reading(string Name, string Unit, double TimeNs, double? Events, long? AllocatedBytes);
-
-/// <summary>How far a running sweep got in some time, in seconds of processor time and by the clock.</summary>
-internal sealed record SweepStretch(long Scenarios, double CpuS, double ClockS);

@@ -52,8 +52,9 @@ internal static class RegressionCheck
     /// <summary>More than any machine makes while a mix is measured.</summary>
     private const long _endlessScenarios = 200_000_000;
 
+    private const int _turns = 40;
     private const string _configPath = "benchmarks/Regression/sweep.json";
-    private static readonly string[] _mixes = ["quickstart", "overnight"];
+    private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "overnight"] : [];
     private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Runs it.</summary>
@@ -105,21 +106,23 @@ internal static class RegressionCheck
         };
     }
 
-    /// <summary>Both warm up at the same time. Then they take turns, forwards and backwards.</summary>
+    /// <summary>Four sweeps take turns, forwards and backwards: each revision on one thread and on two.</summary>
     private static void MeasureMix(string mix, string config, Runs first, Runs second)
     {
-        using var one = first.Subject.StartSweep(config);
-        using var other = second.Subject.StartSweep(config);
-        one.WaitUntilWarm();
-        other.WaitUntilWarm();
-        (SweepProbe Probe, int Threads)[] turns = [(one, 1), (other, 1), (one, 2), (other, 2)];
-        foreach (var (probe, threads) in turns.Concat(Enumerable.Reverse(turns)))
+        using var firstOnOne = first.Subject.StartSweep(config, threads: 1);
+        using var firstOnTwo = first.Subject.StartSweep(config, threads: 2);
+        using var secondOnOne = second.Subject.StartSweep(config, threads: 1);
+        using var secondOnTwo = second.Subject.StartSweep(config, threads: 2);
+        List<SweepProbe> probes = [firstOnOne, firstOnTwo, secondOnOne, secondOnTwo];
+        SweepProbe.WarmUp(probes);
+        for (var turn = 0; turn < _turns; turn++)
         {
-            probe.Measure(threads);
+            probes.ForEach(probe => probe.TakeTurn());
+            probes.Reverse();
         }
 
-        first.AddMix(mix, one);
-        second.AddMix(mix, other);
+        first.AddMix(mix, firstOnOne, firstOnTwo);
+        second.AddMix(mix, secondOnOne, secondOnTwo);
     }
 
     /// <summary>Copies a config, with another count if one is given. The copy has V1, V1.5 and V2, which every revision knows.</summary>
@@ -160,10 +163,10 @@ internal static class RegressionCheck
             Digests = run.Digests;
         }
 
-        public void AddMix(string mix, SweepProbe probe)
+        public void AddMix(string mix, SweepProbe onOne, SweepProbe onTwo)
         {
-            Readings.AddRange(probe.Readings(mix));
-            SecondThread[mix].Add(probe.GainOfSecondThread);
+            Readings.AddRange([.. onOne.Readings($"{mix}, 1 thread"), .. onTwo.Readings($"{mix}, 2 threads")]);
+            SecondThread[mix].Add(onTwo.ScenariosPerS / onOne.ScenariosPerS);
         }
     }
 }

@@ -13,7 +13,7 @@ internal static class RegressionCommand
         Checks whether a revision of WalSweep is slower than another, or allocates memory in a trial.
 
         Builds both in a temporary folder and runs them in turn on the same sweeps. Prints the ratios of their times with
-        intervals. Takes about twenty minutes and some gigabytes. Exits with 4 if the newer revision is slower beyond the noise, or allocates.
+        intervals. Takes about half an hour and 5 to 15 GB. Exits with 4 if the newer revision is slower beyond the noise, or allocates.
 
         Examples, each after "dotnet run -c Release --project benchmarks/Regression --":
           main                    is what I just wrote slower than main?

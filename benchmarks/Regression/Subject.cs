@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using WalSweep.Benchmarks.Probe;
 using WalSweep.Cli;
 
@@ -32,8 +33,7 @@ internal sealed class Subject
 
     private string Program => Path.Combine(_folder, "built", "walsweep", "walsweep.dll");
 
-    /// <summary>Starts the probe with the settings that this revision's program gives the runtime.</summary>
-    private string[] Probe => ["exec", "--runtimeconfig", Path.ChangeExtension(Program, "runtimeconfig.json"), Path.Combine(_folder, "built", "probe", "WalSweep.Probe.dll")];
+    private string Probe => Path.Combine(_folder, "built", "probe", "WalSweep.Probe.dll");
 
     /// <summary>Copies and builds a revision.</summary>
     /// <param name="git">The repository.</param>
@@ -49,13 +49,14 @@ internal sealed class Subject
         var subject = new Subject(revision, folder, config, stop);
         subject.Compile("src/Cli", "walsweep");
         subject.Compile(_probeFolder, "probe");
+        subject.ConfigureProbe();
         return subject;
     }
 
     /// <summary>Measures drawing and the engine in a process of its own.</summary>
     public IReadOnlyList<Reading> MeasureEngine()
     {
-        var result = Require([.. Probe, _config]);
+        var result = Require("exec", Probe, _config);
         return JsonSerializer.Deserialize<List<Reading>>(result.Output)!;
     }
 
@@ -82,11 +83,11 @@ internal sealed class Subject
         return run;
     }
 
-    /// <summary>Starts a process that measures a long sweep.</summary>
-    public SweepProbe StartSweep(string config)
+    /// <summary>Starts a process with a long sweep.</summary>
+    public SweepProbe StartSweep(string config, int threads)
     {
-        var results = Directory.CreateDirectory(_folder + ".results");
-        return new SweepProbe(Revision, ChildProcess.Start(_folder, "dotnet", [.. Probe, config, results.FullName]), results, _stop);
+        var results = Directory.CreateDirectory($"{_folder}.results-{threads}");
+        return new SweepProbe(Revision, ChildProcess.Start(_folder, "dotnet", ["exec", Probe, config, results.FullName, $"{threads}"]), results, _stop);
     }
 
     /// <summary>Measures a short sweep from start to end, on all processors, with its report but without pictures for slides.</summary>
@@ -133,6 +134,18 @@ internal sealed class Subject
         {
             throw new UsageException($"{project} does not build at {Revision.Name}:\n{result.Words}");
         }
+    }
+
+    /// <summary>
+    /// Gives the probe the runtime settings that this revision's program has in a long sweep. Those always include PGO, from the
+    /// start or by <see cref="ProfileGuidedRestart"/>.
+    /// </summary>
+    private void ConfigureProbe()
+    {
+        const string Extension = "runtimeconfig.json";
+        var settings = JsonNode.Parse(File.ReadAllText(Path.ChangeExtension(Program, Extension)))!;
+        settings["runtimeOptions"]!["configProperties"]![ProfileGuidedRestart.Setting] = true;
+        File.WriteAllText(Path.ChangeExtension(Probe, Extension), settings.ToJsonString());
     }
 
     private ChildResult Require(params string[] arguments)

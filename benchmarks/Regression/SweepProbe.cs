@@ -1,44 +1,78 @@
 using System.Diagnostics;
-using System.Text.Json;
+using System.Globalization;
+using System.Runtime.InteropServices;
 using WalSweep.Benchmarks.Probe;
 using WalSweep.Cli;
 
 namespace WalSweep.Benchmarks.Regression;
 
 /// <summary>
-/// A process that runs short stretches of a sweep on request. Two of them can take turns every few seconds, so both meet
-/// the same load on the machine.
+/// A process with a long sweep, which is paused except for its turns. The speed of a shared machine changes within seconds.
+/// Sweeps that take short turns all meet the same changes.
 /// </summary>
 /// <param name="revision">What it was built from.</param>
 /// <param name="process">The probe, just started.</param>
 /// <param name="results">The folder that it writes to. It is removed in the end.</param>
 /// <param name="stop">A request to stop.</param>
-internal sealed class SweepProbe(Revision revision, Process process, DirectoryInfo results, CancellationToken stop) : IDisposable
+internal sealed partial class SweepProbe(Revision revision, Process process, DirectoryInfo results, CancellationToken stop) : IDisposable
 {
+    /// <summary>By then, the runtime has compiled nearly all that a sweep needs. That does not count in a sweep of a night.</summary>
+    private const double _warmUpCpuS = 12;
+
+    /// <summary>After a pause, threads first have to find a processor each, and fill its caches.</summary>
+    private const int _settlingMs = 20;
+
+    private const int _turnMs = 150;
+
+    /// <summary>SIGSTOP and SIGCONT, on Linux and on macOS.</summary>
+    private static readonly (int Pause, int Resume) _signals = OperatingSystem.IsLinux() ? (19, 18) : (17, 19);
+
     private readonly Task<string> _errors = process.StandardError.ReadToEndAsync(CancellationToken.None);
     private readonly CancellationTokenRegistration _killing = stop.Register(process.Kill);
-    private readonly List<(int Threads, SweepStretch Stretch)> _stretches = [];
+    private bool _isWarm;
+    private double _scenarios;
+    private double _cpuS;
+    private double _clockS;
 
-    public void WaitUntilWarm() => ReadLine();
+    /// <summary>Windows has no signal that pauses a process.</summary>
+    public static bool IsSupported => !OperatingSystem.IsWindows();
 
-    public void Measure(int threads)
+    /// <summary>The rate in all turns so far, by the clock.</summary>
+    public double ScenariosPerS => _scenarios / _clockS;
+
+    /// <summary>Lets some probes warm up together, and pauses each when it is warm.</summary>
+    public static void WarmUp(IReadOnlyList<SweepProbe> probes)
     {
-        process.StandardInput.WriteLine(threads);
-        _stretches.Add((threads, JsonSerializer.Deserialize<SweepStretch>(ReadLine())!));
-    }
-
-    /// <summary>How many times as fast two threads were as one, by the clock.</summary>
-    public double GainOfSecondThread => TimeNs(1, stretch => stretch.ClockS) / TimeNs(2, stretch => stretch.ClockS);
-
-    /// <summary>Processor time and time by the clock, for each number of threads.</summary>
-    public IEnumerable<Reading> Readings(string mix)
-    {
-        foreach (var (threads, name) in ((int, string)[])[(1, $"{mix}, 1 thread"), (2, $"{mix}, 2 threads")])
+        while (!probes.All(probe => probe._isWarm))
         {
-            yield return new(name, "scenario", TimeNs(threads, stretch => stretch.CpuS), Events: null, AllocatedBytes: null);
-            yield return new($"{name}, clock", "scenario", TimeNs(threads, stretch => stretch.ClockS), Events: null, AllocatedBytes: null);
+            Thread.Sleep(_turnMs);
+            foreach (var probe in probes.Where(probe => !probe._isWarm && probe.Ask().CpuS >= _warmUpCpuS))
+            {
+                probe._isWarm = true;
+                probe.Send(_signals.Pause);
+            }
         }
     }
+
+    public void TakeTurn()
+    {
+        Send(_signals.Resume);
+        Thread.Sleep(_settlingMs);
+        var before = Ask();
+        Thread.Sleep(_turnMs);
+        var after = Ask();
+        Send(_signals.Pause);
+        _scenarios += after.Scenarios - before.Scenarios;
+        _cpuS += after.CpuS - before.CpuS;
+        _clockS += after.ClockS - before.ClockS;
+    }
+
+    /// <summary>Processor time and time by the clock, in all turns so far.</summary>
+    public IEnumerable<Reading> Readings(string name) =>
+    [
+        new(name, "scenario", 1e9 * _cpuS / _scenarios, Events: null, AllocatedBytes: null),
+        new($"{name}, clock", "scenario", 1e9 * _clockS / _scenarios, Events: null, AllocatedBytes: null),
+    ];
 
     public void Dispose()
     {
@@ -49,21 +83,37 @@ internal sealed class SweepProbe(Revision revision, Process process, DirectoryIn
         results.Delete(recursive: true);
     }
 
-    private double TimeNs(int threads, Func<SweepStretch, double> seconds)
+    private (double Scenarios, double CpuS, double ClockS) Ask()
     {
-        var stretches = _stretches.Where(measured => measured.Threads == threads).Select(measured => measured.Stretch).ToList();
-        return 1e9 * stretches.Sum(seconds) / stretches.Sum(stretch => stretch.Scenarios);
-    }
-
-    private string ReadLine()
-    {
-        if (process.StandardOutput.ReadLine() is { } line)
+        try
         {
-            return line;
+            process.StandardInput.WriteLine();
+        }
+        catch (IOException)
+        {
+            throw Ended();
         }
 
+        var line = process.StandardOutput.ReadLine() ?? throw Ended();
+        var numbers = Array.ConvertAll(line.Split(' '), number => double.Parse(number, CultureInfo.InvariantCulture));
+        return (numbers[0], numbers[1], numbers[2]);
+    }
+
+    private void Send(int signal)
+    {
+        if (process.HasExited || SendSignal(process.Id, signal) != 0)
+        {
+            throw Ended();
+        }
+    }
+
+    private UsageException Ended()
+    {
         process.WaitForExit();
         ChildProcess.ThrowIfStopped(process, stop);
-        throw new UsageException($"{revision.Name} failed while it was measured, with exit code {process.ExitCode}:\n{_errors.Result}");
+        return new UsageException($"{revision.Name} failed while it was measured, with exit code {process.ExitCode}:\n{_errors.Result}");
     }
+
+    [LibraryImport("libc", EntryPoint = "kill")]
+    private static partial int SendSignal(int processId, int signal);
 }
