@@ -30,4 +30,15 @@ public sealed class ProfileGuidedRestartTests
         Assert.Single(run.Errors.Split('\n'), line => line.StartsWith("Sweep overnight", StringComparison.Ordinal));
         Assert.Empty(Directory.GetFileSystemEntries(temporary));
     }
+
+    /// <summary>A restart reads the input again, and would find a pipe empty.</summary>
+    [LinuxTheory]
+    [InlineData("plan /dev/stdin")]
+    [InlineData("size --write-rate 500kB/s --outages /dev/stdin")]
+    public void Input_from_a_pipe_is_refused_in_words(string command)
+    {
+        using var run = Walsweep.StartIn("exec < <(echo '{}')", command.Split(' '));
+        Assert.Equal(ExitCode.Usage, run.WaitForExit());
+        Assert.Contains("a pipe", run.Errors, StringComparison.Ordinal);
+    }
 }

@@ -24,8 +24,17 @@ internal static class BoundedFile
     }
 
     /// <summary>Whether there is an empty file, a pipe or a device, none of which has a length. Ask this before opening: to open a pipe can block for ever.</summary>
-    public static bool HasNoLength(string path) =>
-        File.Exists(path) && new FileInfo(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path) is { Exists: true, Length: 0 };
+    public static bool HasNoLength(string path)
+    {
+        if (!File.Exists(path))
+        {
+            return false;
+        }
+
+        // The pipe of a shell has no path. On Linux, a link such as /dev/stdin then leads to "pipe:[number]".
+        var target = new FileInfo(File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path);
+        return target.Exists ? target.Length == 0 : target.Name.StartsWith("pipe:[", StringComparison.Ordinal);
+    }
 
     /// <summary>Refuses what is no file with content.</summary>
     /// <exception cref="IOException">It is a folder, a pipe, a device or empty.</exception>
