@@ -14,7 +14,7 @@ internal sealed class RunningSweep(CancellationTokenSource stop) : IProgressSink
 {
     private bool _isAsked;
 
-    /// <summary>A report waits for a question. The next one follows at once, and has the answer.</summary>
+    /// <summary><see cref="Report"/> blocks until a line arrives. The next call follows at once, and prints fresh numbers.</summary>
     public TimeSpan Interval => TimeSpan.Zero;
 
     /// <summary>Runs until its input ends.</summary>

@@ -17,9 +17,9 @@ internal enum Finding
 }
 
 /// <summary>One thing measured of both revisions.</summary>
-/// <param name="Old">The older revision: what the last run read, but with the median of the processor times of all runs.</param>
+/// <param name="Old">The older revision: what the last run read, but with the median of the times of all runs.</param>
 /// <param name="New">The newer one likewise, with all that any run allocated.</param>
-/// <param name="Ratio">Processor time of the newer one over that of the older.</param>
+/// <param name="Ratio">Time of the newer one over that of the older.</param>
 /// <param name="Finding">What that means.</param>
 internal sealed record Comparison(Reading Old, Reading New, RatioInterval Ratio, Finding Finding)
 {

@@ -20,7 +20,7 @@ internal sealed class PlanVerb : Verb
         var command = new Command(Name, "Estimates rows, disk space and time of a run, or of the rest of one, by simulating for a few seconds.") { folder, threads };
         config.AddTo(command);
         command.SetAction(result => Plan(
-            config.Load(result, streams), config.PathIn(result), result.GetValue(folder), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams));
+            config.LoadOrRestart(result, streams), config.PathIn(result), result.GetValue(folder), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams));
         return command;
     }
 

@@ -19,24 +19,24 @@ internal static partial class ProfileGuidedRestart
     /// <summary>Overrides that setting: 1 turns PGO on, 0 off. Whoever sets it prevents the restart.</summary>
     public const string Variable = "DOTNET_TieredPGO";
 
-    /// <summary>About so many trials win back the time of the restart and the compiling, on two cores.</summary>
-    public const long LeastTrials = 50_000_000;
+    /// <summary>The restart and the extra compiling take about a second. On two cores, this many trials win that back.</summary>
+    public const long LeastTrials = 25_000_000;
 
     private static bool IsPossible => OperatingSystem.IsLinux() && RuntimeFeature.IsDynamicCodeCompiled
         && AppContext.TryGetSwitch(Setting, out bool isOn) && !isOn
         && Environment.GetEnvironmentVariable(Variable) is null;
 
     /// <summary>Restarts if the sweep is long. If the system refuses that, the sweep runs without PGO, with the same results.</summary>
-    public static void IfLong(SweepConfig config)
+    public static void IfLong(long trials)
     {
-        if (config.Count * config.Protocols.Count < LeastTrials || !IsPossible || Environment.ProcessPath is not { } program)
+        if (trials < LeastTrials || !IsPossible || Environment.ProcessPath is not { } program)
         {
             return;
         }
 
         try
         {
-            // Unlike the arguments of Main, these include what was said to "dotnet". Each ends with a zero.
+            // Unlike the arguments of Main, these include dotnet's own arguments. Each ends with a zero.
             string[] arguments = File.ReadAllText("/proc/self/cmdline").Split('\0')[..^1];
             RemoveDiagnosticSocket();
             if (SetVariable(Variable, "1", overwrite: 1) == 0)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Cli;
 
@@ -42,7 +43,7 @@ internal sealed class RunVerb : Verb
         });
         command.SetAction(result =>
         {
-            var sweep = config.Load(result, streams);
+            var sweep = config.LoadOrRestart(result, streams, result.GetValue(shard)?.Count ?? 1);
             string root = FolderFor(sweep, result.GetValue(folder));
             if (result.GetValue(shard) is { } share)
             {
@@ -88,7 +89,8 @@ internal sealed class RunVerb : Verb
     {
         using var interruption = new Interruption();
         using var warmUp = new CancellationTokenSource();
-        if (streams.OwnsProcess && request.Threads > 1)
+        bool isColdStart = streams.OwnsProcess && RuntimeFeature.IsDynamicCodeCompiled;
+        if (isColdStart && request.Threads > 1)
         {
             WarmUp.Begin(config, warmUp.Token);
         }
@@ -99,7 +101,7 @@ internal sealed class RunVerb : Verb
             Threads = request.Threads,
             Check = request.Check,
             CreateTally = () => new SweepTally(config),
-            IsColdStart = streams.OwnsProcess,
+            IsColdStart = isColdStart,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request.Threads, streams));
         var (runner, audit) = isUsualFolder ? start.OpenOrSetAside(streams) : start.Open();
@@ -278,24 +280,38 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>Whether other values than a count take the place of some in the config.</summary>
     public bool ChangesSettings(ParseResult call) => call.GetValue(_set) is { Length: > 0 };
 
-    /// <summary>Reads the config with these values in it, and names what is odd in it. For a long sweep, the program may start anew here.</summary>
+    /// <summary>Reads the config with these values in it, and names what is odd in it.</summary>
     /// <exception cref="ConfigException">It is refused.</exception>
     /// <exception cref="UsageException">It is no config of a sweep.</exception>
     public SweepConfig Load(ParseResult call, Streams streams)
+    {
+        var config = Read(call);
+        streams.Warn(config.Warnings);
+        return config;
+    }
+
+    /// <summary>The same for a verb that simulates the sweep, or one of its shards. If that takes long, the program restarts here.</summary>
+    /// <inheritdoc cref="Load"/>
+    public SweepConfig LoadOrRestart(ParseResult call, Streams streams, int shards = 1)
+    {
+        var config = Read(call);
+        if (streams.OwnsProcess)
+        {
+            ProfileGuidedRestart.IfLong(config.Count * config.Protocols.Count / shards);
+        }
+
+        streams.Warn(config.Warnings);
+        return config;
+    }
+
+    private SweepConfig Read(ParseResult call)
     {
         var changes = (call.GetValue(_set) ?? []).Select(word => word.Split('=', 2)).Select(parts => new ConfigChange(_setOption, parts[0], parts[1]));
         ConfigChange[] all = [.. changes, .. call.GetValue(_count) is { } count ? [new ConfigChange(_countOption, ConfigKeys.Count, count)] : Array.Empty<ConfigChange>()];
         string file = PathIn(call);
         try
         {
-            var config = ConfigReader.LoadChanged(file, all);
-            if (streams.OwnsProcess)
-            {
-                ProfileGuidedRestart.IfLong(config);
-            }
-
-            streams.Warn(config.Warnings);
-            return config;
+            return ConfigReader.LoadChanged(file, all);
         }
         catch (ConfigException) when (File.Exists(file) && ScenarioReader.IsScenario(file))
         {

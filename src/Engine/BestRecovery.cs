@@ -61,6 +61,8 @@ internal struct BestRecovery
         var fromS = _followedS;
         var bestS = _canCatchUp ? MeetsAtS(_catchup, in head, barrierEntries, fromS) : double.PositiveInfinity;
         var copiedS = Ordered.Max(fromS, _startS + _copyS);
+
+        // The rebuild cannot end before its copy does.
         if (copiedS <= Ordered.Min(bestS, untilS))
         {
             bestS = Ordered.Min(bestS, _behind <= barrierEntries ? copiedS : MeetsAtS(_rebuild, in head, barrierEntries, copiedS));

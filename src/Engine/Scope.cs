@@ -62,7 +62,8 @@ internal static class Scopes
         foreach (ref readonly var fault in scenario.Timeline)
         {
             kinds |= Bit(fault.Kind);
-            nodes |= (~ofVolume >> (int)fault.Kind & 1) << fault.Node;
+            var oneIfOfNode = ~ofVolume >> (int)fault.Kind & 1;
+            nodes |= oneIfOfNode << fault.Node;
         }
 
         const int Primary = 1 << 0, FirstReplica = 1 << 1;

@@ -191,6 +191,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             var afterS = HoldsCommittedAfterS(node, in ReplicaAt(node));
             if (afterS == 0 && missing == 1)
             {
+                // No other moment can be earlier.
                 return 0;
             }
 

@@ -27,7 +27,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     // Comparing bits saves a jump, twice per event. Zeros of different sign count as throttled, which changes nothing.
     private bool IsThrottled => BitConverter.DoubleToInt64Bits(HeadRatePerS) != BitConverter.DoubleToInt64Bits(_s.OfferedPerS);
 
-    /// <summary>Runs a valid scenario without an observer, in the worker's buffer, where a simulator begins.</summary>
+    /// <summary>Runs a valid scenario without an observer, in the worker's own state. The cast works because the state is the first field.</summary>
     /// <exception cref="ModelViolationException">A bug: the simulator broke its own rules.</exception>
     public static void Run(in Scenario scenario, ref TrialState state) =>
         Unsafe.As<TrialState, Simulator<TProtocol, TScope, NoObserver>>(ref state).RunTrial(in scenario);

@@ -13,7 +13,7 @@ internal sealed class Walsweep : IDisposable
 
     private Walsweep(ProcessStartInfo start)
     {
-        // Short runs take a third less time without it.
+        // Tests stop their long sweeps early, so PGO would never pay.
         start.Environment["DOTNET_TieredPGO"] = "0";
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;

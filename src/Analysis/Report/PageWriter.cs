@@ -80,7 +80,7 @@ public static class PageWriter
         var contents = Html.Of(
             "nav", ("aria-label", "More on this page"),
             Html.Of("ol", sections.Skip(1).Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
-        var written = Together.Make(sections, SectionWriter.Write);
+        var written = InParallel.Map(sections, SectionWriter.Write);
         return written.Length > 1 ? [written[0], contents, .. written.Skip(1)] : written;
     }
 
@@ -120,7 +120,7 @@ internal static class SectionWriter
     internal static XElement Write(ReportSection section)
     {
         IFigure[] shapes = [.. section.Figures.SelectMany(figure => figure.Shapes)];
-        var drawn = shapes.Zip(Together.Make(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
+        var drawn = shapes.Zip(InParallel.Map(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
 
         // What is shown at once, and what is folded away.
         XElement[] Data(bool isFolded) =>

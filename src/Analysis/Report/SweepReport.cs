@@ -88,7 +88,7 @@ internal static class ReportSections
             return [Reproduce(findings)];
         }
 
-        List<ReportSection> sections = [.. Together.Make(All, build => build(findings)).OrderBy(section => section.Id == firstId ? 0 : 1)];
+        List<ReportSection> sections = [.. InParallel.Map(All, build => build(findings)).OrderBy(section => section.Id == firstId ? 0 : 1)];
         List<MissingData> missing = [.. RegionSection.MissingMaps(findings), .. sections.Select(section => section.Missing).OfType<MissingData>()];
         return [.. sections.Where(section => section.Missing is null), .. missing.Count == 0 ? Array.Empty<ReportSection>() : [Others(missing)], Reproduce(findings)];
     }
@@ -168,7 +168,7 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
         IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
         string[] names = [.. tables.Select(table => table.FileName), .. shapes.Select(FigureFile), _pageFile];
         var files = OwnFiles.Begin(folder, names);
-        var drawings = Together.Make(shapes, SvgWriter.ToBytes, stop);
+        var drawings = InParallel.Map(shapes, SvgWriter.ToBytes, stop);
 
         // The page is made while the other files wait for the disk.
         var html = Task.Run(() => Encoding.UTF8.GetBytes(PageWriter.Write(page)), CancellationToken.None);

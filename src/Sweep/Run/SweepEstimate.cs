@@ -142,7 +142,7 @@ public sealed record SweepEstimate
     private static (double Size, string Name) UnitOf(double bytes) =>
         bytes >= Units.TiB ? (Units.TiB, "TiB") : bytes >= Units.GiB ? (Units.GiB, "GiB") : (Units.MiB, "MiB");
 
-    /// <summary>Scenarios with rows are the multiples of k.</summary>
+    /// <summary>A scenario has rows if its number is a multiple of <see cref="SweepConfig.RowsEvery"/>.</summary>
     private static long MissingRows(SweepConfig config, FolderAudit audit) =>
         ((config.Count + config.RowsEvery - 1) / config.RowsEvery * config.Protocols.Count) - audit.FinishedRows;
 

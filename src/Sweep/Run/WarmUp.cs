@@ -8,10 +8,10 @@ namespace WalSweep.Sweep.Running;
 /// </summary>
 internal static class WarmUp
 {
-    /// <summary>After so many, the methods that most trials call are waiting for the optimising compiler.</summary>
+    /// <summary>After this many scenarios, the methods that most trials call are waiting for the optimising compiler.</summary>
     private const int _scenarios = 4096;
 
-    /// <summary>One thread makes about so many while they are compiled. It is less than a full part has.</summary>
+    /// <summary>One thread simulates about this many scenarios while those methods are compiled. A full part has more.</summary>
     private const int _scenariosWhileCompiling = 40_000;
 
     private const int _longestWaitMs = 1000;

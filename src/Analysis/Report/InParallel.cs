@@ -3,11 +3,11 @@ using System.Runtime.ExceptionServices;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>Makes the parts of a report on all processors. No part depends on another, so the bytes do not depend on the processors.</summary>
-internal static class Together
+internal static class InParallel
 {
     /// <summary>Makes something of each item, and keeps their order. If some fail, it throws the exception of one of them.</summary>
     /// <exception cref="OperationCanceledException">It was told to stop.</exception>
-    internal static TMade[] Make<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
+    internal static TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
     {
         var made = new TMade[items.Count];
         try
