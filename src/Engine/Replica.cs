@@ -27,12 +27,11 @@ public struct Replica
     internal double StateSinceS;
     internal double PinExpiresS;
 
-    // What is due.
-    internal double ProgressAtS;
+    // What is due. A handshake and a final barrier are waits; the interrupt is what would end any stage early.
+    internal double WaitEndsS;
     internal double HoldOverAtS;
     internal double OverdueAtS;
-    internal double InterruptAtS;
-    internal int InterruptRank;
+    internal Due Interrupt;
 
     // The node itself.
     internal double PresentSinceS;
@@ -169,7 +168,6 @@ public struct Replica
         RefusedAtS = double.NaN,
         HollowSinceLsn = double.PositiveInfinity,
         PinExpiresS = double.PositiveInfinity,
-        ProgressAtS = double.PositiveInfinity,
         HoldOverAtS = double.PositiveInfinity,
         OverdueAtS = double.PositiveInfinity,
     };

@@ -9,7 +9,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private void BeginHandshake(ref Replica replica)
     {
         replica.Stage = SessionStage.Handshake;
-        replica.ProgressAtS = _s.NowS + RoundTripS(in replica);
+        replica.WaitEndsS = _s.NowS + RoundTripS(in replica);
     }
 
     /// <summary>The round trip of a barrier sent now.</summary>
@@ -144,7 +144,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
                 break;
             case ReplayStep.Round:
-                SetTarget(ref replica, replica.Position.At(_s.NowS));
+                SetTarget(ref replica, replica.Position.At(_s.NowS), _s.HeadEntries);
                 JoinReplay(ref replica, SessionStage.Round);
                 break;
             case ReplayStep.FinalBarrier:
@@ -164,18 +164,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static bool IsReplaying(in Replica replica) => replica.Stage is SessionStage.Chase or SessionStage.Round;
 
     /// <summary>Ends a handshake or a final barrier, which moved nothing.</summary>
-    private static void EndWait(ref Replica replica)
-    {
-        replica.Stage = SessionStage.None;
-        replica.ProgressAtS = double.PositiveInfinity;
-    }
+    private static void EndWait(ref Replica replica) => replica.Stage = SessionStage.None;
 
     /// <summary>Ends the present stage; a replay or a copy stops where it is.</summary>
     private void EndStage(ref Replica replica)
     {
         var stage = replica.Stage;
         replica.Stage = SessionStage.None;
-        replica.ProgressAtS = double.PositiveInfinity;
         if (stage is SessionStage.Chase or SessionStage.Round)
         {
             AddUpPins();
@@ -200,24 +195,23 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    /// <summary>Works out when a replay or a copy ends. Other stages were timed when they began.</summary>
+    /// <summary>When the present stage ends. A handshake and a final barrier were timed when they began.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void PlanProgress(ref Replica replica)
+    private double EndOfStageS(in Replica replica)
     {
         if (replica.Stage == SessionStage.Round)
         {
-            replica.ProgressAtS = EndOfRoundS(in replica, replica.Target);
+            return EndOfRoundS(in replica, replica.Target);
         }
-        else if (replica.Stage == SessionStage.Chase)
+
+        if (replica.Stage == SessionStage.Chase)
         {
             var ahead = _s.HeadEntries - replica.Position.At(_s.NowS) - BarrierEntriesOf(in replica);
             var closingPerS = replica.Position.RatePerS - HeadRatePerS;
-            replica.ProgressAtS = ahead <= 0 || MustAskAgain(in replica) ? _s.NowS : closingPerS > 0 ? _s.NowS + (ahead / closingPerS) : double.PositiveInfinity;
+            return ahead <= 0 || MustAskAgain(in replica) ? _s.NowS : closingPerS > 0 ? _s.NowS + (ahead / closingPerS) : double.PositiveInfinity;
         }
-        else if (replica.Stage == SessionStage.Copy)
-        {
-            replica.ProgressAtS = Ordered.Max(_s.NowS, replica.Copied.ReachesAtS(replica.CopyBytes));
-        }
+
+        return replica.Stage == SessionStage.Copy ? Ordered.Max(_s.NowS, replica.Copied.ReachesAtS(replica.CopyBytes)) : replica.WaitEndsS;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -254,14 +248,14 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// </summary>
     private void EndRounds(int node, ref Replica replica)
     {
-        var undisturbedUntilS = Ordered.Min(replica.InterruptAtS, OthersDueS(node));
-        var position = replica.Target;
+        var undisturbedUntilS = Ordered.Min(replica.Interrupt.AtS, OthersDueS(node));
+        var (position, head) = (replica.Target, _s.HeadEntries);
         double endS;
         do
         {
             SetPosition(ref replica, position);
             replica.Rounds++;
-            var shrank = _s.HeadEntries - position < replica.RoundEntries;
+            var shrank = head - position < replica.RoundEntries;
             replica.FruitlessRounds = shrank ? 0 : replica.FruitlessRounds + 1;
             var verdict = Judge(node, in replica, position);
             if (verdict.Step != ReplayStep.Round)
@@ -270,19 +264,18 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 return;
             }
 
-            position = SetTarget(ref replica, position);
+            position = SetTarget(ref replica, position, head);
             endS = EndOfRoundS(in replica, position);
         }
-        while (endS < undisturbedUntilS && TryBeginEvent(endS));
+        while (endS < undisturbedUntilS && TryBeginEvent(endS, out head));
 
-        replica.ProgressAtS = endS;
-        SetDueOfSession(node, in replica, EventOrder.DataRank(EventKind.TargetReached, node));
+        DueOf(node) = Due.Earlier(new(endS, EventOrder.DataRank(EventKind.TargetReached, node)), replica.Interrupt);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double SetTarget(ref Replica replica, double position)
+    private static double SetTarget(ref Replica replica, double position, double head)
     {
-        var target = Math.Floor(_s.HeadEntries);
+        var target = Math.Floor(head);
         replica.Target = target;
         replica.RoundEntries = target - position;
         return target;
@@ -303,7 +296,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         replica.PinExpiresS = TProtocol.JudgesByGain ? double.PositiveInfinity : replica.PinExpiresS;
         var roundTripS = RoundTripS(in replica);
         replica.BarrierFails = roundTripS > _s.Parameters.BarrierTimeoutS;
-        replica.ProgressAtS = _s.NowS + Ordered.Min(roundTripS, _s.Parameters.BarrierTimeoutS);
+        replica.WaitEndsS = _s.NowS + Ordered.Min(roundTripS, _s.Parameters.BarrierTimeoutS);
         Touch(Only(node));
     }
 

@@ -23,34 +23,31 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// </summary>
     private static bool OrderCarriesAddress => TProtocol.OrdersRebuilds == RebuildOrders.ControlPlaneCycle;
 
-    /// <summary>Sets what is due next for a replica, from its state alone.</summary>
+    /// <summary>Finds what is due next for a replica, from its state alone.</summary>
     /// <remarks>
     /// No timer is stored or cancelled: this runs for each replica that an event has touched. So each rule about what
     /// is due stands in one place, and one slot per node replaces a queue.
     /// </remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Schedule(int node, ref Replica replica)
+    private Due Schedule(int node, ref Replica replica)
     {
         if (replica.Live)
         {
-            SetDue(node, replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node));
-            if (TProtocol.HoldsBeforePromotion && replica.HoldOverAtS <= replica.OverdueAtS)
-            {
-                SetDue(node, replica.HoldOverAtS, EventOrder.TimerRank(EventKind.HoldOver, node));
-            }
-
             if (IsTooSlow(in replica))
             {
-                SetDue(node, _s.NowS, EventOrder.DataRank(EventKind.TooSlow, node));
+                return new(_s.NowS, EventOrder.DataRank(EventKind.TooSlow, node));
             }
 
-            return;
+            return TProtocol.HoldsBeforePromotion && replica.HoldOverAtS <= replica.OverdueAtS
+                ? new(replica.HoldOverAtS, EventOrder.TimerRank(EventKind.HoldOver, node))
+                : new(replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node));
         }
 
         if (IsPrimary(node))
         {
+            // Its events are kept with those of the volume.
             SchedulePrimary();
-            return;
+            return Due.Never;
         }
 
         if (MayHaveStaleAddress && replica.Stage == SessionStage.None)
@@ -75,14 +72,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 Consider(contactS, EventOrder.TimerRank(contactKind, node), ref atS, ref rank);
             }
 
-            SetDue(node, atS, rank);
-            return;
+            return new(atS, rank);
         }
 
-        replica.InterruptAtS = atS;
-        replica.InterruptRank = rank;
-        PlanProgress(ref replica);
-        SetDueOfSession(node, in replica, EventOrder.RankOfEnd(replica.Stage, node));
+        var interrupt = replica.Interrupt = new(atS, rank);
+        return Due.Earlier(new(EndOfStageS(in replica), EventOrder.RankOfEnd(replica.Stage, node)), interrupt);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -92,28 +86,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             atS = candidateS;
             rank = candidateRank;
-        }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void SetDue(int node, double atS, int rank)
-    {
-        ref var due = ref DueOf(node);
-        due.AtS = atS;
-        due.Rank = rank;
-    }
-
-    /// <summary>Next is the end of the session's stage or what interrupts it, whichever comes first.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void SetDueOfSession(int node, in Replica replica, int rankOfEnd)
-    {
-        if (replica.ProgressAtS <= replica.InterruptAtS)
-        {
-            SetDue(node, replica.ProgressAtS, rankOfEnd);
-        }
-        else
-        {
-            SetDue(node, replica.InterruptAtS, replica.InterruptRank);
         }
     }
 

@@ -14,7 +14,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private bool MaySlowWrites
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.Everything && _s.SlowFromEntries < double.PositiveInfinity;
+        get => TScope.Everything && _s.Parameters.WalSlowBytes < double.PositiveInfinity;
     }
 
     /// <summary>What the device would take of the clients' writes, if it were not full.</summary>
@@ -24,7 +24,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private double SlowingChangesS()
     {
-        var mark = _s.Slowed ? _easedShare * _s.SlowFromEntries : _s.SlowFromEntries;
+        var slowFromEntries = _s.Parameters.WalSlowBytes / _s.Parameters.EntryBytes;
+        var mark = _s.Slowed ? _easedShare * slowFromEntries : slowFromEntries;
         var passedS = double.PositiveInfinity;
         var easedFromS = _s.NowS;
         var easedUntilS = double.PositiveInfinity;

@@ -112,20 +112,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
+        var ofNodes = Due.Never;
         while (true)
         {
             // At the same time, a fault comes before everything else.
-            var atS = _s.NextFaultS;
-            var rank = EventOrder.Fault;
-            for (var node = FirstNode; node <= LastNode; node++)
-            {
-                ref readonly var due = ref DueOf(node);
-                if (due.AtS < atS || (node > FirstNode && due.AtS <= atS && due.Rank < rank))
-                {
-                    atS = due.AtS;
-                    rank = due.Rank;
-                }
-            }
+            var (atS, rank) = (_s.NextFaultS, EventOrder.Fault);
+            Consider(ofNodes.AtS, ofNodes.Rank, ref atS, ref rank);
 
             // For most events, this one comparison rules out the end, an event of the volume and the horizon.
             if (atS >= Ordered.Min(_s.VolumeAtS, _s.Parameters.HorizonS))
@@ -151,27 +143,34 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 }
             }
 
-            if (!TryBeginEvent(atS))
+            if (!TryBeginEvent(atS, out _))
             {
                 _s.Outcome.Ended = Ending.EventBudget;
                 return;
             }
 
             Apply(rank, timeline);
+            Settle();
+            ofNodes = ScheduleNodes();
+            if (TObserver.IsWatching)
+            {
+                ShowEvent(rank, timeline);
+            }
         }
     }
 
-    /// <summary>Counts an event and moves the trial to its time, unless the events are used up.</summary>
+    /// <summary>Counts an event and moves the trial to its time, unless the events are used up. Gives the head's position then.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool TryBeginEvent(double atS)
+    private bool TryBeginEvent(double atS, out double head)
     {
         if (_s.Outcome.Events >= _s.Parameters.EventBudget)
         {
+            head = _s.HeadEntries;
             return false;
         }
 
         _s.Outcome.Events++;
-        Advance(atS);
+        head = Advance(atS);
         return true;
     }
 
@@ -210,15 +209,15 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             ApplyVolume(kind);
         }
+    }
 
-        Settle();
-        if (TObserver.IsWatching)
-        {
-            _s.WatchedCommitted = CommittedNow();
-            var fault = kind == EventKind.Fault ? timeline[_s.NextFault - 1] : default;
-            var named = EventOrder.IsOfNode(rank) ? node : kind == EventKind.Fault && fault.NamesNode ? fault.Node : -1;
-            _observer.OnEvent(in _s, in _s.Parameters, kind, named, fault);
-        }
+    private void ShowEvent(int rank, ReadOnlySpan<Fault> timeline)
+    {
+        _s.WatchedCommitted = CommittedNow();
+        var kind = EventOrder.KindOf(rank);
+        var fault = kind == EventKind.Fault ? timeline[_s.NextFault - 1] : default;
+        var named = EventOrder.IsOfNode(rank) ? EventOrder.NodeOf(rank) : kind == EventKind.Fault && fault.NamesNode ? fault.Node : -1;
+        _observer.OnEvent(in _s, in _s.Parameters, kind, named, fault);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -293,7 +292,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    /// <summary>Updates what depends on the event: the commit, the device, the head, and what is due next.</summary>
+    /// <summary>Updates what depends on the event: the commit, the device, the head, and what is due next for the volume.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {
@@ -316,24 +315,43 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             ScheduleVolume();
         }
+    }
 
-        for (var dirty = _s.DirtyNodes; dirty != 0; dirty = RestOf(dirty))
+    /// <summary>Schedules the nodes that the event has touched.</summary>
+    /// <returns>What is due first for any node. Reading it back from the state would make every event wait for memory.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Due ScheduleNodes()
+    {
+        // The narrow scopes name their nodes, so that each gets code of its own, with constant addresses.
+        var first = TScope.Everything ? Due.Never : UpdatedDueOf(1);
+        if (TScope.Everything)
         {
-            var node = FirstOf(dirty);
-            Schedule(node, ref ReplicaAt(node));
+            for (var node = 0; node <= LastNode; node++)
+            {
+                first = Due.Earlier(first, UpdatedDueOf(node));
+            }
+        }
+        else if (!TScope.OneFaultyReplica)
+        {
+            first = Due.Earlier(first, UpdatedDueOf(2));
         }
 
         _s.DirtyNodes = 0;
         _s.VolumeDirty = _s.CommitDirty = false;
+        return first;
     }
 
-    /// <summary>Moves the trial to a time not before now, and adds up what accumulates over time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Advance(double untilS)
+    private Due UpdatedDueOf(int node) => (_s.DirtyNodes & Only(node)) != 0 ? DueOf(node) = Schedule(node, ref ReplicaAt(node)) : DueOf(node);
+
+    /// <summary>Moves the trial to a time not before now, and adds up what accumulates over time.</summary>
+    /// <returns>The head's position then.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double Advance(double untilS)
     {
         if (!(untilS > _s.NowS))
         {
-            return;
+            return _s.HeadEntries;
         }
 
         var lengthS = untilS - _s.NowS;
@@ -348,7 +366,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         _s.NowS = untilS;
-        _s.HeadEntries = _s.HeadMotion.At(untilS);
+        return _s.HeadEntries = _s.HeadMotion.At(untilS);
     }
 
     /// <summary>The remainder that the live stream carries at a rate of the head.</summary>

@@ -116,7 +116,6 @@ public partial struct TrialState
     internal double KeepEntries;
     internal double CapacityEntries;
     internal double UncommittedEntries;
-    internal double SlowFromEntries;
     internal double ReservationEntries;
     internal double RebuildReservationEntries;
     internal double SnapshotLagEntries;
@@ -201,7 +200,6 @@ public partial struct TrialState
         KeepEntries = Ordered.Max(parameters.CheckpointWindowBytes, parameters.RetentionBytes) / parameters.EntryBytes;
         CapacityEntries = parameters.WalCapacityBytes / parameters.EntryBytes;
         UncommittedEntries = Ordered.Min(parameters.InflightEntries, CapacityEntries);
-        SlowFromEntries = parameters.WalSlowBytes / parameters.EntryBytes;
         ReservationEntries = parameters.ReservationBytes / parameters.EntryBytes;
         RebuildReservationEntries = parameters.RebuildReservationBytes / parameters.EntryBytes;
         SnapshotLagEntries = parameters.SnapshotLagBytes / parameters.EntryBytes;
@@ -220,13 +218,19 @@ public partial struct TrialState
 }
 
 /// <summary>What is due next for a node.</summary>
-internal struct Due
+internal struct Due(double atS, int rank)
 {
     /// <summary>When; +∞ if nothing is.</summary>
-    public double AtS;
+    public double AtS = atS;
 
     /// <summary>What, and its order among what is due at the same time.</summary>
-    public int Rank;
+    public int Rank = rank;
+
+    public static Due Never => new(double.PositiveInfinity, 0);
+
+    /// <summary>The one that happens first. At the same time, the lower rank does.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Due Earlier(Due one, Due other) => other.AtS <= one.AtS && (other.AtS < one.AtS || other.Rank < one.Rank) ? other : one;
 }
 
 /// <summary>What is due next, for each node by its number.</summary>

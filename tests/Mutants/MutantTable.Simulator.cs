@@ -5,15 +5,15 @@ internal static partial class MutantTable
 {
     private static Mutant[] Simulator() =>
     [
-        new("ties-by-the-wrong-end", "Simulator.cs", "due.Rank < rank", "due.Rank > rank"),
-        new("rounds-ignore-other-events", "Simulator.Catchup.cs", "Ordered.Min(replica.InterruptAtS, OthersDueS(node))", "replica.InterruptAtS"),
+        new("ties-by-the-wrong-end", "TrialState.cs", "other.Rank < one.Rank", "other.Rank > one.Rank"),
+        new("rounds-ignore-other-events", "Simulator.Catchup.cs", "Ordered.Min(replica.Interrupt.AtS, OthersDueS(node))", "replica.Interrupt.AtS"),
         new("one-replica-never-blocks", "Scope.cs", "return othersCommit && ", "return "),
         new("nothing-at-the-horizon", "Simulator.cs", "if (atS > _s.Parameters.HorizonS)", "if (atS >= _s.Parameters.HorizonS)"),
         new("one-event-too-many", "Simulator.cs", "_s.Outcome.Events >= _s.Parameters.EventBudget", "_s.Outcome.Events > _s.Parameters.EventBudget"),
         new("throttled-is-blocked", "Simulator.cs", "(1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS", "lengthS"),
         new("barrier-of-entries-only", "Simulator.cs", "Ordered.Max(_s.Parameters.BarrierEntries, headPerS * _s.RoundTripS)", "_s.Parameters.BarrierEntries"),
         new("window-beyond-the-device", "Simulator.cs", "Ordered.Min(_s.KeepEntries, _s.CapacityEntries)", "_s.KeepEntries"),
-        new("handshake-in-no-time", "Simulator.Catchup.cs", "replica.ProgressAtS = _s.NowS + RoundTripS(in replica);", "replica.ProgressAtS = _s.NowS;"),
+        new("handshake-in-no-time", "Simulator.Catchup.cs", "replica.WaitEndsS = _s.NowS + RoundTripS(in replica);", "replica.WaitEndsS = _s.NowS;"),
         new("every-stale-address-is-blamed", "Simulator.Catchup.cs", "replica.StaleRetries > 0 && replica.GapWhenReachable <= _s.KeepEntries;", "replica.StaleRetries > 0;"),
         new("sessions-are-not-counted", "Simulator.Catchup.cs", "replica.Sessions++;", ""),
         new("reservations-last-for-ever", "Simulator.Catchup.cs", "Reserves ? _s.NowS + _s.Parameters.ReservationTtlS : double.PositiveInfinity", "double.PositiveInfinity"),
