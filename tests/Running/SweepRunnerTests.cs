@@ -218,6 +218,22 @@ public sealed class SweepRunnerTests
         Assert.True(simulator.Events >= 2 * PartSimulator.EventsPerLook);
     }
 
+    /// <summary>
+    /// The bytes of a part depend on where its row groups end. A group holds 26,214 scenarios of five versions, and ends at
+    /// the first multiple of 256 scenarios at which it has no room for 256 more.
+    /// </summary>
+    [Theory]
+    [InlineData(1, 27_000, 26_112)]
+    [InlineData(3, 79_000, 26_027)]
+    public void RowGroupsEndWhereTheyDidInTheFirstRelease(int every, int scenarios, int storedInFirstGroup)
+    {
+        var config = ConfigReader.Load(Golden.PathOf("configs/quickstart.json"));
+        using var file = new MemoryStream();
+        Assert.True(new PartSimulator(new SweepJob(config, new RunOptions { Origin = "", Threads = 1 }, every)).TryWrite(new Part(0, 0, scenarios), file, CancellationToken.None, out _));
+        using var table = TableReader.Open(file.ToArray(), "part");
+        Assert.Equal(5 * storedInFirstGroup, table.File.RowGroups[0].RowCount);
+    }
+
     [Fact]
     public void RowsCostNoAllocation()
     {

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace WalSweep.Sweep.Space;
 
@@ -149,7 +150,7 @@ internal sealed class SamplePlan
         _distributions = [.. one.Select(definition => DistributionOf(specs[definition])!)];
         _logUniforms = new LogUniformBatch([.. many.Select(definition => DistributionOf(specs[definition])!)]);
 
-        _purposes = new uint[WholeBatches(DrawPurposes.Count + one.Count + _logUniforms.Length)];
+        _purposes = new uint[WholeBatches(DrawPurposes.Count + drawn.Count)];
         uint[] purposes = [.. Enumerable.Range(DrawPurposes.First, DrawPurposes.Count).Concat(inOrder.Select(definition => definition.Purpose)).Select(p => (uint)p)];
         purposes.CopyTo(_purposes, 0);
 
@@ -203,6 +204,7 @@ internal sealed class SamplePlan
     {
         Unsafe.SkipInit(out draws);
         CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
+        Vector256<double>.Zero.CopyTo(draws[_purposes.Length..]); // The last four log-uniform samples may reach beyond the draws.
         Span<double> samples = draws[DrawPurposes.Count..];
         var distributions = _distributions;
         _logUniforms.Sample(samples[distributions.Length..]);

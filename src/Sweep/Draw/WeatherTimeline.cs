@@ -170,7 +170,7 @@ internal ref struct WeatherTimeline
         probability > 0 && (probability >= 1 || _plan.Uniform(_scenario, (uint)purpose, (uint)ordinal) < probability);
 
     /// <summary>By one of the draws of every scenario.</summary>
-    private readonly bool Happens(int purpose, double probability) => probability > 0 && (probability >= 1 || _draws[purpose - DrawPurposes.First] < probability);
+    private readonly bool Happens(int purpose, double probability) => _draws[purpose - DrawPurposes.First] < probability;
 
     /// <summary>Inserts a fault after all that happen no later. They come nearly in order, so little is moved.</summary>
     private void Add(Fault fault)

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace WalSweep.Sweep.Rows;
 
@@ -22,16 +23,31 @@ internal readonly ref struct Fields<TRecord>(ReadOnlySpan<TRecord> records, int 
         where TValue : struct
     {
         ref var field = ref Unsafe.AsRef(in ofFirst);
-        if ((nuint)Unsafe.ByteOffset(in _records[0], in Unsafe.As<TField, TRecord>(ref field)) >= (nuint)Unsafe.SizeOf<TRecord>())
+        if ((nuint)Unsafe.ByteOffset(in _records[0], in Unsafe.As<TField, TRecord>(ref field)) >= (nuint)Unsafe.SizeOf<TRecord>()
+            || Unsafe.SizeOf<TField>() != Unsafe.SizeOf<TValue>())
         {
-            throw new ArgumentException("expected a field of the first record", nameof(ofFirst));
+            throw new ArgumentException("expected a field of the first record, as large as the values of the column", nameof(ofFirst));
         }
 
-        nint offset = 0;
-        foreach (ref var value in column.AsSpan(firstRow, _records.Length))
+        var values = column.AsSpan(firstRow, _records.Length);
+        Prefetch.After<TValue>(values);
+        ref var value = ref MemoryMarshal.GetReference(values);
+        nint offset = 0, size = Unsafe.SizeOf<TRecord>(), index = 0;
+
+        // Four at a time, or half of the instructions would only count.
+        for (; index + 4 <= values.Length; index += 4, offset += 4 * size)
         {
-            value = Unsafe.BitCast<TField, TValue>(Unsafe.AddByteOffset(ref field, offset));
-            offset += Unsafe.SizeOf<TRecord>();
+            ref var from = ref Unsafe.As<TField, TValue>(ref Unsafe.AddByteOffset(ref field, offset));
+            ref var to = ref Unsafe.Add(ref value, index);
+            to = from;
+            Unsafe.Add(ref to, 1) = Unsafe.AddByteOffset(ref from, size);
+            Unsafe.Add(ref to, 2) = Unsafe.AddByteOffset(ref from, 2 * size);
+            Unsafe.Add(ref to, 3) = Unsafe.AddByteOffset(ref from, 3 * size);
+        }
+
+        for (; index < values.Length; index++, offset += size)
+        {
+            Unsafe.Add(ref value, index) = Unsafe.BitCast<TField, TValue>(Unsafe.AddByteOffset(ref field, offset));
         }
     }
 }

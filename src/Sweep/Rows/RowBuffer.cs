@@ -177,8 +177,12 @@ public sealed class RowBuffer
     internal static long Whole(double value, string name)
     {
         // Most are 0, and converting takes longer than comparing.
-        long whole = value == 0 ? 0 : (long)value;
-        return whole == value ? whole : throw NotWhole(name, value);
+        if (BitConverter.DoubleToInt64Bits(value) == 0)
+        {
+            return 0;
+        }
+
+        return (long)value == value ? (long)value : throw NotWhole(name, value);
     }
 
     private static ArgumentException NotWhole(string name, double value) =>

@@ -305,6 +305,11 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
     /// <exception cref="ArgumentException">A number of entries lost or leaked is not whole.</exception>
     public void Store(ReadOnlySpan<Outcome> outcomes, int firstRow)
     {
+        foreach (long[] column in (ReadOnlySpan<long[]>)[_backlogEntries, _lostEntries, _leakedEntries, _staleAddressRetries])
+        {
+            Prefetch.After<long>(column.AsSpan(firstRow, outcomes.Length));
+        }
+
         for (int index = 0; index < outcomes.Length; index++)
         {
             StoreConverted(in outcomes[index], firstRow + index);
@@ -345,10 +350,9 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
         ref ulong word = ref _hasBacklog[row >> 6];
         word = double.IsNaN(backlog) ? word & ~bit : word | bit;
         _backlogEntries[row] = (long)backlog;
-        _committedSafe[row] = outcome.LostEntries == 0 ? (byte)1 : (byte)0;
-        _lostEntries[row] = RowBuffer.Whole(outcome.LostEntries, "lost_entries");
-        _lineageClean[row] = outcome.LeakedEntries == 0 ? (byte)1 : (byte)0;
-        _leakedEntries[row] = RowBuffer.Whole(outcome.LeakedEntries, "leaked_entries");
+        var (lost, leaked) = (RowBuffer.Whole(outcome.LostEntries, "lost_entries"), RowBuffer.Whole(outcome.LeakedEntries, "leaked_entries"));
+        (_lostEntries[row], _committedSafe[row]) = (lost, lost == 0 ? (byte)1 : (byte)0);
+        (_leakedEntries[row], _lineageClean[row]) = (leaked, leaked == 0 ? (byte)1 : (byte)0);
         _reason[row] = (byte)Causes.NumberOf(outcome.Reason);
         _staleAddressRetries[row] = (long)outcome.StaleAddressRetries;
     }

@@ -15,10 +15,16 @@ internal sealed class PartSimulator
     internal const int EventsPerLook = 1 << 17;
 
     /// <summary>
-    /// A row group may end after a multiple of so many scenarios. Requests to stop are checked then too, for trials
-    /// with few events. The bytes of a file depend on this number, so it is part of the format.
+    /// A row group may end after a multiple of so many scenarios. The bytes of a file depend on this number, so it is
+    /// part of the format.
     /// </summary>
     private const int _scenariosPerStep = 256;
+
+    /// <summary>
+    /// The most scenarios of a batch. More would make jumps easier to predict, but miss the caches more often. Requests
+    /// to stop are checked between batches too, for trials with few events.
+    /// </summary>
+    private const int _mostScenariosPerBatch = 4 * _scenariosPerStep;
 
     /// <summary>The most scenarios of a row group. This number is part of the format too.</summary>
     private const int _mostScenariosPerRowGroup = 1 << 15;
@@ -47,7 +53,7 @@ internal sealed class PartSimulator
     {
         _job = job;
         _tally = job.Options.CreateTally();
-        _batch = new ScenarioBatch(job.Source, job.Protocols.Length, _scenariosPerStep);
+        _batch = new ScenarioBatch(job.Source, job.Protocols.Length, _mostScenariosPerBatch);
         _rows = new RowBuffer(job.Schema, Math.Min(_mostScenariosPerRowGroup, RowGroupBuffer.MaxRowCapacity / job.Protocols.Length),
             job.Options.Poison);
         _writer = ITableWriter.For(job.Schema.Table);
@@ -86,13 +92,14 @@ internal sealed class PartSimulator
         _rowsStored = 0;
         (_events, _batchLength) = (0, 1);
         _writer.Begin(output, _job.Metadata);
-        for (long from = part.FirstScenario; from < part.EndScenario; from += _scenariosPerStep)
+        for (long from = part.FirstScenario, to; from < part.EndScenario; from = to)
         {
-            long to = Math.Min(from + _scenariosPerStep, part.EndScenario);
-            if (_rows.ScenarioCount + _scenariosPerStep > _rows.ScenarioCapacity)
+            if (StepsWithRoom == 0)
             {
                 WriteRows();
             }
+
+            to = Math.Min(from + Math.Min(StepsWithRoom * _scenariosPerStep, _mostScenariosPerBatch), part.EndScenario);
 
             // The first check comes after the first scenarios, so that even the shortest measurement has a result.
             if ((from > part.FirstScenario && cancel.IsCancellationRequested) || !TrySimulate(from, to, cancel))
@@ -105,6 +112,9 @@ internal sealed class PartSimulator
         content = new PartContent(_rowsStored, _writer.End(), _tally.Save());
         return true;
     }
+
+    /// <summary>How many more steps fit into the row group, even if all their scenarios have rows.</summary>
+    private int StepsWithRoom => (_rows.ScenarioCapacity - _rows.ScenarioCount) / _scenariosPerStep;
 
     private void WriteRows()
     {
@@ -134,7 +144,7 @@ internal sealed class PartSimulator
                 return false;
             }
 
-            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, _scenariosPerStep);
+            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, _mostScenariosPerBatch);
         }
 
         return true;
@@ -182,9 +192,11 @@ internal sealed class PartSimulator
     /// <summary>Simulates the batch under one version.</summary>
     private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<int> order, CancellationToken cancel)
     {
-        foreach (int place in order)
+        for (int turn = 0; turn < order.Length; turn++)
         {
+            int place = order[turn];
             _scenario = from + place;
+            _batch.PrefetchTrial(order[Math.Min(turn + 1, order.Length - 1)], _protocolIndex);
             RunTrial(version, place);
             Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(place, _protocolIndex));
             if (_scenario % _scenariosPerStep == 0 && !ProtocolVersion.All.Contains(version))
@@ -239,6 +251,7 @@ internal sealed class PartSimulator
         {
             (_scenario, _protocolIndex) = (from + place, 0);
             var slice = _batch.Slice(place, Math.Min(_scenariosPerSlice, _batch.Count - place));
+            Prefetch.After(slice.Outcomes);
             if (every == 1)
             {
                 _rows.AddScenarios(_scenario, in slice);

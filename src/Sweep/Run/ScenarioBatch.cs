@@ -68,6 +68,18 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Scenario ScenarioAt(int place) => new(in _parameters[place], _faults.AsSpan(_drawn[place].FirstFault, _drawn[place].FaultCount));
 
+    /// <summary>
+    /// Fetches what a trial will read and write. A batch is too large for the fast caches, and the processor cannot guess
+    /// its order.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void PrefetchTrial(int place, int protocolIndex)
+    {
+        Prefetch.Value(in _parameters[place]);
+        Prefetch.Value(in _faults[_drawn[place].FirstFault]);
+        Prefetch.Value(in OutcomeAt(place, protocolIndex));
+    }
+
     public Scope ScopeAt(int place) => _drawn[place].Scope;
 
     public SimulatedScenarios Slice(int place, int count) => new(

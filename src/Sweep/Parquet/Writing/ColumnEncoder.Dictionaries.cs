@@ -133,14 +133,14 @@ internal sealed partial class ColumnEncoder
         ulong last = entries[1] = values[0];
         int lastIndex = indices[0] = last == 0 ? 0 : 1;
         int count = 1 + lastIndex;
-        for (int i = 1; i < indices.Length; i++)
+        for (int i = 1, runLength = _runLength; i < values.Length; i++)
         {
             // Masks instead of branches, which would often be mispredicted. And whether a value is new does not depend
             // on the index before.
             ulong value = values[i];
-            int before = Math.Max(i - _runLength, 0);
+            int before = Math.Max(i - runLength, 0);
             int isZero = Mask(value == 0), isLast = Mask(value == last), isBefore = Mask(value == values[before]);
-            int index = Select(isLast, lastIndex, Select(isBefore, indices[before], count)) & ~isZero;
+            int index = (lastIndex & isLast) | (Select(isBefore, indices[before], count) & ~(isZero | isLast));
             entries[count] = value;
             count += ~(isZero | isLast | isBefore) & 1;
             indices[i] = index;
