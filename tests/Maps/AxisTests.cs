@@ -73,6 +73,19 @@ public sealed class AxisTests
                 && Math.Abs(axis.FractionOf(axis.EdgeAt(i)) - ((double)i / axis.CellCount)) < 1e-9)));
 
     [Theory]
+    [InlineData(AxisScale.Logarithmic, 1e-99, 1e99)]
+    [InlineData(AxisScale.Logarithmic, 1, 1.0000000000000004)]
+    [InlineData(AxisScale.Linear, 1, 1.0000000000000004)]
+    [InlineData(AxisScale.Linear, -1e99, 1e99)]
+    [InlineData(AxisScale.Linear, 0, 1e-320)]
+    public void The_widest_and_the_narrowest_axes_find_their_cells(AxisScale scale, double min, double max)
+    {
+        var axis = new Axis("c", "c", AxisUnit.None, scale, min, max, Axis.MaxCellCount);
+        var values = Enumerable.Range(0, axis.CellCount + 1).Select(axis.EdgeAt).SelectMany(edge => new[] { Math.BitDecrement(edge), edge, Math.BitIncrement(edge) });
+        Assert.All(values, value => Assert.Equal(NaiveCell(axis, value), axis.CellOf(value)));
+    }
+
+    [Theory]
     [InlineData(double.NaN)]
     [InlineData(double.PositiveInfinity)]
     [InlineData(double.NegativeInfinity)]

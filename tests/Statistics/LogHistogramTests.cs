@@ -33,6 +33,22 @@ public sealed class LogHistogramTests
             }));
 
     [Fact]
+    public void One_column_of_a_table_is_counted_without_its_missing_values() => Check.One(
+        Seeds.Fixed,
+        Prop.ForAll(
+            _values.Or(Gen.Elements(0.0, double.NaN)).ArrayOf().ToArbitrary(),
+            Gen.Choose(1, 7).ToArbitrary(),
+            (table, step) =>
+            {
+                var histogram = new LogHistogram();
+                histogram.AddEvery(step, table);
+                double[] column = [.. table.Where((value, index) => index % step == 0 && !double.IsNaN(value)).Order()];
+                Assert.Equal((column.Length, column.FirstOrDefault(double.NaN), column.LastOrDefault(double.NaN)), (histogram.Count, histogram.Min, histogram.Max));
+                Assert.Equal(column.Length, histogram.Walk().Sum(slot => slot.Count));
+                Assert.All(column.Index(), each => Assert.InRange(each.Item, histogram.BoundsAtRank(each.Index + 1).Low, histogram.BoundsAtRank(each.Index + 1).High));
+            }));
+
+    [Fact]
     public void The_mean_is_within_the_stated_error_and_its_interval_at_least_as_wide_as_that_of_the_values() => Check.One(
         Seeds.Fixed,
         Prop.ForAll(

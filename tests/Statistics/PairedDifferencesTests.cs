@@ -40,6 +40,28 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     }).Check(Seeds.Fixed);
 
     [Fact]
+    public void TwoColumnsOfATableGiveThePairsInWhichBothTimesExist() => Prop.ForAll(_times.Or(Gen.Constant(double.NaN)).Three().ArrayOf().ToArbitrary(), rows =>
+    {
+        var (differences, having) = (new PairedDifferences(), new long[4]);
+        differences.AddRows([.. rows.SelectMany(row => new[] { row.Item1, row.Item2, row.Item3 })], columns: 3, v: 2, w: 0, having);
+        var pairs = rows.Select(row => (V: row.Item3, W: row.Item1)).ToLookup(pair => (double.IsNaN(pair.V) ? 0 : 1) + (double.IsNaN(pair.W) ? 0 : 2));
+        Assert.Equal(Enumerable.Range(0, 4).Select(kind => pairs[kind].LongCount()), having);
+        Assert.Equal(Bytes(Of([.. pairs[3]])), Bytes(differences));
+    }).Check(Seeds.Fixed);
+
+    /// <summary>Both halves of this difference are nearly as large as they can be, and a long table has it more often than 64 bits can add up.</summary>
+    [Fact]
+    public void ALongTableOfLargeDifferencesIsAddedExactly()
+    {
+        const double LargeS = ((29_802_322L << 25) - 1) / 1e6;
+        const int Rows = 10_001;
+        var differences = new PairedDifferences();
+        differences.AddRows([.. Enumerable.Range(0, 2 * Rows).Select(index => index % 2 * LargeS)], columns: 2, v: 0, w: 1, new long[4]);
+        Assert.Equal(Bytes(Of([.. Enumerable.Repeat((0.0, LargeS), Rows)])), Bytes(differences));
+        Assert.Equal((Rows, 0), (differences.Below, differences.MeanIntervalS().HalfWidth));
+    }
+
+    [Fact]
     public void AnyOrderOfAddingMergingAndSavingGivesTheSameBytes() => Prop.ForAll(_pairs.ToArbitrary(), _pairs.ToArbitrary(), (some, others) =>
     {
         var expected = Bytes(Of([.. some, .. others]));

@@ -18,13 +18,19 @@ public sealed class Axis
 
     private const double _magnitudeLimit = 1e100;
 
+    /// <summary>To find the cell of a value quickly, the axis is also cut into about this many slices for each cell.</summary>
+    private const int _slicesPerCell = 64;
+
     /// <summary>Lower edges, then +∞.</summary>
     private readonly double[] _lowerEdges;
 
     private readonly long _minBits;
 
-    /// <summary>Cells for each unit of a linear axis, or for each double of a logarithmic one.</summary>
-    private readonly double _cellsPerStep;
+    /// <summary>Slices for each unit of a linear axis, or for each double of a logarithmic one.</summary>
+    private readonly double _slicesPerStep;
+
+    /// <summary>For each slice, a cell that none of its values lies before.</summary>
+    private readonly byte[] _firstCells;
 
     /// <summary>The values of the cells; null if cells are ranges.</summary>
     private readonly ListedValues? _listed;
@@ -58,7 +64,13 @@ public sealed class Axis
         (Column, Label, Unit, Scale, Min, Max, CellCount) = (column, label, unit, scale, min, max, cellCount);
         _lowerEdges = [.. Enumerable.Range(0, cellCount).Select(edge => ValueAt((double)edge / cellCount)), double.PositiveInfinity];
         _minBits = BitConverter.DoubleToInt64Bits(min);
-        _cellsPerStep = cellCount / (scale == AxisScale.Linear ? max - min : BitConverter.DoubleToInt64Bits(max) - _minBits);
+        var steps = scale == AxisScale.Linear ? max - min : BitConverter.DoubleToInt64Bits(max) - _minBits;
+        _slicesPerStep = Math.Min(_slicesPerCell * cellCount / steps, double.MaxValue);
+        _firstCells = new byte[SliceOf(max) + 1];
+        for (var cell = 1; cell < cellCount; cell++)
+        {
+            _firstCells.AsSpan(SliceOf(Math.Min(_lowerEdges[cell], max)) + 1).Fill((byte)cell);
+        }
     }
 
     private Axis(string column, string label, AxisUnit unit, IReadOnlyList<double> values)
@@ -129,24 +141,15 @@ public sealed class Axis
             return;
         }
 
-        var (min, max, edges, isLinear) = (Min, Max, _lowerEdges, Scale == AxisScale.Linear);
+        var (min, max, edges, firstCells) = (Min, Max, _lowerEdges, _firstCells);
         for (int index = 0; index < values.Length; index++)
         {
-            // The bits of a positive double grow nearly like its logarithm, so this is seldom off by more than a cell.
-            // Comparing with every edge takes five times as long (benchmarks/Analysis/TallyBenchmarks.cs).
+            // Few slices hold an edge, so the loop hardly ever runs, and the processor predicts that.
             var value = Ordered.Min(Ordered.Max(values[index], min), max);
-            cells[index] = double.ConvertToIntegerNative<int>((isLinear ? value - min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _cellsPerStep);
-        }
-
-        for (int index = 0; index < values.Length; index++)
-        {
-            // The first step takes no jump. So the loop hardly ever runs, and the processor predicts that.
-            var (value, cell) = (Ordered.Min(Ordered.Max(values[index], min), max), cells[index]);
-            cell -= edges[cell] > value ? 1 : 0;
-            cell += edges[cell + 1] <= value ? 1 : 0;
-            while (edges[cell] > value || edges[cell + 1] <= value)
+            int cell = firstCells[SliceOf(value)];
+            while (edges[cell + 1] <= value)
             {
-                cell += edges[cell] > value ? -1 : 1;
+                cell++;
             }
 
             cells[index] = cell | ((value == values[index] ? 1 : 0) - 1);
@@ -234,6 +237,11 @@ public sealed class Axis
         ? Enumerable.Range(0, segments + 1).Select(segment => ValueAt((double)segment / segments)).Select(value => (value, value))
         : _listed.Sides().SelectMany(side => ((double, double)[])[(side.Value, side.Below), (side.Value, side.Above)]);
 
+    /// <summary>Never falls as the value grows. The bits of a positive double grow nearly like its logarithm.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int SliceOf(double value) =>
+        double.ConvertToIntegerNative<int>((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _slicesPerStep);
+
     private double FractionWithin(double value)
     {
         if (value >= Max || value <= Min)
@@ -283,112 +291,4 @@ public enum AxisUnit : byte
 
     /// <summary>Bytes kept over time, byte·s, written in powers of 1024.</summary>
     ByteSeconds,
-}
-
-/// <summary>
-/// What an axis of a map measures: the first outage, a parameter, a ratio of two parameters, or the backlog as a share
-/// of the retention. It is calculated from values that the rows have too, so a running sweep and its rows give the same
-/// map.
-/// </summary>
-public sealed class MapQuantity
-{
-    private readonly Kind _kind;
-    private readonly ParameterValue _above;
-    private readonly ParameterValue _below;
-
-    private MapQuantity(Kind kind, Axis axis, ParameterValue? above = null, ParameterValue? below = null) => (_kind, Axis, _above, _below) = (kind, axis, above ?? ParameterValue.None, below ?? ParameterValue.None);
-
-    private enum Kind : byte
-    {
-        FirstOutage,
-        Parameter,
-        Ratio,
-        BacklogShare,
-    }
-
-    /// <summary>Its range, cut into cells. The axis has the name of its column.</summary>
-    public Axis Axis { get; }
-
-    /// <summary>
-    /// Whether a larger value means a larger backlog. Along such an axis the share of scenarios that catch up never
-    /// rises.
-    /// </summary>
-    public bool CountsWhatWasMissed => _kind is Kind.FirstOutage or Kind.BacklogShare;
-
-    /// <summary>Whether it differs between the trials of a scenario.</summary>
-    public bool IsOfTrial => _kind == Kind.BacklogShare;
-
-    /// <summary>Whether it is the first outage.</summary>
-    public bool IsFirstOutage => _kind == Kind.FirstOutage;
-
-    /// <summary>Whether it depends on a certain varying parameter.</summary>
-    /// <param name="variedIndex">The place of the parameter among the varying ones.</param>
-    public bool Reads(int variedIndex) => _above.VariedIndex == variedIndex || _below.VariedIndex == variedIndex;
-
-    /// <summary>How long the first outage lasts, in seconds.</summary>
-    public static MapQuantity FirstOutage(Axis axis) => new(Kind.FirstOutage, axis);
-
-    /// <summary>A parameter in its base unit.</summary>
-    public static MapQuantity Parameter(Axis axis, ParameterValue value) => new(Kind.Parameter, axis, value);
-
-    /// <summary>One parameter divided by another.</summary>
-    public static MapQuantity Ratio(Axis axis, ParameterValue above, ParameterValue below) => new(Kind.Ratio, axis, above, below);
-
-    /// <summary>
-    /// The backlog of the first replica that left InSync, at the moment it was reachable again, divided by the
-    /// retention.
-    /// </summary>
-    public static MapQuantity BacklogShare(Axis axis, ParameterValue entryBytes, ParameterValue retentionBytes) => new(Kind.BacklogShare, axis, entryBytes, retentionBytes);
-
-    /// <summary>
-    /// The same value for all trials. It makes a map over one quantity a map with a single row of cells.
-    /// </summary>
-    public static MapQuantity Nothing() => new(Kind.Parameter, new Axis("nothing", "everything else", AxisUnit.None, AxisScale.Linear, 0, 1, 1), new ParameterValue(-1, 0));
-
-    /// <summary>Calculates it for the trials of a batch. NaN if it has no value.</summary>
-    /// <param name="batch">The trials.</param>
-    /// <param name="values">Takes a value for each trial if <see cref="IsOfTrial"/>, else for each scenario.</param>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Of(TrialBatch batch, Span<double> values)
-    {
-        if (_kind == Kind.FirstOutage)
-        {
-            batch.FirstOutageS.AsSpan(0, values.Length).CopyTo(values);
-            return;
-        }
-
-        ReadOnlySpan<double> above = _above.In(batch), below = _below.In(batch);
-        var (isOfTrial, backlogs) = (IsOfTrial, batch.BacklogEntries);
-        var perScenario = isOfTrial ? batch.ProtocolCount : 1;
-        for (int index = 0, scenario = 0; index < values.Length; scenario++)
-        {
-            var (numerator, denominator) = (above.IsEmpty ? _above.Constant : above[scenario], below.IsEmpty ? _below.Constant : below[scenario]);
-            for (var trial = 0; trial < perScenario; trial++, index++)
-            {
-                values[index] = (isOfTrial ? backlogs[index] * numerator : numerator) / denominator;
-            }
-        }
-    }
-}
-
-/// <summary>Where to find the value of a parameter: among the varying values, or as a constant.</summary>
-/// <param name="VariedIndex">Its place among them; −1 if it does not vary.</param>
-/// <param name="Constant">Its value then.</param>
-public readonly record struct ParameterValue(int VariedIndex, double Constant)
-{
-    /// <summary>No parameter: a factor of 1.</summary>
-    internal static ParameterValue None => new(-1, 1);
-
-    /// <summary>Its values by scenario; empty if it is constant.</summary>
-    internal ReadOnlySpan<double> In(TrialBatch batch) => VariedIndex < 0 ? [] : batch.Varied[VariedIndex];
-}
-
-/// <summary>One map of a sweep: what its two axes measure.</summary>
-/// <param name="Name">Names its files: lower-case letters, digits, hyphens.</param>
-/// <param name="X">Horizontal.</param>
-/// <param name="Y">Vertical.</param>
-public sealed record SweepMap(string Name, MapQuantity X, MapQuantity Y)
-{
-    /// <summary>Whether its axes are settings.</summary>
-    public bool IsOfKnobs => Name.StartsWith(MapPlan.KnobsPrefix, StringComparison.Ordinal);
 }

@@ -39,7 +39,7 @@ public sealed class SweepTally : ITally, IBulkTally
     /// Scenarios are collected and counted in batches. The counters of all maps do not fit the processor's caches, so
     /// each should be used several times once it is fetched.
     /// </summary>
-    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 24_576 / Math.Max(1, protocolCount));
+    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 49_152 / Math.Max(1, protocolCount));
 
     /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
     public static SweepAccumulator CountsOf(SweepConfig config) => new(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]));

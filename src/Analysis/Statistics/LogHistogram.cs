@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace WalSweep.Analysis.Statistics;
 
@@ -56,6 +57,7 @@ public sealed class LogHistogram : ICounts
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     internal void AddEvery(int step, ReadOnlySpan<double> values, double unit)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(step, 1);
         if (!values.IsEmpty && AreAllZero(values))
         {
             var zeros = ((values.Length - 1) / step) + 1;
@@ -63,23 +65,30 @@ public sealed class LogHistogram : ICounts
             return;
         }
 
-        var perUnit = 1 / unit;
-        var slots = _slots.AsSpan();
-        var (added, min, max) = (0L, double.PositiveInfinity, 0.0);
-        for (int index = 0; index < values.Length; index += step)
+        // NaN is counted in the first slot and taken out afterwards, because a jump would often be mispredicted.
+        var slots = _slots;
+        var (mins, maxes, counts) = (Vector256.Create(double.PositiveInfinity), Vector256<double>.Zero, Vector256<long>.Zero);
+        var perUnit = Vector256.Create(1 / unit);
+        var all = 0L;
+        for (long index = 0; index < values.Length; index += 4L * step, all += 4)
         {
-            // Without a jump, which would often be mispredicted: NaN adds 0 to the first slot, and is no minimum or maximum.
-            var value = Math.Abs(values[index] * perUnit);
-            long one = double.IsNaN(value) ? 0 : 1;
-            slots[SlotOf(value)] += one;
-            added += one;
-            min = Ordered.Min(value, min);
-            max = Ordered.Max(value, max);
+            var four = Vector256.Abs(FourValues.OfColumn(values, index, step) * perUnit);
+            counts += FourValues.OneIfPresent(four);
+            mins = FourValues.Min(four, mins);
+            maxes = FourValues.Max(four, maxes);
+            var places = SlotsOf(four);
+            slots[places[0]]++;
+            slots[places[1]]++;
+            slots[places[2]]++;
+            slots[places[3]]++;
         }
 
-        if (added > 0)
+        var added = Vector256.Sum(counts);
+        slots[0] -= all - added;
+        Count += added;
+        for (var lane = 0; added > 0 && lane < Vector256<double>.Count; lane++)
         {
-            (Count, Min, Max) = (Count + added, Ordered.Min(Min, min), Ordered.Max(Max, max));
+            (Min, Max) = (Ordered.Min(Min, mins[lane]), Ordered.Max(Max, maxes[lane]));
         }
     }
 
@@ -248,9 +257,14 @@ public sealed class LogHistogram : ICounts
         ? double.IsNaN(Min) && double.IsNaN(Max)
         : Min >= 0 && Min <= Max && double.IsFinite(Max) && SlotOf(Min) == SlotAtRank(1) && SlotOf(Max) == SlotAtRank(Count);
 
+    private static int SlotOf(double value) => (int)SlotsOf(Vector256.Create(value))[0];
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static int SlotOf(double value) =>
-        (int)((BitConverter.DoubleToInt64Bits(Ordered.Min(Ordered.Max(value, _inFirstSlot), Highest)) >> _shift) - (_lowestPrefix - 1));
+    private static Vector256<long> SlotsOf(Vector256<double> values)
+    {
+        var inRange = FourValues.Min(FourValues.Max(values, Vector256.Create(_inFirstSlot)), Vector256.Create(Highest));
+        return (inRange.AsInt64() >>> _shift) - Vector256.Create(_lowestPrefix - 1);
+    }
 
     private int SlotAtRank(long rank)
     {

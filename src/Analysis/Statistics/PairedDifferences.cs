@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace WalSweep.Analysis.Statistics;
 
@@ -21,7 +22,7 @@ public sealed class PairedDifferences : ICounts
     private const double _microseconds = 1e6;
 
     /// <summary>So many rows are added at a time. With more than 4,096, sums of 64 bits could overflow.</summary>
-    private const int _mostRows = 512;
+    private const int _mostRows = 2048;
 
     /// <summary>In µs.</summary>
     private Int128 _sum;
@@ -82,54 +83,54 @@ public sealed class PairedDifferences : ICounts
             AddRows(timesS[..length], columns, v, w, having);
         }
 
-        // First the differences that are not 0 are collected, without a jump. Of some times there are hardly any.
-        Span<double> differencesS = stackalloc double[_mostRows];
-        var (differing, withoutV, withoutW, withoutBoth) = (0, 0, 0, 0);
-        for (var row = LogHistogram.AreAllZero(timesS) ? timesS.Length : 0; row < timesS.Length; row += columns)
-        {
-            var (vS, wS) = (timesS[row + v], timesS[row + w]);
-            differencesS[differing] = vS - wS;
-            differing += Math.Abs(vS - wS) > 0 ? 1 : 0;
-            var (lacksV, lacksW) = (double.IsNaN(vS) ? 1 : 0, double.IsNaN(wS) ? 1 : 0);
-            (withoutV, withoutW, withoutBoth) = (withoutV + lacksV, withoutW + lacksW, withoutBoth + (lacksV & lacksW));
-        }
-
-        AddDifferences(differencesS[..differing]);
-        var both = (timesS.Length / columns) - withoutV - withoutW + withoutBoth;
-        Count += both;
-        having[0] += withoutBoth;
-        having[1] += withoutW - withoutBoth;
-        having[2] += withoutV - withoutBoth;
-        having[3] += both;
+        long rows = timesS.Length / columns;
+        var (withV, withW, withBoth) = LogHistogram.AreAllZero(timesS) ? (rows, rows, rows) : AddDifferences(timesS, columns, v, w);
+        Count += withBoth;
+        having[0] += rows - withV - withW + withBoth;
+        having[1] += withV - withBoth;
+        having[2] += withW - withBoth;
+        having[3] += withBoth;
     }
 
-    /// <summary>Each difference is split into two halves of 25 bits, so that the sums of their products fit 64 bits.</summary>
+    /// <summary>
+    /// Adds four rows at a time, without a jump that depends on their times. Each difference is split into two halves of
+    /// 25 bits, so that the sums of their products fit 64 bits.
+    /// </summary>
+    /// <returns>How many rows have a time in the one column, in the other, and in both.</returns>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddDifferences(ReadOnlySpan<double> differencesS)
+    private (long WithV, long WithW, long WithBoth) AddDifferences(ReadOnlySpan<double> timesS, long columns, long v, long w)
     {
         const int HalfBits = 25;
-        var (below, above, sum, highSquares, products, lowSquares) = (0L, 0L, 0L, 0L, 0L, 0L);
-        foreach (var differenceS in differencesS)
+        Vector256<long> withV = default, withW = default, withBoth = default, below = default, above = default;
+        Vector256<long> sum = default, highSquares = default, products = default, lowSquares = default;
+        var largestS = Vector256<double>.Zero;
+        for (long row = 0; row < timesS.Length; row += 4 * columns)
         {
-            if (Math.Abs(differenceS) > LargestS)
-            {
-                Refuse(differenceS);
-            }
+            var (vS, wS) = (FourValues.OfColumn(timesS, row + v, columns), FourValues.OfColumn(timesS, row + w, columns));
+            var (hasV, hasW) = (FourValues.OneIfPresent(vS), FourValues.OneIfPresent(wS));
+            (withV, withW, withBoth) = (withV + hasV, withW + hasW, withBoth + (hasV & hasW));
 
-            // In this range the fast conversion gives the same result on every machine. The sign bit counts as 0 or −1,
-            // because a branch would often be mispredicted.
-            var microseconds = double.ConvertToIntegerNative<long>(Math.Round(differenceS * _microseconds));
-            below -= microseconds >> 63;
-            above -= -microseconds >> 63;
-            sum += microseconds;
-            var (high, low) = (microseconds >> HalfBits, microseconds & ((1 << HalfBits) - 1));
-            highSquares += high * high;
-            products += high * low;
-            lowSquares += low * low;
+            var differenceS = vS - wS;
+            differenceS &= Vector256.Equals(differenceS, differenceS);
+            largestS = FourValues.Max(Vector256.Abs(differenceS), largestS);
+            var microseconds = FourValues.Rounded(differenceS * _microseconds);
+            (below, above, sum) = (below + (microseconds >>> 63), above + (-microseconds >>> 63), sum + microseconds);
+
+            var size = Vector256.Abs(microseconds);
+            var (high, low) = (size >>> HalfBits, size & Vector256.Create((1L << HalfBits) - 1));
+            (highSquares, products, lowSquares) = (highSquares + (high * high), products + (high * low), lowSquares + (low * low));
         }
 
-        (Below, Above, _sum) = (Below + below, Above + above, _sum + sum);
-        _squares.AddSquares((UInt128)(((Int128)highSquares << (2 * HalfBits)) + ((Int128)products << (HalfBits + 1)) + lowSquares));
+        if (Vector256.GreaterThanAny(largestS, Vector256.Create(LargestS)))
+        {
+            Refuse(Math.Max(Math.Max(largestS[0], largestS[1]), Math.Max(largestS[2], largestS[3])));
+        }
+
+        (Below, Above, _sum) = (Below + Vector256.Sum(below), Above + Vector256.Sum(above), _sum + Vector256.Sum(sum));
+        _squares.AddSquares((Total(highSquares) << (2 * HalfBits)) + (Total(products) << (HalfBits + 1)) + Total(lowSquares));
+        return (Vector256.Sum(withV), Vector256.Sum(withW), Vector256.Sum(withBoth));
+
+        static UInt128 Total(Vector256<long> parts) => (ulong)Vector256.Sum(parts);
     }
 
     /// <summary>Adds all pairs of another.</summary>
