@@ -3,5 +3,10 @@ using WalSweep.Cli;
 // Numbers are written and read the same way everywhere.
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+if (args is ["run", ..])
+{
+    WarmUp.BeginWithoutConfig();
+}
+
 FileSizeLimit.LetWritesFail();
 return CommandLine.Run(args, Streams.OfProcess() with { OwnsProcess = true });

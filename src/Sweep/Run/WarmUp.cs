@@ -1,10 +1,11 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 
 namespace WalSweep.Sweep.Running;
 
 /// <summary>
-/// Helps .NET to optimise the simulator early. Until it has, a trial takes several times as long, and that is much of
-/// the time of a short sweep.
+/// Helps .NET to compile early what a sweep needs. Until the simulator is optimised, a trial takes several times as
+/// long, and that is much of the time of a short sweep.
 /// </summary>
 internal static class WarmUp
 {
@@ -16,6 +17,16 @@ internal static class WarmUp
 
     private const int _longestWaitMs = 1000;
     private const int _lookMs = 10;
+
+    /// <summary>
+    /// Prepares in the background what every sweep needs, while the command line is still being read. A failure is thrown
+    /// away: the sweep itself meets it again.
+    /// </summary>
+    public static void BeginWithoutConfig() => _ = Task.Run<object[]>(() =>
+    [
+        ParameterSpace.All, ReductionTables.Exp.Length, SHA256.HashData([]), RowColumns.Outcome,
+        ResultsJson.Default.PartReceipt, ResultsJson.Default.Manifest, ResultsJson.Default.RunRecord,
+    ]);
 
     /// <summary>
     /// Simulates the first scenarios of a sweep in the background, while its folder is prepared. Outcomes and failures are

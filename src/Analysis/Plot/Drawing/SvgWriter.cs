@@ -134,6 +134,7 @@ public static class SvgWriter
 internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : ICanvas
 {
     private static readonly string[] _anchors = ["start", "middle", "end"];
+    private static readonly string[] _decimals = [.. Enumerable.Range(0, 100).Select(hundredths => $".{hundredths / 10}{hundredths % 10}".TrimEnd('0', '.'))];
 
     public bool TellsOfGrids => grids is not null;
 
@@ -206,6 +207,14 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     /// <summary>A coordinate with at most two decimals, in any culture, never −0.</summary>
     internal static string Number(double value)
     {
+        // A format is slow, and a report has very many of these. Both ways round alike, except near half a hundredth.
+        double hundredths = Math.Round(value * 100);
+        if (hundredths is >= 0 and < int.MaxValue && Math.Abs((value * 100) - hundredths) < 0.499)
+        {
+            var (whole, rest) = Math.DivRem((int)hundredths, 100);
+            return whole.ToString(CultureInfo.InvariantCulture) + _decimals[rest];
+        }
+
         string text = value.ToString("0.##", CultureInfo.InvariantCulture);
         return text == "-0" ? "0" : text;
     }
