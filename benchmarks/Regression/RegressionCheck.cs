@@ -32,8 +32,8 @@ internal sealed record CheckResult(
     double NewRowsPerS,
     bool SameRows)
 {
-    /// <summary>For each mix, how many times as fast the newer revision is on two threads as on one.</summary>
-    public IReadOnlyList<(string Mix, RatioInterval Gain)> SecondThread { get; init; } = [];
+    /// <summary>For each mix, how many times as fast the newer revision is on two threads as on one, and with two separate sweeps as with one.</summary>
+    public IReadOnlyList<(string Mix, RatioInterval Thread, RatioInterval Sweep)> SecondProcessor { get; init; } = [];
 
     /// <summary>Whether the newer revision must not pass.</summary>
     public bool IsRegression => Comparisons.Any(comparison => comparison.IsRegression);
@@ -94,7 +94,7 @@ internal static class RegressionCheck
             order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureShortRun(shortRun)));
             foreach (var (mix, path) in mixes)
             {
-                MeasureMix(mix, path, order[0], order[1]);
+                MeasureMix(mix, path, oldRuns, newRuns);
             }
         }
 
@@ -102,27 +102,40 @@ internal static class RegressionCheck
         return new CheckResult(
             options, older, newer, [.. comparisons], oldRuns.RowsPerS.Median(), newRuns.RowsPerS.Median(), oldRuns.Digests == newRuns.Digests)
         {
-            SecondThread = [.. _mixes.Select(mix => (mix, PairedRatios.Of(newRuns.SecondThread[mix], Comparison.Confidence)))],
+            SecondProcessor = [.. _mixes.Select(mix => (mix, Gain(newRuns.SecondThread[mix]), Gain(newRuns.SecondSweep[mix])))],
         };
+
+        static RatioInterval Gain(List<double> ratios) => PairedRatios.Of(ratios, Comparison.Confidence);
     }
 
-    /// <summary>Four sweeps take turns, forwards and backwards: each revision on one thread and on two.</summary>
-    private static void MeasureMix(string mix, string config, Runs first, Runs second)
+    /// <summary>
+    /// Sweeps take turns, forwards and backwards: each revision on one thread and on two, and two separate sweeps of the
+    /// newer one at once. Those share nothing, so they show what the machine's second processor can give.
+    /// </summary>
+    private static void MeasureMix(string mix, string config, Runs older, Runs newer)
     {
-        using var firstOnOne = first.Subject.StartSweep(config, threads: 1);
-        using var firstOnTwo = first.Subject.StartSweep(config, threads: 2);
-        using var secondOnOne = second.Subject.StartSweep(config, threads: 1);
-        using var secondOnTwo = second.Subject.StartSweep(config, threads: 2);
-        List<SweepProbe> probes = [firstOnOne, firstOnTwo, secondOnOne, secondOnTwo];
-        SweepProbe.WarmUp(probes);
-        for (var turn = 0; turn < _turns; turn++)
+        using var oldOnOne = older.Subject.StartSweep(config, threads: 1);
+        using var oldOnTwo = older.Subject.StartSweep(config, threads: 2);
+        using var newOnOne = newer.Subject.StartSweep(config, threads: 1);
+        using var newOnTwo = newer.Subject.StartSweep(config, threads: 2);
+        using var another = newer.Subject.StartSweep(config, threads: 1);
+        SweepProbe.WarmUp([oldOnOne, oldOnTwo, newOnOne, newOnTwo, another]);
+        List<double> separatePerS = [];
+        List<Action> turns =
+        [
+            oldOnOne.TakeTurn, oldOnTwo.TakeTurn, newOnOne.TakeTurn, newOnTwo.TakeTurn,
+            () => separatePerS.Add(SweepProbe.TakeTurnTogether(newOnOne, another)),
+        ];
+        for (var round = 0; round < _turns; round++)
         {
-            probes.ForEach(probe => probe.TakeTurn());
-            probes.Reverse();
+            turns.ForEach(turn => turn());
+            turns.Reverse();
         }
 
-        first.AddMix(mix, firstOnOne, firstOnTwo);
-        second.AddMix(mix, secondOnOne, secondOnTwo);
+        older.AddMix(mix, oldOnOne, oldOnTwo);
+        newer.AddMix(mix, newOnOne, newOnTwo);
+        newer.SecondThread[mix].Add(newOnTwo.ScenariosPerS / newOnOne.ScenariosPerS);
+        newer.SecondSweep[mix].Add(separatePerS.Average() / newOnOne.ScenariosPerS);
     }
 
     /// <summary>Copies a config, with another count if one is given. The copy has V1, V1.5 and V2, which every revision knows.</summary>
@@ -150,6 +163,8 @@ internal static class RegressionCheck
 
         public Dictionary<string, List<double>> SecondThread { get; } = _mixes.ToDictionary(mix => mix, _ => new List<double>());
 
+        public Dictionary<string, List<double>> SecondSweep { get; } = _mixes.ToDictionary(mix => mix, _ => new List<double>());
+
         public string Digests { get; private set; } = "";
 
         /// <summary>For each thing measured, what was read of it in each pair.</summary>
@@ -163,10 +178,7 @@ internal static class RegressionCheck
             Digests = run.Digests;
         }
 
-        public void AddMix(string mix, SweepProbe onOne, SweepProbe onTwo)
-        {
+        public void AddMix(string mix, SweepProbe onOne, SweepProbe onTwo) =>
             Readings.AddRange([.. onOne.Readings($"{mix}, 1 thread"), .. onTwo.Readings($"{mix}, 2 threads")]);
-            SecondThread[mix].Add(onTwo.ScenariosPerS / onOne.ScenariosPerS);
-        }
     }
 }

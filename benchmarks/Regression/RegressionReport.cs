@@ -25,9 +25,10 @@ internal static class RegressionReport
             ? "Both wrote the same files of rows (equal SHA-256 of all parts).\n"
             : "Their files of rows differ, in values or in the descriptions of columns. So they did not do quite the same work.\n");
         text.Append(invariant, $"Whole sweep on one thread by the clock, in rows: {NumberText.Rate(result.OldRowsPerS)} old, {NumberText.Rate(result.NewRowsPerS)} new.\n");
-        foreach (var (mix, gain) in result.SecondThread)
+        foreach (var (mix, thread, sweep) in result.SecondProcessor)
         {
-            text.Append(invariant, $"New, {mix}: two threads are {gain.Estimate:0.00} times as fast as one ({gain.Lower:0.00} to {gain.Upper:0.00}).\n");
+            text.Append(invariant, $"New, {mix}: two threads are {thread.Estimate:0.00} times as fast as one ({thread.Lower:0.00} to {thread.Upper:0.00}).");
+            text.Append(invariant, $" Two separate sweeps: {sweep.Estimate:0.00} ({sweep.Lower:0.00} to {sweep.Upper:0.00}).\n");
         }
 
         text.Append(invariant, $"{result.Options.Pairs} pairs of runs; signed-rank intervals of {Percent(result.Comparisons[0].Ratio.Confidence)} confidence.\n");

@@ -86,7 +86,7 @@ internal sealed class Subject
     /// <summary>Starts a process with a long sweep.</summary>
     public SweepProbe StartSweep(string config, int threads)
     {
-        var results = Directory.CreateDirectory($"{_folder}.results-{threads}");
+        var results = Directory.CreateDirectory($"{_folder}.results-{Path.GetRandomFileName()}");
         return new SweepProbe(Revision, ChildProcess.Start(_folder, "dotnet", ["exec", Probe, config, results.FullName, $"{threads}"]), results, _stop);
     }
 

@@ -54,17 +54,16 @@ internal sealed partial class SweepProbe(Revision revision, Process process, Dir
         }
     }
 
+    /// <summary>Lets some probes run at the same time for one turn, which does not count in their own readings.</summary>
+    /// <returns>Their rates by the clock, added up.</returns>
+    public static double TakeTurnTogether(params SweepProbe[] probes) => RunForATurn(probes).Sum(turn => turn.Scenarios / turn.ClockS);
+
     public void TakeTurn()
     {
-        Send(_signals.Resume);
-        Thread.Sleep(_settlingMs);
-        var before = Ask();
-        Thread.Sleep(_turnMs);
-        var after = Ask();
-        Send(_signals.Pause);
-        _scenarios += after.Scenarios - before.Scenarios;
-        _cpuS += after.CpuS - before.CpuS;
-        _clockS += after.ClockS - before.ClockS;
+        var turn = RunForATurn([this])[0];
+        _scenarios += turn.Scenarios;
+        _cpuS += turn.CpuS;
+        _clockS += turn.ClockS;
     }
 
     /// <summary>Processor time and time by the clock, in all turns so far.</summary>
@@ -81,6 +80,17 @@ internal sealed partial class SweepProbe(Revision revision, Process process, Dir
         process.WaitForExit();
         process.Dispose();
         results.Delete(recursive: true);
+    }
+
+    private static (double Scenarios, double CpuS, double ClockS)[] RunForATurn(SweepProbe[] probes)
+    {
+        Array.ForEach(probes, probe => probe.Send(_signals.Resume));
+        Thread.Sleep(_settlingMs);
+        var starts = Array.ConvertAll(probes, probe => probe.Ask());
+        Thread.Sleep(_turnMs);
+        var ends = Array.ConvertAll(probes, probe => probe.Ask());
+        Array.ForEach(probes, probe => probe.Send(_signals.Pause));
+        return [.. starts.Zip(ends, (start, end) => (end.Scenarios - start.Scenarios, end.CpuS - start.CpuS, end.ClockS - start.ClockS))];
     }
 
     private (double Scenarios, double CpuS, double ClockS) Ask()
