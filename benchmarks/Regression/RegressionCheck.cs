@@ -52,7 +52,7 @@ internal static class RegressionCheck
     /// <summary>More than any machine makes while a mix is measured.</summary>
     private const long _endlessScenarios = 200_000_000;
 
-    private const int _turns = 40;
+    private const int _rounds = 40;
     private const string _configPath = "benchmarks/Regression/sweep.json";
     private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "overnight"] : [];
     private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
@@ -126,7 +126,7 @@ internal static class RegressionCheck
             oldOnOne.TakeTurn, oldOnTwo.TakeTurn, newOnOne.TakeTurn, newOnTwo.TakeTurn,
             () => separatePerS.Add(SweepProbe.TakeTurnTogether(newOnOne, another)),
         ];
-        for (var round = 0; round < _turns; round++)
+        for (var round = 0; round < _rounds; round++)
         {
             turns.ForEach(turn => turn());
             turns.Reverse();

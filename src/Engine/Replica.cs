@@ -27,7 +27,8 @@ public struct Replica
     internal double StateSinceS;
     internal double PinExpiresS;
 
-    // What is due. A handshake and a final barrier are waits; the interrupt is what would end any stage early.
+    // What is due. WaitEndsS is the end of a handshake or a final barrier. Interrupt is the first limit or timer that
+    // would cut the present stage short. Neither has a meaning outside such a stage.
     internal double WaitEndsS;
     internal double HoldOverAtS;
     internal double OverdueAtS;

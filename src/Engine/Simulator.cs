@@ -112,12 +112,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
-        var ofNodes = Due.Never;
+        var nextOfNodes = Due.Never;
         while (true)
         {
             // At the same time, a fault comes before everything else.
             var (atS, rank) = (_s.NextFaultS, EventOrder.Fault);
-            Consider(ofNodes.AtS, ofNodes.Rank, ref atS, ref rank);
+            Consider(nextOfNodes.AtS, nextOfNodes.Rank, ref atS, ref rank);
 
             // For most events, this one comparison rules out the end, an event of the volume and the horizon.
             if (atS >= Ordered.Min(_s.VolumeAtS, _s.Parameters.HorizonS))
@@ -151,7 +151,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
             Apply(rank, timeline);
             Settle();
-            ofNodes = ScheduleNodes();
+            nextOfNodes = ScheduleNodes();
             if (TObserver.IsWatching)
             {
                 ShowEvent(rank, timeline);
@@ -159,7 +159,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    /// <summary>Counts an event and moves the trial to its time, unless the events are used up. Gives the head's position then.</summary>
+    /// <summary>Counts an event and moves the trial to its time, unless the events are used up.</summary>
+    /// <param name="atS">The time of the event.</param>
+    /// <param name="head">The head's new position. <see cref="EndRounds"/> is faster if it need not read it back from the state.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryBeginEvent(double atS, out double head)
     {
@@ -317,23 +319,24 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    /// <summary>Schedules the nodes that the event has touched.</summary>
+    /// <summary>Schedules the nodes that the event has touched, and clears all dirty flags.</summary>
     /// <returns>What is due first for any node. Reading it back from the state would make every event wait for memory.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Due ScheduleNodes()
     {
-        // The narrow scopes name their nodes, so that each gets code of its own, with constant addresses.
-        var first = TScope.Everything ? Due.Never : UpdatedDueOf(1);
+        var first = Due.Never;
         if (TScope.Everything)
         {
+            // From node 0, not FirstNode: scheduling the primary sets its own events.
             for (var node = 0; node <= LastNode; node++)
             {
-                first = Due.Earlier(first, UpdatedDueOf(node));
+                first = Due.Earlier(first, ScheduleIfTouched(node));
             }
         }
-        else if (!TScope.OneFaultyReplica)
+        else
         {
-            first = Due.Earlier(first, UpdatedDueOf(2));
+            // Constant node numbers give the compiler constant addresses.
+            first = TScope.OneFaultyReplica ? ScheduleIfTouched(1) : Due.Earlier(ScheduleIfTouched(1), ScheduleIfTouched(2));
         }
 
         _s.DirtyNodes = 0;
@@ -342,7 +345,15 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Due UpdatedDueOf(int node) => (_s.DirtyNodes & Only(node)) != 0 ? DueOf(node) = Schedule(node, ref ReplicaAt(node)) : DueOf(node);
+    private Due ScheduleIfTouched(int node)
+    {
+        if ((_s.DirtyNodes & Only(node)) == 0)
+        {
+            return DueOf(node);
+        }
+
+        return DueOf(node) = Schedule(node, ref ReplicaAt(node));
+    }
 
     /// <summary>Moves the trial to a time not before now, and adds up what accumulates over time.</summary>
     /// <returns>The head's position then.</returns>

@@ -217,7 +217,7 @@ public partial struct TrialState
     public readonly ref readonly Replica ReplicaOf(int node) => ref TracksOnlyFirstReplica && node > 1 && node <= ReplicaCount ? ref Replica.AlwaysInStep : ref Replicas[node];
 }
 
-/// <summary>What is due next for a node.</summary>
+/// <summary>An event that is due: its time and its rank.</summary>
 internal struct Due(double atS, int rank)
 {
     /// <summary>When; +∞ if nothing is.</summary>

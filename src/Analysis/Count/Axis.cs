@@ -29,7 +29,7 @@ public sealed class Axis
     /// <summary>Slices for each unit of a linear axis, or for each double of a logarithmic one.</summary>
     private readonly double _slicesPerStep;
 
-    /// <summary>For each slice, a cell that none of its values lies before.</summary>
+    /// <summary>For each slice, the cell where the search starts. No value of the slice is in an earlier cell.</summary>
     private readonly byte[] _firstCells;
 
     /// <summary>The values of the cells; null if cells are ranges.</summary>
@@ -65,6 +65,8 @@ public sealed class Axis
         _lowerEdges = [.. Enumerable.Range(0, cellCount).Select(edge => ValueAt((double)edge / cellCount)), double.PositiveInfinity];
         _minBits = BitConverter.DoubleToInt64Bits(min);
         var steps = scale == AxisScale.Linear ? max - min : BitConverter.DoubleToInt64Bits(max) - _minBits;
+
+        // On an extremely narrow axis the quotient is infinite, and 0 × ∞ would be NaN.
         _slicesPerStep = Math.Min(_slicesPerCell * cellCount / steps, double.MaxValue);
         _firstCells = new byte[SliceOf(max) + 1];
         for (var cell = 1; cell < cellCount; cell++)
@@ -237,7 +239,10 @@ public sealed class Axis
         ? Enumerable.Range(0, segments + 1).Select(segment => ValueAt((double)segment / segments)).Select(value => (value, value))
         : _listed.Sides().SelectMany(side => ((double, double)[])[(side.Value, side.Below), (side.Value, side.Above)]);
 
-    /// <summary>Never falls as the value grows. The bits of a positive double grow nearly like its logarithm.</summary>
+    /// <summary>
+    /// The slice of a value within the axis. A larger value never has an earlier slice. A logarithmic axis uses the bits of
+    /// the double, which grow nearly like its logarithm.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private int SliceOf(double value) =>
         double.ConvertToIntegerNative<int>((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _slicesPerStep);

@@ -95,7 +95,7 @@ public sealed class BatchPlaces
         return cells;
     }
 
-    /// <summary>A product chooses the slot, because a jump would often be mispredicted.</summary>
+    /// <summary>Copies the slots, with no time for trials that did not recover. It multiplies, because a jump would often be mispredicted.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void FindRecoveredSlots(ReadOnlySpan<byte> kinds, ReadOnlySpan<byte> slots, Span<byte> recovered)
     {

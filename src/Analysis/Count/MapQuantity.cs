@@ -69,7 +69,7 @@ public sealed class MapQuantity
     public void Of(TrialBatch batch, Span<double> values)
     {
         var above = IsFirstOutage ? batch.FirstOutageS : _above.In(batch);
-        if (_kind is Kind.FirstOutage or Kind.Parameter && !above.IsEmpty)
+        if ((_kind is Kind.FirstOutage or Kind.Parameter) && !above.IsEmpty)
         {
             above[..values.Length].CopyTo(values);
             return;

@@ -110,6 +110,7 @@ public sealed class PairedDifferences : ICounts
             var (hasV, hasW) = (FourValues.OneIfPresent(vS), FourValues.OneIfPresent(wS));
             (withV, withW, withBoth) = (withV + hasV, withW + hasW, withBoth + (hasV & hasW));
 
+            // A missing time makes the difference NaN. The mask turns that into 0, which adds nothing below.
             var differenceS = vS - wS;
             differenceS &= Vector256.Equals(differenceS, differenceS);
             largestS = FourValues.Max(Vector256.Abs(differenceS), largestS);

@@ -204,7 +204,9 @@ internal sealed class SamplePlan
     {
         Unsafe.SkipInit(out draws);
         CounterRandomBatch.Uniforms(_seed, scenario, _purposes, ordinal: 0, draws);
-        Vector256<double>.Zero.CopyTo(draws[_purposes.Length..]); // The last four log-uniform samples may reach beyond the draws.
+
+        // Log-uniform values are sampled four at a time, so the last four may read past the draws. That memory is not initialised.
+        Vector256<double>.Zero.CopyTo(draws[_purposes.Length..]);
         Span<double> samples = draws[DrawPurposes.Count..];
         var distributions = _distributions;
         _logUniforms.Sample(samples[distributions.Length..]);

@@ -30,11 +30,11 @@ internal readonly ref struct Fields<TRecord>(ReadOnlySpan<TRecord> records, int 
         }
 
         var values = column.AsSpan(firstRow, _records.Length);
-        Prefetch.After<TValue>(values);
+        Prefetch.NextBlock<TValue>(values);
         ref var value = ref MemoryMarshal.GetReference(values);
         nint offset = 0, size = Unsafe.SizeOf<TRecord>(), index = 0;
 
-        // Four at a time, or half of the instructions would only count.
+        // Unrolled four times. Otherwise half of the instructions would be loop overhead.
         for (; index + 4 <= values.Length; index += 4, offset += 4 * size)
         {
             ref var from = ref Unsafe.As<TField, TValue>(ref Unsafe.AddByteOffset(ref field, offset));

@@ -5,8 +5,8 @@ using System.Runtime.Intrinsics.X86;
 namespace WalSweep.Sweep.Rows;
 
 /// <summary>
-/// Asks the processor to fetch memory into its caches, and does not wait for it. It is only a hint: it reads nothing, so no
-/// address is wrong, and .NET has it for x86 only.
+/// Asks the processor to load memory into its caches, without waiting. This is only a hint, so an address past the end of
+/// an array is safe. It does nothing except on x86.
 /// </summary>
 internal static class Prefetch
 {
@@ -17,6 +17,7 @@ internal static class Prefetch
     public static unsafe void Value<T>(ref readonly T value)
         where T : unmanaged
     {
+        // At least one line more than its size, because the value need not begin where a cache line does.
         var start = (byte*)Unsafe.AsPointer(in value);
         for (int offset = 0; Sse.IsSupported && offset < sizeof(T) + _lineBytes; offset += 2 * _lineBytes)
         {
@@ -25,9 +26,9 @@ internal static class Prefetch
         }
     }
 
-    /// <summary>Fetches what follows some values, as much again, into the second cache. The first is in use meanwhile.</summary>
+    /// <summary>Fetches the block of the same length that follows some values. It goes into the L2 cache, because L1 holds the present block.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static unsafe void After<T>(ReadOnlySpan<T> values)
+    public static unsafe void NextBlock<T>(ReadOnlySpan<T> values)
         where T : struct
     {
         nint length = (nint)values.Length * Unsafe.SizeOf<T>();

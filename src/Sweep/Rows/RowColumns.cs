@@ -307,7 +307,7 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
     {
         foreach (long[] column in (ReadOnlySpan<long[]>)[_backlogEntries, _lostEntries, _leakedEntries, _staleAddressRetries])
         {
-            Prefetch.After<long>(column.AsSpan(firstRow, outcomes.Length));
+            Prefetch.NextBlock<long>(column.AsSpan(firstRow, outcomes.Length));
         }
 
         for (int index = 0; index < outcomes.Length; index++)

@@ -21,7 +21,7 @@ internal readonly ref struct SimulatedScenarios(ReadOnlySpan<double> varied, Rea
     {
         var values = _varied;
         var (at, step) = (parameter, _variedCount);
-        Prefetch.After<double>(column[..Count]);
+        Prefetch.NextBlock<double>(column[..Count]);
         foreach (ref var value in column[..Count])
         {
             value = values[at];

@@ -21,8 +21,8 @@ internal sealed class PartSimulator
     private const int _scenariosPerStep = 256;
 
     /// <summary>
-    /// The most scenarios of a batch. More would make jumps easier to predict, but miss the caches more often. Requests
-    /// to stop are checked between batches too, for trials with few events.
+    /// The most scenarios of a batch. Longer batches help the processor to predict jumps, but miss its caches more often. A
+    /// request to stop is checked at least once in so many scenarios.
     /// </summary>
     private const int _mostScenariosPerBatch = 4 * _scenariosPerStep;
 
@@ -99,7 +99,8 @@ internal sealed class PartSimulator
                 WriteRows();
             }
 
-            to = Math.Min(from + Math.Min(StepsWithRoom * _scenariosPerStep, _mostScenariosPerBatch), part.EndScenario);
+            int length = Math.Min(StepsWithRoom * _scenariosPerStep, _mostScenariosPerBatch);
+            to = Math.Min(from + length, part.EndScenario);
 
             // The first check comes after the first scenarios, so that even the shortest measurement has a result.
             if ((from > part.FirstScenario && cancel.IsCancellationRequested) || !TrySimulate(from, to, cancel))
@@ -251,7 +252,7 @@ internal sealed class PartSimulator
         {
             (_scenario, _protocolIndex) = (from + place, 0);
             var slice = _batch.Slice(place, Math.Min(_scenariosPerSlice, _batch.Count - place));
-            Prefetch.After(slice.Outcomes);
+            Prefetch.NextBlock(slice.Outcomes);
             if (every == 1)
             {
                 _rows.AddScenarios(_scenario, in slice);

@@ -19,8 +19,8 @@ internal static class WarmUp
     private const int _lookMs = 10;
 
     /// <summary>
-    /// Prepares in the background what every sweep needs, while the command line is still being read. A failure is thrown
-    /// away: the sweep itself meets it again.
+    /// Runs slow static initialisers and loads the hashing library in the background, while the command line is parsed.
+    /// The values are read only for that effect. Failures are ignored: the sweep will meet them again.
     /// </summary>
     public static void BeginWithoutConfig() => _ = Task.Run<object[]>(() =>
     [

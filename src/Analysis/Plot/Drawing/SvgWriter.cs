@@ -207,7 +207,8 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     /// <summary>A coordinate with at most two decimals, in any culture, never −0.</summary>
     internal static string Number(double value)
     {
-        // A format is slow, and a report has very many of these. Both ways round alike, except near half a hundredth.
+        // "0.##" is slow, and a report has very many coordinates. Near half a hundredth it may round differently, so those
+        // values still use it.
         double hundredths = Math.Round(value * 100);
         if (hundredths is >= 0 and < int.MaxValue && Math.Abs((value * 100) - hundredths) < 0.499)
         {
