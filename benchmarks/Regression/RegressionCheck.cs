@@ -54,7 +54,7 @@ internal static class RegressionCheck
 
     private const int _rounds = 40;
     private const string _configPath = "benchmarks/Regression/sweep.json";
-    private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "overnight"] : [];
+    private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "extremes"] : [];
     private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Runs it.</summary>

@@ -16,7 +16,7 @@ public class ScenarioBenchmarks
     private double[] _varied = null!;
     private long _next;
 
-    [Params("quickstart", "overnight")]
+    [Params("quickstart", "extremes")]
     public string Config { get; set; } = "";
 
     [GlobalSetup]

@@ -55,13 +55,16 @@ internal sealed class MergeVerb : Verb
 
         using (var folder = SweepFolder.Open(root, config))
         {
+            // A folder without parts is counted like those that it takes over.
+            var counted = folder.Config.CountedAs(folder.Config.StoredTally
+                ?? others.Select(other => StoredSweep.ConfigOf(new ResultsLayout(other)).StoredTally).OfType<string>().FirstOrDefault());
             foreach (string other in others)
             {
-                int taken = PartMerger.Take(folder, other, SweepTally.FormatOf(folder.Config), stop);
+                int taken = PartMerger.Take(folder, other, SweepTally.FormatOf(counted), stop);
                 streams.Say($"{other}: {NumberText.Counted(taken, "part")} taken over");
             }
 
-            var runner = new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(folder.Config) });
+            var runner = new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(counted) });
             var audit = runner.Audit();
             runner.BundleReceipts(audit, stop);
             runner.MendManifest(audit);

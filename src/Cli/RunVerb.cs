@@ -214,8 +214,7 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
                 _isAnnounced = true;
             }
 
-            // Parts that are there already decide how new ones are counted.
-            var runner = new SweepRunner(folder, options with { CreateTally = () => new SweepTally(folder.Config) });
+            var runner = new SweepRunner(folder, options);
             var audit = runner.Audit();
             if (!audit.IsComplete)
             {

@@ -15,7 +15,7 @@ public sealed class ProfileGuidedRestartTests
     {
         using var folder = new TemporaryFolder();
         string results = folder["Ausfälle im Mai"], temporary = Directory.CreateDirectory(folder["t"]).FullName;
-        using var run = Walsweep.StartIn($"{choice}; export TMPDIR='{temporary}'", "run", "overnight", "--count", $"{scenarios}", "--out", results, "--threads", "1");
+        using var run = Walsweep.StartIn($"{choice}; export TMPDIR='{temporary}'", "run", "extremes", "--count", $"{scenarios}", "--out", results, "--threads", "1");
         while (!File.Exists(new ResultsLayout(results).WriterLockPath))
         {
             Assert.False(run.HasExited, run.Errors);
@@ -27,7 +27,7 @@ public sealed class ProfileGuidedRestartTests
         Assert.Equal(expected, variables.SingleOrDefault(variable => variable.StartsWith($"{_pgo}=", StringComparison.Ordinal)));
         run.Signal("TERM");
         Assert.Equal(ExitCode.Interrupted, run.WaitForExit());
-        Assert.Single(run.Errors.Split('\n'), line => line.StartsWith("Sweep overnight", StringComparison.Ordinal));
+        Assert.Single(run.Errors.Split('\n'), line => line.StartsWith("Sweep extremes", StringComparison.Ordinal));
         Assert.Empty(Directory.GetFileSystemEntries(temporary));
     }
 

@@ -30,7 +30,7 @@ public class CoverageTests(ITestOutputHelper output)
     [Fact]
     public void The_page_says_which_scenario_reaches_each_first()
     {
-        var overnight = CoverageSweep.OfCommitted("overnight");
+        var extremes = CoverageSweep.OfCommitted("extremes");
         var failover = CoverageSweep.OfCommitted("failover");
         var text = new StringBuilder();
         text.Append(string.Create(CultureInfo.InvariantCulture, $"""
@@ -42,12 +42,12 @@ public class CoverageTests(ITestOutputHelper output)
             | column | scenarios |
             |---|---|
             | random | {CoverageSweep.RandomCount:N0} of `tests/Engine/RandomScenarios.cs`, numbered from 1, then {CoverageSweep.FailoverCount:N0} of `tests/Engine/RandomFailovers.cs`; both with seed {CoverageSweep.Seed}. Scenarios {CoverageSweep.Scripted} and {CoverageSweep.LastScripted} are written by hand, because their cases are too rare for chance. |
-            | overnight | the first {CoverageSweep.CommittedCount:N0} of `configs/overnight.json` |
+            | extremes | the first {CoverageSweep.CommittedCount:N0} of `configs/extremes.json` |
             | failover | the first {CoverageSweep.CommittedCount:N0} of `configs/failover.json` |
 
             To see what happens in a scenario of a config, replay it:
 
-                dotnet run -c Release --project src/Cli -- replay configs/overnight.json --scenario 12 --protocol v2
+                dotnet run -c Release --project src/Cli -- replay configs/extremes.json --scenario 12 --protocol v2
 
             A test writes this page. After a change of the engine, write it again:
 
@@ -59,14 +59,14 @@ public class CoverageTests(ITestOutputHelper output)
         AppendHeading(text, "transition");
         foreach (var (from, to) in _legal)
         {
-            AppendRow(text, $"{from} → {to}", version => CoverageSweep.OfRandomScenarios.First(version, from, to), version => overnight.First(version, from, to), version => failover.First(version, from, to));
+            AppendRow(text, $"{from} → {to}", version => CoverageSweep.OfRandomScenarios.First(version, from, to), version => extremes.First(version, from, to), version => failover.First(version, from, to));
         }
 
         text.Append("\n## Reasons\n\n");
         AppendHeading(text, "reason");
         foreach (var reason in Causes.Reasons)
         {
-            AppendRow(text, Spelling.Of(reason), version => CoverageSweep.OfRandomScenarios.First(version, reason), version => overnight.First(version, reason), version => failover.First(version, reason));
+            AppendRow(text, Spelling.Of(reason), version => CoverageSweep.OfRandomScenarios.First(version, reason), version => extremes.First(version, reason), version => failover.First(version, reason));
         }
 
         Golden.Check("tests/Engine/coverage.md", text.ToString());
@@ -75,7 +75,7 @@ public class CoverageTests(ITestOutputHelper output)
     private static void AppendHeading(StringBuilder text, string what)
     {
         var labels = _versions.Select(version => version.Label).ToArray();
-        text.Append(CultureInfo.InvariantCulture, $"| {what} | random: {string.Join(" | ", labels)} | overnight: {string.Join(" | ", labels)} | failover: {string.Join(" | ", labels)} |\n");
+        text.Append(CultureInfo.InvariantCulture, $"| {what} | random: {string.Join(" | ", labels)} | extremes: {string.Join(" | ", labels)} | failover: {string.Join(" | ", labels)} |\n");
         text.Append(CultureInfo.InvariantCulture, $"|---|{string.Concat(Enumerable.Repeat("---:|", 3 * labels.Length))}\n");
     }
 

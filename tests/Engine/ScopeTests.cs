@@ -13,7 +13,7 @@ public sealed class ScopeTests
     [Fact]
     public void Every_scope_gives_the_outcome_of_a_watched_trial()
     {
-        var source = ConfigReader.Load(Golden.PathOf("configs/overnight.json")).CreateSource();
+        var source = ConfigReader.Load(Golden.PathOf("configs/extremes.json")).CreateSource();
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
         var random = new Random(22);
         var (state, watched, invariants) = (new TrialState(), new TrialState(), new InvariantObserver());

@@ -19,7 +19,7 @@ public sealed class LeadPageTests
     public void The_leads_are_what_the_sweeps_give()
     {
         var table = new StringBuilder($"| sweep | {string.Join(" | ", _pairs.Select(pair => pair.Heading))} |\n|---|{string.Concat(_pairs.Select(_ => "---:|"))}\n");
-        foreach (string name in (string[])["quickstart", "overnight", "failover"])
+        foreach (string name in (string[])["quickstart", "extremes", "failover"])
         {
             double[] leadsS = LeadsS(name);
             Assert.All(leadsS, leadS => Assert.True(leadS > 0, $"{name}: {leadS} s"));

@@ -35,7 +35,7 @@ public sealed class CostSectionTests
     [Fact]
     public void Numbers_of_a_wide_sweep_are_those_of_its_trials()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+        var config = ConfigReader.Load(Golden.PathOf("configs/extremes.json"));
         var simulated = new SimulatedFindings(config, 3_000);
         var table = CostSection.Build(simulated.Findings).Tables.Single();
         foreach (var protocol in config.Protocols)

@@ -105,9 +105,11 @@ public sealed class StoredFolderTests
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Contains("50 scenarios", Replays.Run("status", folder["out"]).Output, StringComparison.Ordinal);
 
-        // Extended or begun anew, the sweep is the same.
+        // Extended or begun anew, the rows are the same. The counts stay those of the release that began the folder.
         Assert.Equal(ExitCode.Done, Replays.Run("run", folder["more.json"], "--out", folder["new"], "--no-report").ExitCode);
-        Assert.Equal(TemporaryFolder.BytesOf(folder["new"]), TemporaryFolder.BytesOf(folder["out"]));
+        Assert.Equal(TemporaryFolder.BytesOf(folder["new/rows"]), TemporaryFolder.BytesOf(folder["out/rows"]));
+        string Summary(string root) => Replays.Run("analyze", root, "--table", "summary", "--format", "csv").Output;
+        Assert.Equal(Summary(folder["new"]), Summary(folder["out"]));
     }
 
     /// <summary>Its counts belong to ranges of values, also where later programs count each value of a choice by itself.</summary>

@@ -26,7 +26,7 @@ public sealed class SweepMetadataTests
 
     [Theory]
     [InlineData("quickstart")]
-    [InlineData("overnight")]
+    [InlineData("extremes")]
     [InlineData("failover")]
     public void Every_parameter_is_a_column_or_told(string name)
     {
@@ -68,7 +68,7 @@ public sealed class SweepMetadataTests
     public void Every_key_is_documented()
     {
         string page = Golden.Read(RowDocumentationTests.Page);
-        foreach (string key in MetadataOf(Load("overnight")).Keys.Union(MetadataOf(Load("failover")).Keys))
+        foreach (string key in MetadataOf(Load("extremes")).Keys.Union(MetadataOf(Load("failover")).Keys))
         {
             string group = key.Split('.') is [var first, var second, _] ? $"{first}.{second}." : key;
             Assert.True(page.Contains($"`{group}", StringComparison.Ordinal), $"the page does not mention {key}");

@@ -40,7 +40,7 @@ public class ScenarioSourceTests
 
     [Theory]
     [InlineData("configs/quickstart.json")]
-    [InlineData("configs/overnight.json")]
+    [InlineData("configs/extremes.json")]
     [InlineData("configs/failover.json")]
     public void The_shipped_configurations_draw_sound_scenarios(string path)
     {
@@ -74,7 +74,7 @@ public class ScenarioSourceTests
     [Fact]
     public void The_order_of_draws_and_other_draws_do_not_matter()
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+        var config = ConfigReader.Load(Golden.PathOf("configs/extremes.json"));
         var (ahead, shared) = (new Scene(config), config.CreateSource());
         var expected = new string[200];
         for (var scenario = 0; scenario < expected.Length; scenario++)
@@ -111,7 +111,7 @@ public class ScenarioSourceTests
     }
 
     [Theory]
-    [InlineData("configs/overnight.json")]
+    [InlineData("configs/extremes.json")]
     [InlineData("configs/failover.json")]
     public void Drawing_allocates_nothing(string path)
     {

@@ -5,6 +5,8 @@ namespace WalSweep.Sweep.Results;
 /// <summary>Which parts of a sweep a results folder holds.</summary>
 public sealed class FolderAudit
 {
+    private const int _firstReleasedCounts = 9;
+
     private readonly List<PartReceipt> _finished = [];
     private readonly List<string> _damage = [];
     private readonly Range _parts;
@@ -49,7 +51,15 @@ public sealed class FolderAudit
     /// <exception cref="ResultsFolderException">A file or folder is where it does not belong.</exception>
     /// <exception cref="StorageException">The folder cannot be read.</exception>
     public static FolderAudit Of(ResultsLayout layout, PartPlan plan, SweepIdentity sweep, int protocolCount, Action<PartReceipt>? visit = null) =>
-        Of(layout, plan, sweep, protocolCount, Shard.Whole, visit);
+        Of(layout, plan, WithEarlierCounts(sweep, FindIdentity(layout)), protocolCount, Shard.Whole, visit);
+
+    /// <summary>A program that names today's counts also finds the parts that were counted in an earlier version.</summary>
+    private static SweepIdentity WithEarlierCounts(SweepIdentity sweep, SweepIdentity? stored) =>
+        stored is not null && CountsVersionOf(stored) < CountsVersionOf(sweep) ? sweep with { TallyFormat = stored.TallyFormat } : sweep;
+
+    /// <summary>The number in a format such as "counts 10, 3 maps"; null for other formats and for those of no release.</summary>
+    private static int? CountsVersionOf(SweepIdentity sweep) => sweep.TallyFormat.Split(' ', ',') is ["counts", var number, ..]
+        && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
 
     /// <summary>Looks for the parts of a shard alone.</summary>
     /// <exception cref="OperationCanceledException">It was told to stop.</exception>

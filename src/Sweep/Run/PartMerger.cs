@@ -55,7 +55,8 @@ internal static class PartMerger
 
         return missing.Count;
 
-        FolderAudit Audit(ResultsLayout layout) => FolderAudit.Of(layout, folder.Plan, SweepIdentity.Of(folder.Config, tallyFormat), folder.Config.Protocols.Count);
+        FolderAudit Audit(ResultsLayout layout) => FolderAudit.Of(
+            layout, folder.Plan, SweepIdentity.Of(folder.Config, tallyFormat), folder.Config.Protocols.Count, Shard.Whole, null, stop);
     }
 
     /// <summary>Makes sure that the parts of another folder go together with those of a sweep.</summary>

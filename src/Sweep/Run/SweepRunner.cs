@@ -14,8 +14,16 @@ public sealed class SweepRunner
     public SweepRunner(SweepFolder folder, RunOptions options)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Threads, 1);
+        var tally = options.CreateTally();
+        if (tally is IVersionedTally versioned && folder.Config.StoredTally is { } stored && stored != tally.Format)
+        {
+            // Parts that are there already decide how new ones are counted.
+            options = options with { CreateTally = () => versioned.CountedAs(stored) };
+            tally = options.CreateTally();
+        }
+
         (Folder, Options) = (folder, options);
-        _identity = SweepIdentity.Of(folder.Config, options.CreateTally().Format);
+        _identity = SweepIdentity.Of(folder.Config, tally.Format);
         _job = new SweepJob(folder.Config, options, folder.Config.RowsEvery);
     }
 
@@ -301,6 +309,13 @@ public interface ITally
 internal interface IBulkTally
 {
     void Add(in SimulatedScenarios scenarios);
+}
+
+/// <summary>A tally that can also count as earlier releases did, so that their folders can be resumed and extended.</summary>
+internal interface IVersionedTally
+{
+    /// <summary>A new tally in a stored format, or in its own if it does not know that one.</summary>
+    ITally CountedAs(string storedFormat);
 }
 
 /// <summary>Counts nothing.</summary>
