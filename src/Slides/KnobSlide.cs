@@ -35,6 +35,13 @@ internal static class KnobSlide
                 var plot = new SlidePlot(panel.Settings.Knob.Axis, _share, row.AreaOf(index), hasYLabels: index == 0);
                 SlidePlot.SetTicks(plot.Plot.Axes.Left, new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at))));
                 plot.Plot.Axes.Bottom.Label.Text = found.Knobs.Count == 1 ? plot.Plot.Axes.Bottom.Label.Text : plot.X.Scale == AxisScale.Logarithmic ? "log scale" : "";
+                if (index > 0 && plot.X is { Min: 0, HasListedValues: false })
+                {
+                    // The zero would touch the last label of the plot before.
+                    var ticks = Ticks.Choose(plot.X, row.AreaOf(index).Width, SlideTheme.TextSizePx, isVertical: false).Skip(1);
+                    SlidePlot.SetTicks(plot.Plot.Axes.Bottom, ticks.Select(tick => (plot.X.FractionOf(tick.Value), tick.Label)));
+                }
+
                 var at = panel.Settings.Knob is { DefaultSetting: >= 0 } knob ? plot.X.FractionOf(knob.Default) : double.NaN;
                 var bars = new OutcomeBars(Told(panel.Settings, panel.Version), at);
                 plot.Plot.Add.Plottable(bars);

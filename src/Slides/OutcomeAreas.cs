@@ -3,22 +3,17 @@ using SkiaSharp;
 
 namespace WalSweep.Slides;
 
-/// <summary>The look of an area on a map of outcomes.</summary>
-/// <param name="First">The most frequent outcome, or the better of two.</param>
-/// <param name="Second">The other of two that are about equally frequent; null if one leads.</param>
-internal readonly record struct OutcomeLook(Fate First, Fate? Second) : IComparable<OutcomeLook>
+/// <summary>Paints the looks of regions.</summary>
+internal static class OutcomePaint
 {
     private const float _stripePx = 14;
 
-    /// <summary>Orders looks as legends do: from good to bad.</summary>
-    public int CompareTo(OutcomeLook other) => (First, Second).CompareTo((other.First, other.Second));
-
     /// <summary>Fills a shape. Two outcomes are stripes, which go on from cell to cell.</summary>
-    internal void Fill(SKCanvas canvas, SKPath shape)
+    internal static void Fill(this OutcomeLook look, SKCanvas canvas, SKPath shape)
     {
-        using var paint = new SKPaint { Color = ColourOf(First) };
+        using var paint = new SKPaint { Color = ColourOf(look.First) };
         canvas.DrawPath(shape, paint);
-        if (Second is { } second)
+        if (look.Second is { } second)
         {
             var stripes = SKMatrix.CreateRotationDegrees(-45).PreConcat(SKMatrix.CreateScale(2 * _stripePx, 2 * _stripePx));
             using var effect = SKPathEffect.Create2DLine(_stripePx, stripes);
@@ -30,33 +25,13 @@ internal readonly record struct OutcomeLook(Fate First, Fate? Second) : ICompara
         }
     }
 
-    /// <summary>The colour that the page has for the same outcome, in its third shade of four.</summary>
-    private static SKColor ColourOf(Fate fate) => SKColor.Parse(Theme.ColourOf(fate, Theme.ShadeCount - 2, isDark: false));
+    /// <summary>The colour that the page has for the same outcome, on its calm maps.</summary>
+    private static SKColor ColourOf(Fate fate) => SKColor.Parse(Theme.ColourOf(fate, CalmFigure.Shade, isDark: false));
 }
 
-/// <summary>
-/// A map of outcomes as large areas. Each cell counts its neighbours too: the page shows single cells, which nobody can
-/// tell apart from the last row.
-/// </summary>
-internal sealed class OutcomeCells : IPlottable
+/// <summary>The regions of a map.</summary>
+internal sealed class OutcomeCells(MapRegions regions) : IPlottable
 {
-    private readonly CellKinds _counts;
-    private readonly int _version;
-
-    /// <summary>The map of one version.</summary>
-    internal OutcomeCells(CellKinds counts, int version)
-    {
-        (_counts, _version) = (counts, version);
-        Looks = new OutcomeLook?[counts.X.CellCount, counts.Y.CellCount];
-        foreach (var (x, y) in from x in Enumerable.Range(0, counts.X.CellCount) from y in Enumerable.Range(0, counts.Y.CellCount) select (x, y))
-        {
-            Looks[x, y] = LookOf(x, y);
-        }
-    }
-
-    /// <summary>The looks of the cells; null where there are no scenarios.</summary>
-    internal OutcomeLook?[,] Looks { get; }
-
     /// <inheritdoc/>
     public bool IsVisible { get; set; } = true;
 
@@ -72,10 +47,10 @@ internal sealed class OutcomeCells : IPlottable
     /// <inheritdoc/>
     public void Render(RenderPack rp)
     {
-        var cells = from x in Enumerable.Range(0, _counts.X.CellCount)
-                    from y in Enumerable.Range(0, _counts.Y.CellCount)
-                    where Looks[x, y] is not null
-                    select (X: x, Y: y, Look: Looks[x, y]!.Value);
+        var cells = from x in Enumerable.Range(0, regions.X.CellCount)
+                    from y in Enumerable.Range(0, regions.Y.CellCount)
+                    where regions.Looks[x, y] is not null
+                    select (X: x, Y: y, Look: regions.Looks[x, y]!.Value);
         foreach (var look in cells.GroupBy(cell => cell.Look))
         {
             using var path = new SKPath();
@@ -88,31 +63,10 @@ internal sealed class OutcomeCells : IPlottable
         }
     }
 
-    private OutcomeLook? LookOf(int x, int y)
-    {
-        List<FateCounts> around = [.. from column in Around(_counts.X, x) from row in Around(_counts.Y, y) select _counts.CellAt(_version, column, row)];
-
-        // Where most neighbours are empty too, no scenario can be.
-        if (_counts.CellAt(_version, x, y).Total == 0 && 2 * around.Count(cell => cell.Total > 0) < around.Count)
-        {
-            return null;
-        }
-
-        var sum = FateCounts.Sum(around);
-        var leading = sum.Dominant;
-        return sum.Contender is { } contender && sum.Total >= CellLook.FewScenarios
-            ? new OutcomeLook((Fate)Math.Min((byte)leading, (byte)contender), (Fate)Math.Max((byte)leading, (byte)contender))
-            : new OutcomeLook(leading, null);
-    }
-
-    /// <summary>A cell and its neighbours along an axis. Values that a config lists have none.</summary>
-    private static IEnumerable<int> Around(Axis axis, int cell) =>
-        axis.HasListedValues ? [cell] : Enumerable.Range(cell - 1, 3).Where(neighbour => neighbour >= 0 && neighbour < axis.CellCount);
-
     private SKRect CellBox(int x, int y)
     {
-        var from = Axes.GetPixel(new((double)x / _counts.X.CellCount, (y + 1.0) / _counts.Y.CellCount));
-        var to = Axes.GetPixel(new((x + 1.0) / _counts.X.CellCount, (double)y / _counts.Y.CellCount));
+        var from = Axes.GetPixel(new((double)x / regions.X.CellCount, (y + 1.0) / regions.Y.CellCount));
+        var to = Axes.GetPixel(new((x + 1.0) / regions.X.CellCount, (double)y / regions.Y.CellCount));
         return new SKRect(MathF.Round(from.X), MathF.Round(from.Y), MathF.Round(to.X), MathF.Round(to.Y));
     }
 }

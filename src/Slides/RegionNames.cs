@@ -48,8 +48,9 @@ internal static class RegionNames
         {
             for (var y = 0; y + high <= rows; y++)
             {
-                // How far the box can grow on all sides at once.
-                var room = -1;
+                // How far the box can grow on all sides at once. Less than at the best place so far is of no interest.
+                var least = Math.Max(0, best.Room);
+                var room = least - 1;
                 while (IsFilled(looks, look, x - room - 1, y - room - 1, wide + (2 * (room + 1)), high + (2 * (room + 1))))
                 {
                     room++;
@@ -57,7 +58,7 @@ internal static class RegionNames
 
                 var middle = new SKPoint((x + (wide / 2f)) / columns, (y + (high / 2f)) / rows);
                 var fromMiddle = -SKPoint.Distance(middle, new SKPoint(0.5f, 0.5f));
-                if (room >= 0 && (room, fromMiddle).CompareTo(best) > 0)
+                if (room >= least && (room, fromMiddle).CompareTo(best) > 0)
                 {
                     (best, place) = ((room, fromMiddle), middle);
                 }

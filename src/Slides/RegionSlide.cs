@@ -1,14 +1,17 @@
+using ScottPlot;
+using SkiaSharp;
+
 namespace WalSweep.Slides;
 
-/// <summary>Where replicas catch up and where they are rebuilt: the first map of the report, for up to three versions.</summary>
+/// <summary>Where replicas catch up and where they are rebuilt: the calm maps of the page, drawn for a projector.</summary>
 internal static class RegionSlide
 {
     private const int _mostVersions = 3;
+    private const float _linePx = 6;
 
-    /// <summary>From this share of scenarios on, failed recoveries are what everybody should see.</summary>
-    private const double _muchFailure = 0.05;
+    private static readonly LinePattern _dashes = new([16, 10], 0, "retention");
 
-    /// <summary>The slide; null if the sweep has no such map.</summary>
+    /// <summary>The first map, for up to three versions; null if the sweep has none.</summary>
     internal static byte[]? Draw(SweepFindings findings)
     {
         if (RegionSection.FirstMap(findings) is not { } map)
@@ -16,34 +19,69 @@ internal static class RegionSlide
             return null;
         }
 
-        int[] versions = [.. MapFigures.VersionsShown(findings).Take(_mostVersions)];
-        return Slide.Draw(Title(VersionsOpening.VersionsInHeading(findings)), MapFigures.Subtitle(findings), (canvas, box) =>
+        var content = CalmMaps.Of(findings, map, "regions");
+        return Draw(content with { Maps = [.. content.Maps.Take(_mostVersions)] });
+    }
+
+    /// <summary>The main version's map for a few retentions; null if the sweep has none.</summary>
+    internal static byte[]? DrawByRetention(SweepFindings findings) => CalmMaps.ByRetention(findings) is { } content
+        ? Draw(content with { Maps = [.. content.Maps.Take(content.Columns).Select(map => map with { Name = CalmMaps.RetentionOf(map) })] })
+        : null;
+
+    private static byte[] Draw(CalmContent content) => Slide.Draw(content.Title, content.Subtitle, (canvas, box) =>
+    {
+        var row = new PanelRow(box, content.Maps.Count);
+
+        // Beside a range of retentions there is no room for a share.
+        var hasShares = content.Columns == 0 || !content.Maps.Any(map => map.Name.Contains('–', StringComparison.Ordinal));
+        foreach (var (panel, map) in content.Maps.Index())
         {
-            var row = new PanelRow(box, versions.Length);
-            var looks = new HashSet<OutcomeLook>();
-            foreach (var (panel, version) in versions.Index())
+            var area = row.AreaOf(panel);
+            row.DrawHeading(canvas, panel, map.Name, hasShares ? [map.Detail, NumberText.Percent(map.CaughtUp)] : []);
+            var plot = new SlidePlot(map.Regions.X, map.Regions.Y, area, hasYLabels: panel == 0);
+            if (content.Maps.Count > _mostVersions)
             {
-                var share = ShareOf(findings.Summary.Protocols[version]);
-                row.DrawHeading(canvas, panel, findings.Summary.Protocols[version].Protocol.Label, $"{share} {Fates.Label(Fate.CaughtUp)}", share);
-                var plot = new SlidePlot(map.Map.X.Axis, map.Map.Y.Axis, row.AreaOf(panel), hasYLabels: panel == 0);
-                var cells = new OutcomeCells(map.Kinds, version);
-                plot.Plot.Add.Plottable(cells);
-                plot.Draw(canvas);
-                RegionNames.Draw(canvas, row.AreaOf(panel), cells.Looks);
-                looks.UnionWith(cells.Looks.Cast<OutcomeLook?>().OfType<OutcomeLook>());
+                plot.Plot.Axes.Bottom.Label.Text = panel == content.Maps.Count / 2 ? plot.Plot.Axes.Bottom.Label.Text : "";
             }
 
-            OutcomeLegend.Draw(canvas, row.Legend, looks);
-        });
-    }
+            plot.Plot.Add.Plottable(new OutcomeCells(map.Regions));
+            plot.Draw(canvas);
+            RegionNames.Draw(canvas, area, DrawLine(canvas, area, map));
+        }
 
-    /// <summary>What the report finds about the newest version, if that says much, or else how often replicas catch up.</summary>
-    private static string Title(List<ProtocolSummary> newestFirst)
+        var legend = OutcomeLegend.Draw(canvas, row.Legend with { X = box.Left }, [.. content.LegendLooks]);
+        if (content.LineLegend is { } name)
+        {
+            DrawDashes(canvas, [new(legend.X, legend.Y + 20), new(legend.X + 68, legend.Y + 20)]);
+            var fits = legend.X + 82 + SlideTheme.Text.WidthPx(name) <= Slide.WidthPx - 10;
+            SlideTheme.Text.Draw(canvas, fits ? name : name[..^content.LineRemark.Length], legend.X + 82, legend.Y + 32);
+        }
+    });
+
+    /// <summary>Draws the line of a map.</summary>
+    /// <returns>The looks of the cells that it does not cross, which are free for names.</returns>
+    private static OutcomeLook?[,] DrawLine(SKCanvas canvas, PixelRect box, CalmMap map)
     {
-        var newest = newestFirst[0];
-        return newest.ShareOf(Fate.NotRecovered) >= _muchFailure || newest.Fates.NotRecovered + newest.Fates.RebuiltByAccident == 0 ? VersionsOpening.Accidents(newest)
-            : $"{newest.Protocol.Label} catches up in {ShareOf(newest)} of the scenarios{(newestFirst.Count > 1 ? $", {newestFirst[1].Protocol.Label} in {ShareOf(newestFirst[1])}" : "")}";
+        var (x, y, free) = (map.Regions.X, map.Regions.Y, (OutcomeLook?[,])map.Regions.Looks.Clone());
+        foreach (var part in new PlotArea(new BoxPx(box.Left, box.Top, box.Width, box.Height), x, y).Clip(map.Line?.Points ?? []))
+        {
+            DrawDashes(canvas, [.. part.Select(point => new SKPoint((float)point.X, (float)point.Y))]);
+            foreach (var point in Polyline.Spaced(part, 2))
+            {
+                var column = Math.Clamp((int)((point.X - box.Left) / box.Width * x.CellCount), 0, x.CellCount - 1);
+                free[column, Math.Clamp((int)((box.Bottom - point.Y) / box.Height * y.CellCount), 0, y.CellCount - 1)] = null;
+            }
+        }
+
+        return free;
     }
 
-    private static string ShareOf(ProtocolSummary version) => NumberText.Percent(version.ShareOf(Fate.CaughtUp));
+    private static void DrawDashes(SKCanvas canvas, SKPoint[] points)
+    {
+        using var path = new SKPath();
+        using var paint = Paint.NewDisposablePaint();
+        path.AddPoly(points, close: false);
+        new LineStyle(2 * _linePx, Colors.White, LinePattern.Solid).Render(canvas, path, paint);
+        new LineStyle(_linePx, SlideTheme.Ink, _dashes).Render(canvas, path, paint);
+    }
 }

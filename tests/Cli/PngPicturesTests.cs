@@ -22,16 +22,16 @@ public sealed class PngPicturesTests : IDisposable
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         Assert.Equal(["slide-recovery.png", "slide-regions.png"], Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        Assert.Contains("\nWrote 3 PNG files beside the SVG files\n", Run(ExitCode.Done, "report", _folder["out"], "--png"), StringComparison.Ordinal);
-        string[] all = ["pair-times.png", "recovery.png", "regions.png", "slide-recovery.png", "slide-regions.png"];
+        Assert.Contains("\nWrote 4 PNG files beside the SVG files\n", Run(ExitCode.Done, "report", _folder["out"], "--png"), StringComparison.Ordinal);
+        string[] all = ["pair-times.png", "recovery.png", "regions-detail.png", "regions.png", "slide-recovery.png", "slide-regions.png"];
         Assert.Equal(all, Pictures);
-        Assert.All(all[..3], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
+        Assert.All(all[..4], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // Those of figures go when the figures change, and stay as long as these do.
         Run(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(all[3..], Pictures);
+        Assert.Equal(all[4..], Pictures);
 
         Run(ExitCode.Done, "report", "--no-slides", _folder["out"]);
         Assert.Empty(Pictures);
@@ -45,8 +45,8 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Run(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png");
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 2 of 3 PNG files written\n", errors, StringComparison.Ordinal);
-        Assert.Equal(["pair-times.png", "recovery.png", "slide-recovery.png"], Pictures);
+        Assert.Contains("; 3 of 4 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Equal(["pair-times.png", "recovery.png", "regions-detail.png", "slide-recovery.png"], Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));
     }
 

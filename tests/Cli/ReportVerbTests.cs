@@ -10,7 +10,8 @@ public sealed class ReportVerbTests
     [
         "answers.csv", "boundaries-outage-write-rate.csv", "boundary-rows-outage-write-rate.csv", "causes.csv", "costs.csv", "differences-narrow.svg", "differences.svg", "fates.csv", "index.html",
         "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pairs.csv",
-        "recovery-ccdf.csv", "recovery-narrow.svg", "recovery.svg", "regions-narrow.svg", "regions.svg", "slide-recovery.png", "slide-regions.png", "summary.csv", "sweep.csv",
+        "recovery-ccdf.csv", "recovery-narrow.svg", "recovery.svg", "regions-detail-narrow.svg", "regions-detail.svg",
+        "regions-narrow.svg", "regions.svg", "slide-recovery.png", "slide-regions.png", "summary.csv", "sweep.csv",
     ];
 
     [Fact]

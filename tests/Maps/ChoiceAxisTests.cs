@@ -56,7 +56,7 @@ public sealed class ChoiceAxisTests
     /// <summary>Twice as many values as there would be ranges are the most.</summary>
     [Theory]
     [InlineData(16, 16)]
-    [InlineData(17, 8)]
+    [InlineData(17, 9)]
     public void Very_many_values_are_cut_into_ranges(int values, int cells)
     {
         var map = Assert.Single(new MapPlan(Configs.With($$"""

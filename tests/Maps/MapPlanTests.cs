@@ -102,7 +102,7 @@ public sealed class MapPlanTests
     public void A_limit_that_varies_alone_is_laid_against_nothing()
     {
         var map = Assert.Single(MapsOf("\"max_rounds\": {\"log_uniform\": [2, 64]}", "\"outage\": \"1s\""));
-        Assert.Equal(("knobs-max-rounds", "max_rounds", 8, 1), (map.Name, map.X.Axis.Column, map.X.Axis.CellCount, map.Y.Axis.CellCount));
+        Assert.Equal(("knobs-max-rounds", "max_rounds", 7, 1), (map.Name, map.X.Axis.Column, map.X.Axis.CellCount, map.Y.Axis.CellCount));
         Assert.Equal(0, map.Y.Axis.CellOf(map.Y.ValueOf([7], 3, default)));
     }
 

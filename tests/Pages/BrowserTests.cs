@@ -90,11 +90,11 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
         foreach (int widthPx in (int[])[1280, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
-            Assert.Equal(_versions, await Shown(opened, "svg[id^=regions]:visible g.panel"));
+            Assert.Equal(_versions, await Shown(opened, "svg[id^=regions]:not([id*=detail]) g.panel"));
             Assert.Equal(_versions, await Shown(opened, "#summary thead th"));
             var before = await Places(opened);
             await opened.Page.UncheckAsync("input[value=v1]");
-            Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=regions]:visible g.panel"));
+            Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=regions]:not([id*=detail]) g.panel"));
             Assert.Equal(_versions[1..], await Shown(opened, "svg:visible g.version"));
             Assert.Equal(["v1_5 v2"], await Shown(opened, "svg[id^=differences]:visible g.panel"));
             Assert.Equal(["v1_5 v2"], (await Shown(opened, "svg[id^=pair-times]:visible g.pair")).Distinct());

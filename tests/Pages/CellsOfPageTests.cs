@@ -32,7 +32,8 @@ public sealed partial class CellsOfPageTests(CountedPage page)
                     var rebuilds = cells[cell].Count(trial => trial.IsNeedlessRebuild);
                     Assert.Equal(rebuilds, told["rebuilt although catching up was faster"].Length == 0 ? 0 : CountIn(told["rebuilt although catching up was faster"]));
                     needless += rebuilds;
-                    double[] times = [.. cells[cell].Select(trial => trial.RecoveryS).Where(timeS => !double.IsNaN(timeS)).Order()];
+                    var timesS = cells[cell].Select(trial => trial.Fate == Fate.NotRecovered ? double.PositiveInfinity : trial.RecoveryS);
+                    double[] times = [.. timesS.Where(timeS => !double.IsNaN(timeS)).Order()];
                     Assert.Equal(times.Length > 0, told["recovery, median"].Length > 0);
                     if (times.Length > 0)
                     {

@@ -25,7 +25,7 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
         Config = SweepFolder.ReadLocked(layout)!;
         Trials = TrialsOf(layout.RowsPath(0));
         Assert.Equal(_count * Config.Protocols.Count, Trials.Count);
-        _grids = [.. Cells().Matches(File.ReadAllText(PathOf("index.html"))).SelectMany(block => JsonDocument.Parse(block.Groups[1].Value).RootElement.GetProperty("grids").EnumerateArray())];
+        _grids = [.. Cells().Matches(File.ReadAllText(PathOf("index.html"))).SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
     }
 
     /// <summary>Its maps, and the names that their figures end in.</summary>

@@ -35,7 +35,7 @@ public sealed partial class FiguresOfPageTests : IDisposable
     {
         string[] files = [.. Directory.GetFiles(_report, "*.svg").Where(path => !path.EndsWith("-narrow.svg", StringComparison.Ordinal))];
         Dictionary<string, string> titles = files.ToDictionary(path => Path.GetFileNameWithoutExtension(path), path => RegionFigureTests.Parse(File.ReadAllText(path)).Element(Svg + "title")!.Value);
-        string[] maps = ["regions", "regions-load", "plane", "differences", "differences-load", "differences-plane"];
+        string[] maps = ["regions-detail", "regions-load", "plane-detail", "differences", "differences-load", "differences-plane"];
         Assert.Subset(titles.Keys.ToHashSet(), maps.ToHashSet());
         Assert.Equal(titles.Count, titles.Values.Distinct().Count());
         Assert.All(maps, map => Assert.Contains(", by ", titles[map], StringComparison.Ordinal));
@@ -94,7 +94,8 @@ public sealed partial class FiguresOfPageTests : IDisposable
     }
 
     private List<JsonElement> Grids() =>
-        [.. Cells().Matches(File.ReadAllText(Path.Combine(_report, "index.html"))).SelectMany(block => JsonDocument.Parse(block.Groups[1].Value).RootElement.GetProperty("grids").EnumerateArray())];
+        [.. Cells().Matches(File.ReadAllText(Path.Combine(_report, "index.html")))
+            .SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
 
     private static (int Code, string Text) Run(params string[] words)
     {

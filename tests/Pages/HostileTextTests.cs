@@ -96,7 +96,7 @@ public sealed class HostileTextTests
         [.. SamplePages.ContentsOf(html, "style"), .. SamplePages.ContentsOf(html, "script").Where(script => !script.StartsWith('{'))];
 
     private static JsonElement Grid(string html) =>
-        JsonDocument.Parse(SamplePages.ContentsOf(html, "script").Single(script => script.StartsWith('{'))).RootElement.GetProperty("grids")[0];
+        PageNotes.GridsOf(SamplePages.ContentsOf(html, "script").Single(script => script.StartsWith('{')))[0];
 
     /// <summary>The text in every place of a page that takes one. The note is one line, for lines of a note become paragraphs.</summary>
     private static string Write(string text)

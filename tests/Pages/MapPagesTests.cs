@@ -12,9 +12,10 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         await using var opened = await browser.OpenAsync(sweep.Path("index.html"));
         await opened.UnfoldAsync();
         foreach (var (figure, panel, name) in ((string, int, string)[])
-            [("plane", 1, "V2"), ("plane", 0, "V1.5"), ("regions-load", 1, "V2"), ("differences", 0, "V2 against V1.5"), ("differences-load", 0, "V2 against V1.5"), ("differences-plane", 0, "V2 against V1.5")])
+            [("plane", 1, "V2"), ("plane-detail", 0, "V1.5"), ("regions-load", 1, "V2"), ("differences", 0, "V2 against V1.5"),
+            ("differences-load", 0, "V2 against V1.5"), ("differences-plane", 0, "V2 against V1.5")])
         {
-            var cells = sweep.CellsOf(figure, panel);
+            var cells = sweep.CellsOf(figure == "plane" ? "plane-detail" : figure, panel);
             Assert.True(cells.Count > 40, $"{figure}: {cells.Count} cells");
             var map = opened.Page.Locator($"#{figure}-figure .grid >> nth={panel}");
             foreach (var cell in new[] { cells[cells.Count / 2], cells[^1] })

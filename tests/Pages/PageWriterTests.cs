@@ -158,8 +158,7 @@ public sealed class PageWriterTests
     public void What_is_told_of_each_cell_are_its_counts()
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(400, 8, 6);
-        using var data = JsonDocument.Parse(SamplePages.ContentsOf(_html, "script")[0]);
-        JsonElement[] grids = [.. data.RootElement.GetProperty("grids").EnumerateArray()];
+        JsonElement[] grids = PageNotes.GridsOf(SamplePages.ContentsOf(_html, "script")[0]);
         Assert.Equal(["V1", "V1.5", "V2"], grids.Select(grid => grid.GetProperty("name").GetString()));
         int told = 0;
         for (int p = 0; p < grids.Length; p++)

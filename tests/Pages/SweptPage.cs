@@ -30,7 +30,7 @@ public sealed class SweptPage : IDisposable
     /// <summary>What the file of the picture, which needs no script, says of a cell of a version's map: the text of the cell at a share of its width and height.</summary>
     public (string Text, double X, double Y) CellOfFigure(int panelIndex, double x, double y)
     {
-        XElement svg = RegionFigureTests.Parse(File.ReadAllText(System.IO.Path.Combine(_folder["out"], "report", "regions.svg")));
+        XElement svg = RegionFigureTests.Parse(File.ReadAllText(System.IO.Path.Combine(_folder["out"], "report", "regions-detail.svg")));
         XElement panel = svg.Named("g").Where(group => (string?)group.Attribute("class") == "panel").ElementAt(panelIndex);
         XElement map = panel.Elements().Single(group => (string?)group.Elements().FirstOrDefault()?.Attribute("class") == "nodata");
         XElement all = map.Elements().First();

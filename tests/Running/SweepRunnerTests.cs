@@ -238,10 +238,15 @@ public sealed class SweepRunnerTests
     public void RowsCostNoAllocation()
     {
         var config = SmallSweep.Config(1 << 20);
-        var simulator = new PartSimulator(new SweepJob(config, SmallSweep.Options(1, config), rowsEvery: 1));
-        long Allocated(int scenarios) => Allocations.EachTime(() => simulator.TryWrite(new Part(0, 0, scenarios), Stream.Null, CancellationToken.None, out _));
+        var tally = new SweepTally(config);
+        var simulator = new PartSimulator(new SweepJob(config, SmallSweep.Options(1, config) with { CreateTally = () => tally }, rowsEvery: 1));
 
-        // The largest first, which sizes buffers. A part costs some for its tally and its footer, however many rows it has.
+        // The saved counts are longer the more cells have scenarios, up to a limit. Saving them once more tells what they take.
+        long Allocated(int scenarios) =>
+            Allocations.EachTime(() => simulator.TryWrite(new Part(0, 0, scenarios), Stream.Null, CancellationToken.None, out _))
+            - Allocations.EachTime(() => tally.Save());
+
+        // The largest first, which sizes buffers. A part costs some for its footer, however many rows it has.
         long large = Allocated(4096);
         long small = Allocated(1024);
         Assert.InRange(large, 0, small + 8192);

@@ -19,7 +19,7 @@ for (let power = -7; power < 17; power++) for (let part = 0; part < 4; part++) b
 begins.push(2 ** 17, Infinity);
 await run(`create table slot as select * from (values ${begins.slice(0, -1).map((begin, i) => `(${begin}::double, '${begins[i + 1]}'::double)`)}) as slot(from_recovery_s, to_recovery_s)`);
 
-/** The edges of an axis, which must be what its scale makes of its ends. Those of a choice are its values. */
+/** The edges of an axis, which must be round and, except for a setting, close to even ones. Those of a choice are its values. */
 async function edgesOf(name, key) {
   const said = Object.fromEntries(await rowsOf(`select decode(key), decode(value) from parquet_kv_metadata('${folder}/cells/${name}.parquet')`));
   const column = said[`walsweep.${key}.column`];
@@ -27,12 +27,14 @@ async function edgesOf(name, key) {
   const edges = await rowsOf(`select * from ${key}_edge order by cell`), min = edges[0][1], max = edges.at(-1)[2];
   same(Number(said[`walsweep.${key}.cells`]), edges.length, `${name}: cells along ${key}`);
   edges.forEach(([cell, low, high], i) => {
-    const fraction = (i + 1) / edges.length, scale = said[`walsweep.${key}.scale`], isLogarithmic = scale === 'logarithmic';
-    const expected = isLogarithmic ? min * (max / min) ** fraction : min + fraction * (max - min);
+    const scale = said[`walsweep.${key}.scale`];
+    const place = edges.length * (scale === 'logarithmic' ? Math.log(high / min) / Math.log(max / min) : (high - min) / (max - min));
+    const isRound = [1, 60, 3600, 2 ** 10, 2 ** 20, 2 ** 30].some(unit => Number((high / unit).toPrecision(3)) === high / unit);
     same(i, cell, `${name}: place along ${key}`);
     if (scale === 'choice') return;
     same(i + 1 < edges.length ? edges[i + 1][1] : max, high, `${name}: end of cell ${i} along ${key}`);
-    if (!(Math.abs(high / expected - 1) < 1e-9 && low < high)) throw new Error(`${name}: cell ${i} along ${key} ends at ${high} instead of ${expected}`);
+    const isInPlace = name.startsWith('knobs-') || Math.abs(place - (i + 1)) < 0.2101;
+    if (!(low < high && isInPlace && (isRound || high === max))) throw new Error(`${name}: cell ${i} along ${key} ends at ${high}`);
   });
   return { said, last: edges.length - 1 };
 }

@@ -4,7 +4,8 @@ namespace WalSweep.Analysis.Maps;
 
 /// <summary>
 /// The range of one quantity, cut into cells of equal length on its scale. If a config lists the values of a parameter,
-/// each value has a cell instead.
+/// each value has a cell instead. The axes of a sweep have round edges, so their cells are only nearly equal on the scale.
+/// Positions still give each cell the same length.
 /// <para>Edges and positions come from bisection with square roots, which every machine rounds alike. Logarithms differ
 /// between machines, and equal rows must give equal maps.</para>
 /// </summary>
@@ -34,6 +35,12 @@ public sealed class Axis
 
     /// <summary>The values of the cells; null if cells are ranges.</summary>
     private readonly ListedValues? _listed;
+
+    /// <summary>Whether the edges were given. Positions are then interpolated within each cell.</summary>
+    private readonly bool _hasOwnEdges;
+
+    /// <summary>Whether these edges are so close to even ones that drawings can ignore them.</summary>
+    private readonly bool _isDrawnEvenly;
 
     /// <summary>Cuts <paramref name="min"/>…<paramref name="max"/> into <paramref name="cellCount"/> cells.</summary>
     /// <param name="column">The column's name, such as outage_s.</param>
@@ -69,22 +76,32 @@ public sealed class Axis
         // On an extremely narrow axis the quotient is infinite, and 0 × ∞ would be NaN.
         _slicesPerStep = Math.Min(_slicesPerCell * cellCount / steps, double.MaxValue);
         _firstCells = new byte[SliceOf(max) + 1];
-        for (var cell = 1; cell < cellCount; cell++)
-        {
-            _firstCells.AsSpan(SliceOf(Math.Min(_lowerEdges[cell], max)) + 1).Fill((byte)cell);
-        }
+        FindFirstCells();
+    }
+
+    private Axis(Axis even, double[] edges, bool isDrawnEvenly)
+        : this(even.Column, even.Label, even.Unit, even.Scale, edges[0], edges[^1], edges.Length - 1)
+    {
+        (_lowerEdges, _hasOwnEdges, _isDrawnEvenly) = ([.. edges[..^1], double.PositiveInfinity], true, isDrawnEvenly);
+        FindFirstCells();
     }
 
     private Axis(string column, string label, AxisUnit unit, IReadOnlyList<double> values)
         : this(column, label, unit, AxisScale.Linear, 0, values.Count, values.Count)
     {
         (Min, Max) = (values[0], values[^1]);
-        _listed = new ListedValues(values);
+        _listed = new ListedValues([.. values]);
         _lowerEdges = [.. values, double.PositiveInfinity];
     }
 
     /// <summary>An axis with a cell for each of some values, which ascend. The last may be +∞, for no limit.</summary>
     internal static Axis OfValues(string column, string label, AxisUnit unit, IReadOnlyList<double> values) => new(column, label, unit, values);
+
+    /// <summary>The same quantity with other edges, which ascend and include both ends.</summary>
+    internal Axis WithEdges(double[] edges, bool isDrawnEvenly) => new(this, edges, isDrawnEvenly);
+
+    /// <summary>The same range in cells of equal length. Listed values keep their cells.</summary>
+    internal Axis CutEvenly(int cellCount) => HasListedValues ? this : new(Column, Label, Unit, Scale, Min, Max, cellCount);
 
     /// <summary>The column's name.</summary>
     public string Column { get; }
@@ -108,7 +125,8 @@ public sealed class Axis
     public int CellCount { get; }
 
     /// <summary>Names its cells, for the format of saved counts.</summary>
-    internal string Name => _listed is null
+    internal string Name => _hasOwnEdges ? $"{Column} cut at {string.Join(", ", _lowerEdges[..^1].Append(Max).Select(Invariant))}"
+        : _listed is null
         ? string.Create(CultureInfo.InvariantCulture, $"{CellCount} {Scale.ToString().ToLowerInvariant()} cells of {Column} in [{Min:R}, {Max:R}]")
         : string.Create(CultureInfo.InvariantCulture, $"{Column} of {string.Join(", ", Enumerable.Range(0, CellCount).Select(cell => Invariant(_listed[cell])))}");
 
@@ -180,12 +198,24 @@ public sealed class Axis
             return fraction <= 0 ? Min : Max;
         }
 
-        if (Scale == AxisScale.Linear)
+        if (!_hasOwnEdges || double.IsNaN(fraction))
         {
-            return Min + (fraction * (Max - Min));
+            return ValueBetween(Min, Max, fraction);
         }
 
-        (double low, double high, double lowFraction, double highFraction) = (Min, Max, 0, 1);
+        var cells = fraction * CellCount;
+        var cell = (int)Math.Min(cells + 1e-12, CellCount);
+        return cells - cell < 1e-12 ? EdgeAt(cell) : ValueBetween(EdgeAt(cell), EdgeAt(cell + 1), cells - cell);
+    }
+
+    private double ValueBetween(double low, double high, double fraction)
+    {
+        if (Scale == AxisScale.Linear)
+        {
+            return low + (fraction * (high - low));
+        }
+
+        (double lowFraction, double highFraction) = (0, 1);
         while (true)
         {
             double middleFraction = 0.5 * (lowFraction + highFraction);
@@ -205,6 +235,20 @@ public sealed class Axis
     /// outside have positions below 0 or above 1, up to <see cref="MaxLengthsOutside"/> lengths away. NaN gives NaN.
     /// </summary>
     public double FractionOf(double value)
+    {
+        if (!_hasOwnEdges || CellOf(value) is not (>= 0 and var cell))
+        {
+            return EvenFractionOf(value);
+        }
+
+        var (low, high) = RangeOf(cell);
+        return (cell + (Scale == AxisScale.Linear ? (value - low) / (high - low) : FractionWithin(low, high, value))) / CellCount;
+    }
+
+    /// <summary>Where ticks and curves show a value. On a map it ignores the round edges, or straight lines would wobble.</summary>
+    internal double DrawnAt(double value) => _isDrawnEvenly ? EvenFractionOf(value) : FractionOf(value);
+
+    private double EvenFractionOf(double value)
     {
         if (_listed is not null)
         {
@@ -228,7 +272,7 @@ public sealed class Axis
             value *= ratio;
         }
 
-        return double.IsNaN(value) ? double.NaN : fraction + FractionWithin(value);
+        return double.IsNaN(value) ? double.NaN : fraction + FractionWithin(Min, Max, value);
     }
 
     /// <summary>
@@ -247,14 +291,23 @@ public sealed class Axis
     private int SliceOf(double value) =>
         double.ConvertToIntegerNative<int>((Scale == AxisScale.Linear ? value - Min : BitConverter.DoubleToInt64Bits(value) - _minBits) * _slicesPerStep);
 
-    private double FractionWithin(double value)
+    private void FindFirstCells()
     {
-        if (value >= Max || value <= Min)
+        Array.Clear(_firstCells);
+        for (var cell = 1; cell < CellCount; cell++)
         {
-            return value >= Max ? 1 : 0;
+            _firstCells.AsSpan(SliceOf(Math.Min(_lowerEdges[cell], Max)) + 1).Fill((byte)cell);
+        }
+    }
+
+    private static double FractionWithin(double low, double high, double value)
+    {
+        if (value >= high || value <= low)
+        {
+            return value >= high ? 1 : 0;
         }
 
-        (double low, double high, double fraction) = (Min, Max, 0);
+        double fraction = 0;
         for (double step = 0.5; step > 1e-13; step *= 0.5)
         {
             double middle = Math.Sqrt(low * high);

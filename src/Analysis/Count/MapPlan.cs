@@ -59,6 +59,9 @@ public sealed class MapPlan
     /// <summary>The values that have a cell each; null if everything is cut into ranges.</summary>
     private readonly ChoiceValues? _choices;
 
+    /// <summary>Whether ranges have round ends. In the folders of the first two releases they do not.</summary>
+    private readonly bool _isRound;
+
     /// <summary>
     /// Chooses the maps of a configuration. Earlier releases cut choices into ranges, and compared fewer settings. Where
     /// the finished parts of a sweep are counted so, the maps have these cells too.
@@ -77,7 +80,7 @@ public sealed class MapPlan
     private MapPlan(SweepConfig config, bool listsChoices, int settingCount)
     {
         _choices = listsChoices ? new ChoiceValues(config.Specs) : null;
-        _specs = config.Specs;
+        (_specs, _isRound) = (config.Specs, !SweepTally.HasEarlierCounts(config));
         _varied = [.. _specs.Varied];
         var outage = Outage();
         var load = Load();
@@ -179,7 +182,10 @@ public sealed class MapPlan
         var (min, max) = _specs[VolumeParameters.CatchupRate] is RelativeSpec relative && relative.BaseParameter == VolumeParameters.WriteRate
             ? relative.Ratio is FamilySpec ? Inverse(Product((1, 1), relative.Ratio)) : Wider(Inverse(Product((1, 1), relative.Ratio)))
             : Quotient(Range(VolumeParameters.WriteRate), Range(VolumeParameters.CatchupRate));
-        return min > 0 && min < max ? MapQuantity.Ratio(new Axis(LoadColumn, Label, AxisUnit.None, ScaleOf(min, max), min, max, _yCellCount), writes, catchup) : null;
+        return min > 0 && min < max
+            ? MapQuantity.Ratio(
+                OfMap(new Axis(LoadColumn, Label, AxisUnit.None, ScaleOf(min, max), min, max, _yCellCount)), writes, catchup)
+            : null;
     }
 
     /// <summary>
@@ -191,7 +197,8 @@ public sealed class MapPlan
     private MapQuantity? BacklogShare()
     {
         var axis = new Axis("backlog_share", "backlog ÷ retention", AxisUnit.None, AxisScale.Logarithmic, 1 / _mostBacklogShare, _mostBacklogShare, _backlogCellCount);
-        return ValueOf(VolumeParameters.EntryBytes) is { } entry && ValueOf(VolumeParameters.RetentionBytes) is { } retention ? MapQuantity.BacklogShare(axis, entry, retention) : null;
+        return ValueOf(VolumeParameters.EntryBytes) is { } entry && ValueOf(VolumeParameters.RetentionBytes) is { } retention
+            ? MapQuantity.BacklogShare(OfMap(axis), entry, retention) : null;
     }
 
     /// <summary>
@@ -211,8 +218,11 @@ public sealed class MapPlan
         }
 
         var (min, max) = Range(definition);
-        return min < max ? new Axis(column, label, unit, ScaleOf(min, max), min, max, cellCount) : null;
+        var even = min < max ? new Axis(column, label, unit, ScaleOf(min, max), min, max, cellCount) : null;
+        return even is null ? null : _isRound && cellCount == _knobCellCount ? RoundEdges.OfSetting(even, definition.IsWhole) : OfMap(even);
     }
+
+    private Axis OfMap(Axis even) => _isRound ? RoundEdges.OfMap(even) : even;
 
     internal static AxisUnit UnitOf(UnitKind unit) => unit switch
     {
@@ -300,19 +310,19 @@ internal sealed class ChoiceValues(SpaceSpecs specs)
 }
 
 /// <summary>The values of a parameter that a config lists one by one. Each has a cell of its own, all equally long.</summary>
-internal sealed class ListedValues(IReadOnlyList<double> values)
+internal sealed class ListedValues(double[] values)
 {
     /// <summary>A multiple or a ratio may differ from its listed value in the last digits.</summary>
     private const double _rounding = 1e-12;
 
-    internal int Count => values.Count;
+    internal int Count => values.Length;
 
     internal double this[int cell] => values[cell];
 
     /// <summary>The cell of a value; −1 if it is not listed.</summary>
     internal int CellOf(double value)
     {
-        for (var cell = 0; cell < values.Count; cell++)
+        for (var cell = 0; cell < values.Length; cell++)
         {
             if (value == values[cell] || (double.IsFinite(values[cell]) && Math.Abs(value - values[cell]) <= _rounding * Math.Abs(values[cell])))
             {

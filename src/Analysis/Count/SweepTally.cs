@@ -107,6 +107,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     /// <summary>Saved counts are in this order.</summary>
     private static IAddedCounts[] AddedCountsOf(SweepConfig config) =>
     [
+        new FineMaps(config),
     ];
 
     private void Count()

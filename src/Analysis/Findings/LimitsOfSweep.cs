@@ -41,29 +41,40 @@ public sealed class LimitsOfSweep
         {
             if (double.IsFinite(_middle[formula.Subject]) && formula.MayBite(_numbers) && _versions.Where(formula.HoldsFor).ToList() is { Count: > 0 } versions)
             {
-                limits.Add(Over(map, scale, formula) with { Number = number, Versions = versions });
+                limits.Add(Over(map, scale, formula, _middle) with { Number = number, Versions = versions });
             }
         }
 
         return limits;
     }
 
+    /// <summary>The limit "backlog = retention" on a map, for one retention; null where it does not apply.</summary>
+    internal AnalyticLimit? RetentionOver(SweepMap map, double retentionBytes)
+    {
+        var (formula, scale) = (LimitFormula.All[0], new BacklogScale(map.X, _numbers));
+        return _writesAlwaysStop ? null : Over(map, scale, formula, _middle.With(RetentionBytes, retentionBytes)) with
+        {
+            Versions = [.. _versions.Where(formula.HoldsFor)],
+        };
+    }
+
     /// <summary>What all limits over a map assume, a sentence each.</summary>
     internal IReadOnlyList<string> AssumptionsOver(SweepMap map) =>
         [.. new BacklogScale(map.X, _numbers).Assumptions, .. _writesMayStop ? ["Limits hold where writes go on while a replica is away."] : (string[])[]];
 
-    private AnalyticLimit Over(SweepMap map, BacklogScale scale, LimitFormula formula)
+    private AnalyticLimit Over(SweepMap map, BacklogScale scale, LimitFormula formula, LimitValues middle)
     {
         var measured = LimitNumbers.MeasuredBy(map.Y.Axis);
         LimitNumber[] drawn = [.. formula.Numbers.Union(scale.Drawn)];
         LimitNumber[] all = [.. drawn.Union([scale.Widening])];
         var levelAt = formula.IsOfLoadAlone ? LevelAt(measured) : double.NaN;
         double PlaceOf(LimitValues values) => scale.Of(formula.BacklogEntries(values), values);
-        var number = formula.IsOfLoadAlone || formula.Subject == measured ? "" : LimitNumbers.Text(formula.Subject, _middle[formula.Subject]);
+        var number = formula.IsOfLoadAlone || formula.Subject == measured ? ""
+            : LimitNumbers.Text(formula.Subject, middle[formula.Subject]);
         return new AnalyticLimit(
             number.Length == 0 ? formula.LabelWithoutNumber : string.Format(CultureInfo.InvariantCulture, formula.Label, number),
             number.Length == 0 || formula.LabelWithoutNumber != formula.Label ? formula.Meaning : $"{formula.Meaning} ({number})",
-            y => PlaceOf(measured is { } number ? _middle.With(number, y) : _middle) is var x && scale.IsKnown(x) ? x : double.NaN,
+            y => PlaceOf(measured is { } number ? middle.With(number, y) : middle) is var x && scale.IsKnown(x) ? x : double.NaN,
             (low, high) => _writesMayStop ? (double.NaN, double.NaN) : RangeOf(formula, scale, [.. _numbers.Corners(all, measured, (low, high))]))
         {
             IsExact = !double.IsNaN(levelAt) || _numbers.Corners(drawn, measured, (map.Y.Axis.Max, map.Y.Axis.Max)).Select(PlaceOf).Distinct().Count() == 1,

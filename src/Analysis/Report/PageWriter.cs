@@ -9,10 +9,13 @@ namespace WalSweep.Analysis.Pages;
 
 /// <summary>
 /// Writes a report as one HTML file that loads nothing from elsewhere. Equal pages give equal bytes. Figures with a
-/// layout for phones are in it twice, and the style shows one of the two. Both share the notes on their cells.
+/// layout for phones are in it twice, unless they are folded, and the style shows one of the two. Both share the notes on their cells.
 /// </summary>
 public static class PageWriter
 {
+    /// <summary>A page is published with its slides and tables, so it should not be larger than this.</summary>
+    internal const int MostBytes = 1_100_000;
+
     private static readonly string _script = Read("page.js");
 
     /// <summary>Writes the page.</summary>
@@ -21,11 +24,11 @@ public static class PageWriter
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        List<IFigure> figures = [.. page.Sections.SelectMany(section => section.Figures).SelectMany(figure => figure.Shapes)];
+        List<IFigure> figures = [.. page.Sections.SelectMany(section => section.Figures).SelectMany(one => one.Shapes.Union(one.InPage))];
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
         RequireDistinct("figures", figures.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
-        return Html.Write(Html.Of(
+        return WithinSize(Html.Of(
             "html", ("lang", "en"),
             Head(page.Title, figures),
             Html.Of(
@@ -41,6 +44,26 @@ public static class PageWriter
                 Html.Of("div", ("id", "tip"), ("role", "tooltip"), ("hidden", "")),
                 Html.Of("div", ("id", "said"), ("role", "status"), ("class", "unseen")),
                 Html.Own("script", _script))));
+    }
+
+    /// <summary>While a page is too large, folded figures lose the notes on their cells, the longest first.</summary>
+    private static string WithinSize(XElement page)
+    {
+        var html = Html.Write(page);
+        foreach (var notes in page.Descendants("details").Elements("figure").Elements("script")
+            .OrderByDescending(notes => notes.Value.Length))
+        {
+            if (Encoding.UTF8.GetByteCount(html) <= MostBytes)
+            {
+                break;
+            }
+
+            notes.Parent!.Element("figcaption")!.AddFirst("For the numbers of its cells, open ");
+            notes.Remove();
+            html = Html.Write(page);
+        }
+
+        return html;
     }
 
     /// <summary>
@@ -90,7 +113,8 @@ public static class PageWriter
         versions.Count > 1 ? Choices("Versions", "checkbox", "version", versions.Select(version => (version.Name, version.Label, true))) : null,
         Choices("Theme", "radio", "theme", [("auto", "as the system", true), ("light", "light", false), ("dark", "dark", false)]));
 
-    private static XElement Choices(string legend, string type, string name, IEnumerable<(string Value, string Label, bool IsOn)> choices) => Html.Of(
+    internal static XElement Choices(
+        string legend, string type, string name, IEnumerable<(string Value, string Label, bool IsOn)> choices) => Html.Of(
         "fieldset",
         Html.Of("legend", legend),
         choices.Select(choice => Html.Of(
@@ -119,7 +143,7 @@ internal static class SectionWriter
 {
     internal static XElement Write(ReportSection section)
     {
-        IFigure[] shapes = [.. section.Figures.SelectMany(figure => figure.Shapes)];
+        IFigure[] shapes = [.. section.Figures.SelectMany(figure => figure.InPage)];
         var drawn = shapes.Zip(InParallel.Map(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
 
         // What is shown at once, and what is folded away.
@@ -151,88 +175,29 @@ internal static class SectionWriter
     private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn)
     {
         var grids = drawn[figure.Wide].Grids;
-        if (figure.Narrow is not null && drawn[figure.Narrow].Grids.Count != grids.Count)
+        if (figure is { Narrow: not null, IsFolded: false } && drawn[figure.Narrow].Grids.Count != grids.Count)
         {
             throw new InvalidOperationException($"Figure {figure.Wide.Name}: expected {grids.Count} grids in its layout for phones.");
         }
 
+        XElement[] Layouts(ReportFigure shown) => shown.Narrow is null || shown.IsFolded
+            ? [Layout("only", shown.Wide)]
+            : [Layout("wide", shown.Wide), Layout("narrow", shown.Narrow)];
+        XElement Layout(string style, IFigure shape) => Html.Of("div", ("class", style), Html.Svg(drawn[shape].Svg));
+        XElement[] Stepped() =>
+        [
+            Html.Of("div", ("class", "steps"), ("hidden", ""), PageWriter.Choices(
+                figure.StepsLabel, "radio", $"{figure.Wide.Name}-step",
+                [("all", "side by side", true), .. figure.Steps.Select(step => (step.Figure.Wide.Name, step.Label, false))])),
+            Html.Of("div", ("data-step", "all"), Layouts(figure)),
+            .. figure.Steps.Select(step => Html.Of("div", ("data-step", step.Figure.Wide.Name), ("hidden", ""), Layouts(step.Figure))),
+        ];
         var file = figure.Wide.Name + SvgWriter.Extension;
         return Html.Of(
-            "figure",
-            Html.Of("div", ("class", figure.Narrow is null ? "only" : "wide"), Html.Svg(drawn[figure.Wide].Svg)),
-            figure.Narrow is null ? null : Html.Of("div", ("class", "narrow"), Html.Svg(drawn[figure.Narrow].Svg)),
-            grids.Count == 0 ? null : Html.Data("cells", json => WriteGrids(grids, json)),
+            "figure", ("data-notes", figure.NotesFrom is { } other ? SvgWriter.PageIdOf(other) : null),
+            figure.Steps.Count == 0 ? Layouts(figure) : Stepped(),
+            grids.Count == 0 || figure.NotesFrom is not null ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json)),
             Html.Of("figcaption", ("class", "files"), Html.Of("a", file, ("href", file))));
-    }
-
-    /// <summary>
-    /// Writes the notes on the cells, row by row from below. 0 is a cell without a note. A serializer would first have to examine
-    /// the types, which takes longer than this.
-    /// </summary>
-    private static void WriteGrids(IReadOnlyList<CellGrid> grids, Utf8JsonWriter json)
-    {
-        json.WriteStartObject();
-        json.WriteStartArray("grids");
-        foreach (var grid in grids)
-        {
-            json.WriteStartObject();
-            json.WriteString("name", Html.Shown(grid.Name));
-            json.WriteString("none", Html.Shown(grid.NothingToTell));
-            WriteAxis("x", grid.X, json);
-            WriteAxis("y", grid.Y, json);
-            json.WriteStartArray("fields");
-            foreach (var field in grid.Fields)
-            {
-                json.WriteStartObject();
-                json.WriteString("label", Html.Shown(field.Label));
-                json.WriteString("before", field.Before);
-                json.WriteString("after", field.After);
-                json.WriteBoolean("typed", field.IsCommand);
-                json.WriteString("otherwise", field.Otherwise);
-                json.WriteEndObject();
-            }
-
-            json.WriteEndArray();
-            json.WriteStartArray("cells");
-            for (var cell = 0; cell < grid.X.CellCount * grid.Y.CellCount; cell++)
-            {
-                if (grid.ValuesAt(cell % grid.X.CellCount, cell / grid.X.CellCount) is { } values)
-                {
-                    WriteTexts(values, json);
-                }
-                else
-                {
-                    json.WriteNumberValue(0);
-                }
-            }
-
-            json.WriteEndArray();
-            json.WriteEndObject();
-        }
-
-        json.WriteEndArray();
-        json.WriteEndObject();
-    }
-
-    private static void WriteAxis(string name, Axis axis, Utf8JsonWriter json)
-    {
-        json.WriteStartObject(name);
-        json.WriteString("label", Html.Shown(axis.Label));
-        json.WriteBoolean("isChoice", axis.HasListedValues);
-        json.WritePropertyName("edges");
-        WriteTexts(Enumerable.Range(0, axis.CellCount + 1).Select(edge => NumberText.Value(axis.EdgeAt(edge), axis.Unit)), json);
-        json.WriteEndObject();
-    }
-
-    private static void WriteTexts(IEnumerable<string> texts, Utf8JsonWriter json)
-    {
-        json.WriteStartArray();
-        foreach (var text in texts)
-        {
-            json.WriteStringValue(Html.Shown(text));
-        }
-
-        json.WriteEndArray();
     }
 
     /// <summary>A figure as the page has it.</summary>

@@ -1,8 +1,8 @@
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// Where replicas catch up and where they are rebuilt, over two quantities at a time: one map for each version, with the
-/// boundary and the limits that follow from the settings.
+/// Where replicas catch up and where they are rebuilt, over two quantities at a time: one calm map for each version. The
+/// maps with the boundary and all limits that follow from the settings are folded.
 /// </summary>
 internal static class RegionSection
 {
@@ -32,8 +32,13 @@ internal static class RegionSection
         return section with
         {
             Heading = first?.Limits.Any(limit => limit.Number == 0 && limit.IsOn(first.Map.Map)) == true ? "Left of \"backlog = retention\" the WAL is still there" : section.Heading,
-            Guide = MapReadingGuide.Of(maps[0].Counts, first),
-            Figures = [.. drawn.Select((map, index) => MapFigures.Of(findings, map.Counts, map.Name) with { IsFolded = index > 0 })],
+            Guide = [.. MapReadingGuide.OfCalmMaps, .. MapReadingGuide.Of(maps[0].Counts, first)],
+            Figures =
+            [
+                .. MapFigures.CalmAndDetailed(findings, maps[0].Counts, maps[0].Name),
+                .. CalmMaps.ByRetention(findings) is { } byRetention ? [CalmMaps.FigureOf(byRetention)] : (ReportFigure[])[],
+                .. drawn.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name)),
+            ],
             Tables = BoundaryTables.Of(findings, maps.Select(map => map.Counts)),
         };
     }
@@ -110,42 +115,44 @@ internal static class BoundaryTables
     private sealed record Line(SweepMap Map, ProtocolVersion Version, IReadOnlyList<ComparedRow> Rows);
 }
 
-/// <summary>Makes the figure of a map: outcomes, the boundary with its interval, limits, and notes on the cells.</summary>
+/// <summary>Makes the figures of a map: outcomes, the boundary with its interval, limits, and notes on the cells.</summary>
 internal static class MapFigures
 {
-    /// <summary>So many maps fit beside each other.</summary>
-    private const int _fewVersions = 3;
+    /// <summary>The calm figure of a map, and the detailed one, which is folded. Both tell the same about a cell.</summary>
+    internal static ReportFigure[] CalmAndDetailed(SweepFindings findings, MapCounts map, string name)
+    {
+        var (calm, content) = (CalmMaps.Of(findings, map, name), ContentOf(findings, map, $"{name}-detail"));
+        calm = calm with { Maps = [.. calm.Maps.Select((one, panel) => one with { Texts = RegionWords.Texts(content, panel) })] };
+        var first = ReportFigure.Of(shape => new CalmFigure(calm, shape));
+        return [first, ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true, NotesFrom = first.Wide }];
+    }
 
-    /// <summary>The figure.</summary>
+    /// <summary>The detailed figure alone, folded.</summary>
     /// <param name="findings">The sweep.</param>
     /// <param name="map">The map.</param>
     /// <param name="name">Names the files.</param>
-    internal static ReportFigure Of(SweepFindings findings, MapCounts map, string name)
+    internal static ReportFigure Detailed(SweepFindings findings, MapCounts map, string name)
+    {
+        var content = ContentOf(findings, map, name);
+        return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true };
+    }
+
+    private static RegionFigureContent ContentOf(SweepFindings findings, MapCounts map, string name)
     {
         var boundary = findings.BoundaryOf(map);
         var shown = VersionsShown(findings);
         var summary = findings.Summary with { Protocols = [.. shown.Select(index => findings.Summary.Protocols[index])] };
         var curves = Curves([.. summary.Protocols.Select(line => line.Protocol)], map.Map, boundary?.Limits ?? []);
-        var content = new RegionFigureContent(name, "", Subtitle(findings), map.Kinds.Of(shown), summary, curves)
+        return new RegionFigureContent(name, "", Subtitle(findings), map.Kinds.Of(shown), summary, curves)
         {
             Bands = [.. boundary is null ? [] : shown.Select(index => boundary.Bands[index])],
             Compared = [.. boundary is null ? [] : shown.Select(index => boundary.Comparisons[index])],
             Notes = Notes(findings, map, shown),
         };
-        return ReportFigure.Of(shape => new RegionFigure(content, shape));
     }
 
-    /// <summary>
-    /// The versions that maps of outcomes show, by their indexes. Of more than three, those that may follow V2 or share
-    /// the older control path are left out: maps of differences show what they change.
-    /// </summary>
-    internal static IReadOnlyList<int> VersionsShown(SweepFindings findings)
-    {
-        var versions = findings.Config.Protocols;
-        List<int> all = [.. Enumerable.Range(0, versions.Count)];
-        List<int> shown = [.. all.Where(index => all.Count <= _fewVersions || versions[index].ComparedWith is null || !ProtocolVersion.All.Contains(versions[index]))];
-        return shown.Count > 0 ? shown : all;
-    }
+    /// <summary>The versions that maps of outcomes show, by their indexes.</summary>
+    internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => FineMaps.VersionsShown(findings.Config.Protocols);
 
     /// <summary>Whether a map has enough scenarios to be drawn.</summary>
     internal static bool HasTrials(MapCounts map, SweepSummary summary) =>
@@ -186,12 +193,26 @@ internal static class MapFigures
             var typical = findings.Typical.Of(map.Map).ScenarioOf(protocolIndex, xIndex, yIndex, map.Kinds.CellAt(protocolIndex, xIndex, yIndex).Dominant);
             return
             [
-                map.RecoveryS.Quantile(map.Cells.Of(protocolIndex, xIndex, yIndex), 500) is var medianS && double.IsNaN(medianS) ? "" : Recovery(medianS),
+                Recovery(map, protocolIndex, xIndex, yIndex),
                 map.Kinds.NeedlessRebuildsAt(protocolIndex, xIndex, yIndex) is var needless && needless == 0 ? "" : NumberText.Count(needless),
                 typical is { } scenario ? $"{scenario}" : "",
             ];
         });
 
-    private static string Recovery(double medianS) =>
-        medianS == 0 || double.IsInfinity(medianS) ? CellTimeText.Of(medianS) : $"{CellTimeText.Of(medianS)} (within {NumberText.Percent(CellTimes.RelativeError)})";
+    /// <summary>The median recovery time of a cell. A replica that never recovers is slower than any that does.</summary>
+    private static string Recovery(MapCounts map, int protocolIndex, int xIndex, int yIndex)
+    {
+        var (cell, fates) = (map.Cells.Of(protocolIndex, xIndex, yIndex), map.Kinds.CellAt(protocolIndex, xIndex, yIndex));
+        var recoveries = map.RecoveryS.CountIn(cell);
+        var untimed = Math.Min(fates.NotRecovered, fates.Total - recoveries);
+        var count = recoveries + untimed;
+        if (count == 0 || QuantileRanks.Nearest(count, 500) > count - fates.NotRecovered)
+        {
+            return count == 0 ? "" : KnobWords.Never;
+        }
+
+        var medianS = map.RecoveryS.Quantile([cell], 500, untimed);
+        return medianS == 0 || double.IsInfinity(medianS) ? CellTimeText.Of(medianS)
+            : $"{CellTimeText.Of(medianS)} (within {NumberText.Percent(CellTimes.RelativeError)})";
+    }
 }

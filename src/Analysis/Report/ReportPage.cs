@@ -77,6 +77,18 @@ public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
     /// <summary>Whether the page folds it away under "More".</summary>
     public bool IsFolded { get; init; }
 
+    /// <summary>Another figure of the section that has the same grids; the page has their notes once. Null if it has its own.</summary>
+    internal IFigure? NotesFrom { get; init; }
+
+    /// <summary>Figures that a control of the page shows in its place, one at a time. They have no files.</summary>
+    internal IReadOnlyList<ReportStep> Steps { get; init; } = [];
+
+    /// <summary>What changes from step to step.</summary>
+    internal string StepsLabel { get; init; } = "";
+
+    /// <summary>The layouts that the page has. A folded figure has only the wide one, which scrolls on a phone.</summary>
+    internal IEnumerable<IFigure> InPage => [.. IsFolded ? [Wide] : Shapes, .. Steps.SelectMany(step => step.Figure.Shapes)];
+
     /// <summary>A figure in both its shapes.</summary>
     /// <param name="inShape">Lays it out.</param>
     public static ReportFigure Of(Func<FigureShape, IFigure> inShape) => new(inShape(FigureShape.Wide), inShape(FigureShape.Narrow));
@@ -84,3 +96,8 @@ public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
     /// <summary>One or both of the two.</summary>
     public IEnumerable<IFigure> Shapes => Narrow is null ? [Wide] : [Wide, Narrow];
 }
+
+/// <summary>A step of a figure's control.</summary>
+/// <param name="Label">Its name on the control.</param>
+/// <param name="Figure">What it shows.</param>
+internal sealed record ReportStep(string Label, ReportFigure Figure);

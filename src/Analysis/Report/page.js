@@ -17,10 +17,18 @@
     return made;
   }
 
+  // A value as CellNotesWriter packs it.
+  function unpack(value, texts) {
+    const [, grouped, count, text] = /^(G?)([^.]*)\.?(.*)$/.exec(value);
+    const number = count ? parseInt(count, 36).toLocaleString("en-US", { useGrouping: grouped !== "" }) : "";
+    return number + (text ? texts[parseInt(text, 36)] : "");
+  }
+
   // The lines of a cell: the map's name, where the cell lies, and its values by field.
   function linesOf(grid, column, row) {
     const range = (axis, cell) => `${axis.label} ${axis.isChoice ? axis.edges[cell] : `${axis.edges[cell]} – ${axis.edges[cell + 1]}`}`;
-    const values = grid.cells[row * (grid.x.edges.length - 1) + column];
+    const packed = grid.cells[row * (grid.x.edges.length - 1) + column];
+    const values = packed === 0 ? null : packed.split(",").map(value => unpack(value, grid.texts));
     const told = (field, value) => value ? { ...field, value: field.before + value + field.after } : { ...field, value: field.otherwise, typed: false };
     const fields = values ? grid.fields.map((field, i) => told(field, values[i])).filter(field => field.value !== "") : [];
     // An axis of a single cell is there for the map's sake and tells nothing.
@@ -219,13 +227,21 @@
   }
 
   document.querySelectorAll("figure").forEach(figure => {
-    const data = figure.querySelector("script.cells");
-    const grids = data ? JSON.parse(data.textContent).grids : [];
-    figure.querySelectorAll(".grid").forEach(rect => follow(rect, grids[Number(rect.dataset.grid)]));
+    const owner = figure.dataset.notes ? document.getElementById(figure.dataset.notes).closest("figure") : figure;
+    const data = JSON.parse(owner.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
+    const grids = data.grids.map(grid => ({ ...grid, texts: data.texts }));
     if (grids.length > 0) {
+      figure.querySelectorAll(".grid").forEach(rect => follow(rect, grids[Number(rect.dataset.grid)]));
       // A picture has no parts that could be reached; a group has.
       figure.querySelectorAll("svg").forEach(svg => svg.setAttribute("role", "group"));
     }
+  });
+
+  // Radio buttons, so the arrow keys step through the figures.
+  document.querySelectorAll(".steps").forEach(control => {
+    const steps = control.parentElement.querySelectorAll("[data-step]");
+    control.addEventListener("change", event => steps.forEach(step => { step.hidden = step.dataset.step !== event.target.value; }));
+    control.hidden = false;
   });
 
   const boxes = [...document.querySelectorAll("input[name=version]")];

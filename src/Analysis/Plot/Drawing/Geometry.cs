@@ -62,6 +62,39 @@ internal static class Polyline
         return [.. kept];
     }
 
+    /// <summary>Leaves out the points without which the line moves by less than a distance (Douglas and Peucker, 1973).</summary>
+    internal static List<PointPx> Simplified(ReadOnlySpan<PointPx> line, double mostPx)
+    {
+        var isKept = new bool[line.Length];
+        var open = new Stack<(int From, int To)>(line.IsEmpty ? [] : [(0, line.Length - 1)]);
+        while (open.TryPop(out var part))
+        {
+            isKept[part.From] = isKept[part.To] = true;
+            var (farthest, farthestPx) = (-1, mostPx);
+            for (var at = part.From + 1; at < part.To; at++)
+            {
+                var offPx = Distance(line[at], Nearest(line[part.From], line[part.To], line[at]));
+                (farthest, farthestPx) = offPx > farthestPx ? (at, offPx) : (farthest, farthestPx);
+            }
+
+            if (farthest >= 0)
+            {
+                open.Push((part.From, farthest));
+                open.Push((farthest, part.To));
+            }
+        }
+
+        return [.. line.ToArray().Where((_, at) => isKept[at])];
+    }
+
+    /// <summary>The point of a segment that is nearest to another point.</summary>
+    private static PointPx Nearest(PointPx from, PointPx to, PointPx point)
+    {
+        var (x, y) = (to.X - from.X, to.Y - from.Y);
+        var along = from == to ? 0 : Math.Clamp((((point.X - from.X) * x) + ((point.Y - from.Y) * y)) / ((x * x) + (y * y)), 0, 1);
+        return new PointPx(from.X + (along * x), from.Y + (along * y));
+    }
+
     /// <summary>Adds points, so that neighbours are no further apart than a distance.</summary>
     internal static IEnumerable<PointPx> Spaced(IReadOnlyList<PointPx> line, double mostPx)
     {

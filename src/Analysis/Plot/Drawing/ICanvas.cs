@@ -36,6 +36,24 @@ public interface ICanvas
     internal void Outline(BoxPx box, string style) =>
         Line([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)], style);
 
+    /// <summary>Blocks of cells with one style.</summary>
+    internal void Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
+    {
+        foreach (var block in blocks)
+        {
+            Rectangle(block.BoxIn(area), style);
+        }
+    }
+
+    /// <summary>Diagonal stripes over boxes, which go on from box to box. A canvas without patterns fills half of each box.</summary>
+    internal void Stripes(IReadOnlyList<BoxPx> boxes, string style)
+    {
+        foreach (var box in boxes)
+        {
+            Area([new(box.X, box.Bottom), new(box.Right, box.Y), new(box.Right, box.Bottom)], style);
+        }
+    }
+
     /// <summary>A filled polygon.</summary>
     void Area(ReadOnlySpan<PointPx> points, string style);
 

@@ -6,9 +6,9 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="Y">Vertical axis, upwards.</param>
 internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
 {
-    internal double XOf(double value) => Box.X + (X.FractionOf(value) * Box.Width);
+    internal double XOf(double value) => Box.X + (X.DrawnAt(value) * Box.Width);
 
-    internal double YOf(double value) => Box.Bottom - (Y.FractionOf(value) * Box.Height);
+    internal double YOf(double value) => Box.Bottom - (Y.DrawnAt(value) * Box.Height);
 
     /// <summary>All cells by column and row, from the lowest row upwards.</summary>
     internal IEnumerable<(int X, int Y)> Cells => CellsOf(X.CellCount, Y.CellCount);

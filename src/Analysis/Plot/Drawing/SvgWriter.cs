@@ -81,9 +81,10 @@ public static class SvgWriter
         }
 
         WriteHatch(xml, hatchId);
-        var canvas = new SvgCanvas(xml, grids);
+        var canvas = new SvgCanvas(xml, grids, figure.Name);
         canvas.Rectangle(new BoxPx(0, 0, figure.WidthPx, figure.HeightPx), "ground");
         figure.Draw(canvas);
+        canvas.End();
         xml.WriteWhitespace("\n");
         xml.WriteEndElement();
         xml.WriteWhitespace("\n");
@@ -94,7 +95,7 @@ public static class SvgWriter
     /// </summary>
     internal static string PageRule(IFigure figure) => $"#{PageIdOf(figure)} .{Theme.NoDataStyle}{{fill:url(#{HatchIdOf(figure)})}}\n";
 
-    private static string PageIdOf(IFigure figure) => $"{figure.Name}-figure";
+    internal static string PageIdOf(IFigure figure) => $"{figure.Name}-figure";
 
     private static string HatchIdOf(IFigure figure) => $"{figure.Name}-hatch";
 
@@ -131,10 +132,20 @@ public static class SvgWriter
 /// <param name="grids">
 /// Collects the texts of cells for the script of a page; null for a file of its own, whose cells have tooltips.
 /// </param>
-internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : ICanvas
+/// <param name="name">The name of the figure, with which its ids begin.</param>
+internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null, string name = "figure") : ICanvas
 {
+    /// <summary>In a page, a line may be this far from its points. Nobody sees that, and it saves most of them.</summary>
+    private const double _pagePx = 0.1;
+
     private static readonly string[] _anchors = ["start", "middle", "end"];
     private static readonly string[] _decimals = [.. Enumerable.Range(0, 100).Select(hundredths => $".{hundredths / 10}{hundredths % 10}".TrimEnd('0', '.'))];
+
+    private readonly HashSet<string> _stripes = [];
+
+    /// <summary>In a page, lines of one style that follow each other are one path. These are not written yet.</summary>
+    private readonly StringBuilder _lines = new();
+    private string _linesStyle = "";
 
     public bool TellsOfGrids => grids is not null;
 
@@ -148,7 +159,55 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         }
     }
 
-    public void EndGroup() => xml.WriteEndElement();
+    public void EndGroup()
+    {
+        EndLines();
+        xml.WriteEndElement();
+    }
+
+    void ICanvas.Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
+    {
+        // The path counts in cells, which takes fewer digits than pixels.
+        var (box, invariant) = (area.Box, CultureInfo.InvariantCulture);
+        var scale = string.Create(invariant, $"{box.Width / area.X.CellCount:0.####} {-box.Height / area.Y.CellCount:0.####}");
+        Start("path");
+        xml.WriteAttributeString("class", style);
+        xml.WriteAttributeString("shape-rendering", "crispEdges");
+        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
+        xml.WriteAttributeString("d", string.Concat(blocks.Select(block =>
+            string.Create(invariant, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
+        xml.WriteEndElement();
+    }
+
+    void ICanvas.Stripes(IReadOnlyList<BoxPx> boxes, string style)
+    {
+        var id = $"{name}-stripes-{style}";
+        Start("path");
+        xml.WriteAttributeString("fill", $"url(#{id})");
+        xml.WriteAttributeString("d", string.Concat(boxes.Select(box =>
+            $"M{Number(box.X)} {Number(box.Y)}H{Number(box.Right)}V{Number(box.Bottom)}H{Number(box.X)}z")));
+        xml.WriteEndElement();
+        _stripes.Add(style);
+    }
+
+    /// <summary>Writes the last lines, and the patterns of stripes. A pattern inside a hidden panel would fail.</summary>
+    internal void End()
+    {
+        EndLines();
+        foreach (var style in _stripes.Order(StringComparer.Ordinal))
+        {
+            Start("pattern");
+            xml.WriteAttributeString("id", $"{name}-stripes-{style}");
+            xml.WriteAttributeString("width", "14");
+            xml.WriteAttributeString("height", "14");
+            xml.WriteAttributeString("patternUnits", "userSpaceOnUse");
+            xml.WriteStartElement("path");
+            xml.WriteAttributeString("class", style);
+            xml.WriteAttributeString("d", "M0 0H7L0 7zM14 0V7L7 14H0z");
+            xml.WriteEndElement();
+            xml.WriteEndElement();
+        }
+    }
 
     public void Rectangle(BoxPx box, string style, string? tooltip = null)
     {
@@ -223,9 +282,21 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     private void Path(ReadOnlySpan<PointPx> points, string style, bool isClosed, string? tooltip = null)
     {
         var path = new StringBuilder();
-        foreach (PointPx point in points)
+        foreach (PointPx point in grids is null ? points : [.. Polyline.Simplified(points, _pagePx)])
         {
             path.Append(path.Length == 0 ? 'M' : 'L').Append(Number(point.X)).Append(' ').Append(Number(point.Y));
+        }
+
+        if (grids is not null && !isClosed && string.IsNullOrEmpty(tooltip))
+        {
+            if (style != _linesStyle)
+            {
+                EndLines();
+            }
+
+            _linesStyle = style;
+            _lines.Append(path);
+            return;
         }
 
         Start("path");
@@ -233,6 +304,19 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         xml.WriteAttributeString("d", path.Append(isClosed ? "Z" : "").ToString());
         WriteTooltip(tooltip);
         xml.WriteEndElement();
+    }
+
+    private void EndLines()
+    {
+        if (_lines.Length > 0)
+        {
+            var path = _lines.ToString();
+            _lines.Clear();
+            Start("path");
+            xml.WriteAttributeString("class", _linesStyle);
+            xml.WriteAttributeString("d", path);
+            xml.WriteEndElement();
+        }
     }
 
     private void WriteTooltip(string? tooltip)
@@ -255,6 +339,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
     private void Start(string element)
     {
+        EndLines();
         xml.WriteWhitespace("\n");
         xml.WriteStartElement(element);
     }

@@ -71,7 +71,7 @@ public static class Ticks
 
     private static Tick TickAt(Axis axis, double value, string label, double lengthPx, double sizePx, bool isVertical)
     {
-        double atPx = Math.Clamp(axis.FractionOf(value), 0, 1) * lengthPx;
+        double atPx = Math.Clamp(axis.DrawnAt(value), 0, 1) * lengthPx;
         double shiftPx = isVertical ? 0 : Math.Max(0, (0.5 * DisplayText.WidthPx(label, sizePx)) - _overhangPx);
         double labelAtPx = 2 * shiftPx < lengthPx ? Math.Clamp(atPx, shiftPx, lengthPx - shiftPx) : atPx;
         return new Tick(value, label, atPx, labelAtPx);

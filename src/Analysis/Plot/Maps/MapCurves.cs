@@ -40,7 +40,7 @@ internal sealed class MapCurves
         _curves = [.. curves.Select(curve => (curve, area.Clip(curve.Points)))];
         _points = [.. _curves.Select(curve => curve.Parts.SelectMany(part => Polyline.Spaced(part, _spacingPx)).ToList())];
         BoxPx[] covered = [.. bars, .. flags];
-        foreach (var (index, curve) in curves.Index())
+        foreach (var (index, curve) in curves.Index().Where(curve => curve.Item.Label.Length > 0))
         {
             string[] whole = [curve.Label], halves = Halves(curve.Label);
             (string[] Text, BoxPx[] Avoided, double BesidePx, double ClearPx)[] tries =

@@ -197,7 +197,12 @@ internal static class MapPanels
         var tooltips = canvas.TellsOfGrids ? null : tooltipOf;
         canvas.BeginGroup("cells");
         canvas.Rectangle(area.Box, Theme.NoDataStyle);
-        for (var y = area.Y.CellCount - 1; y >= 0; y--)
+        foreach (var (style, blocks) in canvas.TellsOfGrids ? CellBlock.Of(area, styleOf) : [])
+        {
+            canvas.Blocks(area, blocks, style);
+        }
+
+        for (var y = area.Y.CellCount - 1; y >= 0 && !canvas.TellsOfGrids; y--)
         {
             for (int x = 0, length; x < area.X.CellCount; x += length)
             {

@@ -1,7 +1,7 @@
-namespace WalSweep.Tests.Slides;
+namespace WalSweep.Tests.Maps;
 
-/// <summary>The areas of the slide's map, from counts that are easy to see through.</summary>
-public sealed class OutcomeCellsTests
+/// <summary>The regions of calm maps, from counts that are easy to see through.</summary>
+public sealed class MapRegionsTests
 {
     [Fact]
     public void A_cell_looks_like_most_of_its_neighbourhood()
@@ -25,19 +25,38 @@ public sealed class OutcomeCellsTests
         Assert.Null(looks[4, 2]);
     }
 
-    private static OutcomeLook?[,] LooksOf(Func<int, int, (int CaughtUp, int Rebuilt)> countsOf)
+    [Fact]
+    public void A_seam_and_a_speck_are_no_regions()
     {
-        var axis = new Axis("a", "a", AxisUnit.None, AxisScale.Linear, 0, 5, 5);
+        // The shares change slowly, and are equal in column 8.
+        var looks = LooksOf((x, _) => (20 * (16 - x), 20 * x), 16);
+        Assert.All(looks.Cast<OutcomeLook?>(), look => Assert.Null(look!.Value.Second));
+        Assert.Equal((Fate.CaughtUp, Fate.RebuiltByDecision), (looks[7, 0]!.Value.First, looks[9, 0]!.Value.First));
+
+        looks = LooksOf((x, y) => x is > 4 and < 8 && y is > 4 and < 8 ? (0, 20) : (20, 0), 16);
+        Assert.All(looks.Cast<OutcomeLook?>(), look => Assert.Equal(new OutcomeLook(Fate.CaughtUp, null), look));
+    }
+
+    [Fact]
+    public void A_large_sweep_does_not_turn_a_narrow_lead_into_a_region()
+    {
+        Assert.Equal(new OutcomeLook(Fate.CaughtUp, Fate.RebuiltByDecision), LooksOf((_, _) => (4800, 5200))[2, 2]);
+        Assert.Equal(new OutcomeLook(Fate.RebuiltByDecision, null), LooksOf((_, _) => (4000, 6000))[2, 2]);
+    }
+
+    private static OutcomeLook?[,] LooksOf(Func<int, int, (int CaughtUp, int Rebuilt)> countsOf, int size = 5)
+    {
+        var axis = new Axis("a", "a", AxisUnit.None, AxisScale.Linear, 0, size, size);
         var kinds = new CellKinds(axis, axis, 1);
-        for (var x = 0; x < 5; x++)
+        for (var x = 0; x < size; x++)
         {
-            for (var y = 0; y < 5; y++)
+            for (var y = 0; y < size; y++)
             {
                 var (caughtUp, rebuilt) = countsOf(x, y);
                 kinds.Add([.. Enumerable.Repeat(kinds.Cells.Of(0, x, y), caughtUp + rebuilt)], [.. Enumerable.Repeat((byte)Fate.CaughtUp, caughtUp), .. Enumerable.Repeat((byte)Fate.RebuiltByDecision, rebuilt)]);
             }
         }
 
-        return new OutcomeCells(kinds, 0).Looks;
+        return MapRegions.Of(kinds, 0).Looks;
     }
 }

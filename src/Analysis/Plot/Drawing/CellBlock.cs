@@ -1,0 +1,57 @@
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>A rectangle of cells that look alike. Drawing these instead of single cells keeps figures small.</summary>
+/// <param name="Column">Its first column.</param>
+/// <param name="Row">Its lowest row.</param>
+/// <param name="Columns">How wide it is.</param>
+/// <param name="Rows">How high it is.</param>
+internal readonly record struct CellBlock(int Column, int Row, int Columns, int Rows)
+{
+    /// <summary>Covers the cells of each style with blocks. A cell whose style is null is in none.</summary>
+    internal static IEnumerable<(string Style, List<CellBlock> Blocks)> Of(PlotArea area, Func<int, int, string?> styleOf)
+    {
+        var styles = new SortedDictionary<string, List<CellBlock>>(StringComparer.Ordinal);
+        for (var y = 0; y < area.Y.CellCount; y++)
+        {
+            for (int x = 0, length; x < area.X.CellCount; x += length)
+            {
+                var style = styleOf(x, y);
+                length = 1;
+                while (x + length < area.X.CellCount && styleOf(x + length, y) == style)
+                {
+                    length++;
+                }
+
+                if (style is not null)
+                {
+                    styles.TryAdd(style, []);
+                    new CellBlock(x, y, length, 1).AddTo(styles[style]);
+                }
+            }
+        }
+
+        return styles.Select(style => (style.Key, style.Value));
+    }
+
+    internal BoxPx BoxIn(PlotArea area)
+    {
+        var top = area.CellBox(Column, Row + Rows - 1, Columns);
+        return top with { Height = Rows * top.Height };
+    }
+
+    /// <summary>Makes the block right below it higher, if that is as wide.</summary>
+    private void AddTo(List<CellBlock> blocks)
+    {
+        var run = this;
+        var below = blocks.FindLastIndex(block =>
+            (block.Column, block.Columns, block.Row + block.Rows) == (run.Column, run.Columns, run.Row));
+        if (below < 0)
+        {
+            blocks.Add(run);
+        }
+        else
+        {
+            blocks[below] = blocks[below] with { Rows = blocks[below].Rows + 1 };
+        }
+    }
+}
