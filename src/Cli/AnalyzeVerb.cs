@@ -6,7 +6,11 @@ namespace WalSweep.Cli;
 internal sealed class AnalyzeVerb : Verb
 {
     /// <summary>The order of the tables. It does not follow the page, because programs may read the output by position.</summary>
-    private static readonly string[] _sections = ["regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "knobs", "ablations", "reproduce"];
+    private static readonly string[] _sections =
+    [
+        "regions", "summary", "plane", "pairs", "recovery-times", "causes", "safety", "costs", "knobs", "ablations", "reproduce",
+        "v2-boundaries",
+    ];
 
     /// <summary>The first is the default.</summary>
     private static readonly Format[] _formats =

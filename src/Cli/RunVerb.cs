@@ -73,6 +73,9 @@ internal sealed class RunVerb : Verb
         OtherSweepException { IsOtherVersion: true } => "Choose another folder with --out, or add scenarios to this one with the version that wrote it.",
         OtherSweepException { Changes: [var change] } when change.StartsWith("count was ", StringComparison.Ordinal) =>
             "Repeat the --count that it was run with, or choose another folder with --out.",
+        OtherSweepException { Folder: { } root } =>
+            $"To go on with the sweep that is there: {StoredSweep.ResumeCommandOf(new ResultsLayout(root))}\n"
+            + "Choose another folder with --out, or delete this one if you no longer need its rows.",
         ResultsFolderException { Problem: FolderProblem.OtherSweep } =>
             "Choose another folder with --out, or delete this one if you no longer need its rows.",
         ResultsFolderException { Problem: FolderProblem.InUse } => "Wait until it ends, or choose another folder with --out.",
@@ -238,12 +241,31 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         {
             return Open();
         }
-        catch (OtherSweepException refusal) when (refusal.IsOtherVersion || RunRecord.LastProgramVersion(new ResultsLayout(root)) is { } version && version != HostFacts.ProgramVersion)
+        catch (OtherSweepException refusal) when (refusal.IsOtherVersion || IsLeftByEarlierVersion())
         {
             RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
             streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {SweepFolder.SetAside(root)}.");
             return Open();
         }
+    }
+
+    /// <summary>An unfinished sweep that this program can resume stays in place: its owner probably wants to go on with it.</summary>
+    private bool IsLeftByEarlierVersion()
+    {
+        var layout = new ResultsLayout(root);
+        bool IsResumable()
+        {
+            try
+            {
+                return StoredSweep.Find(layout) is { Config.ModelVersion: Simulation.ModelVersion, Audit.IsComplete: false };
+            }
+            catch (ResultsFolderException)
+            {
+                return false;
+            }
+        }
+
+        return RunRecord.LastProgramVersion(layout) is { } version && version != HostFacts.ProgramVersion && !IsResumable();
     }
 
     private void RequireRoom(FolderAudit audit)
@@ -300,6 +322,11 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
 
         streams.Warn(config.Warnings);
+        foreach (string warning in UnworkableClusters.Warnings(config))
+        {
+            streams.Say($"warning: {warning}");
+        }
+
         return config;
     }
 

@@ -100,7 +100,10 @@ internal static class SummaryTable
     /// <param name="totals">The report's table; its first column names the versions.</param>
     /// <param name="streams">Where it is printed.</param>
     public static void Write(ReportTable totals, Streams streams) =>
-        VersionTable.Write([.. totals.Rows.Select(version => version.Cells[0].Text)], [.. totals.Columns.Index().Skip(1).Where(column => column.Item.Heading is not null).Select(column => Line(totals, column.Index))], streams);
+        VersionTable.Write(
+            [.. totals.Rows.Select(version => version.Cells[0].Text)],
+            [.. totals.ShownColumns().Skip(1).Select(column => Line(totals, column))],
+            streams);
 
     private static VersionLine Line(ReportTable totals, int index)
     {

@@ -63,7 +63,7 @@ internal static class ScenarioWarnings
     }
 
     /// <summary>If so, the replica can catch up at any rate, because clients wait for it.</summary>
-    private static bool OneOutageBlocksWrites(in ScenarioParameters p) =>
+    internal static bool OneOutageBlocksWrites(in ScenarioParameters p) =>
         p.Durability == Durability.SyncAll || (p.Durability == Durability.SyncQuorum && p.Replicas == 1);
 
     private static string Size(double bytes) => FormattableString.Invariant(

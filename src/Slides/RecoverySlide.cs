@@ -15,7 +15,7 @@ internal static class RecoverySlide
         List<(RecoveryCurve Curve, int Version)> drawn =
         [
             .. from version in MapFigures.VersionsShown(findings).Take(_mostVersions)
-               let curve = new RecoveryCurve(findings.Config.Protocols[version], findings.Counts.TotalsOf(version).RecoveryS)
+               let curve = RecoveryCurve.Of(findings.Config.Protocols[version], findings.Counts.TotalsOf(version))
                where curve.Times.Points.Count > 0
                select (curve, version),
         ];
@@ -27,7 +27,11 @@ internal static class RecoverySlide
         return Slide.Draw(Title(findings, [.. drawn.Select(version => version.Curve)]), MapFigures.Subtitle(findings), (canvas, box) =>
         {
             // The slowest stands at the top, as its curve does.
-            CurveName[] names = [.. drawn.OrderByDescending(version => version.Curve.RecoveryS.Quantile(990)).Select((version, place) => new CurveName(version.Curve.Protocol.Label, $"99 % in {Time(version.Curve, 990)}", version.Version, place))];
+            CurveName[] names =
+            [
+                .. drawn.OrderByDescending(version => (SlowestS(version.Curve), version.Curve.All.NotRecovered))
+                    .Select((version, place) => new CurveName(version.Curve.Protocol.Label, Slowest(version.Curve), version.Version, place)),
+            ];
             var area = new PixelRect(box.Left + _yAxisPx, box.Right - CurveNames.WidthPx(names), box.Bottom - _xAxisPx, box.Top);
 
             // Above 100 % there is room for the line itself.
@@ -36,7 +40,8 @@ internal static class RecoverySlide
             SlidePlot.SetTicks(plot.Plot.Axes.Left, Ticks.Choose(share, area.Height, SlideTheme.TextSizePx, isVertical: true).Select(tick => (tick.AtPx / area.Height, tick.Label.Length == 0 ? "" : NumberText.ExactPercent(tick.Value))));
             foreach (var (curve, version) in drawn)
             {
-                plot.Line(curve.Times.Points.Select(point => plot.At(point.At, point.Share)), SlideTheme.ColourOf(version), SlideTheme.CurvePx, SlideTheme.DashesOf(version));
+                var line = curve.PointsUpTo(time.Max).Select(point => plot.At(point.At, point.Share));
+                plot.Line(line, SlideTheme.ColourOf(version), SlideTheme.CurvePx, SlideTheme.DashesOf(version));
             }
 
             plot.Draw(canvas);
@@ -50,8 +55,13 @@ internal static class RecoverySlide
         var inHeading = VersionsOpening.VersionsInHeading(findings);
         var newest = curves.Find(curve => curve.Protocol == inHeading[0].Protocol) ?? curves[^1];
         return VersionsOpening.Sooner(findings, inHeading, inHeading[0].Protocol.Label) is { Length: > 0 } sooner ? sooner
-            : $"Under {newest.Protocol.Label} half of the recoveries end within {Time(newest, 500)}, 99 % within {Time(newest, 990)}";
+            : double.IsFinite(SlowestS(newest))
+            ? $"Under {newest.Protocol.Label} half of the recoveries end within {newest.TimeOf(500)}, 99 % within {newest.TimeOf(990)}"
+            : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";
     }
 
-    private static string Time(RecoveryCurve curve, int perMille) => NumberText.Duration(curve.RecoveryS.Quantile(perMille));
+    private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
+
+    private static string Slowest(RecoveryCurve curve) =>
+        double.IsFinite(SlowestS(curve)) ? $"99 % in {curve.TimeOf(990)}" : $"{curve.NeverShare} never";
 }

@@ -6,9 +6,12 @@ internal static class ReportSlides
     /// <summary>The slides, each with a name for its file.</summary>
     private static readonly (string Name, Func<SweepFindings, byte[]?> Draw)[] _all =
     [
+        .. Enum.GetValues<BoundaryKind>().Select(kind => (BoundarySlide.FileOf(kind), BoundaryDrawer(kind))),
         ("slide-regions.png", RegionSlide.Draw), ("slide-recovery.png", RecoverySlide.Draw), ("slide-knobs.png", KnobSlide.Draw),
         ("slide-retention.png", RegionSlide.DrawByRetention),
     ];
+
+    private static Func<SweepFindings, byte[]?> BoundaryDrawer(BoundaryKind kind) => findings => BoundarySlide.Draw(findings, kind);
 
     /// <summary>Draws those that the sweep has data for, side by side on the processors.</summary>
     /// <param name="report">The report.</param>

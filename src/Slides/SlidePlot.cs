@@ -158,7 +158,9 @@ internal static class CurveNames
         {
             var top = Math.Max(free, Math.Min(name.AtPx - (_stepPx / 2), plot.Bottom - needed));
             var middle = top + (_stepPx / 2);
-            new LineStyle(SlideTheme.CurvePx, SlideTheme.ColourOf(name.Version), SlideTheme.DashesOf(name.Version)).Render(canvas, new PixelLine(plot.Right + _gapPx, middle, plot.Right + _gapPx + _samplePx, middle), paint);
+            var dashes = name.IsSolid ? LinePattern.Solid : SlideTheme.DashesOf(name.Version);
+            new LineStyle(SlideTheme.CurvePx, SlideTheme.ColourOf(name.Version), dashes)
+                .Render(canvas, new PixelLine(plot.Right + _gapPx, middle, plot.Right + _gapPx + _samplePx, middle), paint);
             var left = plot.Right + (2 * _gapPx) + _samplePx;
             TextOf(name).Draw(canvas, Shown(name), left, middle + (0.36f * SlideTheme.HeadingSizePx));
             DetailOf(name).Draw(canvas, name.Detail, left, middle + (0.36f * SlideTheme.HeadingSizePx) + _detailStepPx);
@@ -181,4 +183,8 @@ internal static class CurveNames
 /// <param name="Detail">A few words below it; may be empty.</param>
 /// <param name="Version">The index that gives the curve its look.</param>
 /// <param name="AtPx">Where the curve ends.</param>
-internal readonly record struct CurveName(string Name, string Detail, int Version, float AtPx);
+internal readonly record struct CurveName(string Name, string Detail, int Version, float AtPx)
+{
+    /// <summary>Whether the curve is drawn without its version's dashes.</summary>
+    internal bool IsSolid { get; init; }
+}

@@ -31,7 +31,7 @@ public sealed class PngPicturesTests : IDisposable
         Run(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(all[4..], Pictures);
+        Assert.Equal(["slide-boundary-retention.png", .. all[4..]], Pictures);
 
         Run(ExitCode.Done, "report", "--no-slides", _folder["out"]);
         Assert.Empty(Pictures);

@@ -23,7 +23,6 @@ public sealed class SummaryTableTests
         not recovered                                5.0 %     5.0 %       0 %
         every step by a rule                          10 %      75 %     100 %
         rebuilt although catching up was faster       45 %     0.2 %       0 %
-        recoveries                                 190,000   190,000         0
         recovery, median                          6.87 min    412 ms         –
         recovery, p99                               1.03 h   1.5 min         –
         recovery, longest                           1.94 h    1.94 h         –
@@ -43,7 +42,6 @@ public sealed class SummaryTableTests
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0
             entries leaked                                   18         0         0
-            recoveries                                  190,000   190,000         0
             recovery, median                           6.87 min    412 ms         –
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: unsafely),

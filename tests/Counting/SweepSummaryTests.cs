@@ -22,7 +22,10 @@ public sealed class SweepSummaryTests
         });
         Assert.Equal(
             "protocol,trials,caught_up,rebuilt_by_decision,rebuilt_by_accident,not_recovered,explicit,needless_rebuilds,with_losses,lost_entries,with_leaks,leaked_entries,recoveries,recovery_s_median,recovery_s_p99,recovery_s_max"
-            + "\nv1,3,1,0,1,1,1,1,2,77,1,3,2,0.251953125,1234.5,1234.5\nv2,3,0,0,0,3,3,0,0,0,0,0,0,,,\n", csv);
+            + ",recovery_or_never_s_median,recovery_or_never_s_p99,recovery_or_never_s_max,not_recovered_no_primary"
+            + ",not_recovered_slow_replay,not_recovered_copy_too_long,not_recovered_later_recovery,not_recovered_given_up"
+            + ",not_recovered_out_of_time\nv1,3,1,0,1,1,1,1,2,77,1,3,2,0.251953125,1234.5,1234.5,1234.5,inf,inf,,,,,,"
+            + "\nv2,3,0,0,0,3,3,0,0,0,0,0,0,,,,inf,inf,inf,,,,,,\n", csv);
         Assert.Equal(1.0 / 3, summary.Protocols[0].ShareOf(Fate.NotRecovered));
     }
 

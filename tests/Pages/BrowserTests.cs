@@ -95,7 +95,7 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
             var before = await Places(opened);
             await opened.Page.UncheckAsync("input[value=v1]");
             Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=regions]:not([id*=detail]) g.panel"));
-            Assert.Equal(_versions[1..], await Shown(opened, "svg:visible g.version"));
+            Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=recovery]:visible g.version"));
             Assert.Equal(["v1_5 v2"], await Shown(opened, "svg[id^=differences]:visible g.panel"));
             Assert.Equal(["v1_5 v2"], (await Shown(opened, "svg[id^=pair-times]:visible g.pair")).Distinct());
             Assert.Equal(_versions[1..], await Shown(opened, "#summary thead th"));
@@ -155,7 +155,8 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                widthPx <= 600 ? ["regions-narrow-figure", "differences-narrow-figure", "pair-times-narrow-figure", "recovery-narrow-figure"] : ["regions-figure", "differences-figure", "pair-times-figure", "recovery-figure"],
+                ((string[])["regions", "v2-boundaries", "differences", "pair-times", "recovery"])
+                    .Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 
             // Nor does what is told of a cell at the edge reach beyond it.

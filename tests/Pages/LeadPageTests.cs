@@ -21,9 +21,9 @@ public sealed class LeadPageTests
         var table = new StringBuilder($"| sweep | {string.Join(" | ", _pairs.Select(pair => pair.Heading))} |\n|---|{string.Concat(_pairs.Select(_ => "---:|"))}\n");
         foreach (string name in (string[])["quickstart", "extremes", "failover"])
         {
-            double[] leadsS = LeadsS(name);
-            Assert.All(leadsS, leadS => Assert.True(leadS > 0, $"{name}: {leadS} s"));
-            table.Append(CultureInfo.InvariantCulture, $"| `{name}` | {string.Join(" | ", leadsS.Select(NumberText.Duration))} |\n");
+            var leads = Leads(name);
+            Assert.All(leads, lead => Assert.True(lead.MeanS > 0, $"{name}: {lead.MeanS} s"));
+            table.Append(CultureInfo.InvariantCulture, $"| `{name}` | {string.Join(" | ", leads.Select(lead => lead.Text))} |\n");
         }
 
         string manual = Golden.Read(Manual);
@@ -31,26 +31,36 @@ public sealed class LeadPageTests
         Golden.Check(Manual, $"{manual[..begin]}\n{table}\n{manual[manual.IndexOf(End, begin, StringComparison.Ordinal)..]}");
     }
 
-    /// <summary>For each pair, how much sooner the first recovery ends under the version, in seconds.</summary>
-    private static double[] LeadsS(string name)
+    /// <summary>For each pair, how much sooner the first recovery ends under the version, and how often.</summary>
+    private static (double MeanS, string Text)[] Leads(string name)
     {
         var source = ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();
-        var sums = new (double SumS, int Count)[_pairs.Length];
+        var sums = new (double SumS, int Count, int Sooner, int Later)[_pairs.Length];
         for (var index = 0; index < Scenarios; index++)
         {
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
             foreach (var (pair, (_, version, other)) in _pairs.Index())
             {
-                double soonerS = RecoveryS(other) - RecoveryS(version);
-                sums[pair] = double.IsNaN(soonerS) ? sums[pair] : (sums[pair].SumS + soonerS, sums[pair].Count + 1);
+                double soonerS = OrNever(RecoveryS(other)) - OrNever(RecoveryS(version));
+                ref var sum = ref sums[pair];
+                (sum.SumS, sum.Count) = double.IsFinite(soonerS) ? (sum.SumS + soonerS, sum.Count + 1) : (sum.SumS, sum.Count);
+                (sum.Sooner, sum.Later) = (sum.Sooner + (soonerS > 1e-6 ? 1 : 0), sum.Later + (soonerS < -1e-6 ? 1 : 0));
             }
 
             double RecoveryS(ProtocolVersion version) => Simulation.Run(version, new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state).RecoveryS;
         }
 
-        return [.. sums.Select(sum => sum.SumS / sum.Count)];
+        static double OrNever(double timeS) => double.IsNaN(timeS) ? double.PositiveInfinity : timeS;
+        static string Share(int count) => NumberText.Percent((double)count / Scenarios);
+        return
+        [
+            .. from sum in sums
+               let meanS = sum.SumS / sum.Count
+               let leftOut = sum.Count < Scenarios ? $", leaving out {Share(Scenarios - sum.Count)}" : ""
+               select (meanS, $"{NumberText.Duration(meanS)}{leftOut}; sooner in {Share(sum.Sooner)}, later in {Share(sum.Later)}"),
+        ];
     }
 }

@@ -24,8 +24,8 @@ public sealed class OpeningTests
     }
 
     [Theory]
-    [InlineData(5, 29.4, " On average it recovers 24\u00a0s sooner than V1.5.", "24\u00a0s later")]
-    [InlineData(29.4, 5, " On average it recovers 24\u00a0s later than V1.5.", "24\u00a0s sooner")]
+    [InlineData(5, 29.4, " It recovers sooner than V1.5 in 100\u00a0% of the scenarios, and later in 0\u00a0%.", "24.4\u00a0s later")]
+    [InlineData(29.4, 5, " It recovers sooner than V1.5 in 0\u00a0% of the scenarios, and later in 100\u00a0%.", "24.4\u00a0s sooner")]
     [InlineData(5, 5, " It recovers as fast as V1.5.", "equal")]
     public void The_heading_compares_recovery_with_the_version_before(double newestS, double otherS, string words, string cell)
     {
@@ -37,19 +37,21 @@ public sealed class OpeningTests
 
     /// <summary>V2 leads by 24 s as configured. The heading has the lead on V1.5's control path too, and the table both, but no column for that version.</summary>
     [Theory]
-    [InlineData(27.9, "but only 1.1\u00a0s with", "1.1\u00a0s later")]
-    [InlineData(15, "and 14\u00a0s sooner with", "14\u00a0s later")]
-    [InlineData(30, "and 1\u00a0s later with", "1\u00a0s sooner")]
-    [InlineData(29, "but not clearly with", "equal")]
-    public void The_lead_of_V2_is_told_with_one_control_path_too(double onSharedS, string words, string cell)
+    [InlineData(27.9, "and in 100", "1.1\u00a0s later", "1.1\u00a0s sooner")]
+    [InlineData(15, "and in 100", "14\u00a0s later", "14\u00a0s sooner")]
+    [InlineData(30, "but in only 0", "1\u00a0s sooner", "1\u00a0s later")]
+    [InlineData(29, "but in only 0", "equal", null)]
+    public void The_lead_of_V2_is_told_with_one_control_path_too(double onSharedS, string words, string cell, string? mean)
     {
         var times = new[] { 60, 29, 5, onSharedS };
         var opening = Opening.Of(Findings(["v1", "v1_5", "v2", "v2_shared_control"], Enumerable.Range(0, 200).SelectMany(_ => times.Select(timeS => _caughtUp with { RecoveryS = timeS }))));
-        Assert.Equal($"V2 always catches up. On average it recovers 24\u00a0s sooner than V1.5, {words} V1.5's control plane.", opening.Heading);
+        Assert.Equal(
+            $"V2 always catches up. It recovers sooner than V1.5 in 100\u00a0% of the scenarios, {words}\u00a0% with V1.5's control plane.",
+            opening.Heading);
         Assert.Equal(["V1", "V1.5", "V2"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
         Assert.Equal(("55\u00a0s later", "24\u00a0s later", ""), Texts(opening, "later_s"));
         Assert.Equal(("", cell, ""), Texts(opening, "later_on_shared_control_s"));
-        Assert.Empty(opening.Findings);
+        Assert.Equal(mean is null ? [] : [$"{mean}."], opening.Findings.Select(finding => finding.Split("On average it is ")[1]));
     }
 
     /// <summary>Where the sweep cannot tell, and only where V2 leads at all.</summary>
@@ -70,9 +72,14 @@ public sealed class OpeningTests
         var rows = Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 100 }, _caughtUp with { RecoveryS = 70 }]).ToList();
         var opening = Opening.Of(Findings(["v2", "v2_1"], rows));
         Assert.Equal("V2 never rebuilds by accident.", opening.Heading);
-        Assert.Contains("V2.1 copies the volume only where that looks faster, or where the WAL is gone. On average it recovers 30\u00a0s sooner than V2.", opening.Findings);
+        Assert.Contains(
+            "V2.1 copies the volume only where that looks faster, or where the WAL is gone. "
+                + "It recovers sooner than V2 in 100\u00a0% of the scenarios, and later in 0\u00a0%. On average it is 30\u00a0s sooner.",
+            opening.Findings);
         Assert.Equal("30\u00a0s sooner", Cell(opening, "v2_1", "later_s").Text);
-        Assert.Equal("V2.1 always catches up. On average it recovers 30\u00a0s sooner than V1.5.", Opening.Of(Findings(["v1_5", "v2_1"], rows)).Heading);
+        Assert.Equal(
+            "V2.1 always catches up. It recovers sooner than V1.5 in 100\u00a0% of the scenarios, and later in 0\u00a0%.",
+            Opening.Of(Findings(["v1_5", "v2_1"], rows)).Heading);
     }
 
     /// <summary>Times that vary by far more than they differ say nothing about which version is faster, nor that they are equally fast.</summary>
@@ -89,8 +96,11 @@ public sealed class OpeningTests
     {
         var rows = Enumerable.Range(0, 400).SelectMany(index => (RegionRow[])[_caughtUp with { RecoveryS = 29 }, index < 200 ? _stalled : _caughtUp]);
         var opening = Opening.Of(Findings(["v1_5", "v2"], rows));
-        Assert.Equal("V2 does not recover in 50\u00a0% of the scenarios. Where both recover, it does so 24\u00a0s sooner than V1.5 on average.", opening.Heading);
-        Assert.DoesNotContain(opening.Findings, finding => finding.StartsWith("Why", StringComparison.Ordinal));
+        Assert.Equal(
+            "V2 does not recover in 50\u00a0% of the scenarios. It recovers sooner than V1.5 in 50\u00a0% of the scenarios, and later in 50\u00a0%.",
+            opening.Heading);
+        Assert.Equal(("24\u00a0s later", "50\u00a0%"), (Cell(opening, "v1_5", "later_s").Text, Cell(opening, "v1_5", "later_left_out").Text));
+        Assert.DoesNotContain(opening.Findings, finding => finding.StartsWith("Why V2 rebuilds", StringComparison.Ordinal));
     }
 
     /// <summary>The causes of a rebuild are also those of scenarios that gave up; these were not rebuilt.</summary>
@@ -106,7 +116,8 @@ public sealed class OpeningTests
             counts.Add([], 1, Durability.SyncQuorum, [(index < rebuilt ? _byAccident : _stalled).Outcome with { Reason = Cause.ReservationRefused }]);
         }
 
-        Assert.Empty(Opening.Of(new SweepFindings(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts)).Findings);
+        var opening = Opening.Of(new SweepFindings(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        Assert.StartsWith("Why V2 does not recover: ", Assert.Single(opening.Findings), StringComparison.Ordinal);
     }
 
     /// <summary>Without outages nothing catches up either.</summary>
@@ -147,11 +158,11 @@ public sealed class OpeningTests
     }
 
     [Fact]
-    public void Of_a_sweep_in_which_nothing_recovers_there_is_no_time()
+    public void Of_a_sweep_in_which_nothing_recovers_the_median_is_never()
     {
         var opening = Opening.Of(Findings(["v1", "v2"], [_stalled, _stalled]));
         Assert.Equal("V2 does not recover in 100\u00a0% of the scenarios.", opening.Heading);
-        Assert.DoesNotContain(opening.Numbers!.Columns, column => column.Name == "recovery_s_median");
+        Assert.Equal("never", Cell(opening, "v2", "recovery_s_median").Text);
         Assert.Equal("100\u00a0%", Cell(opening, "v1", "not_recovered").Text);
     }
 
@@ -160,10 +171,10 @@ public sealed class OpeningTests
     public void Of_primaries_that_are_lost_the_heading_says_what_goes_with_them()
     {
         Assert.Equal(
-            "V2 loses no acknowledged write. V1 loses acknowledged writes in 100\u00a0% of the scenarios.",
+            "V2 loses no acknowledged write. V1 loses acknowledged writes in 100\u00a0% of the scenarios. This assumes that no disk is lost.",
             Opening.Of(Findings(["v1", "v2"], [_caughtUp with { LostEntries = 5 }, _caughtUp])).Heading);
         var safe = Opening.Of(Findings(["v2"], [_caughtUp], hasFailover: true));
-        Assert.Equal("V2 loses no acknowledged write.", safe.Heading);
+        Assert.Equal("V2 loses no acknowledged write. This assumes that no disk is lost.", safe.Heading);
         Assert.Equal("0\u00a0%", Cell(safe, "v2", "losses_sync_quorum").Text);
     }
 
@@ -176,7 +187,7 @@ public sealed class OpeningTests
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
         var opening = Opening.Of(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        Assert.Equal("With synchronous durability V2 loses no acknowledged write.", opening.Heading);
+        Assert.Equal("With synchronous durability V2 loses no acknowledged write. This assumes that no disk is lost.", opening.Heading);
         Assert.Equal(("100\u00a0%", "0\u00a0%"), (Cell(opening, "v2", "losses_best_effort").Text, Cell(opening, "v2", "losses_sync_all").Text));
     }
 
@@ -209,7 +220,7 @@ public sealed class OpeningTests
         }
 
         var opening = Opening.Of(new SweepFindings(config, Count, counts.Summarize(config.Protocols, hasFailover: false), counts));
-        Assert.Equal("longest outage that most catch up from", opening.Numbers!.Columns.Single(column => column.Name == "boundary").Heading);
+        Assert.Equal("catch-up limit (outage)", opening.Numbers!.Columns.Single(column => column.Name == "boundary").Heading);
         Assert.Equal(("none", ">1.67\u00a0min"), (Cell(opening, "v1", "boundary").Text, Cell(opening, "v1_5", "boundary").Text));
         var told = Cell(opening, "v2", "boundary");
         var cell = Math.Pow(100, 1 / 24.0);
@@ -282,7 +293,8 @@ public sealed class OpeningTests
         // The table is about the retention, so what is lost with a primary is said below it.
         var withFailover = Opening.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: true), counts));
         Assert.Equal(opening.Heading, withFailover.Heading);
-        Assert.Equal(["V2 loses no acknowledged write. V1 loses no acknowledged write.", .. opening.Findings], withFailover.Findings);
+        const string Safe = "V2 loses no acknowledged write. V1 loses no acknowledged write. This assumes that no disk is lost.";
+        Assert.Equal([Safe, .. opening.Findings], withFailover.Findings);
     }
 
     [Fact]
@@ -351,7 +363,10 @@ public sealed class OpeningTests
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]), "regions");
         Assert.Equal(["recovery-times", "causes", "summary", "costs", "others", "reproduce"], sections.Select(section => section.Id));
         Assert.Equal(
-            ["configs/retention.json", "configs/quickstart.json", "configs/failover.json", "configs/knobs.json", "configs/ablations.json"],
+            [
+                "configs/retention.json", "configs/quickstart.json", "configs/overnight.json", "configs/failover.json", "configs/knobs.json",
+                "configs/ablations.json",
+            ],
             sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));
     }
 

@@ -12,7 +12,7 @@ public sealed class ReproduceSectionTests
         using var folder = new TemporaryFolder();
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures = [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(10, figures.Length);
+        Assert.Equal(12, figures.Length);
         Assert.All(figures, figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
 
         // It gives and writes nothing.

@@ -5,7 +5,11 @@ namespace WalSweep.Tests.Reports;
 /// <summary>What was lost and leaked, held against the trials themselves.</summary>
 public sealed class SafetySectionTests
 {
-    private static readonly string[] _columns = ["mode", "protocol", "trials", "losses", "loss_share", "loss_high", "leaks", "leak_share", "leak_high"];
+    private static readonly string[] _columns =
+    [
+        "mode", "protocol", "trials", "losses", "loss_share", "loss_high", "leaks", "leak_share", "leak_high",
+        "unavailable_s_mean", "unavailable_s_mean_low", "unavailable_s_mean_high", "unavailable_s_median", "unavailable_s_p99",
+    ];
 
     [Fact]
     public void Losses_and_leaks_by_mode_and_version_are_those_of_the_trials()
@@ -59,7 +63,7 @@ public sealed class SafetySectionTests
         var findings = new SweepFindings(config, Trials, counts.Summarize(config.Protocols, hasFailover: true), counts);
         var table = TableOf(findings);
         string[] shown = ["sync_quorum", "V2", "330,000", "0", "0\u00a0%", "0.0011\u00a0%", "1", "0.00030\u00a0%", "0.0017\u00a0%"];
-        Assert.Equal(shown, table.Rows.Single().Cells.Select(cell => cell.Text));
+        Assert.Equal(shown, table.ShownColumns().Select(column => table.Rows.Single().Cells[column].Text));
         Assert.Equal(string.Join("", shown), string.Join("", TableText.Aligned(table).Last().Split("   ", StringSplitOptions.RemoveEmptyEntries).Select(text => text.Trim())));
         Assert.Contains(">0.0011\u00a0%</td>", PageWriter.Write(new ReportPage("", "", "", [], config.Protocols, [SafetySection.Build(findings)])), StringComparison.Ordinal);
     }

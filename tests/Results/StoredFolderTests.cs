@@ -108,8 +108,8 @@ public sealed class StoredFolderTests
         // Extended or begun anew, the rows are the same. The counts stay those of the release that began the folder.
         Assert.Equal(ExitCode.Done, Replays.Run("run", folder["more.json"], "--out", folder["new"], "--no-report").ExitCode);
         Assert.Equal(TemporaryFolder.BytesOf(folder["new/rows"]), TemporaryFolder.BytesOf(folder["out/rows"]));
-        string Summary(string root) => Replays.Run("analyze", root, "--table", "summary", "--format", "csv").Output;
-        Assert.Equal(Summary(folder["new"]), Summary(folder["out"]));
+        string Table(string root, string table) => Replays.Run("analyze", root, "--table", table, "--format", "csv").Output;
+        Assert.All(["causes", "costs", "fates"], table => Assert.Equal(Table(folder["new"], table), Table(folder["out"], table)));
     }
 
     /// <summary>Its counts belong to ranges of values, also where later programs count each value of a choice by itself.</summary>

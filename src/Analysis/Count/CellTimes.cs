@@ -124,6 +124,27 @@ public sealed class CellTimes : CountGroup
         return new Interval(ranks.Low < 1 ? double.NaN : SlotBeginS(SlotAtRank(cells, ranks.Low)), ranks.High > count ? double.NaN : SlotBeginS(Math.Min(SlotAtRank(cells, ranks.High) + 1, SlotCount)));
     }
 
+    /// <summary>A quantile over all trials of a cell, with those that never recover; ∞ is never.</summary>
+    internal double QuantileOrNever(int cell, FateCounts fates, int perMille) =>
+        new AllRecoveries(CountIn(cell), fates.NotRecovered, fates.Total)
+            .Quantile(perMille, rank => SlotAtRank([cell], rank) is > 0 and var slot ? MiddleOf(slot) : 0);
+
+    /// <summary>The ends of the slot that holds the time with a rank, counted from 1.</summary>
+    internal Interval BoundsAtRank(ReadOnlySpan<int> cells, long rank)
+    {
+        var slot = SlotAtRank(cells, rank);
+        return new(SlotBeginS(slot), SlotBeginS(slot + 1));
+    }
+
+    /// <summary>The time with a rank, as if times were spread evenly in their slot. The middles of slots would make a curve jagged.</summary>
+    internal double InterpolatedAtRank(int[] cells, long rank)
+    {
+        var slot = SlotAtRank(cells, rank);
+        long CountOf(int one) => cells.Sum(cell => CountIn(cell, one));
+        var share = (rank - Enumerable.Range(0, slot).Sum(CountOf) - 0.5) / CountOf(slot);
+        return SlotBeginS(slot) + (share * (SlotBeginS(slot + 1) - SlotBeginS(slot)));
+    }
+
     private long CountIn(ReadOnlySpan<int> cells)
     {
         long count = 0;

@@ -68,6 +68,12 @@ public sealed class ProtocolTotals : CountGroup
     /// <summary>Bytes moved by catch-ups and rebuilds, in MiB.</summary>
     public LogHistogram TransferredMiB => _numbers[6];
 
+    /// <summary>Ranks <see cref="RecoveryS"/> among all trials, also those that never recover.</summary>
+    internal AllRecoveries AllRecoveries => new(RecoveryS.Count, CountOf(Fate.NotRecovered), TrialCount);
+
+    /// <summary>A quantile of the recovery time over all trials; ∞ is never.</summary>
+    internal double RecoveryOrNeverS(int perMille) => AllRecoveries.Quantile(perMille, RecoveryS);
+
     /// <summary>The histograms of <see cref="TrialNumber.All"/>.</summary>
     internal IReadOnlyList<LogHistogram> Numbers => _numbers;
 
@@ -167,6 +173,9 @@ internal sealed record TrialNumber(string Name, string Label, AxisUnit Unit, Fun
         new("wal_pinned_byte_s", "WAL pinned, byte·s", AxisUnit.ByteSeconds, batch => batch.PinnedByteS, _miB),
         new(RowColumns.TransferredBytes, "bytes moved", AxisUnit.Bytes, (in outcome) => ref outcome.TransferredBytes, _miB),
     ];
+
+    /// <summary>Whether only trials that recover have it.</summary>
+    internal bool NeedsRecovery => Name is "recovery_s" or "recovery_without_hold_s" or "regret_s";
 
     /// <summary>How many the first release counts. Its receipts have no others.</summary>
     internal const int ReleasedCount = 7;

@@ -43,6 +43,9 @@ public sealed class SweepAccumulator : CountGroup
     /// <summary>The counts that earlier releases lack; empty for their folders.</summary>
     internal IAddedCounts[] Added { get; init; } = [];
 
+    /// <summary>Whether these are the counts of a folder that an earlier release began.</summary>
+    internal bool IsOfEarlierRelease { get; init; }
+
     /// <summary>Counts of a certain kind; null unless they cover all scenarios.</summary>
     internal TCounts? Find<TCounts>()
         where TCounts : class, IAddedCounts =>

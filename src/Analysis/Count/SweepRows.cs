@@ -97,6 +97,11 @@ internal sealed class RowTrials : IRowSink
         }
 
         AddKinds(isWhole: map is null);
+        if (map is null)
+        {
+            AddWeather();
+        }
+
         var mode = new ModeOfScenario(config);
         _copies.Add((_, _) => mode.Find(_batch));
     }
@@ -188,6 +193,19 @@ internal sealed class RowTrials : IRowSink
             if (isWhole)
             {
                 cursor[reason].Bytes.AsSpan(first, _batch.TrialCount).CopyTo(_batch.Causes);
+            }
+        });
+    }
+
+    private void AddWeather()
+    {
+        var (outages, correlated, primaryLost) = (Place(RowColumns.Outages), Place(RowColumns.Correlated), Place(RowColumns.PrimaryLost));
+        _copies.Add((cursor, first) =>
+        {
+            for (int scenario = 0, row = first; scenario < _batch.ScenarioCount; scenario++, row += _batch.ProtocolCount)
+            {
+                var (isCorrelated, isPrimaryLost) = (cursor[correlated].Bytes[row] != 0, cursor[primaryLost].Bytes[row] != 0);
+                _batch.SetWeather(scenario, cursor[outages].Int32s[row], isCorrelated, isPrimaryLost);
             }
         });
     }

@@ -38,6 +38,9 @@ public sealed record ProtocolSummary(
     double RecoveryP99S,
     double RecoveryMaxS)
 {
+    /// <summary>The three times over all trials, with those that never recover; ∞ is never. People see these.</summary>
+    internal (double MedianS, double P99S, double MaxS) OfAll { get; init; } = (RecoveryMedianS, RecoveryP99S, RecoveryMaxS);
+
     /// <summary>Share of trials with an outcome, 0…1; NaN without trials.</summary>
     public double ShareOf(Fate fate) => ShareOf(Fates[fate]);
 
@@ -61,5 +64,8 @@ public sealed record ProtocolSummary(
         totals.RecoveryS.Count,
         totals.RecoveryS.Quantile(500),
         totals.RecoveryS.Quantile(990),
-        totals.RecoveryS.Max);
+        totals.RecoveryS.Max)
+    {
+        OfAll = (totals.RecoveryOrNeverS(500), totals.RecoveryOrNeverS(990), totals.RecoveryOrNeverS(1000)),
+    };
 }

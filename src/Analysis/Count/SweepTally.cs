@@ -54,6 +54,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         new(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]))
         {
             Added = HasEarlierCounts(config) ? [] : AddedCountsOf(config),
+            IsOfEarlierRelease = HasEarlierCounts(config),
         };
 
     ITally IVersionedTally.CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
@@ -74,6 +75,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
             return;
         }
 
+        _batch.SetWeather(_batch.ScenarioCount, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
         if (_batch.AddScenario(varied, weather.FirstOutageS, _mode.Of(varied)))
         {
             Count();
@@ -107,8 +109,12 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     /// <summary>Saved counts are in this order.</summary>
     private static IAddedCounts[] AddedCountsOf(SweepConfig config) =>
     [
+        new BoundaryCounts(config),
+        .. CanLosePrimary(config) ? [new UnavailableCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
         new FineMaps(config),
     ];
+
+    internal static bool CanLosePrimary(SweepConfig config) => config.Specs.Support(WeatherParameters.PrimaryLosses).Max > 0;
 
     private void Count()
     {

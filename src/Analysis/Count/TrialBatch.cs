@@ -33,6 +33,7 @@ public sealed class TrialBatch
     {
         ProtocolCount = protocolCount;
         (FirstOutageS, Modes) = (new double[capacity], new Durability[capacity]);
+        HasOneOutage = new bool[capacity];
         Varied = [.. Enumerable.Range(0, variedCount).Select(_ => new double[capacity])];
         double[] Numbers() => new double[protocolCount * capacity];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
@@ -44,6 +45,7 @@ public sealed class TrialBatch
             [RowColumns.HoldS] = HoldS = Numbers(),
             [RowColumns.BestRecoveryS] = BestRecoveryS = Numbers(),
             [RowColumns.BlockedS] = BlockedS = Numbers(),
+            [RowColumns.UnavailableS] = UnavailableS = Numbers(),
             [RowColumns.ExposedS] = ExposedS = Numbers(),
             [RowColumns.WalPinnedByteS] = PinnedByteS = Numbers(),
             [RowColumns.LostEntries] = LostEntries = Numbers(),
@@ -111,6 +113,12 @@ public sealed class TrialBatch
     /// <summary><see cref="Outcome.LeakedEntries"/>.</summary>
     public double[] LeakedEntries { get; }
 
+    /// <summary><see cref="Outcome.UnavailableS"/>.</summary>
+    internal double[] UnavailableS { get; }
+
+    /// <summary>Whether one replica drops out once, and no other node does; by scenario.</summary>
+    internal bool[] HasOneOutage { get; }
+
     /// <summary>Time of the first recovery without PromotionHold, in seconds. NaN without a recovery.</summary>
     internal double[] RecoveryWithoutHoldS { get; }
 
@@ -156,10 +164,15 @@ public sealed class TrialBatch
         for (var index = 0; index < scenarios.Count; index++)
         {
             Modes[ScenarioCount + index] = mode.Of(scenarios.VariedOf(index));
+            ref readonly var weather = ref scenarios.Weather[index];
+            SetWeather(ScenarioCount + index, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
         }
 
         ScenarioCount += scenarios.Count;
     }
+
+    internal void SetWeather(int scenario, int outages, bool isCorrelated, bool isPrimaryLost) =>
+        HasOneOutage[scenario] = (outages == 1) & !isCorrelated & !isPrimaryLost;
 
     private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
     {
@@ -170,6 +183,7 @@ public sealed class TrialBatch
         fields.Copy(in first.HoldS, HoldS);
         fields.Copy(in first.BestRecoveryS, BestRecoveryS);
         fields.Copy(in first.BlockedS, BlockedS);
+        fields.Copy(in first.UnavailableS, UnavailableS);
         fields.Copy(in first.ExposedS, ExposedS);
         fields.Copy(in first.WalPinnedByteS, PinnedByteS);
         fields.Copy(in first.LostEntries, LostEntries);

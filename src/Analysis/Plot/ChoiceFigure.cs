@@ -12,8 +12,8 @@ internal sealed class ChoiceFigure : Figure
     private static readonly Measure[] _measures =
     [
         _notRecovered,
-        new("mean recovery time", result => result.MeanRecoveryS, result => result.RecoveryIntervalS),
-        new("99 % of the recoveries take at most", result => result.LongRecoveryS, _ => Interval.Unbounded),
+        new("mean recovery time, of those that recover", result => result.MeanRecoveryS, result => result.RecoveryIntervalS),
+        new("99 % of the recoveries take at most", LongS, _ => Interval.Unbounded),
         new("time in which writes are blocked, mean", result => result.BlockedS, _ => Interval.Unbounded),
     ];
 
@@ -49,6 +49,9 @@ internal sealed class ChoiceFigure : Figure
 
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
+
+    /// <summary>There is no point where the answer is "never". The panel above it shows how many do not recover.</summary>
+    private static double LongS(ChoiceResult result) => double.IsFinite(result.LongOrNeverS) ? result.LongOrNeverS : double.NaN;
 
     /// <summary>The version of a line, and its values of all settings but the first.</summary>
     private static string NameOf(ChoiceStudy study, ChoiceResult result)

@@ -49,7 +49,8 @@ public sealed class ForestFigure : Figure
             Layers = [DrawMeasures],
         };
         var leavesOut = content.Measures.Any(measure => measure.Differs && measure.Drawn.Count < measure.Lines.Count);
-        Show([panel], place.BottomPx, [], $"{(content.AreShares ? "Difference in percentage points (pp)" : "Mean difference in the same scenarios")}, with its 95 % interval. "
+        LegendItem[][] remarks = [.. content.Remarks.Select(remark => new[] { LegendItem.Note(remark) })];
+        Show([panel], place.BottomPx, remarks, $"{(content.AreShares ? "Difference in percentage points (pp)" : "Mean difference in the same scenarios")}, with its 95 % interval. "
             + $"Green is better, purple worse, hollow may be chance. The axis is logarithmic.{(leavesOut ? " Versions without a difference are left out." : "")}");
     }
 
@@ -140,6 +141,9 @@ public sealed class ForestFigure : Figure
 /// <param name="AreShares">Whether the differences are shares, −1…1, and not times in seconds.</param>
 public sealed record ForestFigureContent(string Name, string Title, string Subtitle, ProtocolVersion Version, IReadOnlyList<ForestMeasure> Measures, bool AreShares)
 {
+    /// <summary>What a reader needs beside the means, a line each.</summary>
+    internal IReadOnlyList<string> Remarks { get; init; } = [];
+
     /// <summary>Whether there is any difference to draw.</summary>
     public bool HasDifferences => Measures.Any(measure => measure.Lines.Any(line => line.IsDrawn && line.Differing > 0));
 }

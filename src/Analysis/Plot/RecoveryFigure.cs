@@ -18,7 +18,7 @@ public sealed class RecoveryFigure : Figure
         _content = content;
         var place = new PanelRows(1, 1, TopPx, WidthPx) { PlotHeightPx = IsNarrow ? 300 : 340, RightPx = 22 };
         Panel[] panels = RecoveryCurve.AxesOf(content.Curves) is var (x, y) ? [PanelOf(new PlotArea(place[0], x, y))] : [];
-        Show(panels, place.BottomPx, [.. content.Curves.Select(ItemOf)], "Shaded: 95 % interval. Scenarios that never recover are left out.");
+        Show(panels, place.BottomPx, [.. content.Curves.Select(ItemOf)], "Shaded: 95 % interval. A curve levels off at the share that never recovers.");
     }
 
     /// <inheritdoc/>
@@ -28,11 +28,11 @@ public sealed class RecoveryFigure : Figure
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
 
     private static LegendItem[] ItemOf(RecoveryCurve curve, int index) =>
-        [curve.Times.Points.Count > 0 ? LegendItem.OfVersion(curve.Entry, curve.Protocol, index) : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name }];
+        [curve.Points.Count > 0 ? LegendItem.OfVersion(curve.Entry, curve.Protocol, index) : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name }];
 
     private Panel PanelOf(PlotArea area)
     {
-        List<List<PointPx>>[] curves = [.. _content.Curves.Select(curve => area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Share))]))];
+        List<List<PointPx>>[] curves = [.. _content.Curves.Select(curve => area.Clip([.. curve.PointsUpTo(area.X.Max).Select(point => (point.At, point.Share))]))];
         var labels = new CurveLabels(area.Box, curves);
         var panel = new Panel(area) { HasGrid = true };
         return panel with
@@ -45,8 +45,8 @@ public sealed class RecoveryFigure : Figure
     private static Panel.Layer LayerOf(PlotArea area, RecoveryCurve curve, int index, List<List<PointPx>> parts, PointPx? labelAt)
     {
         // Both edges of the band are cut at the same time on the left, and nowhere else.
-        var lows = area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.Low))]);
-        var highs = area.Clip([.. curve.Times.Points.Select(point => (point.At, point.Band.High))]);
+        var lows = area.Clip([.. curve.PointsUpTo(area.X.Max).Select(point => (point.At, point.Band.Low))]);
+        var highs = area.Clip([.. curve.PointsUpTo(area.X.Max).Select(point => (point.At, point.Band.High))]);
         return (canvas, _) =>
         {
             canvas.BeginGroup("version", curve.Protocol.Name);
@@ -91,33 +91,58 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
     /// <summary>The share that takes longer, by time in seconds.</summary>
     public SurvivalCurve Times { get; } = SurvivalCurve.Of(RecoveryS);
 
-    /// <summary>The line of the legend: how many recoveries there are, and how long they take.</summary>
+    /// <summary>Ranks its times among all scenarios. Unless it is set, every replica recovers.</summary>
+    internal AllRecoveries All { get; private init; } = new(RecoveryS.Count, 0, RecoveryS.Count);
+
+    /// <summary>The curve over all scenarios, with those that never recover. It has a point for each of <see cref="Times"/>.</summary>
+    internal IReadOnlyList<SurvivalPoint> Points => field ??= All.NotRecovered == 0 ? Times.Points :
+    [
+        .. from point in Times.Points
+           let beyond = All.StillRecovering(point.Beyond)
+           select new SurvivalPoint(point.At, beyond, (double)beyond / All.Count, Proportion.Of(beyond, All.Count)),
+    ];
+
+    /// <summary>The line of the legend: how long recoveries take, and how many never end.</summary>
     internal string Entry
     {
         get
         {
             var count = RecoveryS.Count;
-            var counted = $"{Protocol.Label}: {(count == 0 ? "no recovery" : count == 1 ? "1 recovery" : $"{NumberText.Count(count)} recoveries")}";
-            var times = $"median {NumberText.Duration(RecoveryS.Quantile(500))}, 99 % within {NumberText.Duration(RecoveryS.Quantile(990))}";
+            var recoveries = count == 0 ? "no recovery" : count == 1 ? "1 recovery" : $"{NumberText.Count(count)} recoveries";
+            var counted = $"{Protocol.Label}: {recoveries}{(All.NotRecovered > 0 ? $", {NeverShare} never recover" : "")}";
+            var times = $"median {TimeOf(500)}{(All.Quantile(990, RecoveryS) < double.PositiveInfinity ? $", 99 % within {TimeOf(990)}" : "")}";
             return count == 0 ? counted
-                : Times.Points.Count > 0 ? $"{counted}, {times}"
+                : Points.Count > 0 ? $"{counted}, {times}"
                 : count <= SurvivalCurve.FewestBeyond ? $"{counted}, too few for a curve"
                 : $"{counted}, too alike for a curve: {times}";
         }
     }
 
+    /// <summary>The share of all scenarios, as the tables have it.</summary>
+    internal string NeverShare => NumberText.Percent((double)All.NotRecovered / All.Trials);
+
+    internal static RecoveryCurve Of(ProtocolVersion version, ProtocolTotals totals) =>
+        new(version, totals.RecoveryS) { All = totals.AllRecoveries };
+
+    /// <summary>A quantile over all scenarios, in words.</summary>
+    internal string TimeOf(int perMille) => NumberText.DurationOrNever(All.Quantile(perMille, RecoveryS));
+
+    /// <summary>The points to draw up to the end of an axis. Replicas that never recover keep the curve level until there.</summary>
+    internal IReadOnlyList<SurvivalPoint> PointsUpTo(double endS) =>
+        All.NotRecovered >= SurvivalCurve.FewestBeyond && Points is [.., var last] ? [.. Points, last with { At = endS }] : Points;
+
     /// <summary>Axes for some curves, with round numbers at their ends. Null if there is no curve.</summary>
     internal static (Axis X, Axis Y)? AxesOf(IEnumerable<RecoveryCurve> curves)
     {
-        RecoveryCurve[] drawn = [.. curves.Where(curve => curve.Times.Points.Count > 0)];
+        RecoveryCurve[] drawn = [.. curves.Where(curve => curve.Points.Count > 0)];
         if (drawn.Length == 0)
         {
             return null;
         }
 
         var from = RoundNumber.AtMost(Math.Max(LogHistogram.Lowest, drawn.Min(curve => curve.RecoveryS.Quantile(_firstPerMille))));
-        var to = 1 / RoundNumber.AtMost(1 / drawn.Max(curve => curve.Times.Points[^1].At));
-        var lowest = RoundNumber.AtMost(drawn.Min(curve => curve.Times.Points.Min(point => point.Band.Low)));
+        var to = 1 / RoundNumber.AtMost(1 / drawn.Max(curve => curve.Points[^1].At));
+        var lowest = RoundNumber.AtMost(drawn.Min(curve => curve.Points.Min(point => point.Band.Low)));
 
         // If all recoveries take the same time, both ends would be the same.
         return (

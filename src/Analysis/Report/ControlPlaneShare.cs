@@ -21,18 +21,23 @@ internal static class ControlPlaneShare
     /// <summary>Whether figures and wide tables leave a version out, because the opening already says what it is there for.</summary>
     internal static bool IsInOpening(SweepFindings findings, ProtocolVersion version) => version == Shared && findings.Knobs is null && IsCompared(findings);
 
-    /// <summary>What the heading adds to V2's lead over an older version: the lead with that version's control plane. Empty if the sweep does not compare that.</summary>
-    internal static string LeadOfRules(SweepFindings findings, TimeDifference lead, ProtocolVersion older)
+    /// <summary>V2's lead over an older version, with each control plane; null if the sweep does not compare that.</summary>
+    internal static string? Lead(SweepFindings findings, string name, TimeDifference lead, ProtocolVersion older)
     {
-        if (!IsCompared(findings) || TimeDifference.Of(findings, Shared, older) is not { } ofRules)
+        if (!IsCompared(findings) || lead.IsAlwaysEqual || TimeDifference.Of(findings, Shared, older) is not { } ofRules)
         {
-            return "";
+            return null;
         }
 
-        var isSmall = ofRules.MeanS < 0 && ofRules.MeanS > lead.MeanS / 2;
-        var words = !ofRules.IsClear ? "but not clearly" : isSmall ? $"but only {ofRules.Size}" : $"and {ofRules.Words}";
-        return $", {words} with {older.Label}'s control plane";
+        return $"{DisplayText.Capital(name)} recovers sooner than {older.Label} in {lead.SoonerShare} of the scenarios, "
+            + $"{(2 * ofRules.Sooner < lead.Sooner ? "but in only" : "and in")} {ofRules.SoonerShare} with {older.Label}'s control plane.";
     }
+
+    /// <summary>The times of V2 on the older control plane, as a finding. Nothing if the sweep does not compare them.</summary>
+    internal static IEnumerable<string> Times(SweepFindings findings, ProtocolVersion older) =>
+        IsCompared(findings) && TimeDifference.Of(findings, Shared, older) is { IsAlwaysEqual: false } ofRules
+            ? [ofRules.InFull($"With {older.Label}'s control plane, V2", older)]
+            : [];
 
     /// <summary>What becomes of V2's replicas on the older control plane, as a finding. Nothing if the sweep does not compare that.</summary>
     internal static IEnumerable<string> Outcomes(SweepFindings findings)

@@ -21,9 +21,20 @@ public static class MapTable
             { new ReportColumn("trials", "trials", BeginsGroup: true), cell => TableCells.Count(cell.Counts.Total) },
             Fates.All.Select(fate => (new ReportColumn(Fates.Column(fate), Fates.Label(fate)), (Func<(int Version, int X, int Y, FateCounts Counts), ReportCell>)(cell => TableCells.Count(cell.Counts[fate])))),
         };
-        foreach (var (perMille, column) in new[] { (500, new ReportColumn("recovery_s_median", "recovery, median", BeginsGroup: true)), (900, new("recovery_s_p90", "90 %")), (990, new("recovery_s_p99", "99 %")) })
+        (int PerMille, string Name, string Heading)[] quantiles = [(500, "median", "recovery, median"), (900, "p90", "90 %"), (990, "p99", "99 %")];
+        foreach (var (perMille, name, _) in quantiles)
         {
-            columns.Add(column, cell => TableCells.CellTime(map.RecoveryS.Quantile(map.Cells.Of(cell.Version, cell.X, cell.Y), perMille)));
+            columns.Add($"recovery_s_{name}", null, cell =>
+                TableCells.CellTime(map.RecoveryS.Quantile(map.Cells.Of(cell.Version, cell.X, cell.Y), perMille)));
+        }
+
+        foreach (var (perMille, name, heading) in quantiles)
+        {
+            columns.Add(new ReportColumn($"recovery_or_never_s_{name}", heading, BeginsGroup: perMille == 500), cell =>
+            {
+                var timeS = map.RecoveryS.QuantileOrNever(map.Cells.Of(cell.Version, cell.X, cell.Y), cell.Counts, perMille);
+                return double.IsPositiveInfinity(timeS) ? TableCells.TimeOrNever(timeS) : TableCells.CellTime(timeS);
+            });
         }
 
         var cells = from version in Enumerable.Range(0, config.Protocols.Count)

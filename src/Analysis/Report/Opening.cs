@@ -21,12 +21,28 @@ internal sealed record Opening(string Heading, ReportTable? Numbers, IReadOnlyLi
             return new Opening("No results yet", null, []);
         }
 
-        var opening = WithSafety(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)) ?? RulesOpening.Of(findings) ?? VersionsOpening.Of(findings);
+        var opening = OfBoundaries(findings) ?? WithFailures(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings))
+            ?? RulesOpening.Of(findings) ?? VersionsOpening.Of(findings);
         return findings.Scenarios >= Sample.Least ? opening
             : opening with { Findings = [$"{NumberText.Counted(findings.Scenarios, "scenario")} can mislead. Run at least {Sample.Least}.", .. opening.Findings] };
     }
 
-    /// <summary>Adds what is lost with a primary to an opening about settings, whose table does not have it.</summary>
-    private static Opening? WithSafety(SweepFindings findings, Opening? opening) =>
-        opening is null || !findings.Summary.TellsSafety ? opening : opening with { Findings = [VersionsOpening.Safety(findings), .. opening.Findings] };
+    /// <summary>A sweep of versions that crosses most of V2's boundaries is about them, even if it varies a setting too.</summary>
+    private static Opening? OfBoundaries(SweepFindings findings) =>
+        findings.Verdicts.Count >= 3 && findings.Config.Protocols.Count > 1 && !findings.Summary.TellsSafety
+            && RulesOpening.Of(findings) is null
+            ? VersionsOpening.Of(findings) with { NextSection = BoundarySection.Id }
+            : null;
+
+    /// <summary>Adds what is lost with a primary, and why replicas do not recover, to an opening about settings.</summary>
+    private static Opening? WithFailures(SweepFindings findings, Opening? opening) => opening is null ? null : opening with
+    {
+        Findings =
+        [
+            .. findings.Summary.TellsSafety ? [VersionsOpening.Safety(findings)] : Array.Empty<string>(),
+            .. opening.Findings.Take(1),
+            .. FailureColumns.Sentence(findings, findings.Summary.Protocols[findings.Knobs!.Main]),
+            .. opening.Findings.Skip(1),
+        ],
+    };
 }

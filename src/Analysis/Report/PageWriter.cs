@@ -160,10 +160,17 @@ internal static class SectionWriter
             section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             section.Missing is null ? null : Html.Of("p", section.Missing.Sentence, ("class", "missing")),
             Data(isFolded: false),
+            section.Verdicts.Select(VerdictOf),
             section.Guide.Count == 0 ? null : Html.Of("details", Html.Of("summary", "How to read this"), Html.Of("ul", section.Guide.Select(sentence => Html.Of("li", sentence)))),
             folded.Length == 0 ? null : Html.Of("details", Html.Of("summary", more), folded),
             section.Commands.Count == 0 ? null : Html.Of("dl", section.Commands.SelectMany(command => new[] { Html.Of("dt", command.Purpose), Html.Of("dd", Html.Of("code", command.Line)) })));
     }
+
+    private static XElement VerdictOf(ReportVerdict verdict) => Html.Of(
+        "div", ("class", "verdict"),
+        Html.Of("h3", verdict.Heading),
+        Html.Of("dl", verdict.Lines.SelectMany(line =>
+            line.Sentences.Select(sentence => Html.Of("dd", sentence)).Prepend(Html.Of("dt", line.Label)))));
 
     private static Drawing Draw(IFigure figure)
     {

@@ -86,8 +86,16 @@ internal static class PairFigures
         return Of(new ForestFigureContent(
             name, title, MapFigures.Subtitle(findings), pairs[0].Second,
             [.. PairedTimes.All.Select(time => new ForestMeasure(PairedTimes.Label(time), -1, [.. pairs.Select(pair => LineOf(pair, pair.Counts.DifferencesOf(time)))]))],
-            AreShares: false));
+            AreShares: false)
+        { Remarks = [.. HowOften(findings, pairs)] });
     }
+
+    /// <summary>For each pair, who recovers faster how often, and what the mean leaves out.</summary>
+    private static IEnumerable<string> HowOften(SweepFindings findings, IEnumerable<ComparedPair> pairs) =>
+        from pair in pairs
+        let difference = TimeDifference.Of(findings, pair.Second, pair.First)
+        where difference is { IsAlwaysEqual: false }
+        select difference.InFull(pair.Second.Label, pair.First);
 
     /// <summary>The maps of what changes, one for each pair.</summary>
     internal static ReportFigure Maps(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, MapCounts map, string name)

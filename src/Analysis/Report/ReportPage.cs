@@ -48,6 +48,9 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>Tables.</summary>
     public IReadOnlyList<ReportTable> Tables { get; init; } = [];
 
+    /// <summary>What the figures show, in words below them.</summary>
+    internal IReadOnlyList<ReportVerdict> Verdicts { get; init; } = [];
+
     /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
 }
@@ -63,6 +66,9 @@ public sealed record MissingData(string Lack, string Config)
     /// <summary>The two sentences that stand in place of what is missing.</summary>
     public string Sentence => $"{Question} A sweep of {Config} has it: walsweep run {Config}";
 }
+
+/// <summary>A finding, with a few sentences under each of some labels.</summary>
+internal sealed record ReportVerdict(string Heading, IReadOnlyList<(string Label, IReadOnlyList<string> Sentences)> Lines);
 
 /// <summary>A command that can be typed.</summary>
 /// <param name="Purpose">What it is good for, in a few words.</param>

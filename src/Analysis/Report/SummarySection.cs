@@ -12,19 +12,20 @@ internal static class SummarySection
         [
             "Every step by a rule: each decision followed a rule, in time, on current facts.",
             "Recovery: from the moment the first replica is reachable again until it is in step.",
+            "A replica that never recovers counts as slower than any that does.",
             .. findings.Summary.TellsSafety
                 ? ["Acknowledged writes lost: the serving primary no longer has them.", "Discarded writes come back: a later primary had excluded them."]
                 : Array.Empty<string>(),
             .. ControlPlaneShare.Explained(findings),
         ],
-        Tables = [Table(findings.Summary)],
+        Tables = [Table(findings.Summary, findings.Failures)],
     };
 
     /// <summary>
     /// The table. The file has counts, from which every share follows exactly, and recovery times in seconds; the page has
     /// shares, and times with their units.
     /// </summary>
-    internal static ReportTable Table(SweepSummary summary)
+    internal static ReportTable Table(SweepSummary summary, FailureCounts? failures = null)
     {
         string? Safety(string heading) => summary.TellsSafety ? heading : null;
         static ReportCell Share(ProtocolSummary line, long count) => TableCells.Count(count) with { Text = NumberText.Percent(line.ShareOf(count)) };
@@ -39,10 +40,17 @@ internal static class SummarySection
             { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.LostEntries) },
             { "with_leaks", Safety("discarded writes come back"), line => TableCells.Count(line.LeakCount) },
             { "leaked_entries", Safety("entries leaked"), line => TableCells.Count(line.LeakedEntries) },
-            { new ReportColumn("recoveries", "recoveries", BeginsGroup: true), line => TableCells.Count(line.RecoveryCount) },
-            { "recovery_s_median", "recovery, median", line => TableCells.Time(line.RecoveryMedianS) },
-            { "recovery_s_p99", "recovery, p99", line => TableCells.Time(line.RecoveryP99S) },
-            { "recovery_s_max", "recovery, longest", line => TableCells.Time(line.RecoveryMaxS) },
+            { new ReportColumn("recoveries", null), line => TableCells.Count(line.RecoveryCount) },
+            { "recovery_s_median", null, line => TableCells.Time(line.RecoveryMedianS) },
+            { "recovery_s_p99", null, line => TableCells.Time(line.RecoveryP99S) },
+            { "recovery_s_max", null, line => TableCells.Time(line.RecoveryMaxS) },
+            {
+                new ReportColumn("recovery_or_never_s_median", "recovery, median", BeginsGroup: true),
+                line => TableCells.TimeOrNever(line.OfAll.MedianS)
+            },
+            { "recovery_or_never_s_p99", "recovery, p99", line => TableCells.TimeOrNever(line.OfAll.P99S) },
+            { "recovery_or_never_s_max", "recovery, longest", line => TableCells.TimeOrNever(line.OfAll.MaxS) },
+            FailureColumns.Of(summary, failures),
         }.Of("summary", "Outcomes and recovery times by version", summary.Protocols, line => line.Protocol.Name) with
         { IsTurned = true };
     }
@@ -74,44 +82,4 @@ internal static class CauseSection
     }
 
     private static long CountOf(ProtocolTotals totals, Cause cause) => totals.CountOf(cause, isExplicit: true) + totals.CountOf(cause, isExplicit: false);
-}
-
-/// <summary>What recoveries take and cost under each version: quantiles with intervals.</summary>
-internal static class CostSection
-{
-    internal static ReportSection Build(SweepFindings findings)
-    {
-        var columns = new TableColumns<Line>
-        {
-            { new ReportColumn("quantity", "quantity", IsNumber: false), line => new(line.Number.Label, line.Number.Name) },
-            { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
-            { "count", "scenarios", line => TableCells.Count(line.Counted.Count) },
-            { new ReportColumn("mean", "mean", BeginsGroup: true), line => line.Scaled(line.Counted.Mean, line.Counted.MeanInterval()), (line, value) => line.Text(value) },
-        };
-        foreach (var (perMille, name, heading) in new[] { (500, "p50", "median"), (900, "p90", "p90"), (990, "p99", "p99") })
-        {
-            columns.Add(new ReportColumn(name, heading), line => line.Scaled(line.Counted.Quantile(perMille), line.Counted.QuantileInterval(perMille)), (line, value) => line.Text(value));
-        }
-
-        columns.Add("max", "most", line => line.Counted.Max * line.Number.CountedIn is var most ? TableCells.Number(most, line.Text(most)) : default);
-        var lines = from number in TrialNumber.All.Index()
-                    from version in findings.Config.Protocols.Index()
-                    select new Line(number.Item, version.Item, findings.Counts.TotalsOf(version.Index).Numbers[number.Index]);
-        return new("costs", "Times and costs")
-        {
-            Guide = ["In brackets: 95 % intervals.", $"All numbers are within {NumberText.Percent(LogHistogram.RelativeError)} of the exact ones."],
-            Tables = [columns.Of("costs", "Means and quantiles by version", lines, line => line.Version.Name)],
-        };
-    }
-
-    /// <summary>A number of trials under a version. Files have it in the unit of the rows, not in that of the counts.</summary>
-    private sealed record Line(TrialNumber Number, ProtocolVersion Version, LogHistogram Counted)
-    {
-        internal (double Value, Interval Interval) Scaled(double counted, Interval interval) =>
-            (counted * Number.CountedIn, new Interval(interval.Low * Number.CountedIn, interval.High * Number.CountedIn));
-
-        internal string Text(double value) => double.IsNaN(value) ? "–" : double.IsPositiveInfinity(value) ? $"more than {Shown(LogHistogram.Highest * Number.CountedIn)}" : Shown(value);
-
-        private string Shown(double value) => Number.Unit == AxisUnit.Seconds ? NumberText.CountedDuration(value) : NumberText.Value(value, Number.Unit);
-    }
 }

@@ -37,6 +37,13 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         if (pairs?.DifferencesOf(PairedTime.Recovery) is { Count: > 1 } recovery)
         {
             yield return ["recovery, same scenario", "", "", recovery.Equal == recovery.Count ? "equal" : WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference)];
+            var (onlyFirst, onlySecond) = (pairs.HavingOf(PairedTime.Recovery, true, false), pairs.HavingOf(PairedTime.Recovery, false, true));
+            string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
+            yield return ["recovers sooner in", Percent(recovery.Above + onlyFirst), Percent(recovery.Below + onlySecond), ""];
+            if (recovery.Count < first.TrialCount)
+            {
+                yield return ["left out of that mean", "", "", Percent(first.TrialCount - recovery.Count)];
+            }
         }
     }
 
@@ -56,10 +63,11 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
     /// <summary>Paired scenarios have a better comparison: the mean difference in the same scenario.</summary>
     private string[] Quantile(string name, int perMille)
     {
-        var (time, otherTime) = (first.RecoveryS.Quantile(perMille), second.RecoveryS.Quantile(perMille));
-        var difference = pairs is not null || first.RecoveryS.Count == 0 || second.RecoveryS.Count == 0 ? ""
-            : WithInterval(otherTime - time, Apart(time, first.RecoveryS.QuantileInterval(perMille), otherTime, second.RecoveryS.QuantileInterval(perMille)), NumberText.DurationDifference);
-        return [name, NumberText.Duration(time), NumberText.Duration(otherTime), difference];
+        Interval IntervalOf(ProtocolTotals totals) => totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS);
+        var (time, otherTime) = (first.RecoveryOrNeverS(perMille), second.RecoveryOrNeverS(perMille));
+        var difference = pairs is not null || !double.IsFinite(time + otherTime) ? ""
+            : WithInterval(otherTime - time, Apart(time, IntervalOf(first), otherTime, IntervalOf(second)), NumberText.DurationDifference);
+        return [name, NumberText.DurationOrNever(time), NumberText.DurationOrNever(otherTime), difference];
     }
 
     /// <summary>The interval of a difference between independent samples, from the interval of each (Newcombe's method).</summary>

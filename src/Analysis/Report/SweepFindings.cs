@@ -13,6 +13,10 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     // Null is an answer, and is not looked for again.
     private readonly Lazy<KnobFindings?> _knobs = new(() => KnobFindings.Of(Config.Protocols, Counts.Maps));
+    private readonly Lazy<IReadOnlyList<BoundaryVerdict>> _verdicts = new(() => Counts.Find<BoundaryCounts>() is { } counts
+        ? [.. V2Boundary.Of(counts, ProtocolPair.ReferenceOf(Config.Protocols)).Select(boundary => new BoundaryVerdict(boundary, Config))]
+        : []);
+
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
     private readonly Lazy<TypicalScenarios> _typical = new(() => new TypicalScenarios(Config, [.. Counts.Maps.Select(map => map.Map)], Counts.Pairs));
 
@@ -27,8 +31,18 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         "typical", $"walsweep replay {UsualFolder} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
         TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? TypicalScenarios.None : "");
 
+    /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
+    internal IReadOnlyList<BoundaryVerdict> Verdicts => _verdicts.Value;
+
+    /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
+    internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
+
     /// <summary>What the values of settings cost; null if no knob varies.</summary>
     internal KnobFindings? Knobs => _knobs.Value;
+
+    internal int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
+
+    internal ProtocolTotals TotalsOf(ProtocolVersion version) => Counts.TotalsOf(IndexOf(version));
 
     /// <summary>A map by its name; null if the sweep has none of it.</summary>
     internal MapCounts? MapOf(string name) => Counts.Maps.FirstOrDefault(map => map.Map.Name == name);

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Reports;
 public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
     /// <summary>The table of totals: a row for each protocol.</summary>
-    public ReportTable Totals() => SummarySection.Table(Summarize());
+    public ReportTable Totals() => SummarySection.Table(Summarize(), counts.Find<BoundaryCounts>()?.Failures);
 
     /// <summary>The same table for a terminal: without V2 on the older control path, if the report's opening compares it.</summary>
     public ReportTable PrintedTotals()
@@ -18,7 +18,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     }
 
     /// <summary>Totals for each protocol.</summary>
-    public SweepSummary Summarize() => counts.Summarize(config.Protocols, config.Specs.Support(WeatherParameters.PrimaryLosses).Max > 0);
+    public SweepSummary Summarize() => counts.Summarize(config.Protocols, SweepTally.CanLosePrimary(config));
 
     /// <summary>The page. If the sweep is unfinished, it says so.</summary>
     public ReportPage Page()
@@ -55,9 +55,17 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             yield return $"This sweep is not finished. The report covers {NumberText.Count(scenarios)} of {NumberText.Counted(config.Count, "scenario")}. Run the same command again to resume.";
         }
 
-        if (new MapPlan(config).CutsChoices)
+        var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
+        foreach (var warning in hasFailures ? UnworkableClusters.Warnings(config) : [])
         {
-            yield return "An earlier release counted this sweep, with several values of a choice in one range. To see each value, run the sweep again with another --out.";
+            yield return warning;
+        }
+
+        if (counts.IsOfEarlierRelease)
+        {
+            var choices = new MapPlan(config).CutsChoices ? " Several values of a choice share one range." : "";
+            yield return "An earlier release counted this sweep, so the report lacks V2's boundaries, the causes of \"not recovered\", "
+                + $"the time without a primary and the finer maps.{choices} To get them, run the sweep again with another --out.";
         }
     }
 }
@@ -71,7 +79,8 @@ internal static class ReportSections
     /// <summary>The sections that show findings, in the order of the page.</summary>
     internal static IReadOnlyList<Func<SweepFindings, ReportSection>> All { get; } =
     [
-        RegionSection.Build, SafetySection.Build, KnobSection.Build, AblationSection.Build, PairSection.Build, PlaneSection.Build, RecoverySection.Build, CauseSection.Build,
+        RegionSection.Build, BoundarySection.Build,
+        SafetySection.Build, KnobSection.Build, AblationSection.Build, PairSection.Build, PlaneSection.Build, RecoverySection.Build, CauseSection.Build,
         SummarySection.Build, CostSection.Build,
     ];
 

@@ -16,7 +16,7 @@ internal static class TableWriter
         var caption = table.IsOfPageOnly
             ? Html.Of("caption", table.Caption, ("class", "unseen"))
             : Html.Of("caption", Html.Of("span", table.Caption), Html.Of("a", table.FileName, ("class", "files"), ("href", table.FileName)));
-        int[] shown = [.. Enumerable.Range(0, table.Columns.Count).Where(column => table.Columns[column].Heading is not null)];
+        int[] shown = table.ShownColumns();
         return Html.Of(
             "div", ("class", "scroll"), ("tabindex", "0"), ("role", "region"), ("aria-label", table.Caption),
             Html.Of("table", caption, table.IsTurned ? Turned(table, shown) : Upright(table, shown)));

@@ -14,7 +14,14 @@ internal static class VersionsOpening
     internal static Opening Of(SweepFindings findings)
     {
         var inHeading = VersionsInHeading(findings);
-        return new Opening(Heading(findings, inHeading), Numbers(findings, inHeading), [.. Leads(findings, inHeading), .. inHeading.Take(2).SelectMany((line, index) => Reasons(findings, line, index == 0))]);
+        string[] found =
+        [
+            .. SafetySection.Unavailable(findings, inHeading),
+            .. FailureColumns.Sentence(findings, inHeading[0]),
+            .. Leads(findings, inHeading),
+            .. inHeading.Take(2).SelectMany((line, index) => Reasons(findings, line, index == 0)),
+        ];
+        return new Opening(Heading(findings, inHeading), Numbers(findings, inHeading), found);
     }
 
     /// <summary>
@@ -79,18 +86,10 @@ internal static class VersionsOpening
             return "";
         }
 
-        // A version that gives up in the hard scenarios would otherwise look fast.
         var other = inHeading[1].Protocol;
-        return difference.IsClear && inHeading.Take(2).Any(line => line.Fates.NotRecovered > 0)
-            ? $"Where both recover, {newest} does so {difference.Words} than {other.Label} on average."
-            : Compared(newest, difference, other, difference.MeanS < 0 ? ControlPlaneShare.LeadOfRules(findings, difference, other) : "");
+        return (inHeading[0].Protocol == ProtocolVersion.V2 ? ControlPlaneShare.Lead(findings, newest, difference, other) : null)
+            ?? difference.HowOften(newest, other);
     }
-
-    /// <summary>A sentence on how a version's recovery compares with that of another.</summary>
-    private static string Compared(string version, TimeDifference difference, ProtocolVersion other, string addition = "") =>
-        difference.IsAlwaysEqual ? $"{DisplayText.Capital(version)} recovers as fast as {other.Label}."
-        : !difference.IsClear ? $"{DisplayText.Capital(version)} recovers neither clearly sooner nor clearly later than {other.Label}."
-        : $"On average {version} recovers {difference.Words} than {other.Label}{addition}.";
 
     /// <summary>Findings about times: where V2's lead may come from, and what a version that may follow it would change.</summary>
     private static IEnumerable<string> Leads(SweepFindings findings, List<ProtocolSummary> inHeading)
@@ -100,13 +99,14 @@ internal static class VersionsOpening
         return
         [
             .. ControlPlaneShare.Reservation(findings, lead),
+            .. lead is null ? [] : ControlPlaneShare.Times(findings, inHeading[1].Protocol),
             .. from line in Columns(findings)
                where line.Protocol != newest && line.Protocol.ComparedWith == reference
                let difference = TimeDifference.Of(findings, line.Protocol, reference)
                where difference is not null
                select line.Protocol == ProtocolVersion.V21
-                   ? $"{line.Protocol.Label} copies the volume only where that looks faster, or where the WAL is gone. {Compared("it", difference, reference)}"
-                   : Compared(line.Protocol.Label, difference, reference),
+                   ? $"V2.1 copies the volume only where that looks faster, or where the WAL is gone. {difference.InFull("it", reference)}"
+                   : difference.InFull(line.Protocol.Label, reference),
             .. ControlPlaneShare.Outcomes(findings),
         ];
     }
@@ -126,7 +126,9 @@ internal static class VersionsOpening
 
         string Loses(ProtocolSummary line) =>
             Of(line) is var (lost, trials) && lost == 0 ? $"{line.Protocol.Label} loses no acknowledged write." : $"{line.Protocol.Label} loses acknowledged writes in {NumberText.RarePercent((double)lost / trials)} of the scenarios.";
-        return $"{(promises ? "With synchronous durability " : "")}{string.Join(' ', VersionsInHeading(findings).Take(2).Select(Loses))}";
+        var shown = VersionsInHeading(findings).Take(2).ToList();
+        var assumption = shown.Exists(line => Of(line).Lost == 0) ? " This assumes that no disk is lost." : "";
+        return $"{(promises ? "With synchronous durability " : "")}{string.Join(' ', shown.Select(Loses))}{assumption}";
     }
 
     private static ReportTable Numbers(SweepFindings findings, List<ProtocolSummary> inHeading)
@@ -142,6 +144,7 @@ internal static class VersionsOpening
             }
 
             rows.Add("with_leaks", "discarded writes come back", line => TableCells.Share(line.LeakCount, line.TrialCount));
+            rows.Add(SafetySection.UnavailableRows(findings));
         }
 
         foreach (var fate in Fates.All.Where(fate => fate != Fate.NotRecovered || summary.Protocols.Any(line => line.Fates.NotRecovered > 0)))
@@ -149,22 +152,20 @@ internal static class VersionsOpening
             rows.Add(new ReportColumn(Fates.Column(fate), Fates.Label(fate)) { Fate = fate }, line => TableCells.Share(line.Fates[fate], line.TrialCount) with { Bar = line.ShareOf(fate) });
         }
 
+        rows.Add(FailureColumns.Of(summary, findings.Failures));
         rows.Add("needless_rebuilds", SummarySection.Needless, line => TableCells.Share(line.NeedlessRebuildCount, line.TrialCount));
-        rows.Add(BoundaryRow(findings, lines.Count));
-        if (summary.Protocols.Any(line => line.RecoveryCount > 0))
+
+        // This limit mixes all boundaries, so it would contradict the chart that shows the retention alone.
+        rows.Add(findings.Verdicts.Any(verdict => verdict.Boundary.Kind == BoundaryKind.Retention) ? [] : BoundaryRow(findings, lines.Count));
+        if (summary.Protocols.Any(line => line.RecoveryCount + line.Fates.NotRecovered > 0))
         {
             rows.Add("recovery_s_median", "recovery, median", line => Recovery(findings, line));
         }
 
-        ReportCell Later(ProtocolVersion version, ProtocolVersion other) => TimeDifference.Of(findings, version, other)?.Cell ?? new ReportCell("", "");
-        if (summary.Protocols.Any(line => TimeDifference.Of(findings, line.Protocol, reference) is not null))
-        {
-            rows.Add("later_s", $"recovery against {reference.Label}, on average", line => Later(line.Protocol, reference));
-        }
-
+        rows.Add(TimeRows(findings, lines, reference, "later", $"against {reference.Label}"));
         if (ControlPlaneShare.IsCompared(findings))
         {
-            rows.Add("later_on_shared_control_s", "the same if V2 had V1.5's control plane", line => Later(line.Protocol, ControlPlaneShare.Shared));
+            rows.Add(TimeRows(findings, lines, ControlPlaneShare.Shared, "later_on_shared_control", "against V2 with V1.5's control plane"));
         }
 
         return rows.Of(Opening.TableName, "The answer in numbers", lines, line => line.Protocol.Name) with { IsTurned = true, IsOfPageOnly = true };
@@ -183,13 +184,13 @@ internal static class VersionsOpening
         var isShare = axis.Unit == AxisUnit.None;
         string At(double cells)
         {
-            var value = TimeDifference.TwoDigits(axis.ValueAt(cells / axis.CellCount));
+            var value = NumberText.TwoDigits(axis.ValueAt(cells / axis.CellCount));
             return isShare ? $"{(100 * value).ToString("0.####", CultureInfo.InvariantCulture)}\u00a0%" : NumberText.Value(value, axis.Unit);
         }
 
         ReportCell Cell(ProtocolSummary line)
         {
-            var place = boundary.Overall(IndexOf(findings, line), (1 - Interval.DefaultConfidence) / lines);
+            var place = boundary.Overall(findings.IndexOf(line.Protocol), (1 - Interval.DefaultConfidence) / lines);
             var text = line.Fates.CaughtUp == 0 ? "none"
                 : !place.HasBand ? "–"
                 : place.HighEdge == 0 ? "none"
@@ -200,16 +201,38 @@ internal static class VersionsOpening
             return new ReportCell(text, "") { Detail = place.IsOnMap ? $"95 % interval {At(place.BandCells.Low)} – {At(place.BandCells.High)}" : null };
         }
 
-        return [(new("boundary", isShare ? "largest backlog that most catch up from, in % of the retention" : $"longest {axis.Label} that most catch up from"), Cell)];
+        return [(new("boundary", isShare ? "catch-up limit (% of retention)" : $"catch-up limit ({axis.Label})"), Cell)];
     }
 
     private static ReportCell Recovery(SweepFindings findings, ProtocolSummary line)
     {
-        var interval = TotalsOf(findings, line).RecoveryS.QuantileInterval(500);
-        return TableCells.Time(line.RecoveryMedianS) with
+        var totals = TotalsOf(findings, line);
+        var (low, high) = totals.AllRecoveries.QuantileInterval(500, totals.RecoveryS);
+        return TableCells.TimeOrNever(totals.RecoveryOrNeverS(500)) with
         {
-            Detail = double.IsNaN(interval.HalfWidth) ? null : $"95 % interval {NumberText.Duration(interval.Low)} – {NumberText.Duration(interval.High)}, {NumberText.Count(line.RecoveryCount)} recoveries",
+            Detail = double.IsNaN(low + high) ? null : $"95 % interval {NumberText.DurationOrNever(low)} – {NumberText.DurationOrNever(high)}, "
+                + NumberText.Counted(totals.AllRecoveries.Count, "scenario"),
         };
+    }
+
+    /// <summary>Each version against one other: the mean, who is faster how often, and what the mean leaves out.</summary>
+    private static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> TimeRows(
+        SweepFindings findings, List<ProtocolSummary> lines, ProtocolVersion other, string name, string against)
+    {
+        var differences = lines.ToDictionary(line => line.Protocol, line => TimeDifference.Of(findings, line.Protocol, other));
+        (ReportColumn, Func<ProtocolSummary, ReportCell>) Row(string suffix, string heading, Func<TimeDifference, ReportCell> cell) =>
+            (new($"{name}_{suffix}", heading), line => differences[line.Protocol] is { } difference ? cell(difference) : new("", ""));
+        if (differences.Values.Any(difference => difference is not null))
+        {
+            yield return Row("s", $"recovery {against}, on average", difference => difference.Cell);
+            yield return Row("sooner", "· sooner in", difference => TableCells.Share(difference.Sooner, difference.Scenarios));
+            yield return Row("later", "· later in", difference => TableCells.Share(difference.Later, difference.Scenarios));
+        }
+
+        if (differences.Values.Any(difference => difference?.LeftOut > 0))
+        {
+            yield return Row("left_out", "· left out of the average", difference => TableCells.Share(difference.LeftOut, difference.Scenarios));
+        }
     }
 
     /// <summary>Why a version rebuilds: the newest one mostly by a rule, the ones before it by accident. At most two reasons, and none of a handful of scenarios.</summary>
@@ -236,7 +259,5 @@ internal static class VersionsOpening
     private static bool IsOfRebuild(Cause cause) =>
         cause is not (Cause.Recovered or Cause.Horizon or Cause.RebuildAttempts or Cause.NoEligibleCandidate);
 
-    private static int IndexOf(SweepFindings findings, ProtocolSummary line) => findings.Config.Protocols.ToList().IndexOf(line.Protocol);
-
-    private static ProtocolTotals TotalsOf(SweepFindings findings, ProtocolSummary line) => findings.Counts.TotalsOf(IndexOf(findings, line));
+    private static ProtocolTotals TotalsOf(SweepFindings findings, ProtocolSummary line) => findings.TotalsOf(line.Protocol);
 }

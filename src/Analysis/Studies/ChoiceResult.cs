@@ -4,6 +4,7 @@ namespace WalSweep.Analysis.Choices;
 internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)
 {
     private const double _rare = 0.99;
+    private const double _leastDifferenceS = 1e-6;
     private const int _stopCheckEvery = 1024;
 
     /// <summary>The time of each first recovery, in the order of the scenarios; NaN where there is none.</summary>
@@ -30,6 +31,12 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
 
     /// <summary>99 % of these recoveries took no longer.</summary>
     internal double LongRecoveryS { get; private set; }
+
+    /// <summary>The same over all scenarios, with those that never recover; ∞ is never.</summary>
+    internal double LongOrNeverS { get; private set; }
+
+    /// <summary>Shares of the scenarios that recover sooner and later than with the first value of the first setting.</summary>
+    internal (double Sooner, double Later) HowOften { get; private set; }
 
     /// <summary>How much longer the same scenarios take than with the first value of the first setting, on average.</summary>
     internal double SlowerS { get; private set; }
@@ -76,11 +83,19 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
         double[] recovered = [.. _recoveryS.Where(time => !double.IsNaN(time)).Order()];
         (MeanRecoveryS, RecoveryIntervalS) = MeanOf(recovered);
         LongRecoveryS = recovered.Length == 0 ? double.NaN : recovered[(int)Math.Ceiling(_rare * recovered.Length) - 1];
+        LongOrNeverS = new AllRecoveries(recovered.Length, _notRecovered, scenarios).Quantile(990, rank => recovered[rank - 1]);
     }
 
     /// <summary>Compares it with the result for the first value of the first setting.</summary>
-    internal void Compare(ChoiceResult first) =>
-        (SlowerS, SlowerIntervalS) = MeanOf([.. _recoveryS.Zip(first._recoveryS, (one, other) => one - other).Where(time => !double.IsNaN(time))]);
+    internal void Compare(ChoiceResult first)
+    {
+        var pairs = _recoveryS.Zip(first._recoveryS);
+        (SlowerS, SlowerIntervalS) = MeanOf([.. pairs.Select(pair => pair.First - pair.Second).Where(time => !double.IsNaN(time))]);
+        static bool IsSooner(double one, double other) => !double.IsNaN(one) && !(other <= one + _leastDifferenceS);
+        HowOften = (
+            (double)pairs.Count(pair => IsSooner(pair.First, pair.Second)) / scenarios,
+            (double)pairs.Count(pair => IsSooner(pair.Second, pair.First)) / scenarios);
+    }
 
     private void Add(in Outcome outcome, in ScenarioParameters parameters)
     {

@@ -3,6 +3,17 @@ namespace WalSweep.Analysis.Text;
 /// <summary>What decided a recovery, as a clause that people read without a glossary. Files have the short names of <see cref="Spelling"/>.</summary>
 internal static class CauseWords
 {
+    /// <summary>Why a replica did not recover: the clause, and its name in files.</summary>
+    internal static (string Words, string Name) Of(FailureCause cause) => cause switch
+    {
+        FailureCause.NoPrimary => ("no node could become primary", "no_primary"),
+        FailureCause.SlowReplay => ("replay is no faster than writes", "slow_replay"),
+        FailureCause.CopyTooLong => ("the WAL written during a copy does not fit", "copy_too_long"),
+        FailureCause.LaterFault => ("a later recovery did not end", "later_recovery"),
+        FailureCause.GivenUp => ("every rebuild was given up", "given_up"),
+        _ => ("the simulated time ran out", "out_of_time"),
+    };
+
     /// <summary>The clause, to follow "because" or a colon.</summary>
     internal static string Of(Cause cause) => cause switch
     {

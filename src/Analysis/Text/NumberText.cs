@@ -6,6 +6,9 @@ namespace WalSweep.Analysis.Text;
 /// </summary>
 public static class NumberText
 {
+    /// <summary>The time of a recovery that does not end.</summary>
+    internal const string Never = "never";
+
     private const string _space = "\u00a0";
     private const string _none = "–";
 
@@ -54,6 +57,13 @@ public static class NumberText
 
     /// <summary>A duration in seconds, from nanoseconds to days.</summary>
     public static string Duration(double seconds) => Value(seconds, AxisUnit.Seconds);
+
+    /// <summary>A duration in seconds, where ∞ is never.</summary>
+    internal static string DurationOrNever(double seconds) => double.IsPositiveInfinity(seconds) ? Never : Duration(seconds);
+
+    /// <summary>A number rounded to two significant digits.</summary>
+    internal static double TwoDigits(double value) =>
+        double.Parse(value.ToString("E1", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     /// <summary>An amount of bytes, in powers of 1024.</summary>
     public static string Bytes(double bytes) => Value(bytes, AxisUnit.Bytes);

@@ -37,6 +37,14 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
         }
     }
 
+    /// <summary>The places of the columns that people see, in the order in which they see them.</summary>
+    internal int[] ShownColumns() =>
+    [
+        .. Columns.Index().Where(column => column.Item.Heading is not null)
+            .OrderBy(column => Columns.Index().FirstOrDefault(other => other.Item.Name == column.Item.ShownAfter, column).Index)
+            .Select(column => column.Index),
+    ];
+
     /// <summary>Makes sure that every row has as many cells as there are columns.</summary>
     internal void RequireRectangle()
     {
@@ -57,6 +65,9 @@ public sealed record ReportColumn(string Name, string? Heading, bool IsNumber = 
 {
     /// <summary>The fate that it counts, in whose colour it can be told; null if it counts none.</summary>
     public Fate? Fate { get; init; }
+
+    /// <summary>The column that it follows for people. In files new columns come last, because programs may read by position.</summary>
+    internal string? ShownAfter { get; init; }
 }
 
 /// <summary>A row of a table.</summary>

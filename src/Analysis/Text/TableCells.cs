@@ -11,6 +11,9 @@ internal static class TableCells
 
     internal static ReportCell Time(double timeS) => Number(timeS, NumberText.Duration(timeS));
 
+    /// <summary>A time in seconds, where ∞ is never.</summary>
+    internal static ReportCell TimeOrNever(double timeS) => Number(timeS, NumberText.DurationOrNever(timeS));
+
     /// <summary>A quantile of the times of cells, which may lie beyond the range that they are counted in.</summary>
     /// <param name="timeS">From <see cref="CellTimes.Quantile(int, int)"/>; NaN if there are no times.</param>
     internal static ReportCell CellTime(double timeS) => Number(timeS, CellTimeText.Of(timeS));

@@ -69,7 +69,7 @@ public static class TableText
     /// <summary>The part of a table that people see: the columns with a heading. A turned table has a column for each version.</summary>
     private static (string[] Headings, List<string[]> Rows, List<ReportColumn> Columns) Shown(ReportTable table)
     {
-        int[] places = [.. Enumerable.Range(0, table.Columns.Count).Where(index => table.Columns[index].Heading is not null)];
+        int[] places = table.ShownColumns();
         if (!table.IsTurned)
         {
             return ([.. places.Select(place => table.Columns[place].Heading!)], [.. table.Rows.Select(row => places.Select(place => row.Cells[place].Text).ToArray())], [.. places.Select(place => table.Columns[place])]);

@@ -38,9 +38,7 @@ public sealed class OtherSweepException : ResultsFolderException
 {
     /// <summary>Refuses, naming everything that differs.</summary>
     public OtherSweepException(string folder, IReadOnlyList<string> changes)
-        : this($"{folder} holds another sweep, which was not changed", changes, isOtherVersion: false)
-    {
-    }
+        : this($"{folder} holds another sweep, which was not changed", changes, isOtherVersion: false) => Folder = folder;
 
     private OtherSweepException(string refusal, IReadOnlyList<string> changes, bool isOtherVersion)
         : base(FolderProblem.OtherSweep, $"{refusal}:\n{string.Join('\n', changes.Select(change => "  " + change))}") =>
@@ -48,6 +46,9 @@ public sealed class OtherSweepException : ResultsFolderException
 
     /// <summary>One sentence for each thing that differs.</summary>
     public IReadOnlyList<string> Changes { get; }
+
+    /// <summary>The folder, if its config is what differs; else null.</summary>
+    internal string? Folder { get; }
 
     /// <summary>Whether the sweep is the same, but another version of this program wrote the parts.</summary>
     internal bool IsOtherVersion { get; }

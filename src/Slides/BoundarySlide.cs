@@ -1,0 +1,81 @@
+using ScottPlot;
+using SkiaSharp;
+
+namespace WalSweep.Slides;
+
+/// <summary>One of V2's boundaries: its two charts side by side, and below them what V2 gains and pays.</summary>
+internal static class BoundarySlide
+{
+    private const float _yAxisPx = 150;
+    private const float _xAxisPx = 130;
+    private const float _headingPx = 60;
+    private const float _linePx = 1.35f * SlideTheme.TextSizePx;
+    private const float _mainCurvePx = 2 * SlideTheme.CurvePx;
+    private const float _labelPx = 140;
+
+    private static readonly SlideText _bold = SlideTheme.Text with { IsBold = true };
+
+    internal static string FileOf(BoundaryKind kind) => $"slide-boundary-{BoundaryVerdict.NameOf(kind).Replace('_', '-')}.png";
+
+    /// <summary>The slide; null if the sweep does not cross this boundary.</summary>
+    internal static byte[]? Draw(SweepFindings findings, BoundaryKind kind)
+    {
+        if (findings.Verdicts.FirstOrDefault(found => found.Boundary.Kind == kind) is not { } verdict)
+        {
+            return null;
+        }
+
+        var charts = new BoundaryRow(verdict).Charts;
+        List<(string Label, string Sentence)> lines =
+            [.. verdict.Gains.Take(1).Select(gain => ("Better", gain)), .. verdict.Costs.Take(1).Select(cost => ("Worse", cost))];
+        return Slide.Draw(verdict.Title, MapFigures.Subtitle(findings), (canvas, box) =>
+        {
+            CurveName[] names =
+            [
+                .. verdict.Versions.Select((version, place) =>
+                    new CurveName(findings.Config.Protocols[version].Label, "", version, place) { IsSolid = version == verdict.Boundary.Main }),
+            ];
+            var (widthPx, bottom) = ((box.Width - CurveNames.WidthPx(names)) / charts.Count, box.Bottom - (lines.Count * _linePx));
+            var area = PixelRect.Zero;
+            foreach (var (index, chart) in charts.Index())
+            {
+                var left = box.Left + (index * widthPx);
+                area = new PixelRect(left + _yAxisPx, left + widthPx - 20, bottom - _xAxisPx, box.Top + _headingPx);
+                _bold.Draw(canvas, chart.Y.Label, area.Left, area.Top - 18);
+                DrawChart(canvas, chart, area);
+            }
+
+            CurveNames.Draw(canvas, area, names);
+            foreach (var (index, (label, sentence)) in lines.Index())
+            {
+                var baseline = bottom + (index * _linePx) + SlideTheme.TextSizePx;
+                _bold.Draw(canvas, label, box.Left, baseline);
+                var text = SlideTheme.Text.Fitting(DisplayText.Clean(sentence), box.Width - _labelPx);
+                SlideTheme.Text.Draw(canvas, text, box.Left + _labelPx, baseline);
+            }
+        });
+    }
+
+    private static void DrawChart(SKCanvas canvas, BoundaryChart chart, PixelRect area)
+    {
+        var plot = new SlidePlot(chart.X, chart.Y, area);
+        (plot.Plot.Axes.Left.Label.Text, plot.Plot.Axes.Bottom.Label.Text) = ("", chart.X.Label);
+        var ticks = chart.YTicks(area.Height, 1.6 * SlideTheme.TextSizePx);
+        SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
+        plot.Line([new(chart.X.FractionOf(1), 0), new(chart.X.FractionOf(1), 1)], SlideTheme.Ink, 4, LinePattern.Solid);
+        foreach (var (version, isMain, points) in chart.Curves)
+        {
+            var band = plot.Plot.Add.Polygon(
+            [
+                .. points.Select(point => plot.At(point.Ratio, point.Measured.Interval.Low)),
+                .. points.Reverse().Select(point => plot.At(point.Ratio, point.Measured.Interval.High)),
+            ]);
+            (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(version).WithAlpha(0.2), 0);
+            var line = points.Select(point => plot.At(point.Ratio, point.Measured.Value));
+            var (widthPx, dashes) = isMain ? (_mainCurvePx, LinePattern.Solid) : (SlideTheme.CurvePx, SlideTheme.DashesOf(version));
+            plot.Line(line, SlideTheme.ColourOf(version), widthPx, dashes);
+        }
+
+        plot.Draw(canvas);
+    }
+}
