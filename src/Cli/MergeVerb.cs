@@ -47,6 +47,8 @@ internal sealed class MergeVerb : Verb
             PartMerger.RequireSameConfig(config, StoredSweep.ConfigOf(new ResultsLayout(other)), other);
         }
 
+        RequireSameRelease(known == root ? [root, .. others] : others);
+
         // Adding up the counts finds damaged ones, which must not be copied.
         foreach (string other in others)
         {
@@ -64,12 +66,26 @@ internal sealed class MergeVerb : Verb
                 streams.Say($"{other}: {NumberText.Counted(taken, "part")} taken over");
             }
 
-            var runner = new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(counted) });
+            var runner =
+                new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(counted) });
             var audit = runner.Audit();
             runner.BundleReceipts(audit, stop);
             runner.MendManifest(audit);
         }
 
         return WrittenReport.Write(new ResultsLayout(root), request, streams, stop).Conclude(streams);
+    }
+
+    /// <summary>Counts of an earlier release cannot be added to today's.</summary>
+    private static void RequireSameRelease(string[] folders)
+    {
+        var counted = folders.Select(folder => (Folder: folder, Config: StoredSweep.ConfigOf(new ResultsLayout(folder))))
+            .Where(found => found.Config.StoredTally is not null && found.Config.ModelVersion == Simulation.ModelVersion)
+            .ToLookup(found => SweepTally.HasEarlierCounts(found.Config), found => found.Folder);
+        if (counted[true].FirstOrDefault() is { } earlier && counted[false].FirstOrDefault() is { } later)
+        {
+            throw OtherSweepException.OfOtherVersion(
+                earlier, [$"its counts cannot be added to those of {later}; run the missing shards with --out {earlier} instead"]);
+        }
     }
 }

@@ -3,7 +3,7 @@ using SkiaSharp;
 
 namespace WalSweep.Slides;
 
-/// <summary>One of V2's boundaries: its two charts side by side, and below them what V2 gains and pays.</summary>
+/// <summary>One of V2's boundaries: its two charts side by side, and below them what V2 gains and pays, and the setting.</summary>
 internal static class BoundarySlide
 {
     private const float _yAxisPx = 150;
@@ -11,7 +11,7 @@ internal static class BoundarySlide
     private const float _headingPx = 60;
     private const float _linePx = 1.35f * SlideTheme.TextSizePx;
     private const float _mainCurvePx = 2 * SlideTheme.CurvePx;
-    private const float _labelPx = 140;
+    private const float _labelPx = 150;
 
     private static readonly SlideText _bold = SlideTheme.Text with { IsBold = true };
 
@@ -27,13 +27,20 @@ internal static class BoundarySlide
 
         var charts = new BoundaryRow(verdict).Charts;
         List<(string Label, string Sentence)> lines =
-            [.. verdict.Gains.Take(1).Select(gain => ("Better", gain)), .. verdict.Costs.Take(1).Select(cost => ("Worse", cost))];
+        [
+            .. verdict.Gains.Take(1).Select(gain => ("Better", gain)),
+            .. verdict.Costs.Take(1).Select(cost => ("Worse", cost)),
+            ("Setting", $"{verdict.Setting.Split(". ")[0].TrimEnd('.')}."),
+        ];
         return Slide.Draw(verdict.Title, MapFigures.Subtitle(findings), (canvas, box) =>
         {
             CurveName[] names =
             [
                 .. verdict.Versions.Select((version, place) =>
-                    new CurveName(findings.Config.Protocols[version].Label, "", version, place) { IsSolid = version == verdict.Boundary.Main }),
+                    new CurveName(findings.Config.Protocols[version].Label, "", version, place)
+                    {
+                        IsSolid = version == verdict.Boundary.Main,
+                    }),
             ];
             var (widthPx, bottom) = ((box.Width - CurveNames.WidthPx(names)) / charts.Count, box.Bottom - (lines.Count * _linePx));
             var area = PixelRect.Zero;
@@ -67,11 +74,11 @@ internal static class BoundarySlide
         {
             var band = plot.Plot.Add.Polygon(
             [
-                .. points.Select(point => plot.At(point.Ratio, point.Measured.Interval.Low)),
-                .. points.Reverse().Select(point => plot.At(point.Ratio, point.Measured.Interval.High)),
+                .. points.Select(point => plot.At(point.Ratio, point.Found.Interval.Low)),
+                .. points.Reverse().Select(point => plot.At(point.Ratio, point.Found.Interval.High)),
             ]);
             (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(version).WithAlpha(0.2), 0);
-            var line = points.Select(point => plot.At(point.Ratio, point.Measured.Value));
+            var line = points.Select(point => plot.At(point.Ratio, point.Found.Value));
             var (widthPx, dashes) = isMain ? (_mainCurvePx, LinePattern.Solid) : (SlideTheme.CurvePx, SlideTheme.DashesOf(version));
             plot.Line(line, SlideTheme.ColourOf(version), widthPx, dashes);
         }

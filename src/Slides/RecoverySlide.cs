@@ -14,7 +14,7 @@ internal static class RecoverySlide
     {
         List<(RecoveryCurve Curve, int Version)> drawn =
         [
-            .. from version in MapFigures.VersionsShown(findings).Take(_mostVersions)
+            .. from version in VersionsOf(findings).Take(_mostVersions).Order()
                let curve = RecoveryCurve.Of(findings.Config.Protocols[version], findings.Counts.TotalsOf(version))
                where curve.Times.Points.Count > 0
                select (curve, version),
@@ -30,7 +30,8 @@ internal static class RecoverySlide
             CurveName[] names =
             [
                 .. drawn.OrderByDescending(version => (SlowestS(version.Curve), version.Curve.All.NotRecovered))
-                    .Select((version, place) => new CurveName(version.Curve.Protocol.Label, Slowest(version.Curve), version.Version, place)),
+                    .Select((version, place) =>
+                        new CurveName(version.Curve.Protocol.Label, Slowest(version.Curve), version.Version, place)),
             ];
             var area = new PixelRect(box.Left + _yAxisPx, box.Right - CurveNames.WidthPx(names), box.Bottom - _xAxisPx, box.Top);
 
@@ -59,6 +60,10 @@ internal static class RecoverySlide
             ? $"Under {newest.Protocol.Label} half of the recoveries end within {newest.TimeOf(500)}, 99 % within {newest.TimeOf(990)}"
             : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";
     }
+
+    /// <summary>Those of the maps, and V2.1 if there is room.</summary>
+    private static IEnumerable<int> VersionsOf(SweepFindings findings) =>
+        MapFigures.VersionsShown(findings).Union([findings.IndexOf(ProtocolVersion.V21)]).Where(version => version >= 0);
 
     private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
 

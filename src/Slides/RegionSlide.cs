@@ -52,9 +52,11 @@ internal static class RegionSlide
         var legend = OutcomeLegend.Draw(canvas, row.Legend with { X = box.Left }, [.. content.LegendLooks]);
         if (content.LineLegend is { } name)
         {
-            DrawDashes(canvas, [new(legend.X, legend.Y + 20), new(legend.X + 68, legend.Y + 20)]);
-            var fits = legend.X + 82 + SlideTheme.Text.WidthPx(name) <= Slide.WidthPx - 10;
-            SlideTheme.Text.Draw(canvas, fits ? name : name[..^content.LineRemark.Length], legend.X + 82, legend.Y + 32);
+            // Without room in the legend's row, it stands below it, opposite the origin.
+            var widthPx = 82 + SlideTheme.Text.WidthPx(name);
+            var at = legend.X + widthPx <= Slide.WidthPx - 10 ? legend : new SKPoint(box.Right - widthPx, legend.Y + 52);
+            DrawDashes(canvas, [new(at.X, at.Y + 20), new(at.X + 68, at.Y + 20)]);
+            SlideTheme.Text.Draw(canvas, name, at.X + 82, at.Y + 32);
         }
     });
 

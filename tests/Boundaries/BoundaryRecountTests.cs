@@ -75,7 +75,8 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
         Assert.DoesNotContain("warning", errors, StringComparison.Ordinal);
         string[] slides = ["retention", "replay-rate", "reservation-time", "wal-device"];
         Assert.All(slides, name => Assert.True(File.Exists(folder[$"out/report/slide-boundary-{name}.png"]), name));
-        Assert.Contains("\"v2-boundaries\"", File.ReadAllText(folder["out/report/index.html"]).Split("<section ")[1], StringComparison.Ordinal);
+        Assert.Contains(
+            "\"v2-boundaries\"", File.ReadAllText(folder["out/report/index.html"]).Split("<section ")[1], StringComparison.Ordinal);
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Ranges, FailureCauses }));
         Node.Install(output);

@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Boundaries;
 public sealed class V2BoundaryTests
 {
     private const string LongOutages = """ "outage": { "log_uniform": ["1s", "5min"] } """;
+    private const string ShortReservation = """ "retention_bytes": "8GiB", "reservation_ttl": "20s", "volume_bytes": "1GiB" """;
     private const string AnyLoad = """ "catchup_rate": { "of": "write_rate", "times": { "log_uniform": [0.8, 2.5] } } """;
 
     /// <summary>At 1,000 writes a second and 200 MiB/s, a copy of 819 GiB takes 16 GiB of WAL.</summary>
@@ -37,33 +38,35 @@ public sealed class V2BoundaryTests
         var verdict = Assert.Single(Sweep($"{AnyLoad}, \"max_rounds\": {rounds}", """ "outage": "6s" """).Verdicts);
         Assert.Equal(BoundaryKind.ReplayRate, verdict.Boundary.Kind);
         Assert.Equal(Math.Pow(64.0 / 6500, 1.0 / rounds), verdict.Boundary.Limit!.Value.Value, tolerance: 0.025);
-        Assert.Matches(@"^From 0\.\d+ to 1, V2 does not recover in \S+.% of the scenarios \(V1\.5: [^,]*, V2\.1: ", verdict.Costs[0]);
-        Assert.Matches(@"^Above 1, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
+        Assert.Matches(@"^At ratios 0\.\d+–1, V2 fails to recover in \S+.% of the scenarios \(V1\.5: [^,]*, V2\.1: ", verdict.Costs[0]);
+        Assert.Matches(@"^At ratios 1–\S+, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
     }
 
     [Fact]
     public void AReplayThatOutlastsItsReservationEndsInACopy()
     {
-        var findings = Sweep(""" "retention_bytes": "8GiB", "reservation_ttl": "20s", "volume_bytes": "1GiB" """, LongOutages);
+        var findings = Sweep(ShortReservation, LongOutages);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.ReservationTime, 1), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
         Assert.Equal(0, Beyond(verdict, verdict.Boundary.Main).Outcomes.CaughtUp);
-        Assert.Matches(@"^Above 1, V2 has a median recovery time of .*V2\.1: ", verdict.Costs[0]);
+        Assert.Matches(@"^At ratios 1–\S+, V2 has a median recovery time of .*V2\.1: ", verdict.Costs[0]);
     }
 
     /// <summary>V2 refuses a copy whose WAL exceeds the rebuild reservation, which is the device unless a config says otherwise.</summary>
     [Theory]
-    [InlineData("auto", 1, "fills the device")]
-    [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device")]
-    public void V2RefusesACopyWhoseWalDoesNotFit(string reservation, double limit, string words)
+    [InlineData("auto", 1, "fills the device", "wal_capacity_bytes")]
+    [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
+    public void V2RefusesACopyWhoseWalDoesNotFit(string reservation, double limit, string words, string setting)
     {
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "1min" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
+        Assert.StartsWith(setting, verdict.Setting, StringComparison.Ordinal);
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
-        Assert.Equal("Above 1, V2 does not recover in 100\u00a0% of the scenarios (V1.5: 0\u00a0%).", verdict.Costs[0]);
-        Assert.StartsWith("Above 1, V2 blocks writes for 0\u00a0s on average (V1.5: ", verdict.Gains[0], StringComparison.Ordinal);
-        Assert.Equal(findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered), findings.Failures!.CountOf(1, FailureCause.CopyTooLong));
+        Assert.Matches(@"^At ratios 1–\S+, V2 fails to recover in 100.% of the scenarios \(V1\.5: 0.%\)\.$", verdict.Costs[0]);
+        Assert.Matches(@"^At ratios 1–\S+, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
+        Assert.Equal(
+            findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered), findings.Failures!.CountOf(1, FailureCause.CopyTooLong));
     }
 
     [Fact]
@@ -76,6 +79,26 @@ public sealed class V2BoundaryTests
         Assert.StartsWith("rebuild_tail is streamed here", verdict.Setting, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void WithStreamingV2OnlyStopsCatchingUpAtTheReplayRate()
+    {
+        var findings = Sweep($"{AnyLoad}, \"rebuild_tail\": \"streamed\"", """ "outage": "6s" """);
+        Assert.StartsWith("V2 stops catching up when writes reach ", Assert.Single(findings.Verdicts).Title, StringComparison.Ordinal);
+        Assert.Equal(0, findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered));
+        Assert.Empty(UnworkableClusters.Warnings(findings.Config));
+    }
+
+    [Theory]
+    [InlineData("v1")]
+    [InlineData("v1_5")]
+    [InlineData("v2_1")]
+    public void NoOtherVersionIsGivenABoundaryAtTheReservationTime(string version)
+    {
+        var findings = Sweep(ShortReservation, LongOutages, $"\"{version}\"");
+        Assert.Null(Assert.Single(findings.Verdicts).Boundary.Limit);
+        Assert.StartsWith("None, because ", findings.Verdicts[0].Setting, StringComparison.Ordinal);
+    }
+
     /// <summary>No scenario of these sweeps has one outage and lies well inside the other boundaries, yet a ratio crosses 1.</summary>
     [Theory]
     [InlineData(""" "catchup_rate": { "of": "write_rate", "times": 1.5 } """, LongOutages)]
@@ -86,6 +109,27 @@ public sealed class V2BoundaryTests
         Assert.False(Assert.Single(findings.Verdicts).Boundary.IsStrict);
         var where = BoundarySection.Build(findings).Verdicts[0].Lines[0].Sentences;
         Assert.Contains(where, sentence => sentence.StartsWith("Too few scenarios have one outage", StringComparison.Ordinal));
+    }
+
+    /// <summary>With few rounds, half of the scenarios end in a copy at any ratio. That does not move the boundary.</summary>
+    [Fact]
+    public void FailuresFarInsideDoNotMoveTheBoundary()
+    {
+        var verdict = Assert.Single(Sweep(""" "max_rounds": { "choice": [1, 32] }, "volume_bytes": "1MiB" """, LongOutages).Verdicts);
+        Assert.InRange(verdict.Boundary.Limit!.Value.Value, 0.9, 1);
+    }
+
+    /// <summary>Few of its clusters lie near the replay rate, and a small sweep must still show that V2 gives up before it.</summary>
+    [Fact]
+    public void ASmallOvernightSweepFindsAllFourBoundaries()
+    {
+        var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/overnight.json")), 70_000).Findings;
+        Assert.Collection(
+            findings.Verdicts.Select(verdict => verdict.Boundary.Limit!.Value.Value),
+            retention => Assert.Equal(1, retention),
+            replayRate => Assert.InRange(replayRate, 0.82, 0.92),
+            reservationTime => Assert.Equal(1, reservationTime),
+            walDevice => Assert.Equal(1, walDevice));
     }
 
     [Fact]
@@ -111,12 +155,12 @@ public sealed class V2BoundaryTests
     private static BoundarySample Beyond(BoundaryVerdict verdict, int version) =>
         verdict.Boundary.SampleOf(version, BoundaryCounts.FirstBeyond..);
 
-    private static SweepFindings Sweep(string parameters, string weather)
+    private static SweepFindings Sweep(string parameters, string weather, string versions = """ "v1_5", "v2", "v2_1" """)
     {
         const int Scenarios = 8000;
         var config = Configs.Parse($$"""
             {
-              "name": "x", "count": {{Scenarios}}, "protocols": ["v1_5", "v2", "v2_1"],
+              "name": "x", "count": {{Scenarios}}, "protocols": [{{versions}}],
               "parameters": { {{parameters}} }, "weather": { {{weather}} }
             }
             """);

@@ -22,7 +22,8 @@ public sealed class PngPicturesTests : IDisposable
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         Assert.Equal(["slide-recovery.png", "slide-regions.png"], Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        Assert.Contains("\nWrote 4 PNG files beside the SVG files\n", Run(ExitCode.Done, "report", _folder["out"], "--png"), StringComparison.Ordinal);
+        Assert.Contains(
+            "\nWrote 4 PNG files beside the SVG files\n", Run(ExitCode.Done, "report", _folder["out"], "--png"), StringComparison.Ordinal);
         string[] all = ["pair-times.png", "recovery.png", "regions-detail.png", "regions.png", "slide-recovery.png", "slide-regions.png"];
         Assert.Equal(all, Pictures);
         Assert.All(all[..4], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));

@@ -10,7 +10,8 @@ public sealed class ProcessorTests
     {
         using var folder = new TemporaryFolder();
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/extremes.json"), [new("--count", ConfigKeys.Count, "5000")]);
-        using var run = Walsweep.StartIn("export DOTNET_EnableAVX=0", "run", "extremes", "--count", "5000", "--out", folder["plain"], "--shard", "0/1");
+        using var run =
+            Walsweep.StartIn("export DOTNET_EnableAVX=0", "run", "extremes", "--count", "5000", "--out", folder["plain"], "--shard", "0/1");
         using var file = new MemoryStream();
         var simulator = new PartSimulator(new SweepJob(config, SmallSweep.Options(1, config), config.RowsEvery));
         Assert.True(simulator.TryWrite(new Part(0, 0, config.Count), file, CancellationToken.None, out var content));

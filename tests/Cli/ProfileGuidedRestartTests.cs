@@ -15,7 +15,8 @@ public sealed class ProfileGuidedRestartTests
     {
         using var folder = new TemporaryFolder();
         string results = folder["Ausfälle im Mai"], temporary = Directory.CreateDirectory(folder["t"]).FullName;
-        using var run = Walsweep.StartIn($"{choice}; export TMPDIR='{temporary}'", "run", "extremes", "--count", $"{scenarios}", "--out", results, "--threads", "1");
+        using var run = Walsweep.StartIn(
+            $"{choice}; export TMPDIR='{temporary}'", "run", "extremes", "--count", $"{scenarios}", "--out", results, "--threads", "1");
         while (!File.Exists(new ResultsLayout(results).WriterLockPath))
         {
             Assert.False(run.HasExited, run.Errors);

@@ -59,14 +59,16 @@ public class CoverageTests(ITestOutputHelper output)
         AppendHeading(text, "transition");
         foreach (var (from, to) in _legal)
         {
-            AppendRow(text, $"{from} → {to}", version => CoverageSweep.OfRandomScenarios.First(version, from, to), version => extremes.First(version, from, to), version => failover.First(version, from, to));
+            AppendRow(text, $"{from} → {to}", version => CoverageSweep.OfRandomScenarios.First(version, from, to),
+                version => extremes.First(version, from, to), version => failover.First(version, from, to));
         }
 
         text.Append("\n## Reasons\n\n");
         AppendHeading(text, "reason");
         foreach (var reason in Causes.Reasons)
         {
-            AppendRow(text, Spelling.Of(reason), version => CoverageSweep.OfRandomScenarios.First(version, reason), version => extremes.First(version, reason), version => failover.First(version, reason));
+            AppendRow(text, Spelling.Of(reason), version => CoverageSweep.OfRandomScenarios.First(version, reason),
+                version => extremes.First(version, reason), version => failover.First(version, reason));
         }
 
         Golden.Check("tests/Engine/coverage.md", text.ToString());
@@ -75,7 +77,8 @@ public class CoverageTests(ITestOutputHelper output)
     private static void AppendHeading(StringBuilder text, string what)
     {
         var labels = _versions.Select(version => version.Label).ToArray();
-        text.Append(CultureInfo.InvariantCulture, $"| {what} | random: {string.Join(" | ", labels)} | extremes: {string.Join(" | ", labels)} | failover: {string.Join(" | ", labels)} |\n");
+        var versions = string.Join(" | ", labels);
+        text.Append(CultureInfo.InvariantCulture, $"| {what} | random: {versions} | extremes: {versions} | failover: {versions} |\n");
         text.Append(CultureInfo.InvariantCulture, $"|---|{string.Concat(Enumerable.Repeat("---:|", 3 * labels.Length))}\n");
     }
 

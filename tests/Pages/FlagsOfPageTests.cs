@@ -15,7 +15,8 @@ public sealed class FlagsOfPageTests(CountedPage page)
     {
         var all = 0;
         foreach (var (figure, name, table) in ((string, string, string)[])
-            [("regions-detail", MapPlan.OutageByWriteRate, "outage-write-rate"), ("regions-load", MapPlan.OutageByLoad, "outage-write-rate"),
+            [("regions-detail", MapPlan.OutageByWriteRate, "outage-write-rate"),
+                ("regions-load", MapPlan.OutageByLoad, "outage-write-rate"),
             ("plane-detail", MapPlan.Plane, "plane")])
         {
             var map = page.MapOf(name);

@@ -19,11 +19,13 @@ public sealed class CalmMapsTests
         Assert.Equal("V2 typically catches up after short outages, and rebuilds after long ones", figure.Title);
         var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
         Assert.Equal(
-            ["curve", "curvelabel limit"], drawn.Select(style => style.Key).Where(style => style.StartsWith("curve", StringComparison.Ordinal)).Order());
+            ["curve", "curvelabel limit"],
+            drawn.Select(style => style.Key).Where(style => style.StartsWith("curve", StringComparison.Ordinal)).Order());
         Assert.Empty(drawn["boundary"].Concat(drawn["flags"]));
         Assert.Subset(drawn["region"].Select(name => name.Value).ToHashSet(), new HashSet<string> { "caught up", "rebuilt by accident" });
         Assert.Equal(
-            [null, "backlog = retention", "backlog = retention"], CalmMaps.Of(_findings, _findings.Counts.Maps[0], "x").Maps.Select(map => map.Line?.Label));
+            [null, "backlog = retention", "backlog = retention"],
+            CalmMaps.Of(_findings, _findings.Counts.Maps[0], "x").Maps.Select(map => map.Line?.Label));
     }
 
     [Fact]
@@ -41,7 +43,8 @@ public sealed class CalmMapsTests
         }
 
         Assert.Equal(
-            (96, 72, 48, 36), (fine.First!.X.CellCount, fine.First.Y.CellCount, fine.ByRetention!.X.CellCount, fine.ByRetention.Y.CellCount));
+            (96, 72, 48, 36),
+            (fine.First!.X.CellCount, fine.First.Y.CellCount, fine.ByRetention!.X.CellCount, fine.ByRetention.Y.CellCount));
         foreach (var counts in (OutcomeLayers[])[fine.First, fine.ByRetention])
         {
             var cells = trials.CountBy(trial => (
@@ -88,9 +91,9 @@ public sealed class CalmMapsTests
     [Fact]
     public void Of_a_range_of_retentions_five_narrow_ones_are_shown()
     {
-        var content = CalmMaps.ByRetention(new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 1500).Findings)!;
+        var content = CalmMaps.ByRetention(new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings)!;
         Assert.Equal(
-            ["4–8 MiB", "16–32 MiB", "64–128 MiB", "256–512 MiB", "1–2 GiB"],
+            ["8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB – 1 GiB", "2–4 GiB"],
             content.Maps.Take(content.Columns).Select(map => CalmMaps.RetentionOf(map).Replace('\u00a0', ' ')));
     }
 
@@ -116,7 +119,8 @@ public sealed class CalmMapsTests
         var grid = SvgWriter.WriteForPage(RegionSection.Build(findings).Figures[0].Wide, Stream.Null)[0];
         var median = grid.Fields.ToList().FindIndex(field => field.Label == "recovery, median");
         Assert.Equal(
-            ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>().Distinct());
+            ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()
+                .Distinct());
     }
 
     [Fact]

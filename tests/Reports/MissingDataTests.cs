@@ -29,7 +29,8 @@ public sealed partial class MissingDataTests
     public void The_configuration_named_has_what_the_section_lacks(string section, string config)
     {
         var sweep = ConfigReader.Load(Golden.PathOf(config));
-        var told = ReportSections.All.Single(build => build.Method.DeclaringType!.Name == section)(new SimulatedFindings(sweep, section == "BoundarySection" ? 2000 : 400).Findings);
+        var findings = new SimulatedFindings(sweep, section == "BoundarySection" ? 2000 : 400).Findings;
+        var told = ReportSections.All.Single(build => build.Method.DeclaringType!.Name == section)(findings);
         Assert.Null(told.Missing);
         Assert.True(told.Tables.Count + told.Figures.Count > 0, $"{section} of {config} has neither tables nor figures");
     }
@@ -42,7 +43,8 @@ public sealed partial class MissingDataTests
         Assert.Equal(MadeMissing().Count(all), Missing().Count(all));
         string[] classes = [.. Named.Select(row => (string)row[0])];
         Assert.Equal(
-            ["AblationSection", "BoundarySection", "KnobSection", "PairSection", "PlaneSection", "RecoverySection", "RegionSection", "SafetySection"],
+            ["AblationSection", "BoundarySection", "KnobSection", "PairSection", "PlaneSection", "RecoverySection", "RegionSection",
+                "SafetySection"],
             classes.Distinct().Order(StringComparer.Ordinal));
         string[] configs = [.. Configurations().Matches(all).Select(match => match.Value).Distinct()];
         Assert.Contains("configs/retention.json", configs);

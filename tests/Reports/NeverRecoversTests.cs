@@ -41,6 +41,19 @@ public sealed class NeverRecoversTests
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }
 
+    /// <summary>Here some scenarios have nothing to recover from, and others recover once and fail later.</summary>
+    [Fact]
+    public void NoTrialIsRankedTwice()
+    {
+        var simulated = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/failover.json")), Scenarios);
+        var trials = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2).Select(trial => trial.Outcome).ToList();
+        double[] sorted = [.. trials.Where(trial => trial.Ended != Ending.Completed || trial.RecoveryS >= 0).Select(TimeOrNever).Order()];
+        var totals = simulated.Findings.TotalsOf(ProtocolVersion.V2);
+        Assert.InRange(sorted.Length, 1, Scenarios - 1);
+        Assert.Equal(sorted.Length, totals.AllRecoveries.Count);
+        Assert.Equal(1, totals.RecoveryOrNeverS(500) / sorted[(sorted.Length - 1) / 2], tolerance: LogHistogram.RelativeError);
+    }
+
     [Fact]
     public void ACurveLevelsOffAtTheShareThatNeverRecovers()
     {
@@ -67,7 +80,8 @@ public sealed class NeverRecoversTests
         Assert.Equal(difference.LaterShare, Shown(numbers, "· sooner in")[1]);
         var times = PairTables.Times(ComparedPair.Others(Findings), "times", "");
         Assert.Contains(Shown(times, "difference, mean"), text => text.StartsWith($"−{mean} ", StringComparison.Ordinal));
-        Assert.Contains($"On average it is {mean} sooner, leaving out the ", difference.InFull("V2", ProtocolVersion.V15), StringComparison.Ordinal);
+        Assert.Contains(
+            $"On average it is {mean} sooner, leaving out the ", difference.InFull("V2", ProtocolVersion.V15), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,7 +95,8 @@ public sealed class NeverRecoversTests
             Assert.Equal(line.Fates.NotRecovered, Enum.GetValues<FailureCause>().Sum(cause => Findings.Failures!.CountOf(version, cause)));
         }
 
-        Assert.Contains(Opening.Of(Findings).Findings, sentence => sentence.StartsWith("Why V2 does not recover: ", StringComparison.Ordinal));
+        Assert.Contains(
+            Opening.Of(Findings).Findings, sentence => sentence.StartsWith("Why V2 does not recover: ", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -105,8 +120,10 @@ public sealed class NeverRecoversTests
     public void TheWarningsGiveTheShareOfTheScenarios()
     {
         var warnings = UnworkableClusters.Warnings(ConfigReader.Load(Golden.PathOf("configs/extremes.json")));
-        Assert.Collection(warnings, first => Assert.Matches("^In about 4[789].%", first), second => Assert.Matches("^In about 2[234].%", second));
-        Assert.Empty(UnworkableClusters.Warnings(Configs.With(""" "parameters": { "volume_bytes": "10TiB", "rebuild_tail": "streamed" } """)));
+        Assert.Collection(
+            warnings, first => Assert.Matches("^In about 4[789].%", first), second => Assert.Matches("^In about 2[234].%", second));
+        Assert.Empty(
+            UnworkableClusters.Warnings(Configs.With(""" "parameters": { "volume_bytes": "10TiB", "rebuild_tail": "streamed" } """)));
     }
 
     [Fact]
@@ -119,7 +136,8 @@ public sealed class NeverRecoversTests
         {
             var meanS = simulated.Trials.Where(trial => (Spelling.Of(trial.Mode), trial.Version.Name) == (row.Cells[0].Value, row.Version))
                 .Average(trial => trial.Outcome.UnavailableS);
-            Assert.Equal(1, double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture) / meanS, tolerance: LogHistogram.RelativeError);
+            Assert.Equal(
+                1, double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture) / meanS, tolerance: LogHistogram.RelativeError);
         }
 
         var opening = Opening.Of(simulated.Findings);

@@ -56,7 +56,7 @@ public sealed class OpeningTests
 
     /// <summary>Where the sweep cannot tell, and only where V2 leads at all.</summary>
     [Theory]
-    [InlineData(5, "V2's shorter recovery includes a faster control plane; add v2_shared_control to the config's protocols to see it apart.")]
+    [InlineData(5, "V2 is simulated with a faster control plane. To compare without it, add v2_shared_control to the config's protocols.")]
     [InlineData(29, null)]
     [InlineData(40, null)]
     public void A_lead_that_may_be_the_control_plane_s_is_said_to_be_so(double newestS, string? finding)
@@ -97,9 +97,11 @@ public sealed class OpeningTests
         var rows = Enumerable.Range(0, 400).SelectMany(index => (RegionRow[])[_caughtUp with { RecoveryS = 29 }, index < 200 ? _stalled : _caughtUp]);
         var opening = Opening.Of(Findings(["v1_5", "v2"], rows));
         Assert.Equal(
-            "V2 does not recover in 50\u00a0% of the scenarios. It recovers sooner than V1.5 in 50\u00a0% of the scenarios, and later in 50\u00a0%.",
+            "V2 does not recover in 50\u00a0% of the scenarios. "
+                + "It recovers sooner than V1.5 in 50\u00a0% of the scenarios, and later in 50\u00a0%.",
             opening.Heading);
-        Assert.Equal(("24\u00a0s later", "50\u00a0%"), (Cell(opening, "v1_5", "later_s").Text, Cell(opening, "v1_5", "later_left_out").Text));
+        Assert.Equal(
+            ("24\u00a0s later", "50\u00a0%"), (Cell(opening, "v1_5", "later_s").Text, Cell(opening, "v1_5", "later_left_out").Text));
         Assert.DoesNotContain(opening.Findings, finding => finding.StartsWith("Why V2 rebuilds", StringComparison.Ordinal));
     }
 
@@ -171,7 +173,8 @@ public sealed class OpeningTests
     public void Of_primaries_that_are_lost_the_heading_says_what_goes_with_them()
     {
         Assert.Equal(
-            "V2 loses no acknowledged write. V1 loses acknowledged writes in 100\u00a0% of the scenarios. This assumes that no disk is lost.",
+            "V2 loses no acknowledged write. V1 loses acknowledged writes in 100\u00a0% of the scenarios. "
+                + "This assumes that no disk is lost.",
             Opening.Of(Findings(["v1", "v2"], [_caughtUp with { LostEntries = 5 }, _caughtUp])).Heading);
         var safe = Opening.Of(Findings(["v2"], [_caughtUp], hasFailover: true));
         Assert.Equal("V2 loses no acknowledged write. This assumes that no disk is lost.", safe.Heading);
@@ -364,7 +367,8 @@ public sealed class OpeningTests
         Assert.Equal(["recovery-times", "causes", "summary", "costs", "others", "reproduce"], sections.Select(section => section.Id));
         Assert.Equal(
             [
-                "configs/retention.json", "configs/quickstart.json", "configs/overnight.json", "configs/failover.json", "configs/knobs.json",
+                "configs/retention.json", "configs/quickstart.json", "configs/overnight.json", "configs/failover.json",
+                "configs/knobs.json",
                 "configs/ablations.json",
             ],
             sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));

@@ -48,7 +48,8 @@ public sealed class SecondReleaseTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
-        var (exitCode, _, errors) = Replays.Run("run", StoredFolder.PathOf($"{name}.json"), "--count", count, "--out", folder.Path, "--no-slides");
+        var (exitCode, _, errors) =
+            Replays.Run("run", StoredFolder.PathOf($"{name}.json"), "--count", count, "--out", folder.Path, "--no-slides");
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Contains($"\nv2,{count},", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
     }
@@ -63,6 +64,17 @@ public sealed class SecondReleaseTests
         var (exitCode, _, errors) = Replays.Run("merge", folder["new"], folder["old"], "--no-report");
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Equal(TemporaryFolder.BytesOf(folder["old/receipts"]), TemporaryFolder.BytesOf(folder["new/receipts"]));
+    }
+
+    [Fact]
+    public void MergingItWithANewFolderNamesTheOldOne()
+    {
+        using var folder = new TemporaryFolder();
+        StoredFolder.Copy(Single, folder["old"]);
+        Replays.Run("run", StoredFolder.PathOf($"{Single}.json"), "--out", folder["new"], "--no-report");
+        var (exitCode, _, errors) = Replays.Run("merge", folder["old"], folder["new"]);
+        Assert.Equal(ExitCode.OtherSweep, exitCode);
+        Assert.StartsWith($"{folder["old"]} holds results of an earlier version", errors, StringComparison.Ordinal);
     }
 
     /// <summary>Such a program knows only its config file, and not how the folder is counted.</summary>
@@ -96,7 +108,8 @@ public sealed class SecondReleaseTests
         using (var run = Walsweep.StartIn($"cd '{folder.Path}'", "run", "overnight"))
         {
             Assert.Equal(ExitCode.OtherSweep, run.WaitForExit());
-            Assert.Contains("walsweep run results/overnight/config.lock.json --out results/overnight\n", run.Errors, StringComparison.Ordinal);
+            Assert.Contains(
+                "walsweep run results/overnight/config.lock.json --out results/overnight\n", run.Errors, StringComparison.Ordinal);
         }
 
         Assert.Equal(before, StoredFolder.Everything(root));

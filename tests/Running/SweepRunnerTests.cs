@@ -239,7 +239,8 @@ public sealed class SweepRunnerTests
     {
         var config = SmallSweep.Config(1 << 20);
         var tally = new SweepTally(config);
-        var simulator = new PartSimulator(new SweepJob(config, SmallSweep.Options(1, config) with { CreateTally = () => tally }, rowsEvery: 1));
+        var simulator =
+            new PartSimulator(new SweepJob(config, SmallSweep.Options(1, config) with { CreateTally = () => tally }, rowsEvery: 1));
 
         // The saved counts are longer the more cells have scenarios, up to a limit. Saving them once more tells what they take.
         long Allocated(int scenarios) =>

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.Intrinsics;
 
 namespace WalSweep.Analysis.Counting;
 
@@ -12,14 +11,24 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     private const int _kindCount = 4;
     private const int _scenariosPerChunk = 512;
 
+    /// <summary>Beyond the first and the last edge.</summary>
+    private const double _leastRatio = 1.0 / 128, _mostRatio = 128;
+
     /// <summary>Blocked time is added up in whole milliseconds, so that sums do not depend on the order.</summary>
     private const double _blockedUnitsPerS = 1000;
 
-    /// <summary>Where the ranges of a ratio meet. They are closest around 1. A multiple of four, for <see cref="RangeOf"/>.</summary>
+    /// <summary>Where the ranges of a ratio meet. They are closest around 1.</summary>
     private static readonly double[] _edges =
     [
         0.01, 0.015, 0.02, 0.03, 0.05, 0.07, 0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6, 0.65, 0.7, 0.75, 0.78, 0.8, 0.82, 0.84, 0.86,
         0.88, 0.9, 0.92, 0.95, 0.98, 1, 1.02, 1.05, 1.1, 1.2, 1.3, 1.5, 2, 3, 4, 5, 7, 10, 20, 30, 50, 100,
+    ];
+
+    /// <summary>The edges followed by ∞, and for each slice of the ratios the range in which it begins.</summary>
+    private static readonly double[] _ends = [.. _edges, double.PositiveInfinity];
+    private static readonly byte[] _firstRanges =
+    [
+        .. Enumerable.Range(0, SliceOf(_mostRatio) + 1).Select(slice => (byte)_edges.Count(edge => SliceOf(edge) < slice)),
     ];
 
     private static readonly int _cellsPerVersion = _kindCount * 2 * RangeCount;
@@ -35,6 +44,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     private readonly (int Scenario, int Cell)[] _places = new (int, int)[_kindCount * _scenariosPerChunk];
     private readonly int[] _cells = new int[_kindCount * _scenariosPerChunk];
     private readonly byte[] _slots = new byte[_kindCount * _scenariosPerChunk];
+    private readonly int[] _blockedCells = new int[_kindCount * _scenariosPerChunk];
     private readonly long[] _blockedUnits = new long[_kindCount * _scenariosPerChunk];
 
     internal BoundaryCounts(SweepConfig config)
@@ -60,17 +70,13 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     /// <summary>The smallest ratio of a range; ∞ for the range after the last.</summary>
     internal static double StartOf(int range) => range == 0 ? 0 : range == RangeCount ? double.PositiveInfinity : _edges[range - 1];
 
-    /// <summary>Counts the edges up to a ratio, because a search would mispredict its branches.</summary>
+    /// <summary>Looks the range up, because a search would mispredict its branches. No slice holds more than one edge.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static int RangeOf(double ratio)
     {
-        var (ratios, passed) = (Vector256.Create(ratio), Vector256<long>.Zero);
-        for (var edge = 0; edge < _edges.Length; edge += Vector256<double>.Count)
-        {
-            passed -= Vector256.GreaterThanOrEqual(ratios, Vector256.Create(_edges, edge)).AsInt64();
-        }
-
-        return (int)Vector256.Sum(passed);
+        ratio = Ordered.Min(Ordered.Max(ratio, _leastRatio), _mostRatio);
+        int range = _firstRanges[SliceOf(ratio)];
+        return range + (ratio >= _ends[range] ? 1 : 0);
     }
 
     public bool Reads(int variedIndex) => _ratios.Reads(variedIndex);
@@ -106,6 +112,12 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         return new BoundarySample(fates, () => Median(cells, fates), () => Blocked(cells, fates.Total));
     }
 
+    /// <summary>The first bits of a double cut each doubling into 64 slices.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static int SliceOf(double ratio) =>
+        (int)((BitConverter.DoubleToInt64Bits(ratio) - BitConverter.DoubleToInt64Bits(_leastRatio)) >> 46);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int CellOf(BoundaryKind kind, bool isStrict, int range) => ((((int)kind * 2) + (isStrict ? 0 : 1)) * RangeCount) + range;
 
     private Measured Median(int[] cells, FateCounts fates)
@@ -133,6 +145,11 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         {
             var ratios = _ratios.Of(batch, scenario, batch.BacklogEntries[(scenario * batch.ProtocolCount) + _main]);
             Failures.Add(batch, scenario, in ratios);
+            if (double.IsNaN(ratios.Retention + ratios.ReplayRate + ratios.WalDevice))
+            {
+                continue;
+            }
+
             count += Place(BoundaryKind.Retention, in ratios, batch, scenario, count);
             count += Place(BoundaryKind.ReplayRate, in ratios, batch, scenario, count);
             count += Place(BoundaryKind.ReservationTime, in ratios, batch, scenario, count);
@@ -154,20 +171,22 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Add(TrialBatch batch, ReadOnlySpan<byte> recoverySlots, ReadOnlySpan<(int Scenario, int Cell)> places, int version)
     {
-        var anyBlocked = 0L;
+        var (protocols, firstCell, blockedCount) = (batch.ProtocolCount, version * _cellsPerVersion, 0);
+        var (kinds, blockedS) = (batch.Kinds, batch.BlockedS);
         for (var place = 0; place < places.Length; place++)
         {
-            var (row, cell) = ((places[place].Scenario * batch.ProtocolCount) + version, (version * _cellsPerVersion) + places[place].Cell);
-            _fates[(cell * Fates.Count) + (batch.Kinds[row] & TrialKind.FateMask)]++;
+            var (row, cell) = ((places[place].Scenario * protocols) + version, firstCell + places[place].Cell);
+            _fates[(cell * Fates.Count) + (kinds[row] & TrialKind.FateMask)]++;
             (_cells[place], _slots[place]) = (cell, recoverySlots[row]);
-            anyBlocked |= _blockedUnits[place] = double.ConvertToIntegerNative<long>(Math.Round(batch.BlockedS[row] * _blockedUnitsPerS));
+
+            // Most trials block no write, and add nothing.
+            var units = double.ConvertToIntegerNative<long>(Math.Round(blockedS[row] * _blockedUnitsPerS));
+            (_blockedCells[blockedCount], _blockedUnits[blockedCount]) = (cell, units);
+            blockedCount += units != 0 ? 1 : 0;
         }
 
         _recoveryS.Add(_cells.AsSpan(0, places.Length), _slots);
-        if (anyBlocked != 0)
-        {
-            _blocked.Add(_cells.AsSpan(0, places.Length), _blockedUnits);
-        }
+        _blocked.Add(_blockedCells.AsSpan(0, blockedCount), _blockedUnits);
     }
 }
 

@@ -24,7 +24,8 @@ internal enum BoundaryKind
 /// <param name="ReservationTime">Time to replay the missed WAL while writes go on ÷ reservation time.</param>
 /// <param name="WalDevice">WAL written during a copy ÷ WAL device.</param>
 /// <param name="IsStreamed">Whether that WAL is sent to the replica during the copy, so that the device need not hold it.</param>
-internal readonly record struct BoundaryRatios(double Retention, double ReplayRate, double ReservationTime, double WalDevice, bool IsStreamed)
+internal readonly record struct BoundaryRatios(
+    double Retention, double ReplayRate, double ReservationTime, double WalDevice, bool IsStreamed)
 {
     /// <summary>A scenario is well inside a boundary below this ratio.</summary>
     internal const double WellInside = 0.5;
@@ -33,13 +34,13 @@ internal readonly record struct BoundaryRatios(double Retention, double ReplayRa
     /// Replay time grows without limit as writes approach the replay rate, which would leave nothing to draw near that
     /// boundary. So its scenarios are chosen as if replay were at least this share faster than writes.
     /// </summary>
-    internal const double LeastGain = 0.1;
+    internal const double MinReplayHeadroom = 0.1;
 
     /// <summary>
     /// Closer to the replay rate, V2 runs out of rounds. Replays are long there too, so the chart of the reservation time
     /// would show that boundary as its own.
     /// </summary>
-    internal const double RoundsSufficeBelow = 0.7;
+    internal const double MaxLoadForReservationChart = 0.7;
 
     /// <summary>The parameters that <see cref="Of"/> reads.</summary>
     internal static ParameterDefinition[] Parameters { get; } =
@@ -49,15 +50,15 @@ internal readonly record struct BoundaryRatios(double Retention, double ReplayRa
         RecoveryParameters.VolumeBytes, RecoveryParameters.RebuildRate, RecoveryParameters.ChangedFraction, RecoveryParameters.RebuildTail,
     ];
 
-    /// <summary>Whether no replica can ever reach the newest write.</summary>
-    internal bool IsReplayTooSlow => ReplayRate >= 1;
+    /// <summary>Whether a replica can never reach the newest write. After a streamed copy it has nothing to replay.</summary>
+    internal bool IsReplayTooSlow => (ReplayRate >= 1) & !IsStreamed;
 
     /// <summary>Whether the WAL device cannot hold what is written during a copy, although it has to.</summary>
     internal bool IsCopyTooLong => HeldWal >= 1;
 
     private double HeldWal => IsStreamed ? 0 : WalDevice;
 
-    /// <summary><see cref="ReservationTime"/> with a gain of at least <see cref="LeastGain"/>.</summary>
+    /// <summary><see cref="ReservationTime"/> with a gain of at least <see cref="MinReplayHeadroom"/>.</summary>
     private double BoundedReservationTime { get; init; }
 
     internal double this[BoundaryKind kind] => kind switch
@@ -82,29 +83,35 @@ internal readonly record struct BoundaryRatios(double Retention, double ReplayRa
             (p.SnapshotLagBytes + (p.WriteRatePerS * p.EntryBytes * copyS)) / p.WalCapacityBytes,
             p.RebuildTail == RebuildTail.Streamed)
         {
-            BoundedReservationTime = backlogEntries / (Ordered.Max(gainPerS, LeastGain * p.CatchupRatePerS) * p.ReservationTtlS),
+            BoundedReservationTime =
+                backlogEntries / (Ordered.Max(gainPerS, MinReplayHeadroom * p.CatchupRatePerS) * p.ReservationTtlS),
         };
     }
 
     /// <summary>
     /// The largest of the other ratios that matter at a boundary. The WAL device matters only to a replica that needs a
-    /// copy, so there the result is ∞ unless the missed WAL is gone.
+    /// copy, so there the result is at least 1 unless the missed WAL is gone.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal double LargestOther(BoundaryKind kind) => kind switch
     {
-        BoundaryKind.Retention => Math.Max(ReplayRate, Math.Max(ReservationTime, HeldWal)),
-        BoundaryKind.ReplayRate => Math.Max(Retention, Math.Max(BoundedReservationTime, HeldWal)),
-        BoundaryKind.ReservationTime when ReplayRate >= RoundsSufficeBelow => double.PositiveInfinity,
-        BoundaryKind.ReservationTime => Math.Max(Retention, Math.Max(ReplayRate, HeldWal)),
-        _ => Retention >= 1 ? ReplayRate : double.PositiveInfinity,
+        BoundaryKind.Retention => Ordered.Max(Ordered.Max(ReplayRate, HeldWal), ReservationTime),
+        BoundaryKind.ReplayRate => Ordered.Max(Ordered.Max(Retention, HeldWal), BoundedReservationTime),
+        BoundaryKind.ReservationTime =>
+            Ordered.Max(Ordered.Max(Retention, HeldWal), Ordered.Max(ReplayRate, OneIf(ReplayRate >= MaxLoadForReservationChart))),
+        _ => Ordered.Max(ReplayRate, OneIf(Retention < 1)),
     };
+
+    /// <summary>Cheaper than a branch that goes either way.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double OneIf(bool condition) => BitConverter.Int64BitsToDouble((condition ? 1 : 0) * BitConverter.DoubleToInt64Bits(1));
 }
 
 /// <summary>Finds the ratios of a batch's scenarios from values that rows have too, so that rows give the same counts.</summary>
 internal sealed class BatchRatios
 {
-    private readonly List<(ParameterDefinition Parameter, Func<TrialBatch, int, double> ValueIn)> _varying = [];
+    private readonly (EngineField Field, int VariedIndex)[] _drawn;
+    private readonly (EngineField Field, Func<TrialBatch, int, double> ValueIn)[] _multiples;
     private readonly HashSet<int> _read = [];
     private readonly SpaceSpecs _specs;
     private readonly List<ParameterDefinition> _varied;
@@ -113,17 +120,15 @@ internal sealed class BatchRatios
     internal BatchRatios(SpaceSpecs specs)
     {
         (_specs, _varied) = (specs, [.. specs.Varied]);
-        foreach (var parameter in BoundaryRatios.Parameters)
+        var byConstancy = BoundaryRatios.Parameters.ToLookup(parameter => specs.Support(parameter) is var (least, most) && least == most);
+        foreach (var parameter in byConstancy[true])
         {
-            if (specs.Support(parameter) is var (least, most) && least == most)
-            {
-                parameter.Field!.Value.Set(ref _parameters, least);
-            }
-            else
-            {
-                _varying.Add((parameter, ReaderOf(parameter)));
-            }
+            parameter.Field!.Value.Set(ref _parameters, specs.Support(parameter).Min);
         }
+
+        _drawn = [.. byConstancy[false].Intersect(_varied).Select(parameter => (parameter.Field!.Value, _varied.IndexOf(parameter)))];
+        _multiples = [.. byConstancy[false].Except(_varied).Select(parameter => (parameter.Field!.Value, ReaderOf(parameter)))];
+        _read.UnionWith(_drawn.Select(parameter => parameter.VariedIndex));
     }
 
     internal bool Reads(int variedIndex) => _read.Contains(variedIndex);
@@ -131,9 +136,14 @@ internal sealed class BatchRatios
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal BoundaryRatios Of(TrialBatch batch, int scenario, double backlogEntries)
     {
-        foreach (var (parameter, valueIn) in _varying)
+        foreach (var (field, index) in _drawn)
         {
-            parameter.Field!.Value.Set(ref _parameters, valueIn(batch, scenario));
+            field.Set(ref _parameters, batch.Varied[index][scenario]);
+        }
+
+        foreach (var (field, valueIn) in _multiples)
+        {
+            field.Set(ref _parameters, valueIn(batch, scenario));
         }
 
         return BoundaryRatios.Of(in _parameters, backlogEntries);

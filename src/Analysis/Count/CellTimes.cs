@@ -136,7 +136,9 @@ public sealed class CellTimes : CountGroup
         return new(SlotBeginS(slot), SlotBeginS(slot + 1));
     }
 
-    /// <summary>The time with a rank, as if times were spread evenly in their slot. The middles of slots would make a curve jagged.</summary>
+    /// <summary>
+    /// The time with a rank, as if times were spread evenly in their slot. The middles of slots would make a curve jagged.
+    /// </summary>
     internal double InterpolatedAtRank(int[] cells, long rank)
     {
         var slot = SlotAtRank(cells, rank);

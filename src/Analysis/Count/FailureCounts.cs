@@ -28,9 +28,14 @@ internal enum FailureCause
 internal sealed class FailureCounts(int protocolCount) : CountGroup
 {
     private static readonly int _causeCount = Enum.GetValues<FailureCause>().Length;
-    private static readonly int _noCandidate = Causes.NumberOf(Cause.NoEligibleCandidate);
-    private static readonly int _refused = Causes.NumberOf(Cause.ReservationRefused);
-    private static readonly int _noAttemptsLeft = Causes.NumberOf(Cause.RebuildAttempts);
+
+    /// <summary>The results of <see cref="CauseOf"/>. Looking them up needs no branch.</summary>
+    private static readonly byte[] _causes =
+    [
+        .. from reason in Causes.Reasons.OrderBy(Causes.NumberOf)
+           from bits in Enumerable.Range(0, 8)
+           select (byte)CauseOf(reason, isReplayTooSlow: (bits & 4) != 0, isCopyTooLong: (bits & 2) != 0, recoveredOnce: (bits & 1) != 0),
+    ];
 
     private readonly long[] _counts = new long[protocolCount * _causeCount];
 
@@ -41,60 +46,20 @@ internal sealed class FailureCounts(int protocolCount) : CountGroup
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Add(TrialBatch batch, int scenario, in BoundaryRatios ratios)
     {
+        var ofCluster = (4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0));
         for (int version = 0, row = scenario * protocolCount; version < protocolCount; version++, row++)
         {
-            if (TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered)
-            {
-                _counts[(version * _causeCount) + (int)CauseOf(batch.Causes[row], !double.IsNaN(batch.RecoveryS[row]), in ratios)]++;
-            }
+            var cause = _causes[(8 * batch.Causes[row]) + ofCluster + (batch.RecoveryS[row] >= 0 ? 1 : 0)];
+            _counts[(version * _causeCount) + cause] += TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered ? 1 : 0;
         }
     }
 
     /// <summary>A row's reason is about the first recovery, so it explains nothing if that one ended.</summary>
-    private static FailureCause CauseOf(int reason, bool recoveredOnce, in BoundaryRatios ratios) =>
-        reason == _noCandidate ? FailureCause.NoPrimary
-        : ratios.IsReplayTooSlow ? FailureCause.SlowReplay
-        : ratios.IsCopyTooLong || (reason == _refused && !recoveredOnce) ? FailureCause.CopyTooLong
+    private static FailureCause CauseOf(Cause reason, bool isReplayTooSlow, bool isCopyTooLong, bool recoveredOnce) =>
+        reason == Cause.NoEligibleCandidate ? FailureCause.NoPrimary
+        : isReplayTooSlow ? FailureCause.SlowReplay
+        : isCopyTooLong || (reason == Cause.ReservationRefused && !recoveredOnce) ? FailureCause.CopyTooLong
         : recoveredOnce ? FailureCause.LaterFault
-        : reason == _noAttemptsLeft ? FailureCause.GivenUp
+        : reason == Cause.RebuildAttempts ? FailureCause.GivenUp
         : FailureCause.OutOfTime;
-}
-
-/// <summary>Counts the time without a serving primary, by version and durability mode.</summary>
-internal sealed class UnavailableCounts : CountGroup, IAddedCounts
-{
-    private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
-
-    private readonly LogHistogram[] _timesS;
-    private readonly double[] _ofOneMode = new double[TrialBatch.Capacity];
-
-    internal UnavailableCounts(int protocolCount) =>
-        _timesS = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new LogHistogram())];
-
-    public long Scenarios => _timesS.Take(_modeCount).Sum(times => times.Count);
-
-    protected override IReadOnlyList<ICounts> Parts => _timesS;
-
-    internal LogHistogram Of(int version, Durability mode) => _timesS[(version * _modeCount) + (int)mode];
-
-    public bool Reads(int variedIndex) => false;
-
-    public void Add(TrialBatch batch, BatchPlaces found)
-    {
-        for (var first = 0; first < batch.ScenarioCount; first += _ofOneMode.Length)
-        {
-            var values = _ofOneMode.AsSpan(0, Math.Min(_ofOneMode.Length, batch.ScenarioCount - first));
-            for (var index = 0; index < _timesS.Length; index++)
-            {
-                var (version, mode) = Math.DivRem(index, _modeCount);
-                for (int at = 0, scenario = first; at < values.Length; at++, scenario++)
-                {
-                    var timeS = batch.UnavailableS[(scenario * batch.ProtocolCount) + version];
-                    values[at] = batch.Modes[scenario] == (Durability)mode ? timeS : double.NaN;
-                }
-
-                _timesS[index].AddEvery(1, values);
-            }
-        }
-    }
 }

@@ -86,6 +86,7 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     /// <summary>The maps of the sweep read all that it needs.</summary>
     public bool Reads(int variedIndex) => false;
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch, BatchPlaces found)
     {
         _scenarios[0] += batch.ScenarioCount;
@@ -117,12 +118,12 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         }
     }
 
-    /// <summary>Some of a number of cells, equally far apart, so that the boundary moves in equal steps.</summary>
+    /// <summary>Some cells up to the last, equally far apart, so that the boundary moves in equal steps.</summary>
     private static List<int> EvenlySpaced(int cellCount)
     {
         var stride = Math.Max(1, (cellCount + 1) / (_mostRetentions - 1));
         var count = Math.Min(_mostRetentions, ((cellCount - 1) / stride) + 1);
-        var first = (cellCount - 1 - ((count - 1) * stride)) / 2;
+        var first = cellCount - 1 - ((count - 1) * stride);
         return [.. Enumerable.Range(0, count).Select(step => first + (step * stride))];
     }
 }

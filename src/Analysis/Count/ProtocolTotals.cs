@@ -21,6 +21,9 @@ public sealed class ProtocolTotals : CountGroup
 
     /// <summary>By durability mode: all trials, those that lost entries, and those in which entries came back.</summary>
     private readonly long[] _safety = new long[3 * _modeCount];
+
+    /// <summary>The trials that were looked at, and those of them that did not recover and have no recovery time.</summary>
+    private readonly long[] _withoutTime = new long[2];
     private readonly LogHistogram[] _numbers = [.. TrialNumber.All.Select(_ => new LogHistogram())];
 
     /// <summary>Trials counted.</summary>
@@ -69,7 +72,17 @@ public sealed class ProtocolTotals : CountGroup
     public LogHistogram TransferredMiB => _numbers[6];
 
     /// <summary>Ranks <see cref="RecoveryS"/> among all trials, also those that never recover.</summary>
-    internal AllRecoveries AllRecoveries => new(RecoveryS.Count, CountOf(Fate.NotRecovered), TrialCount);
+    internal AllRecoveries AllRecoveries
+    {
+        get
+        {
+            var all = new AllRecoveries(RecoveryS.Count, CountOf(Fate.NotRecovered), TrialCount);
+            return _withoutTime[0] == TrialCount ? all with { WithoutTime = _withoutTime[1] } : all;
+        }
+    }
+
+    /// <summary>The count of first recoveries that never ended. Folders of earlier releases lack it.</summary>
+    internal ICounts WithoutTime => Counters(_withoutTime);
 
     /// <summary>A quantile of the recovery time over all trials; ∞ is never.</summary>
     internal double RecoveryOrNeverS(int perMille) => AllRecoveries.Quantile(perMille, RecoveryS);
@@ -82,7 +95,7 @@ public sealed class ProtocolTotals : CountGroup
         [Counters(_entries), Counters(_kinds), Counters(_causes), Counters(_safety), .. _numbers.Take(TrialNumber.ReleasedCount)];
 
     /// <inheritdoc/>
-    internal override IEnumerable<ICounts> LaterParts => LaterPartsOf([this]);
+    internal override IEnumerable<ICounts> LaterParts => [WithoutTime, .. LaterPartsOf([this])];
 
     /// <summary>The numbers that were added later, each for all protocols, because some saved counts may have only the first of them.</summary>
     internal static IEnumerable<ICounts> LaterPartsOf(IReadOnlyList<ProtocolTotals> protocols) =>
@@ -112,10 +125,12 @@ public sealed class ProtocolTotals : CountGroup
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(TrialBatch batch, int protocolIndex)
     {
+        var withoutTime = 0;
         for (int row = protocolIndex, scenario = 0; row < batch.TrialCount; row += batch.ProtocolCount, scenario++)
         {
             var kind = batch.Kinds[row];
             _kinds[kind]++;
+            withoutTime += (TrialKind.FateOf(kind) == Fate.NotRecovered) & double.IsNaN(batch.RecoveryS[row]) ? 1 : 0;
             _causes[(2 * batch.Causes[row]) + ((kind & TrialKind.Explicit) != 0 ? 1 : 0)]++;
             _safety[3 * (int)batch.Modes[scenario]]++;
             if ((kind & TrialKind.Unsafe) != 0)
@@ -124,6 +139,8 @@ public sealed class ProtocolTotals : CountGroup
             }
         }
 
+        _withoutTime[0] += batch.ScenarioCount;
+        _withoutTime[1] += withoutTime;
         var first = Math.Min(protocolIndex, batch.TrialCount);
         for (var index = 0; index < _numbers.Length; index++)
         {

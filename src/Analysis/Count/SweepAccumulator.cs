@@ -38,7 +38,8 @@ public sealed class SweepAccumulator : CountGroup
     protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs, .. _maps];
 
     /// <inheritdoc/>
-    internal override IEnumerable<ICounts> LaterParts => [.. Added, .. ProtocolTotals.LaterPartsOf(_totals)];
+    internal override IEnumerable<ICounts> LaterParts =>
+        [.. Added, .. IsOfEarlierRelease ? [] : _totals.Select(totals => totals.WithoutTime), .. ProtocolTotals.LaterPartsOf(_totals)];
 
     /// <summary>The counts that earlier releases lack; empty for their folders.</summary>
     internal IAddedCounts[] Added { get; init; } = [];

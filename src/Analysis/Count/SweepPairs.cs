@@ -16,7 +16,7 @@ internal sealed class SweepPairs : CountGroup
     protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs];
 
     /// <inheritdoc/>
-    internal override IEnumerable<ICounts> LaterParts => ProtocolTotals.LaterPartsOf(_totals);
+    internal override IEnumerable<ICounts> LaterParts => _totals.SelectMany(totals => totals.LaterParts);
 
     public static IReadOnlyList<ProtocolVersion> VersionsOf(SweepConfig first, SweepConfig second) => [.. first.Protocols.Intersect(second.Protocols)];
 

@@ -26,7 +26,8 @@ internal sealed class BoundaryVerdict
     internal string Title => Boundary.Limit is null ? $"{Name} has no sharp boundary in {RatioOf(Boundary.Kind)}" : Boundary.Kind switch
     {
         BoundaryKind.Retention => $"{Name} catches up until the missed WAL reaches {Share}the retention",
-        BoundaryKind.ReplayRate => $"{Name} stops recovering when writes reach {Share}the replay rate",
+        BoundaryKind.ReplayRate =>
+            $"{Name} stops {(Boundary.EndsRecovery ? "recovering" : "catching up")} when writes reach {Share}the replay rate",
         BoundaryKind.ReservationTime => $"{Name} stops catching up when the replay needs more than {Share}the reservation time",
         _ => $"{Name} stops recovering when the WAL written during a copy fills {Share}the device",
     };
@@ -37,10 +38,11 @@ internal sealed class BoundaryVerdict
         get
         {
             var measure = BoundaryMeasure.ShownAt(Boundary)[0];
-            var (inside, beyond) = (Zones()[0], Zones()[^1]);
+            var inside = Zones()[0];
             string ValueIn(Zone zone) => measure.Text(measure.Of(Boundary.SampleOf(Boundary.Main, zone.Ranges)).Value);
             var place = Boundary.Limit is { } limit ? $"At a ratio of {LimitText(limit)}." : "Nowhere in this sweep.";
-            return $"{place} {inside.Words}, {Name} {measure.Clause(ValueIn(inside))}; {beyond.Words.ToLowerInvariant()}, in {ValueIn(beyond)}.";
+            var others = Zones().Skip(1).Select(zone => $" {zone.Words}: {ValueIn(zone)}.");
+            return $"{place} {inside.Words}, {Name} {measure.Clause(ValueIn(inside))}.{string.Concat(others)}";
         }
     }
 
@@ -53,19 +55,25 @@ internal sealed class BoundaryVerdict
     /// <summary>The settings that move it.</summary>
     internal string Setting => Boundary.Kind switch
     {
+        BoundaryKind.WalDevice when Boundary.IsStreamed => "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
+        _ when Boundary.Limit is null => $"None, because {Name} has no boundary here.",
         BoundaryKind.Retention => $"{Key(VolumeParameters.RetentionBytes)}. Twice the retention covers outages twice as long.",
-        BoundaryKind.ReplayRate when MainVersion.CatchesUpInRounds =>
-            $"{Key(RecoveryParameters.MaxRounds)}, which also ends the replay after a copy. More rounds move the boundary towards 1. "
-            + "Above 1, only a higher catchup_rate helps.",
-        BoundaryKind.ReplayRate => $"{Key(VolumeParameters.CatchupRate)}.",
-        BoundaryKind.ReservationTime when MainVersion.Retention != RetentionRule.WindowAndReservations =>
-            $"None: {Name} has no reservations.",
+        BoundaryKind.ReplayRate when MainVersion.CatchesUpInRounds && Boundary.Limit is { Value: < 1 }
+            && double.IsFinite(_config.Specs.Support(RecoveryParameters.MaxRounds).Min) =>
+            $"{Key(RecoveryParameters.MaxRounds)}{(Boundary.IsStreamed ? "" : ", which also ends the replay after a copy")}. "
+            + $"More rounds move the boundary towards 1. Above 1, it takes a higher catchup_rate{OrStreaming}.",
+        BoundaryKind.ReplayRate => $"A higher catchup_rate{OrStreaming}.",
         BoundaryKind.ReservationTime =>
             $"{Key(RecoveryParameters.ReservationTtl)}. A replay that outlasts it is thrown away, and the copy only begins then.",
-        _ when _config.Specs.Support(RecoveryParameters.RebuildTail).Min == (double)RebuildTail.Streamed =>
-            "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
-        _ => $"{Key(VolumeParameters.WalCapacityBytes)}, or a higher rebuild_rate. With rebuild_tail set to streamed, this boundary is gone.",
+        _ => $"{Key(RoomForACopy)}, or a higher rebuild_rate. With rebuild_tail set to streamed, this boundary is gone.",
     };
+
+    private string OrStreaming => Boundary.IsStreamed ? "" : ", or rebuild_tail set to streamed";
+
+    private ParameterDefinition RoomForACopy => Boundary.Limit is { Value: < 1 }
+        && _config.Specs[RecoveryParameters.RebuildReservationBytes] is not AutoSpec
+            ? RecoveryParameters.RebuildReservationBytes
+            : VolumeParameters.WalCapacityBytes;
 
     private ProtocolVersion MainVersion => _config.Protocols[Boundary.Main];
 
@@ -116,14 +124,15 @@ internal sealed class BoundaryVerdict
         ? $"{parameter.Key} ({NumberText.Value(constant.Value, MapPlan.UnitOf(parameter.Unit))} here)"
         : parameter.Key;
 
-    /// <summary>Just inside the boundary; from there to 1, if V2 gives up earlier; and beyond both.</summary>
+    /// <summary>Just inside the boundary; from there to 1, if V2 gives up earlier; and beyond both, as far as the chart goes.</summary>
     private List<Zone> Zones()
     {
         var crossed = Boundary.FirstCrossed;
         var (first, last) = (Math.Min(crossed, BoundaryCounts.FirstBeyond), Math.Max(crossed, BoundaryCounts.FirstBeyond));
         var inside = Boundary.Points.Where(point => point.Ranges.End.Value <= first).ToList();
+        var beyond = new Zone(last..Boundary.Points[^1].Ranges.End);
         var near = inside.FirstOrDefault(point => point.At >= BoundaryCounts.StartOf(first) / 2, inside[^1]);
-        return [new(near.Ranges.Start.Value..first), .. first < last ? [new Zone(first..last)] : Array.Empty<Zone>(), new(last..)];
+        return [new(near.Ranges.Start.Value..first), .. first < last ? [new Zone(first..last)] : Array.Empty<Zone>(), beyond];
     }
 
     /// <summary>A sentence for each measure in which V2 clearly differs from another version.</summary>
@@ -133,20 +142,23 @@ internal sealed class BoundaryVerdict
         foreach (var zone in Zones())
         {
             var samples = Versions.ToDictionary(version => version, version => Boundary.SampleOf(version, zone.Ranges));
+            var mostlyFails = samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > 0.5;
             foreach (var measure in BoundaryMeasure.All)
             {
                 var own = measure.Of(samples[Boundary.Main]);
-                var others = Versions.Select(version => (_config.Protocols[version].Label, Measured: measure.Of(samples[version])))
-                    .Where(other => isBetter ? measure.IsClearlyBetter(own, other.Measured) : measure.IsClearlyBetter(other.Measured, own))
-                    .Select(other => $"{other.Label}: {measure.Text(other.Measured.Value)}").ToList();
-                if (others.Count > 0)
+                var others = Versions.Select(version => (_config.Protocols[version].Label, Found: measure.Of(samples[version])))
+                    .Where(other => isBetter ? measure.IsClearlyBetter(own, other.Found) : measure.IsClearlyBetter(other.Found, own))
+                    .Select(other => $"{other.Label}: {measure.Text(other.Found.Value)}").ToList();
+
+                // Failing a little less often than another version is no gain.
+                if (others.Count > 0 && !(isBetter && measure == BoundaryMeasure.NotRecovered && mostlyFails))
                 {
                     var clause = measure.Clause(measure.Text(own.Value));
                     differences.Add((measure, $"{zone.Words}, {Name} {clause} ({string.Join(", ", others)})."));
                 }
 
                 // Where most replicas never recover, the other measures only repeat that.
-                if (measure == BoundaryMeasure.Blocked && samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > 0.5)
+                if (measure == BoundaryMeasure.Blocked && mostlyFails)
                 {
                     break;
                 }
@@ -165,7 +177,9 @@ internal sealed class BoundaryVerdict
 
     private readonly record struct Zone(Range Ranges)
     {
-        internal string Words => Ranges.End.IsFromEnd ? $"Above {Edge(Ranges.Start)}" : $"From {Edge(Ranges.Start)} to {Edge(Ranges.End)}";
+        internal string Words => Ranges.End.Value == BoundaryCounts.RangeCount
+            ? $"At ratios above {Edge(Ranges.Start)}"
+            : $"At ratios {Edge(Ranges.Start)}–{Edge(Ranges.End)}";
 
         private static string Edge(Index range) => NumberText.Plain(BoundaryCounts.StartOf(range.Value));
     }

@@ -70,7 +70,9 @@ public sealed class LimitsOfSweep
         var levelAt = formula.IsOfLoadAlone ? LevelAt(measured) : double.NaN;
         double PlaceOf(LimitValues values) => scale.Of(formula.BacklogEntries(values), values);
         var number = formula.IsOfLoadAlone || formula.Subject == measured ? ""
-            : LimitNumbers.Text(formula.Subject, middle[formula.Subject]);
+            : _numbers.IsConstant(formula.Subject) || formula.Subject is not (RetentionTimeS or ReservationTtlS or MaxCatchupTimeS)
+                ? LimitNumbers.Text(formula.Subject, middle[formula.Subject])
+            : $"about {LimitNumbers.Text(formula.Subject, Roughly(middle[formula.Subject]))}";
         return new AnalyticLimit(
             number.Length == 0 ? formula.LabelWithoutNumber : string.Format(CultureInfo.InvariantCulture, formula.Label, number),
             number.Length == 0 || formula.LabelWithoutNumber != formula.Label ? formula.Meaning : $"{formula.Meaning} ({number})",
@@ -80,6 +82,13 @@ public sealed class LimitsOfSweep
             IsExact = !double.IsNaN(levelAt) || _numbers.Corners(drawn, measured, (map.Y.Axis.Max, map.Y.Axis.Max)).Select(PlaceOf).Distinct().Count() == 1,
             LevelAt = levelAt,
         };
+    }
+
+    /// <summary>A median time in whole units: 3 min, not 3.16 min.</summary>
+    private static double Roughly(double median)
+    {
+        var unit = median >= 3600 ? 3600 : median >= 60 ? 60 : 1;
+        return median >= 1 ? unit * Math.Round(median / unit) : NumberText.TwoDigits(median);
     }
 
     /// <summary>

@@ -6,6 +6,9 @@ internal static class UnworkableClusters
     /// <summary>Enough for a share to be right within one percentage point, in a few milliseconds.</summary>
     private const int _sampleScenarios = 10_000;
 
+    /// <summary>If none of so many is affected, there will be nothing to warn of. Most sweeps then start without the delay.</summary>
+    private const int _firstLook = 200;
+
     /// <summary>Fewer are how a sweep reaches past a boundary to draw it.</summary>
     private const double _leastShare = 0.1;
 
@@ -16,17 +19,21 @@ internal static class UnworkableClusters
         List<string> warnings = [];
 
         // If no copy at all fits, reading the config has said so already.
-        var isKnown = config.Warnings.Any(warning => warning.Message.Contains(VolumeParameters.WalCapacityBytes.Key, StringComparison.Ordinal));
+        var isKnown = SpaceRules.Futile(config.Specs, isSweep: true)
+            .Any(breach => breach.Concerned.Contains(RecoveryParameters.VolumeBytes));
         if (tooLong >= _leastShare && !isKnown)
         {
-            warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit the WAL device. "
-                + "V2 refuses such a copy, and V1 and V1.5 block writes. Raise wal_capacity_bytes or rebuild_rate, "
-                + "or set rebuild_tail to streamed.");
+            var (room, setting) = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec
+                ? ("the WAL device", VolumeParameters.WalCapacityBytes.Key)
+                : ("the WAL device or V2's reservation", "wal_capacity_bytes, rebuild_reservation_bytes");
+            warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit {room}. "
+                + "V2 refuses such a copy, and V1 and V1.5 block writes when the device is full. "
+                + $"Raise {setting} or rebuild_rate, or set rebuild_tail to streamed.");
         }
 
         if (slow >= _leastShare)
         {
-            warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so no replica can catch up. "
+            warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers. "
                 + "Raise catchup_rate above write_rate.");
         }
 
@@ -45,7 +52,12 @@ internal static class UnworkableClusters
             source.Draw(scenario, out var parameters, timeline, varied, out var weather);
             var ratios = BoundaryRatios.Of(in parameters, parameters.WriteRatePerS * weather.FirstOutageS);
             slow += ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters) ? 1 : 0;
-            tooLong += ratios.IsCopyTooLong ? 1 : 0;
+            var isRefused = !ratios.IsStreamed && ratios.WalDevice * parameters.WalCapacityBytes > parameters.RebuildReservationBytes;
+            tooLong += ratios.IsCopyTooLong || isRefused ? 1 : 0;
+            if (scenario == _firstLook && slow + tooLong == 0)
+            {
+                break;
+            }
         }
 
         return (slow / count, tooLong / count);

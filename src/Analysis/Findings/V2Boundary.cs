@@ -3,19 +3,29 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>One of V2's four boundaries as a sweep shows it: points along its ratio, and where V2's outcome flips.</summary>
 internal sealed class V2Boundary
 {
-    private const double _half = 0.5;
-    private const int _mostPointsOfASide = 40;
+    /// <summary>On a logarithmic axis, points closer than this factor are joined unless they have ample scenarios.</summary>
+    private const double _closestPoints = 1.15;
     private const int _ampleScenarios = 2000;
+
+    /// <summary>If more than this share fail even far inside, something else decides the outcome.</summary>
+    private const double _mostCrossedInside = 0.9;
 
     private readonly BoundaryCounts _counts;
 
-    private V2Boundary(BoundaryKind kind, BoundaryCounts counts, int main, bool isStrict)
+    private V2Boundary(BoundaryKind kind, BoundaryCounts counts, SweepConfig config, bool isStrict)
     {
-        (Kind, _counts, Main, IsStrict) = (kind, counts, main, isStrict);
+        (Kind, _counts, Main, IsStrict) = (kind, counts, ProtocolPair.ReferenceOf(config.Protocols), isStrict);
+        IsStreamed = config.Specs.Support(RecoveryParameters.RebuildTail).Min == (double)RebuildTail.Streamed;
         var inside = PointsOf([.. Enumerable.Range(0, BoundaryCounts.FirstBeyond).Reverse()]);
         var beyond = PointsOf([.. Enumerable.Range(BoundaryCounts.FirstBeyond, BoundaryCounts.RangeCount - BoundaryCounts.FirstBeyond)]);
         Points = inside.Count == 0 || beyond.Count == 0 ? [] : [.. Enumerable.Reverse(inside), .. beyond];
-        FindLimit();
+
+        // Other versions catch up less often after long outages too, but no reservation ends their replay at a fixed time.
+        if (kind != BoundaryKind.ReservationTime
+            || config.Protocols[Main] is { Retention: RetentionRule.WindowAndReservations, CatchesUpInRounds: true })
+        {
+            FindLimit();
+        }
     }
 
     internal BoundaryKind Kind { get; }
@@ -29,14 +39,20 @@ internal sealed class V2Boundary
     /// <summary>By ascending ratio, on both sides of 1. Each has enough scenarios to be drawn.</summary>
     internal IReadOnlyList<BoundaryPoint> Points { get; }
 
-    /// <summary>The ratio from which most scenarios cross the boundary; null if that happens nowhere, or everywhere.</summary>
+    /// <summary>The ratio at which V2 has lost half of what it achieves far inside; null if there is none.</summary>
     internal Measured? Limit { get; private set; }
 
     /// <summary>The first range of ratios beyond <see cref="Limit"/>, or beyond 1 without one.</summary>
     internal int FirstCrossed { get; private set; } = BoundaryCounts.FirstBeyond;
 
     /// <summary>Whether V2 stops recovering at this boundary. At the others it only stops catching up.</summary>
-    internal bool EndsRecovery => Kind is BoundaryKind.ReplayRate or BoundaryKind.WalDevice;
+    internal bool EndsRecovery => Kind == BoundaryKind.WalDevice || (Kind == BoundaryKind.ReplayRate && !IsStreamed);
+
+    /// <summary>Whether WAL flows to a replica while it is copied, so that a rebuild needs neither the device nor a replay.</summary>
+    internal bool IsStreamed { get; }
+
+    /// <summary>V2 gives up a little before the replay rate, which a logarithmic axis would hide.</summary>
+    internal bool HasLinearAxis => Kind == BoundaryKind.ReplayRate;
 
     /// <summary>The ratios that are drawn. Farther out nothing changes.</summary>
     internal (double Least, double Most) Window => Kind switch
@@ -47,12 +63,12 @@ internal sealed class V2Boundary
     };
 
     /// <summary>The boundaries that have enough scenarios on both sides.</summary>
-    internal static IReadOnlyList<V2Boundary> Of(BoundaryCounts counts, int main) =>
+    internal static IReadOnlyList<V2Boundary> Of(BoundaryCounts counts, SweepConfig config) =>
     [
         .. Enum.GetValues<BoundaryKind>()
-            .Select(kind => new V2Boundary(kind, counts, main, isStrict: true) is { Points.Count: > 0 } strict
+            .Select(kind => new V2Boundary(kind, counts, config, isStrict: true) is { Points.Count: > 0 } strict
                 ? strict
-                : new V2Boundary(kind, counts, main, isStrict: false))
+                : new V2Boundary(kind, counts, config, isStrict: false))
             .Where(boundary => boundary.Points.Count > 0),
     ];
 
@@ -63,10 +79,6 @@ internal sealed class V2Boundary
     {
         List<BoundaryPoint> points = [];
         List<(int Range, long Scenarios)> joined = [];
-
-        // The narrow ranges around 1 would be noisier than the rest, so a larger sweep asks more of a point.
-        var side = SampleOf(Main, outwards.Min()..(outwards.Max() + 1)).Scenarios;
-        var least = Math.Clamp(side / _mostPointsOfASide, Sample.Least, _ampleScenarios);
         foreach (var range in outwards)
         {
             var isInWindow = BoundaryCounts.StartOf(range) >= Window.Least && BoundaryCounts.StartOf(range + 1) <= Window.Most;
@@ -76,10 +88,14 @@ internal sealed class V2Boundary
             }
 
             joined.Add((range, SampleOf(Main, range..(range + 1)).Scenarios));
-            if (joined.Sum(part => part.Scenarios) is var scenarios && scenarios >= least)
+            var scenarios = joined.Sum(part => part.Scenarios);
+            var ranges = joined.Min(part => part.Range)..(joined.Max(part => part.Range) + 1);
+            var isCrowded = !HasLinearAxis && points.Count > 0 && scenarios < _ampleScenarios
+                && BoundaryCounts.StartOf(ranges.End.Value) < _closestPoints * BoundaryCounts.StartOf(ranges.Start.Value);
+            if (scenarios >= Sample.Least && !isCrowded)
             {
                 var at = DeterministicMath.Exp(joined.Sum(part => part.Scenarios * LogMiddleOf(part.Range)) / scenarios);
-                points.Add(new(joined.Min(part => part.Range)..(joined.Max(part => part.Range) + 1), at));
+                points.Add(new(ranges, at));
                 joined.Clear();
             }
         }
@@ -97,20 +113,36 @@ internal sealed class V2Boundary
     private void FindLimit()
     {
         List<(long Scenarios, Measured Crossed)> points = [.. Points.Select(point => SampleOf(Main, point.Ranges)).Select(Crossed)];
-        double Score(int split) => points.Take(split).Sum(point => point.Scenarios * (_half - point.Crossed.Value));
+        if (points.Count == 0 || CrossedFarInside() is not (< _mostCrossedInside and var farInside))
+        {
+            return;
+        }
+
+        // Bursts and other settings make some scenarios fail at any ratio. The boundary is where half of the rest do too.
+        var half = (farInside + 1) / 2;
+        double Score(int split) => points.Take(split).Sum(point => point.Scenarios * (half - point.Crossed.Value));
         var first = Enumerable.Range(0, points.Count + 1).MaxBy(Score);
         if (first == 0 || first == points.Count)
         {
             return;
         }
 
-        var low = points.FindLastIndex(first - 1, point => point.Crossed.Interval.High < _half);
-        var high = points.FindIndex(first, point => point.Crossed.Interval.Low > _half);
+        var low = points.FindLastIndex(first - 1, point => point.Crossed.Interval.High < half);
+        var high = points.FindIndex(first, point => point.Crossed.Interval.Low > half);
         var interval = new Interval(low < 0 ? double.NaN : Points[low].At, high < 0 ? double.NaN : Points[high].At);
 
         // Arithmetic puts the boundary at 1, unless the counts rule that out.
         FirstCrossed = interval.Contains(1) ? BoundaryCounts.FirstBeyond : Points[first].Ranges.Start.Value;
         Limit = new Measured(BoundaryCounts.StartOf(FirstCrossed), interval);
+    }
+
+    /// <summary>The share that fails at the innermost points, which have at least a tenth of the scenarios inside.</summary>
+    private double CrossedFarInside()
+    {
+        var start = Points[0].Ranges.Start;
+        var inside = SampleOf(Main, start..BoundaryCounts.FirstBeyond).Scenarios;
+        var innermost = Points.Select(point => SampleOf(Main, start..point.Ranges.End)).First(sample => 10 * sample.Scenarios >= inside);
+        return Crossed(innermost).Crossed.Value;
     }
 
     private (long Scenarios, Measured Crossed) Crossed(BoundarySample sample)
@@ -124,48 +156,3 @@ internal sealed class V2Boundary
 /// <param name="Ranges">The ranges of the ratio that it covers.</param>
 /// <param name="At">The typical ratio of its scenarios.</param>
 internal readonly record struct BoundaryPoint(Range Ranges, double At);
-
-/// <summary>Something that changes at a boundary.</summary>
-/// <param name="Label">Its name above a chart.</param>
-/// <param name="Of">Its value in some scenarios.</param>
-/// <param name="Clause">What a version does, given the value as text.</param>
-internal sealed record BoundaryMeasure(string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
-{
-    /// <summary>Smaller differences between versions are left out of a verdict, however sure they are.</summary>
-    private const double _leastShare = 0.05, _leastFactor = 1.25, _leastS = 1;
-
-    internal static BoundaryMeasure CaughtUp { get; } = OfOutcome(Fate.CaughtUp, "catches up");
-
-    internal static BoundaryMeasure Accident { get; } = OfOutcome(Fate.RebuiltByAccident, "rebuilds by accident");
-
-    internal static BoundaryMeasure NotRecovered { get; } = OfOutcome(Fate.NotRecovered, "does not recover");
-
-    internal static BoundaryMeasure Recovery { get; } =
-        new("recovery time, median", sample => sample.MedianRecoveryS, time => $"has a median recovery time of {time}");
-
-    internal static BoundaryMeasure Blocked { get; } =
-        new("writes blocked, mean", sample => sample.MeanBlockedS, time => $"blocks writes for {time} on average");
-
-    /// <summary>All of them, the most important first.</summary>
-    internal static BoundaryMeasure[] All { get; } = [NotRecovered, Blocked, CaughtUp, Recovery, Accident];
-
-    internal bool IsShare { get; private init; }
-
-    /// <summary>The two that a boundary's chart shows.</summary>
-    internal static BoundaryMeasure[] ShownAt(V2Boundary boundary) => boundary.EndsRecovery ? [NotRecovered, Blocked] : [CaughtUp, Recovery];
-
-    internal string Text(double value) => IsShare ? NumberText.Percent(value) : NumberText.DurationOrNever(value);
-
-    /// <summary>Whether one value is better than another, beyond chance and by enough to matter.</summary>
-    internal bool IsClearlyBetter(Measured one, Measured other)
-    {
-        var (low, high) = this == CaughtUp ? (other, one) : (one, other);
-        var matters = IsShare ? high.Value - low.Value >= _leastShare : high.Value >= Math.Max(_leastFactor * low.Value, low.Value + _leastS);
-
-        // A mean of nothing but zeros has no interval.
-        return matters && (low.Value == 0 && !IsShare ? 0 : low.Interval.High) < high.Interval.Low;
-    }
-
-    private static BoundaryMeasure OfOutcome(Fate fate, string verb) =>
-        new(Fates.Label(fate), sample => sample.ShareOf(fate), share => $"{verb} in {share} of the scenarios") { IsShare = true };
-}

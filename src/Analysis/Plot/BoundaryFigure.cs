@@ -10,7 +10,8 @@ internal sealed class BoundaryFigure : Figure
     private readonly IReadOnlyList<ProtocolVersion> _protocols;
 
     internal BoundaryFigure(
-        string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, IReadOnlyList<ProtocolVersion> protocols, FigureShape shape)
+        string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, IReadOnlyList<ProtocolVersion> protocols,
+        FigureShape shape)
         : base(name, title, subtitle, shape)
     {
         (_rows, _protocols) = (rows, protocols);
@@ -57,8 +58,9 @@ internal sealed class BoundaryFigure : Figure
     {
         var area = new PlotArea(box, chart.X, chart.Y);
         List<PointPx> Line(BoundaryCurve curve, Func<Measured, double> valueOf) =>
-            [.. curve.Points.Select(point => new PointPx(area.XOf(point.Ratio), area.YOf(valueOf(point.Measured))))];
-        List<List<PointPx>>[] lines = [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
+            [.. curve.Points.Select(point => new PointPx(area.XOf(point.Ratio), area.YOf(valueOf(point.Found))))];
+        List<List<PointPx>>[] lines =
+            [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
         var labels = new CurveLabels(box, lines);
         var labelPlaces = chart.Curves.Select((curve, index) => labels.Place(index, _protocols[curve.Version].Label)).ToList();
         void Draw(ICanvas canvas, PlotArea _)
@@ -122,11 +124,11 @@ internal sealed class BoundaryChart
                 [.. boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))])),
         ];
         var (first, last, ratio) = (boundary.Points[0].At, boundary.Points[^1].At, BoundaryVerdict.RatioOf(boundary.Kind));
-        X = boundary.Kind == BoundaryKind.ReplayRate
+        X = boundary.HasLinearAxis
             ? new Axis("ratio", ratio, AxisUnit.None, AxisScale.Linear, 0, Math.Ceiling(10 * last) / 10, 1)
             : new Axis("ratio", ratio, AxisUnit.None, AxisScale.Logarithmic, RoundNumber.AtMost(first), RoundUp(last), 1);
 
-        double[] all = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Measured.Value)];
+        double[] all = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Found.Value)];
         double[] finite = [.. all.Where(double.IsFinite).DefaultIfEmpty(1)];
         if (measure == BoundaryMeasure.Recovery)
         {
@@ -168,13 +170,15 @@ internal sealed class BoundaryChart
     private BoundaryCurve WithinAxes(BoundaryCurve curve)
     {
         double On(double value, double otherwise) => Math.Clamp(Math.Min(double.IsNaN(value) ? otherwise : value, _neverAt), Y.Min, Y.Max);
-        Measured Moved(Measured one) => new(On(one.Value, 0), new Interval(On(one.Interval.Low, one.Value), On(one.Interval.High, one.Value)));
+        Measured Moved(Measured one) =>
+            new(On(one.Value, 0), new Interval(On(one.Interval.Low, one.Value), On(one.Interval.High, one.Value)));
         return curve with
         {
-            Points = [.. curve.Points.Where(point => !double.IsNaN(point.Measured.Value)).Select(point => (point.Ratio, Moved(point.Measured)))],
+            Points = [.. curve.Points.Where(point => !double.IsNaN(point.Found.Value))
+                .Select(point => (point.Ratio, Moved(point.Found)))],
         };
     }
 }
 
 /// <summary>The curve of a version, which is named by its place in the sweep.</summary>
-internal sealed record BoundaryCurve(int Version, bool IsMain, IReadOnlyList<(double Ratio, Measured Measured)> Points);
+internal sealed record BoundaryCurve(int Version, bool IsMain, IReadOnlyList<(double Ratio, Measured Found)> Points);

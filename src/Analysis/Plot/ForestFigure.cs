@@ -50,7 +50,8 @@ public sealed class ForestFigure : Figure
         };
         var leavesOut = content.Measures.Any(measure => measure.Differs && measure.Drawn.Count < measure.Lines.Count);
         LegendItem[][] remarks = [.. content.Remarks.Select(remark => new[] { LegendItem.Note(remark) })];
-        Show([panel], place.BottomPx, remarks, $"{(content.AreShares ? "Difference in percentage points (pp)" : "Mean difference in the same scenarios")}, with its 95 % interval. "
+        var what = content.AreShares ? "Difference in percentage points (pp)" : "Mean difference in the same scenarios";
+        Show([panel], place.BottomPx, remarks, $"{what}, with its 95 % interval. "
             + $"Green is better, purple worse, hollow may be chance. The axis is logarithmic.{(leavesOut ? " Versions without a difference are left out." : "")}");
     }
 

@@ -18,7 +18,8 @@ public sealed class RecoveryFigure : Figure
         _content = content;
         var place = new PanelRows(1, 1, TopPx, WidthPx) { PlotHeightPx = IsNarrow ? 300 : 340, RightPx = 22 };
         Panel[] panels = RecoveryCurve.AxesOf(content.Curves) is var (x, y) ? [PanelOf(new PlotArea(place[0], x, y))] : [];
-        Show(panels, place.BottomPx, [.. content.Curves.Select(ItemOf)], "Shaded: 95 % interval. A curve levels off at the share that never recovers.");
+        Show(panels, place.BottomPx, [.. content.Curves.Select(ItemOf)],
+            "Shaded: 95 % interval. A curve levels off at the share that never recovers.");
     }
 
     /// <inheritdoc/>
@@ -28,11 +29,16 @@ public sealed class RecoveryFigure : Figure
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
 
     private static LegendItem[] ItemOf(RecoveryCurve curve, int index) =>
-        [curve.Points.Count > 0 ? LegendItem.OfVersion(curve.Entry, curve.Protocol, index) : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name }];
+    [
+        curve.Points.Count > 0
+            ? LegendItem.OfVersion(curve.Entry, curve.Protocol, index)
+            : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name },
+    ];
 
     private Panel PanelOf(PlotArea area)
     {
-        List<List<PointPx>>[] curves = [.. _content.Curves.Select(curve => area.Clip([.. curve.PointsUpTo(area.X.Max).Select(point => (point.At, point.Share))]))];
+        List<List<PointPx>>[] curves =
+            [.. _content.Curves.Select(curve => area.Clip([.. curve.PointsUpTo(area.X.Max).Select(point => (point.At, point.Share))]))];
         var labels = new CurveLabels(area.Box, curves);
         var panel = new Panel(area) { HasGrid = true };
         return panel with
@@ -110,7 +116,8 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
             var count = RecoveryS.Count;
             var recoveries = count == 0 ? "no recovery" : count == 1 ? "1 recovery" : $"{NumberText.Count(count)} recoveries";
             var counted = $"{Protocol.Label}: {recoveries}{(All.NotRecovered > 0 ? $", {NeverShare} never recover" : "")}";
-            var times = $"median {TimeOf(500)}{(All.Quantile(990, RecoveryS) < double.PositiveInfinity ? $", 99 % within {TimeOf(990)}" : "")}";
+            var times =
+                $"median {TimeOf(500)}{(All.Quantile(990, RecoveryS) < double.PositiveInfinity ? $", 99 % within {TimeOf(990)}" : "")}";
             return count == 0 ? counted
                 : Points.Count > 0 ? $"{counted}, {times}"
                 : count <= SurvivalCurve.FewestBeyond ? $"{counted}, too few for a curve"

@@ -31,8 +31,9 @@ internal static class BoundarySection
                 "Each boundary is a ratio, so it holds for a cluster of any size. Divide your own numbers to see where you are.",
                 "A chart takes the scenarios with one outage in which the other ratios are below 0.5. Bursts and new addresses stay in.",
                 "The chart of the WAL device takes only scenarios that need a copy, because the missed WAL is gone.",
-                "A boundary lies where the outcome flips in half of the scenarios. A verdict names only clear differences: "
-                    + "5 percentage points, or a quarter of a time.",
+                "The replay rate is the catch-up rate (catchup_rate), and the reservation time is reservation_ttl.",
+                "A boundary lies where V2 has lost half of the catch-ups, or of the recoveries, that it achieves far inside.",
+                "A verdict names only significant differences of at least 5 percentage points, or 25 % for times.",
                 .. NotCrossed(verdicts),
             ],
             Tables = [Limits(verdicts), Ranges(findings)],
@@ -41,12 +42,14 @@ internal static class BoundarySection
 
     private static IEnumerable<(string Label, IReadOnlyList<string> Sentences)> Lines(BoundaryVerdict verdict, ProtocolVersion main)
     {
-        const string Mixed = "Too few scenarios have one outage and lie well inside the other boundaries, so this chart takes all inside them.";
+        const string Mixed =
+            "Too few scenarios have one outage and lie well inside the other boundaries, "
+            + "so this chart includes every scenario whose other ratios are below 1.";
         yield return ("Where it lies", verdict.Boundary.IsStrict ? [verdict.Where] : [verdict.Where, Mixed]);
         if (verdict.Versions.Count > 1)
         {
-            yield return ($"What {main.Label} gains", [.. verdict.Gains.DefaultIfEmpty("Nothing that is clear.")]);
-            yield return ($"Where {main.Label} is worse", [.. verdict.Costs.DefaultIfEmpty("Nowhere clearly.")]);
+            yield return ($"What {main.Label} gains", [.. verdict.Gains.DefaultIfEmpty("No significant difference.")]);
+            yield return ($"Where {main.Label} is worse", [.. verdict.Costs.DefaultIfEmpty("No significant difference.")]);
         }
 
         yield return ("What moves it", [verdict.Setting]);
@@ -96,7 +99,10 @@ internal static class BoundarySection
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("boundary", "ratio", IsNumber: false), line => Ratio(line.Boundary.Kind) },
-            { new ReportColumn("selection", null, IsNumber: false), line => ReportCell.Of(line.Boundary.IsStrict ? "well_inside" : "inside") },
+            {
+                new ReportColumn("selection", null, IsNumber: false),
+                line => ReportCell.Of(line.Boundary.IsStrict ? "well_inside" : "inside")
+            },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "ratio_from", "from", line => TableCells.Value(BoundaryCounts.StartOf(line.Range), AxisUnit.None) },
             { "ratio_to", "to", line => TableCells.Value(BoundaryCounts.StartOf(line.Range + 1), AxisUnit.None) },
@@ -123,6 +129,7 @@ internal static class BoundarySection
 
     private sealed record Line(V2Boundary Boundary, ProtocolVersion Version, int Range, BoundarySample Sample)
     {
-        internal (double Value, Interval Interval) Of(BoundaryMeasure measure) => measure.Of(Sample) is var found ? (found.Value, found.Interval) : default;
+        internal (double Value, Interval Interval) Of(BoundaryMeasure measure) =>
+            measure.Of(Sample) is var found ? (found.Value, found.Interval) : default;
     }
 }

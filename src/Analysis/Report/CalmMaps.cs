@@ -40,13 +40,15 @@ internal static class CalmMaps
     /// </summary>
     internal static CalmContent? ByRetention(SweepFindings findings)
     {
+        // With fewer, about five for each cell, a map is mostly noise.
+        const int LeastScenarios = 2000;
         if (findings.Counts.Find<FineMaps>() is not { ByRetention: { } counts, RetentionAxis: { } axis, Map: { } map } fine)
         {
             return null;
         }
 
         var layers = fine.Retentions.Select((cell, layer) => (Cell: cell, Layer: layer, counts.TotalOf(layer, counts.Versions[0]).Total))
-            .Where(layer => layer.Total >= Sample.Least).ToList();
+            .Where(layer => layer.Total >= LeastScenarios).ToList();
         if (layers.Count < 2)
         {
             return null;

@@ -60,5 +60,7 @@ internal static class ControlPlaneShare
 
     /// <summary>The remark on V2's lead where the sweep cannot tell how much of it comes from the control plane.</summary>
     internal static IEnumerable<string> Reservation(SweepFindings findings, TimeDifference? lead) =>
-        lead is { MeanS: < 0, IsClear: true } && !IsCompared(findings) ? [$"V2's shorter recovery includes a faster control plane; add {Shared} to the config's protocols to see it apart."] : [];
+        lead is { MeanS: < 0, IsClear: true } && !IsCompared(findings)
+            ? [$"V2 is simulated with a faster control plane. To compare without it, add {Shared} to the config's protocols."]
+            : [];
 }

@@ -16,7 +16,12 @@ internal static class CostSection
         };
         void Add(ReportColumn column, Func<Line, double> value, Func<Line, Interval> interval) =>
             columns.Add(column, line => line.Scaled(value(line), interval(line)), (line, number) => line.Text(number));
-        Add(new("mean", "mean", BeginsGroup: true), line => line.Counted.Mean, line => line.Counted.MeanInterval());
+
+        // Where most replicas never recover, the mean of the others would only mislead.
+        columns.Add(
+            new ReportColumn("mean", "mean", BeginsGroup: true),
+            line => line.Scaled(line.Counted.Mean, line.Counted.MeanInterval()),
+            (line, mean) => line.All.WithoutTime > line.All.Times ? "" : line.Text(mean));
 
         // Files keep the quantiles of the recoveries that ended. People see those of all scenarios.
         foreach (var (perMille, name, _) in _quantiles)
@@ -25,7 +30,8 @@ internal static class CostSection
         }
 
         columns.Add("max", null, line => line.Cell(line.Counted.Max));
-        columns.Add(new ReportColumn("never", "never recover") { ShownAfter = "count" }, line => TableCells.Count(line.All.WithoutTime));
+        columns.Add(
+            new ReportColumn("never", "left out of the mean") { ShownAfter = "count" }, line => TableCells.Count(line.All.WithoutTime));
         foreach (var (perMille, name, heading) in _quantiles)
         {
             Add(
@@ -44,7 +50,8 @@ internal static class CostSection
             Guide =
             [
                 "In brackets: 95 % intervals.",
-                "A mean leaves out the replicas that never recover. Medians and percentiles count them as the slowest.",
+                "A mean leaves out the replicas whose first recovery never ends, and is not shown if those are the majority.",
+                "Medians and percentiles count them as the slowest.",
                 $"All numbers are within {NumberText.Percent(LogHistogram.RelativeError)} of the exact ones.",
             ],
             Tables = [columns.Of("costs", "Means and quantiles by version", lines, line => line.Version.Name)],

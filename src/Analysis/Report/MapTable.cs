@@ -21,7 +21,8 @@ public static class MapTable
             { new ReportColumn("trials", "trials", BeginsGroup: true), cell => TableCells.Count(cell.Counts.Total) },
             Fates.All.Select(fate => (new ReportColumn(Fates.Column(fate), Fates.Label(fate)), (Func<(int Version, int X, int Y, FateCounts Counts), ReportCell>)(cell => TableCells.Count(cell.Counts[fate])))),
         };
-        (int PerMille, string Name, string Heading)[] quantiles = [(500, "median", "recovery, median"), (900, "p90", "90 %"), (990, "p99", "99 %")];
+        (int PerMille, string Name, string Heading)[] quantiles =
+            [(500, "median", "recovery, median"), (900, "p90", "90 %"), (990, "p99", "99 %")];
         foreach (var (perMille, name, _) in quantiles)
         {
             columns.Add($"recovery_s_{name}", null, cell =>

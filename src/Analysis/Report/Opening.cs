@@ -30,8 +30,8 @@ internal sealed record Opening(string Heading, ReportTable? Numbers, IReadOnlyLi
     /// <summary>A sweep of versions that crosses most of V2's boundaries is about them, even if it varies a setting too.</summary>
     private static Opening? OfBoundaries(SweepFindings findings) =>
         findings.Verdicts.Count >= 3 && findings.Config.Protocols.Count > 1 && !findings.Summary.TellsSafety
-            && RulesOpening.Of(findings) is null
-            ? VersionsOpening.Of(findings) with { NextSection = BoundarySection.Id }
+            && RulesOpening.Of(findings) is null && VersionsOpening.Of(findings) is var opening
+            ? opening with { NextSection = BoundarySection.Id, Findings = [.. opening.Findings.Take(3)] }
             : null;
 
     /// <summary>Adds what is lost with a primary, and why replicas do not recover, to an opening about settings.</summary>

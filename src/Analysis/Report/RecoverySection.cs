@@ -32,7 +32,7 @@ internal static class RecoverySection
         var points = curves.SelectMany(curve => curve.Times.Points.Zip(curve.Points, (point, ofAll) => (curve.Protocol, point, ofAll)));
         return section with
         {
-            Guide = ["The curves count all scenarios in which a replica fell behind. One that never recovers is slower than any that does."],
+            Guide = ["The curves count every replica that fell behind. One that never recovers is slower than any that does."],
             Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))],
             Tables = [columns.Of("recovery-ccdf", "The curves in numbers", points, line => line.Version.Name) with { IsFileOnly = true }],
         };

@@ -29,7 +29,9 @@ internal static class SafetySection
             { "leak_high", "upper limit", line => UpperLimit(line.Totals.LeakCountOf(line.Mode), line.Totals.CountOf(line.Mode)) },
             {
                 new ReportColumn("unavailable_s_mean", Heading("no primary, mean"), BeginsGroup: true),
-                line => TimesOf(line.Version, line.Mode) is { } times ? (times.Mean, times.MeanInterval()) : (double.NaN, Interval.Unbounded),
+                line => TimesOf(line.Version, line.Mode) is { } times
+                    ? (times.Mean, times.MeanInterval())
+                    : (double.NaN, Interval.Unbounded),
                 (_, timeS) => NumberText.Duration(timeS)
             },
             { "unavailable_s_median", Heading("median"), line => Quantile(line.Version, line.Mode, 500) },
@@ -80,8 +82,8 @@ internal static class SafetySection
                 let others = unavailable.Of(findings.IndexOf(other), mode)
                 where others.MeanInterval().IsBelow(own.MeanInterval())
                 orderby own.Mean - others.Mean descending
-                select $"{newest.Label} is without a primary for longer: {NumberText.Duration(own.Mean)} on average under {Spelling.Of(mode)}, "
-                    + $"against {NumberText.Duration(others.Mean)} for {other.Label}.").Take(1);
+                select $"{newest.Label} is without a primary for longer: {NumberText.Duration(own.Mean)} on average "
+                    + $"under {Spelling.Of(mode)}, against {NumberText.Duration(others.Mean)} for {other.Label}.").Take(1);
     }
 
     private static ReportCell Share(long count, long trials) => trials == 0 ? new("–", "") : Rare((double)count / trials);

@@ -37,7 +37,8 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         if (pairs?.DifferencesOf(PairedTime.Recovery) is { Count: > 1 } recovery)
         {
             yield return ["recovery, same scenario", "", "", recovery.Equal == recovery.Count ? "equal" : WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference)];
-            var (onlyFirst, onlySecond) = (pairs.HavingOf(PairedTime.Recovery, true, false), pairs.HavingOf(PairedTime.Recovery, false, true));
+            var (onlyFirst, onlySecond) =
+                (pairs.HavingOf(PairedTime.Recovery, true, false), pairs.HavingOf(PairedTime.Recovery, false, true));
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
             yield return ["recovers sooner in", Percent(recovery.Above + onlyFirst), Percent(recovery.Below + onlySecond), ""];
             if (recovery.Count < first.TrialCount)

@@ -14,7 +14,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     // Null is an answer, and is not looked for again.
     private readonly Lazy<KnobFindings?> _knobs = new(() => KnobFindings.Of(Config.Protocols, Counts.Maps));
     private readonly Lazy<IReadOnlyList<BoundaryVerdict>> _verdicts = new(() => Counts.Find<BoundaryCounts>() is { } counts
-        ? [.. V2Boundary.Of(counts, ProtocolPair.ReferenceOf(Config.Protocols)).Select(boundary => new BoundaryVerdict(boundary, Config))]
+        ? [.. V2Boundary.Of(counts, Config).Select(boundary => new BoundaryVerdict(boundary, Config))]
         : []);
 
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));

@@ -64,8 +64,11 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         if (counts.IsOfEarlierRelease)
         {
             var choices = new MapPlan(config).CutsChoices ? " Several values of a choice share one range." : "";
+            var isBound = findings.Summary.HasFailover || config.Specs.Support(WeatherParameters.Outages).Min == 0;
+            var times = isBound && hasFailures ? " Medians and percentiles of recovery times may be too high." : "";
             yield return "An earlier release counted this sweep, so the report lacks V2's boundaries, the causes of \"not recovered\", "
-                + $"the time without a primary and the finer maps.{choices} To get them, run the sweep again with another --out.";
+                + $"the time without a primary and the finer maps.{choices}{times} "
+                + "To get all of it, run the sweep again with another --out.";
         }
     }
 }
@@ -79,9 +82,8 @@ internal static class ReportSections
     /// <summary>The sections that show findings, in the order of the page.</summary>
     internal static IReadOnlyList<Func<SweepFindings, ReportSection>> All { get; } =
     [
-        RegionSection.Build, BoundarySection.Build,
-        SafetySection.Build, KnobSection.Build, AblationSection.Build, PairSection.Build, PlaneSection.Build, RecoverySection.Build, CauseSection.Build,
-        SummarySection.Build, CostSection.Build,
+        RegionSection.Build, BoundarySection.Build, SafetySection.Build, KnobSection.Build, AblationSection.Build, PairSection.Build,
+        PlaneSection.Build, RecoverySection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build,
     ];
 
     /// <summary>

@@ -41,7 +41,7 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     /// <summary>The mean as a sentence, with what it leaves out.</summary>
     internal string Mean => LeftOut == 0
         ? $"On average it is {Words}."
-        : $"On average it is {Words}, leaving out the {NumberText.Percent((double)LeftOut / Scenarios)} without a recovery under both.";
+        : $"On average it is {Words}, leaving out the {NumberText.Percent((double)LeftOut / Scenarios)} where either has no recovery.";
 
     /// <summary>The difference between two versions; null if the sweep does not compare them, or too few recover under both.</summary>
     internal static TimeDifference? Of(SweepFindings findings, ProtocolVersion version, ProtocolVersion other)
@@ -67,7 +67,8 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     internal string HowOften(string version, ProtocolVersion other) => IsAlwaysEqual
         ? $"{DisplayText.Capital(version)} recovers as fast as {other.Label}."
         : MayBeChance ? $"{DisplayText.Capital(version)} recovers neither clearly sooner nor clearly later than {other.Label}."
-        : $"{DisplayText.Capital(version)} recovers sooner than {other.Label} in {SoonerShare} of the scenarios, and later in {LaterShare}.";
+        : $"{DisplayText.Capital(version)} recovers sooner than {other.Label} in {SoonerShare} of the scenarios, "
+            + $"and later in {LaterShare}.";
 
     /// <summary>The same, followed by the mean.</summary>
     internal string InFull(string version, ProtocolVersion other) =>

@@ -156,7 +156,8 @@ internal static class VersionsOpening
         rows.Add("needless_rebuilds", SummarySection.Needless, line => TableCells.Share(line.NeedlessRebuildCount, line.TrialCount));
 
         // This limit mixes all boundaries, so it would contradict the chart that shows the retention alone.
-        rows.Add(findings.Verdicts.Any(verdict => verdict.Boundary.Kind == BoundaryKind.Retention) ? [] : BoundaryRow(findings, lines.Count));
+        rows.Add(
+            findings.Verdicts.Any(verdict => verdict.Boundary.Kind == BoundaryKind.Retention) ? [] : BoundaryRow(findings, lines.Count));
         if (summary.Protocols.Any(line => line.RecoveryCount + line.Fates.NotRecovered > 0))
         {
             rows.Add("recovery_s_median", "recovery, median", line => Recovery(findings, line));
@@ -165,7 +166,8 @@ internal static class VersionsOpening
         rows.Add(TimeRows(findings, lines, reference, "later", $"against {reference.Label}"));
         if (ControlPlaneShare.IsCompared(findings))
         {
-            rows.Add(TimeRows(findings, lines, ControlPlaneShare.Shared, "later_on_shared_control", "against V2 with V1.5's control plane"));
+            rows.Add(
+                TimeRows(findings, lines, ControlPlaneShare.Shared, "later_on_shared_control", "against V2 with V1.5's control plane"));
         }
 
         return rows.Of(Opening.TableName, "The answer in numbers", lines, line => line.Protocol.Name) with { IsTurned = true, IsOfPageOnly = true };
@@ -210,7 +212,8 @@ internal static class VersionsOpening
         var (low, high) = totals.AllRecoveries.QuantileInterval(500, totals.RecoveryS);
         return TableCells.TimeOrNever(totals.RecoveryOrNeverS(500)) with
         {
-            Detail = double.IsNaN(low + high) ? null : $"95 % interval {NumberText.DurationOrNever(low)} – {NumberText.DurationOrNever(high)}, "
+            Detail = double.IsNaN(low + high) ? null
+                : $"95 % interval {NumberText.DurationOrNever(low)} – {NumberText.DurationOrNever(high)}, "
                 + NumberText.Counted(totals.AllRecoveries.Count, "scenario"),
         };
     }
@@ -231,7 +234,8 @@ internal static class VersionsOpening
 
         if (differences.Values.Any(difference => difference?.LeftOut > 0))
         {
-            yield return Row("left_out", "· left out of the average", difference => TableCells.Share(difference.LeftOut, difference.Scenarios));
+            yield return Row(
+                "left_out", "· left out of the average", difference => TableCells.Share(difference.LeftOut, difference.Scenarios));
         }
     }
 

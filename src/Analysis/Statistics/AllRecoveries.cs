@@ -9,8 +9,11 @@ namespace WalSweep.Analysis.Statistics;
 /// <param name="Trials">All trials.</param>
 internal readonly record struct AllRecoveries(long Times, long NotRecovered, long Trials)
 {
-    /// <summary>Trials whose first recovery never ended.</summary>
-    internal long WithoutTime => Math.Min(NotRecovered, Trials - Times);
+    /// <summary>
+    /// Trials whose first recovery never ended. Unless it is set, it is an upper bound, which is exact if a replica fell
+    /// behind in every trial.
+    /// </summary>
+    internal long WithoutTime { get; init; } = Math.Min(NotRecovered, Trials - Times);
 
     /// <summary>Trials with something to recover from.</summary>
     internal long Count => Times + WithoutTime;

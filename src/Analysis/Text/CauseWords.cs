@@ -10,7 +10,7 @@ internal static class CauseWords
         FailureCause.SlowReplay => ("replay is no faster than writes", "slow_replay"),
         FailureCause.CopyTooLong => ("the WAL written during a copy does not fit", "copy_too_long"),
         FailureCause.LaterFault => ("a later recovery did not end", "later_recovery"),
-        FailureCause.GivenUp => ("every rebuild was given up", "given_up"),
+        FailureCause.GivenUp => ("the rebuild attempts ran out", "given_up"),
         _ => ("the simulated time ran out", "out_of_time"),
     };
 

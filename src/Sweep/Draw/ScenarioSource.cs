@@ -287,7 +287,10 @@ internal sealed class RepeatPlan
         }
     }
 
-    /// <summary>Draws for all after the first at once. One by one it took about 1,400 instead of 700 instructions to lay out the outages of a scenario of configs/extremes.json.</summary>
+    /// <summary>
+    /// Draws for all after the first at once. One by one it took about 1,400 instead of 700 instructions to lay out the
+    /// outages of a scenario of configs/extremes.json.
+    /// </summary>
     [SkipLocalsInit]
     public void Draw(long scenario, int count, out RepeatDraws draws)
     {
