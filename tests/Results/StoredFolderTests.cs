@@ -77,11 +77,13 @@ public sealed class StoredFolderTests
     }
 
     /// <summary>Machines of a cluster, and a sweep that is resumed after an update, rely on equal bytes.</summary>
-    [Fact]
-    public void AFolderOfModel4HasTheRowsAndCountsOfToday()
+    [Theory]
+    [InlineData("model-4")]
+    [InlineData("counts-10")]
+    public void AFolderOfModel4HasTheRowsAndCountsOfToday(string name)
     {
         using var folder = new TemporaryFolder();
-        StoredFolder.Copy("model-4", folder.Path);
+        StoredFolder.Copy(name, folder.Path);
         Assert.Equal(ExitCode.Done, Replays.Run("verify", folder.Path).ExitCode);
         Assert.Equal(ExitCode.Done, Replays.Run("analyze", folder.Path, "--rows").ExitCode);
     }
