@@ -11,7 +11,7 @@ public sealed partial class BrowserTests
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Write(folder, """
             {
-              "name": "steps", "count": 600, "protocols": ["v2"], "weather": { "outage": { "log_uniform": ["1s", "1h"] } },
+              "name": "steps", "count": 5000, "protocols": ["v2"], "weather": { "outage": { "log_uniform": ["1s", "1h"] } },
               "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "retention_bytes": { "choice": ["64MiB", "1GiB"] } }
             }
             """);
