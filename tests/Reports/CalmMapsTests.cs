@@ -93,7 +93,7 @@ public sealed class CalmMapsTests
     {
         var content = CalmMaps.ByRetention(new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings)!;
         Assert.Equal(
-            ["8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB – 1 GiB", "2–4 GiB"],
+            ["8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB", "2–4 GiB"],
             content.Maps.Take(content.Columns).Select(map => CalmMaps.RetentionOf(map).Replace('\u00a0', ' ')));
     }
 
