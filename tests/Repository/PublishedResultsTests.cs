@@ -9,7 +9,8 @@ public sealed class PublishedResultsTests
 {
     private const string Folder = "results/published";
     private const string Config = "configs/overnight.json";
-    private const string Outdated = "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
+    private const string Outdated =
+        "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
     [Fact]
     public void TheyAreOfTodaysConfigAndModelVersion()
@@ -25,7 +26,8 @@ public sealed class PublishedResultsTests
     public void TheirFirstScenariosHaveTheSameOutcomesToday()
     {
         using var folder = new TemporaryFolder();
-        Assert.Equal(ExitCode.Done, Replays.Run("run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report").ExitCode);
+        Assert.Equal(
+            ExitCode.Done, Replays.Run("run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report").ExitCode);
         var today = Replays.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }
@@ -50,7 +52,8 @@ public sealed class PublishedResultsTests
         foreach (var fate in Fates.All)
         {
             var shares = summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])));
-            Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", shares).Replace('\u00a0', ' ')} |", text, StringComparison.Ordinal);
+            Assert.Contains(
+                $"| {Fates.Label(fate)} | {string.Join(" | ", shares).Replace('\u00a0', ' ')} |", text, StringComparison.Ordinal);
         }
 
         Assert.Equal(4, Regex.Count(text, @"published/slide-boundary-[a-z-]+\.png"));

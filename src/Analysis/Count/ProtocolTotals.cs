@@ -97,9 +97,10 @@ public sealed class ProtocolTotals : CountGroup
     /// <inheritdoc/>
     internal override IEnumerable<ICounts> LaterParts => [WithoutTime, .. LaterPartsOf([this])];
 
-    /// <summary>The numbers that were added later, each for all protocols, because some saved counts may have only the first of them.</summary>
+    /// <summary>The numbers that were added later, each for all protocols: saved counts may have only the first of them.</summary>
     internal static IEnumerable<ICounts> LaterPartsOf(IReadOnlyList<ProtocolTotals> protocols) =>
-        Enumerable.Range(0, TrialNumber.All.Count).Skip(TrialNumber.ReleasedCount).SelectMany(number => protocols.Select(totals => totals._numbers[number]));
+        Enumerable.Range(0, TrialNumber.All.Count).Skip(TrialNumber.ReleasedCount)
+            .SelectMany(number => protocols.Select(totals => totals._numbers[number]));
 
     /// <summary>Trials with a certain outcome.</summary>
     public long CountOf(Fate fate) => _kinds.Where((_, kind) => TrialKind.FateOf(kind) == fate).Sum();
