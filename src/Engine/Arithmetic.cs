@@ -85,24 +85,56 @@ internal static class Periodic
 /// <summary>A fast copy for the large structs that every trial initialises.</summary>
 internal static class Blocks
 {
+    private const int _blockBytes = 32;
+
     /// <summary>
-    /// Copies a value of at least 32 bytes in 32-byte blocks, faster than the runtime does. All stores but the first and last are aligned.
+    /// Copies a value of 64 to 575 bytes in 32-byte blocks, faster than the runtime or a loop does. All stores but the first and the
+    /// last two are aligned.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void Copy<T>(in T from, ref T to)
         where T : unmanaged
     {
-        ref var source = ref Unsafe.As<T, byte>(ref Unsafe.AsRef(in from));
-        ref var target = ref Unsafe.As<T, byte>(ref to);
-        var size = (nuint)Vector256<byte>.Count;
-        var last = (nuint)Unsafe.SizeOf<T>() - size;
-        var address = (nuint)Unsafe.ByteOffset(ref Unsafe.NullRef<byte>(), ref target);
-        Vector256.LoadUnsafe(ref source).StoreUnsafe(ref target);
-        for (var offset = size - (address % size); offset < last; offset += size)
+        var size = Unsafe.SizeOf<T>();
+        if (size is < 2 * _blockBytes or >= 18 * _blockBytes)
         {
-            Vector256.LoadUnsafe(ref source, offset).StoreUnsafe(ref target, offset);
+            throw new NotSupportedException("Blocks.Copy needs a type of 64 to 575 bytes");
         }
 
-        Vector256.LoadUnsafe(ref source, last).StoreUnsafe(ref target, last);
+        ref var source = ref Unsafe.As<T, byte>(ref Unsafe.AsRef(in from));
+        ref var target = ref Unsafe.As<T, byte>(ref to);
+        var skipped = _blockBytes - (Unsafe.ByteOffset(ref Unsafe.NullRef<byte>(), ref target) & (_blockBytes - 1));
+        ref var alignedSource = ref Unsafe.Add(ref source, skipped);
+        ref var alignedTarget = ref Unsafe.Add(ref target, skipped);
+        CopyBlock(ref source, ref target, 0);
+        CopyFourIfInside<T>(ref alignedSource, ref alignedTarget, 0);
+        CopyFourIfInside<T>(ref alignedSource, ref alignedTarget, 4 * _blockBytes);
+        CopyFourIfInside<T>(ref alignedSource, ref alignedTarget, 8 * _blockBytes);
+        CopyFourIfInside<T>(ref alignedSource, ref alignedTarget, 12 * _blockBytes);
+        CopyBlock(ref source, ref target, size - (2 * _blockBytes));
+        CopyBlock(ref source, ref target, size - _blockBytes);
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void CopyFourIfInside<T>(ref byte source, ref byte target, int offset)
+    {
+        CopyIfInside<T>(ref source, ref target, offset);
+        CopyIfInside<T>(ref source, ref target, offset + _blockBytes);
+        CopyIfInside<T>(ref source, ref target, offset + (2 * _blockBytes));
+        CopyIfInside<T>(ref source, ref target, offset + (3 * _blockBytes));
+    }
+
+    /// <summary>Allows for up to one block that was skipped for alignment. The test is decided at compile time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void CopyIfInside<T>(ref byte source, ref byte target, int offset)
+    {
+        if (offset + (2 * _blockBytes) <= Unsafe.SizeOf<T>())
+        {
+            CopyBlock(ref source, ref target, offset);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void CopyBlock(ref byte source, ref byte target, int offset) =>
+        Vector256.LoadUnsafe(ref source, (nuint)offset).StoreUnsafe(ref target, (nuint)offset);
 }

@@ -124,7 +124,11 @@ public struct Replica
 
     internal readonly bool ExpectsOverdue => OverdueAtS < double.PositiveInfinity;
 
-    internal readonly bool IsRebuild => State is ReplicaState.Rebuilding or ReplicaState.CatchUpAfterRebuild;
+    internal readonly bool IsRebuild
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => State is ReplicaState.Rebuilding or ReplicaState.CatchUpAfterRebuild;
+    }
 
     /// <summary>The extra one-way latency of a message. The time must not be before the last spike's start.</summary>
     internal readonly double ExtraAtS(double timeS) => timeS >= SpikeStartS && timeS < SpikeEndS ? ExtraS : 0;

@@ -99,6 +99,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool IsReplaying(in Replica replica) => replica.Stage is SessionStage.Chase or SessionStage.Round;
 
     /// <summary>Ends a handshake or a final barrier, which moved nothing.</summary>

@@ -96,7 +96,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double ContactS(in Replica replica, out EventKind kind)
     {
         kind = EventKind.None;
-        var waitsForOrder = replica.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded;
+
+        // With ||, the compiler would add two branches.
+        var waitsForOrder = (replica.State == ReplicaState.NeedsRebuild) | (replica.State == ReplicaState.Degraded);
         if (!replica.Known && replica.State != ReplicaState.Failed
             && !(waitsForOrder && OrderCarriesAddress && replica.Route == RejoinRoute.AddressRefresh))
         {
