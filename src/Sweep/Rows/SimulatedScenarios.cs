@@ -18,6 +18,14 @@ internal readonly ref struct SimulatedScenarios(
 
     public ReadOnlySpan<double> VariedOf(int scenario) => _varied.Slice(scenario * _variedCount, _variedCount);
 
+    /// <summary>Prefetches the scenarios that follow these, and their outcomes.</summary>
+    public void PrefetchNext()
+    {
+        Prefetch.NextBlock(Outcomes);
+        Prefetch.NextBlock(Weather);
+        Prefetch.NextBlock(_varied);
+    }
+
     /// <summary>Copies the values of one parameter in all scenarios.</summary>
     public void CopyVaried(int parameter, Span<double> column)
     {

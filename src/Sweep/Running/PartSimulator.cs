@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.CompilerServices;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Parquet;
@@ -14,24 +15,22 @@ namespace WalSweep.Sweep.Running;
 internal sealed class PartSimulator
 {
     /// <summary>
-    /// A few milliseconds of events. Trials are never interrupted, so <see cref="RecoveryParameters.EventBudget"/> bounds the time to
-    /// stop.
+    /// About 30 ms of events, which is more than a usual batch has. Trials are never interrupted, so
+    /// <see cref="RecoveryParameters.EventBudget"/> bounds the time to stop.
     /// </summary>
-    internal const int EventsPerStopCheck = 1 << 17;
+    internal const int EventsPerStopCheck = 1 << 20;
 
     /// <summary>Row groups end at multiples of this. It affects the file's bytes, so it is part of the format.</summary>
     private const int _scenariosPerStep = 256;
 
-    /// <summary>
-    /// Longer batches improve branch prediction but cause more cache misses. Cancellation is checked at least this often.
-    /// </summary>
-    private const int _mostScenariosPerBatch = 8 * _scenariosPerStep;
+    /// <summary>Cancellation is checked at least this often.</summary>
+    private const int _mostScenariosPerBatch = 16 * _scenariosPerStep;
 
     /// <summary>Also part of the format.</summary>
     private const int _mostScenariosPerRowGroup = 1 << 15;
 
-    /// <summary>Scenarios counted and stored together, so that their outcomes fit the L1 cache.</summary>
-    private const int _scenariosPerSlice = 32;
+    /// <summary>Scenarios counted and stored together, so that their outcomes stay in the fast caches.</summary>
+    private const int _scenariosPerSlice = 64;
 
     private readonly SweepJob _job;
     private readonly ITally _tally;
@@ -48,6 +47,7 @@ internal sealed class PartSimulator
     private long _batchLength;
     private long _trialsDone;
     private long _events;
+    private long _nextStopCheck;
     private long _rowsStored;
 
     public PartSimulator(SweepJob job)
@@ -91,7 +91,7 @@ internal sealed class PartSimulator
         _tally.Clear();
         _rows.Clear(); // A part that was dropped may have left rows.
         _rowsStored = 0;
-        (_events, _batchLength) = (0, 1);
+        (_events, _nextStopCheck, _batchLength) = (0, EventsPerStopCheck, 1);
         _writer.Begin(output, _job.Metadata);
         for (long from = part.FirstScenario, to; from < part.EndScenario; from = to)
         {
@@ -146,11 +146,17 @@ internal sealed class PartSimulator
                 return false;
             }
 
-            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, _mostScenariosPerBatch);
+            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, BestBatchLength(_batch.GroupCount));
         }
 
         return true;
     }
+
+    /// <summary>
+    /// A short batch fits the caches. But the processor needs about a dozen similar scenarios in a row to predict their branches.
+    /// </summary>
+    private static int BestBatchLength(int groupCount) =>
+        Math.Clamp((int)BitOperations.RoundUpToPowerOf2((uint)(12 * groupCount)), 2 * _scenariosPerStep, _mostScenariosPerBatch);
 
     private bool TrySimulateBatch(long from, long to, CancellationToken cancel)
     {
@@ -193,26 +199,32 @@ internal sealed class PartSimulator
     }
 
     /// <summary>Simulates the batch under one version.</summary>
-    private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<int> order, CancellationToken cancel)
+    private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<DrawnScenario> order, CancellationToken cancel)
     {
+        bool isBuiltIn = ProtocolVersion.All.Contains(version);
         for (int turn = 0; turn < order.Length; turn++)
         {
-            int place = order[turn];
-            _scenario = from + place;
-            _batch.PrefetchTrial(order[Math.Min(turn + 1, order.Length - 1)], _protocolIndex);
-            RunTrial(version, place);
-            Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(place, _protocolIndex));
-            if (_scenario % _scenariosPerStep == 0 && !ProtocolVersion.All.Contains(version))
+            ref readonly var drawn = ref order[turn];
+            _scenario = from + drawn.Place;
+            RunTrial(version, in drawn);
+
+            // Prefetching here gives the trial's last stores time to finish before they are copied.
+            _batch.PrefetchTrial(in order[Math.Min(turn + 2, order.Length - 1)], _protocolIndex);
+            Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(drawn.Place, _protocolIndex));
+            if (!isBuiltIn && _scenario % _scenariosPerStep == 0)
             {
-                RequireRepeatable(version, place);
+                RequireRepeatable(version, in drawn);
             }
 
             Volatile.Write(ref _trialsDone, _trialsDone + 1);
-            long before = _events;
             _events += _state.Result.Events;
-            if (before / EventsPerStopCheck != _events / EventsPerStopCheck && cancel.IsCancellationRequested)
+            if (_events >= _nextStopCheck)
             {
-                return false;
+                _nextStopCheck = _events + EventsPerStopCheck;
+                if (cancel.IsCancellationRequested)
+                {
+                    return false;
+                }
             }
         }
 
@@ -220,10 +232,10 @@ internal sealed class PartSimulator
     }
 
     /// <summary>Another program's protocol might keep state between trials, which would make rows depend on the threads.</summary>
-    private void RequireRepeatable(ProtocolVersion version, int place)
+    private void RequireRepeatable(ProtocolVersion version, in DrawnScenario drawn)
     {
-        RunTrial(version, place);
-        if (!_state.Result.Equals(_batch.OutcomeAt(place, _protocolIndex)))
+        RunTrial(version, in drawn);
+        if (!_state.Result.Equals(_batch.OutcomeAt(drawn.Place, _protocolIndex)))
         {
             throw new ModelViolationException("the same scenario had another outcome the second time; "
                 + "a protocol must decide by what it is asked, not by chance, time or static fields");
@@ -231,9 +243,9 @@ internal sealed class PartSimulator
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void RunTrial(ProtocolVersion version, int place)
+    private void RunTrial(ProtocolVersion version, in DrawnScenario drawn)
     {
-        var scenario = _batch.ScenarioAt(place);
+        var scenario = _batch.ScenarioOf(in drawn);
         if (_job.Options.Check)
         {
             _invariants.Reset();
@@ -241,7 +253,7 @@ internal sealed class PartSimulator
         }
         else
         {
-            version.Run(in scenario, _batch.ScopeAt(place), ref _state);
+            version.Run(in scenario, drawn.Scope, ref _state);
         }
     }
 
@@ -253,7 +265,7 @@ internal sealed class PartSimulator
         {
             (_scenario, _protocolIndex) = (from + place, 0);
             var slice = _batch.Slice(place, Math.Min(_scenariosPerSlice, _batch.Count - place));
-            Prefetch.NextBlock(slice.Outcomes);
+            slice.PrefetchNext();
             if (every == 1)
             {
                 _rows.AddScenarios(_scenario, in slice);

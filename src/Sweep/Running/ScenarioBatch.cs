@@ -11,26 +11,29 @@ namespace WalSweep.Sweep.Running;
 internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, int capacity)
 {
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
-    private const int _groupCount = 1 << 11;
+    private const int _possibleGroups = 1 << 11;
 
     private readonly int _variedCount = source.VariedCount;
-    private readonly Drawn[] _drawn = new Drawn[capacity];
+    private readonly DrawnScenario[] _drawn = new DrawnScenario[capacity];
     private readonly ScenarioParameters[] _parameters = [.. Enumerable.Repeat(source.ConstantParameters, capacity)];
     private readonly Fault[] _faults = new Fault[capacity * ScenarioSource.TimelineCapacity];
     private readonly WeatherSummary[] _weather = new WeatherSummary[capacity];
     private readonly double[] _varied = new double[capacity * source.VariedCount];
     private readonly Outcome[] _outcomes = new Outcome[capacity * protocolCount];
-    private readonly int[] _groupStarts = new int[_groupCount + 1];
-    private readonly int[] _order = new int[capacity];
+    private readonly int[] _groupStarts = new int[_possibleGroups + 1];
+    private readonly DrawnScenario[] _ordered = new DrawnScenario[capacity];
     private ParameterValues _values = source.ConstantValues;
     private int _faultCount;
 
     public int Count { get; private set; }
 
+    /// <summary>How many groups <see cref="OrderByGroup"/> last found.</summary>
+    public int GroupCount { get; private set; }
+
     public void Clear() => (Count, _faultCount) = (0, 0);
 
     /// <summary>Draws a scenario into the next place.</summary>
-    public void Draw(long number)
+    public DrawnScenario Draw(long number)
     {
         int place = Count++;
         var timeline = _faults.AsSpan(_faultCount);
@@ -38,15 +41,16 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
             number, ref _values, ref _parameters[place], timeline, _varied.AsSpan(place * _variedCount, _variedCount), out _weather[place]);
         var scenario = new Scenario(in _parameters[place], timeline[..faults]);
         var scope = Scopes.ForOutcomeOf(in scenario);
-        _drawn[place] = new Drawn(_faultCount, faults, scope, GroupOf(in scenario, scope, in _weather[place]));
+        _drawn[place] = new DrawnScenario(place, _faultCount, faults, scope, GroupOf(in scenario, scope, in _weather[place]));
         _faultCount += faults;
+        return _drawn[place];
     }
 
     /// <summary>
-    /// All places, sorted by group. Scenarios that are alike run faster one after the other, because the processor
+    /// All scenarios, sorted by group. Scenarios that are alike run faster one after the other, because the processor
     /// predicts their jumps. No outcome depends on the order.
     /// </summary>
-    public ReadOnlySpan<int> OrderByGroup()
+    public ReadOnlySpan<DrawnScenario> OrderByGroup()
     {
         Array.Clear(_groupStarts);
         foreach (ref readonly var drawn in _drawn.AsSpan(0, Count))
@@ -54,36 +58,36 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
             _groupStarts[drawn.Group + 1]++;
         }
 
-        for (int group = 0, start = 0; group < _groupCount; group++)
+        GroupCount = _groupStarts.Length - _groupStarts.Count(0);
+        for (int group = 0, start = 0; group < _possibleGroups; group++)
         {
             start += _groupStarts[group];
             _groupStarts[group] = start;
         }
 
-        for (int place = 0; place < Count; place++)
+        foreach (ref readonly var drawn in _drawn.AsSpan(0, Count))
         {
-            _order[_groupStarts[_drawn[place].Group]++] = place;
+            _ordered[_groupStarts[drawn.Group]++] = drawn;
         }
 
-        return _order.AsSpan(0, Count);
+        return _ordered.AsSpan(0, Count);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public Scenario ScenarioAt(int place) => new(in _parameters[place], _faults.AsSpan(_drawn[place].FirstFault, _drawn[place].FaultCount));
+    public Scenario ScenarioOf(in DrawnScenario drawn) =>
+        new(in _parameters[drawn.Place], new ReadOnlySpan<Fault>(_faults, drawn.FirstFault, drawn.FaultCount));
 
     /// <summary>
     /// Fetches what a trial will read and write. A batch is too large for the fast caches, and the processor cannot guess
     /// its order.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void PrefetchTrial(int place, int protocolIndex)
+    public void PrefetchTrial(in DrawnScenario drawn, int protocolIndex)
     {
-        Prefetch.Value(in _parameters[place]);
-        Prefetch.Value(in _faults[_drawn[place].FirstFault]);
-        Prefetch.Value(in OutcomeAt(place, protocolIndex));
+        Prefetch.Value(in _parameters[drawn.Place]);
+        Prefetch.Value(in _faults[drawn.FirstFault]);
+        Prefetch.Value(in OutcomeAt(drawn.Place, protocolIndex));
     }
-
-    public Scope ScopeAt(int place) => _drawn[place].Scope;
 
     public SimulatedScenarios Slice(int place, int count) => new(
         _varied.AsSpan(place * _variedCount, count * _variedCount), _weather.AsSpan(place, count),
@@ -106,6 +110,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
 
         static int Bit(bool isSet, int number) => (isSet ? 1 : 0) << number;
     }
-
-    private readonly record struct Drawn(int FirstFault, int FaultCount, Scope Scope, ushort Group);
 }
+
+/// <summary>Where a scenario and its faults are in a <see cref="ScenarioBatch"/>, and how to run it.</summary>
+internal readonly record struct DrawnScenario(int Place, int FirstFault, int FaultCount, Scope Scope, ushort Group);

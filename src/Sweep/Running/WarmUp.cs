@@ -43,10 +43,10 @@ internal static class WarmUp
         for (long number = 0; number < Math.Min(_scenarios, config.Count) && !stop.IsCancellationRequested; number++)
         {
             batch.Clear();
-            batch.Draw(number);
+            var drawn = batch.Draw(number);
             foreach (var version in config.Protocols)
             {
-                version.Run(batch.ScenarioAt(0), batch.ScopeAt(0), ref state);
+                version.Run(batch.ScenarioOf(in drawn), drawn.Scope, ref state);
             }
         }
     }

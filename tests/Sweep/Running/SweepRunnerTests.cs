@@ -199,7 +199,7 @@ public sealed class SweepRunnerTests
     [Fact]
     public void LongTrialsAreDroppedOneByOneWhenToldToStop()
     {
-        var config = SmallSweep.LongTrials(100_000);
+        var config = SmallSweep.LongTrials(100_000, PartSimulator.EventsPerStopCheck);
         var options = SmallSweep.Options(1, config);
         using var stop = new CancellationTokenSource();
         int trials = 0;
