@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -89,6 +91,13 @@ public struct Outcome
 
     /// <summary>When the trial ended. Not a column; for traces and tests.</summary>
     public double EndS;
+
+    /// <summary>Whether any of the four numbers about failovers is not 0. In most sweeps, none ever is.</summary>
+    internal readonly bool ShowsFailover
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Promotions != 0 || BitConverter.DoubleToInt64Bits(LostEntries + LeakedEntries + UnavailableS) != 0;
+    }
 }
 
 /// <summary>How a trial ended.</summary>

@@ -17,6 +17,9 @@ public sealed class TrialBatch
 
     private static readonly byte[] _fates = FatesByColumns();
 
+    /// <summary>Until a trial has had a failover, the columns about failovers are all zeros, and need not be written.</summary>
+    private bool _hadFailover;
+
     /// <summary>An empty batch.</summary>
     /// <param name="protocolCount">Protocols of the sweep.</param>
     /// <param name="variedCount">How many values vary between scenarios, including a drawn durability mode.</param>
@@ -140,11 +143,19 @@ public sealed class TrialBatch
     public void Clear() => ScenarioCount = 0;
 
     /// <summary>Sets a trial of the next scenario, which <see cref="AddScenario"/> then adds.</summary>
-    public void SetTrial(int protocolIndex, in Outcome outcome) => SetTrials(TrialCount + protocolIndex, new(in outcome));
+    public void SetTrial(int protocolIndex, in Outcome outcome)
+    {
+        var row = TrialCount + protocolIndex;
+        (HoldS[row], BestRecoveryS[row], _hadFailover) = (outcome.HoldS, outcome.BestRecoveryS, true);
+        SetTrials(row, new(in outcome));
+    }
 
     internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
 
-    /// <summary>Adds scenarios with all their trials, but only some of their <see cref="Varied"/> values.</summary>
+    /// <summary>
+    /// Adds scenarios with all their trials. It leaves out what no count reads: <see cref="HoldS"/>, <see cref="BestRecoveryS"/> and the
+    /// other <see cref="Varied"/> values.
+    /// </summary>
     internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode, ReadOnlySpan<int> variedIndexes)
     {
         SetTrials(TrialCount, scenarios.Outcomes);
@@ -173,25 +184,43 @@ public sealed class TrialBatch
         ref readonly var first = ref outcomes[0];
         fields.Copy(in first.BacklogEntries, BacklogEntries);
         fields.Copy(in first.RecoveryS, RecoveryS);
-        fields.Copy(in first.HoldS, HoldS);
-        fields.Copy(in first.BestRecoveryS, BestRecoveryS);
         fields.Copy(in first.BlockedS, BlockedS);
-        fields.Copy(in first.UnavailableS, UnavailableS);
         fields.Copy(in first.ExposedS, ExposedS);
         fields.Copy(in first.WalPinnedByteS, PinnedByteS);
-        fields.Copy(in first.LostEntries, LostEntries);
-        fields.Copy(in first.LeakedEntries, LeakedEntries);
         fields.Copy(in first.TransferredBytes, TransferredBytes);
-        Prefetch.NextBlock<double>(RecoveryWithoutHoldS.AsSpan(row, outcomes.Length));
-        Prefetch.NextBlock<double>(RegretS.AsSpan(row, outcomes.Length));
-        foreach (ref readonly var outcome in outcomes)
+        DeriveColumns(row, outcomes);
+        if (_hadFailover)
         {
-            Causes[row] = (byte)Engine.Causes.NumberOf(outcome.Reason);
-            SetKind(row++, (byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0);
+            fields.Copy(in first.UnavailableS, UnavailableS);
+            fields.Copy(in first.LostEntries, LostEntries);
+            fields.Copy(in first.LeakedEntries, LeakedEntries);
         }
     }
 
-    /// <summary>Sets a trial's kind, path and derived times. Its numbers must already be set.</summary>
+    private void DeriveColumns(int row, ReadOnlySpan<Outcome> outcomes)
+    {
+        var count = outcomes.Length;
+        Span<byte> kinds = Kinds.AsSpan(row, count), causes = Causes.AsSpan(row, count), paths = Paths.AsSpan(row, count);
+        Span<double> withoutHoldS = RecoveryWithoutHoldS.AsSpan(row, count), regretS = RegretS.AsSpan(row, count);
+        Prefetch.NextBlock<double>(withoutHoldS);
+        Prefetch.NextBlock<double>(regretS);
+        for (var index = 0; index < count; index++)
+        {
+            ref readonly var outcome = ref outcomes[index];
+            var isUnsafe = false;
+            if (outcome.ShowsFailover)
+            {
+                (_hadFailover, isUnsafe) = (true, outcome.LostEntries > 0 || outcome.LeakedEntries > 0);
+            }
+
+            var fate = (Fate)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];
+            kinds[index] = TrialKind.Of(fate, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
+            (causes[index], paths[index]) = ((byte)Engine.Causes.NumberOf(outcome.Reason), (byte)outcome.Path);
+            (withoutHoldS[index], regretS[index]) = (outcome.RecoveryS - outcome.HoldS, RegretOf(outcome.RecoveryS, outcome.BestRecoveryS));
+        }
+    }
+
+    /// <summary>Sets the kind, path and derived times of a trial that was read from a row. Its numbers must already be set.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void SetKind(int row, byte ended, byte path, bool isExplicit, bool isNeedlessRebuild, bool isAborted)
     {
@@ -199,10 +228,12 @@ public sealed class TrialBatch
         Kinds[row] = TrialKind.Of(fate, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
         Paths[row] = path;
         RecoveryWithoutHoldS[row] = RecoveryS[row] - HoldS[row];
-
-        // Both times may be the same event calculated in two ways, so clamp negative rounding errors.
-        RegretS[row] = Branchless.Max(0, RecoveryS[row] - BestRecoveryS[row]);
+        RegretS[row] = RegretOf(RecoveryS[row], BestRecoveryS[row]);
     }
+
+    /// <summary>Both times may be the same event calculated in two ways, so a negative rounding error becomes 0.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double RegretOf(double recoveryS, double bestRecoveryS) => Branchless.Max(0, recoveryS - bestRecoveryS);
 
     internal void CopyTrial(int row, TrialBatch other, int otherRow)
     {

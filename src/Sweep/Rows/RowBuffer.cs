@@ -71,6 +71,7 @@ public sealed class RowBuffer
         if (_poison)
         {
             _buffer.Poison();
+            _outcome.ForgetContent();
         }
     }
 
@@ -114,6 +115,7 @@ public sealed class RowBuffer
         _nextProtocol = protocolIndex + 1;
         int row = _rowCount++;
         _protocols[row] = (byte)protocolIndex;
+        _outcome.ForgetContent(); // Other programs can reach the columns through Rows.
         _outcome.Store(new(in outcome), row);
     }
 
@@ -136,17 +138,24 @@ public sealed class RowBuffer
 
         _weather.Store(scenarios.Weather, ScenarioCount);
         _outcome.Store(scenarios.Outcomes, _rowCount);
-        int row = _rowCount;
         foreach (ref long scenario in _scenarios.AsSpan(ScenarioCount, scenarios.Count))
         {
             scenario = first++;
-            for (int protocol = 0; protocol < _protocolCount; protocol++)
-            {
-                _protocols[row++] = (byte)protocol;
-            }
         }
 
-        (ScenarioCount, _rowCount) = (ScenarioCount + scenarios.Count, row);
+        // The versions repeat, so each copy doubles the rows that are done.
+        var protocols = _protocols.AsSpan(_rowCount, scenarios.Outcomes.Length);
+        for (int protocol = 0; protocol < _protocolCount; protocol++)
+        {
+            protocols[protocol] = (byte)protocol;
+        }
+
+        for (int done = _protocolCount; done < protocols.Length; done *= 2)
+        {
+            protocols[..Math.Min(done, protocols.Length - done)].CopyTo(protocols[done..]);
+        }
+
+        (ScenarioCount, _rowCount) = (ScenarioCount + scenarios.Count, _rowCount + protocols.Length);
     }
 
     private static void PutVaried(ColumnBuffer column, int index, double value)

@@ -1,0 +1,62 @@
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Space;
+
+namespace WalSweep.Tests.Sweep.Running;
+
+/// <summary>A worker skips the columns about failovers until it meets one. Before and after that, nothing may show it.</summary>
+public sealed class RareFailoverTests
+{
+    /// <summary>More than a row group and a batch of counts hold, so that their buffers are used again.</summary>
+    private const int Scenarios = 50_000;
+
+    private static readonly SweepConfig _config = Configs.Parse("""
+        {
+          "name": "rare", "count": 50000, "durability": "best_effort",
+          "parameters": { "write_rate": { "log_uniform": ["100/s", "10k/s"] }, "latency": "20ms" },
+          "weather": {
+            "outage": { "log_uniform": ["1s", "1min"] },
+            "primary_losses": { "choice": { "values": [0, 1], "weights": [3000, 1] } },
+            "primary_loss": "5min"
+          }
+        }
+        """);
+
+    [Fact]
+    public void Rows_are_those_of_a_worker_that_writes_every_column()
+    {
+        Assert.Equal(Simulate(poison: true).Rows, Simulate(poison: false).Rows);
+    }
+
+    [Fact]
+    public void Counts_are_those_of_the_trials_added_one_by_one()
+    {
+        var (scene, tally) = (new Scene(_config), new SweepTally(_config));
+        var losing = new List<int>();
+        for (var scenario = 0; scenario < Scenarios; scenario++)
+        {
+            scene.Draw(scenario);
+            var parameters = scene.Parameters;
+            foreach (var (index, version) in _config.Protocols.Index())
+            {
+                var outcome = Simulation.Run(version, new Scenario(in parameters, scene.Timeline));
+                tally.Add(index, scene.Varied, scene.Weather, in outcome);
+                if (outcome.LostEntries > 0)
+                {
+                    losing.Add(scenario);
+                }
+            }
+        }
+
+        Assert.InRange(losing[0], 100, 15_000);
+        Assert.Equal(tally.Save(), Simulate(poison: false).Counts);
+    }
+
+    private static (byte[] Rows, byte[] Counts) Simulate(bool poison)
+    {
+        var options = new RunOptions { Origin = _config.Name, Threads = 1, Poison = poison, CreateTally = () => new SweepTally(_config) };
+        using var file = new MemoryStream();
+        var worker = new PartSimulator(new SweepJob(_config, options, rowsEvery: 1));
+        Assert.True(worker.TryWrite(new Part(0, 0, Scenarios), file, CancellationToken.None, out var content));
+        return (file.ToArray(), content.Tally);
+    }
+}
