@@ -47,6 +47,8 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
 
     // Scratch space for one chunk of scenarios: their places on the charts, and one version's results there.
     private readonly (int Scenario, int Cell)[] _places = new (int, int)[_kindCount * _scenariosPerChunk];
+    private readonly double[] _placedRatios = new double[_kindCount * _scenariosPerChunk];
+    private readonly byte[] _flaws = new byte[_scenariosPerChunk];
     private readonly int[] _cells = new int[_kindCount * _scenariosPerChunk];
     private readonly byte[] _slots = new byte[_kindCount * _scenariosPerChunk];
     private readonly int[] _blockedCells = new int[_kindCount * _scenariosPerChunk];
@@ -91,10 +93,12 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         _scenarios[0] += batch.ScenarioCount;
         for (var first = 0; first < batch.ScenarioCount; first += _scenariosPerChunk)
         {
-            var places = _places.AsSpan(0, Place(batch, first, Math.Min(first + _scenariosPerChunk, batch.ScenarioCount)));
+            var count = Math.Min(_scenariosPerChunk, batch.ScenarioCount - first);
+            var places = Place(batch, first, count);
             for (var version = 0; version < batch.ProtocolCount; version++)
             {
                 Add(batch, found.RecoverySlots, places, version);
+                Failures.Add(batch, first, _flaws.AsSpan(0, count), version);
             }
         }
     }
@@ -137,37 +141,45 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         return new(_blocked.MeanByteS(cells, trials) / PerS, new Interval(interval.Low / PerS, interval.High / PerS));
     }
 
-    /// <summary>Finds the places of some scenarios on the four charts, and counts their failures.</summary>
-    /// <returns>The number of places.</returns>
+    /// <summary>Finds the places of some scenarios on the four charts, and the flaws of their clusters.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int Place(TrialBatch batch, int first, int end)
+    private ReadOnlySpan<(int Scenario, int Cell)> Place(TrialBatch batch, int first, int scenarioCount)
     {
         var count = 0;
-        for (var scenario = first; scenario < end; scenario++)
+        for (var scenario = first; scenario < first + scenarioCount; scenario++)
         {
             var ratios = _ratios.Of(batch, scenario, batch.BacklogEntries[(scenario * batch.ProtocolCount) + _main]);
-            Failures.Add(batch, scenario, in ratios);
+            _flaws[scenario - first] = FailureCounts.FlawsOf(in ratios);
             if (double.IsNaN(ratios.Retention + ratios.ReplayRate + ratios.WalDevice))
             {
                 continue;
             }
 
-            count += Place(BoundaryKind.Retention, in ratios, batch, scenario, count);
-            count += Place(BoundaryKind.ReplayRate, in ratios, batch, scenario, count);
-            count += Place(BoundaryKind.ReservationTime, in ratios, batch, scenario, count);
-            count += Place(BoundaryKind.WalDevice, in ratios, batch, scenario, count);
+            var hasOneOutage = batch.HasOneOutage[scenario];
+            count += Place(BoundaryKind.Retention, in ratios, scenario, hasOneOutage, count);
+            count += Place(BoundaryKind.ReplayRate, in ratios, scenario, hasOneOutage, count);
+            count += Place(BoundaryKind.ReservationTime, in ratios, scenario, hasOneOutage, count);
+            count += Place(BoundaryKind.WalDevice, in ratios, scenario, hasOneOutage, count);
         }
 
-        return count;
+        // Most scenarios are on few charts, so the ranges are looked up only now.
+        var places = _places.AsSpan(0, count);
+        for (var place = 0; place < places.Length; place++)
+        {
+            places[place].Cell += RangeOf(_placedRatios[place]);
+        }
+
+        return places;
     }
 
-    /// <summary>Always writes the place, and returns 1 if it counts, to avoid a mispredicted branch.</summary>
+    /// <summary>Always writes a place, in the chart's first range, and returns 1 if it counts. A branch would be mispredicted.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private int Place(BoundaryKind kind, in BoundaryRatios ratios, TrialBatch batch, int scenario, int place)
+    private int Place(BoundaryKind kind, in BoundaryRatios ratios, int scenario, bool hasOneOutage, int place)
     {
         var (ratio, others) = (ratios[kind], ratios.LargestOther(kind));
-        _places[place] = (scenario, CellOf(kind, batch.HasOneOutage[scenario] & (others < BoundaryRatios.WellInside), RangeOf(ratio)));
-        return (others < 1) & (ratio >= 0) ? 1 : 0;
+        _places[place] = (scenario, CellOf(kind, hasOneOutage & (others < BoundaryRatios.WellInside), range: 0));
+        _placedRatios[place] = ratio;
+        return (others < 1 ? 1 : 0) & (ratio >= 0 ? 1 : 0);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -175,17 +187,17 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     {
         var (protocols, firstCell, blockedCount) = (batch.ProtocolCount, version * _cellsPerVersion, 0);
         var (kinds, blockedS) = (batch.Kinds, batch.BlockedS);
-        var (fates, cells, slots, blockedCells, blockedUnits) = (_fates, _cells, _slots, _blockedCells, _blockedUnits);
+        var (fates, cells, slots) = (_fates, _cells, _slots);
         for (var place = 0; place < places.Length; place++)
         {
             var (row, cell) = ((places[place].Scenario * protocols) + version, firstCell + places[place].Cell);
             fates[(cell * Fates.Count) + (kinds[row] & TrialKind.FateMask)]++;
             (cells[place], slots[place]) = (cell, recoverySlots[row]);
-
-            // Most trials block no write, and add nothing.
-            var units = double.ConvertToIntegerNative<long>(Math.Round(blockedS[row] * _blockedUnitsPerS));
-            (blockedCells[blockedCount], blockedUnits[blockedCount]) = (cell, units);
-            blockedCount += units != 0 ? 1 : 0;
+            if (blockedS[row] > 0)
+            {
+                _blockedCells[blockedCount] = cell;
+                _blockedUnits[blockedCount++] = double.ConvertToIntegerNative<long>(Math.Round(blockedS[row] * _blockedUnitsPerS));
+            }
         }
 
         _recoveryS.Add(_cells.AsSpan(0, places.Length), _slots);

@@ -45,14 +45,23 @@ internal sealed class FailureCounts(int protocolCount) : CountGroup
 
     internal long CountOf(int version, FailureCause cause) => _counts[(version * _causeCount) + (int)cause];
 
+    /// <summary>What may keep a cluster from recovering, as two bits of an index into the lookup table.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal void Add(TrialBatch batch, int scenario, in BoundaryRatios ratios)
+    internal static byte FlawsOf(in BoundaryRatios ratios) =>
+        (byte)((4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0)));
+
+    /// <summary>Counts one version's trials of consecutive scenarios, whose clusters have these flaws.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal void Add(TrialBatch batch, int firstScenario, ReadOnlySpan<byte> flaws, int version)
     {
-        var ofCluster = (4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0));
-        for (int version = 0, row = scenario * protocolCount; version < protocolCount; version++, row++)
+        var (reasons, kinds, recoveryS, causes) = (batch.Causes, batch.Kinds, batch.RecoveryS, _causes);
+        var counts = _counts.AsSpan(version * _causeCount, _causeCount);
+        var row = (firstScenario * protocolCount) + version;
+        foreach (var ofCluster in flaws)
         {
-            var cause = _causes[(8 * batch.Causes[row]) + ofCluster + (batch.RecoveryS[row] >= 0 ? 1 : 0)];
-            _counts[(version * _causeCount) + cause] += TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered ? 1 : 0;
+            var cause = causes[(8 * reasons[row]) + ofCluster + (recoveryS[row] >= 0 ? 1 : 0)];
+            counts[cause] += TrialKind.FateOf(kinds[row]) == Fate.NotRecovered ? 1 : 0;
+            row += protocolCount;
         }
     }
 

@@ -133,7 +133,7 @@ public sealed class ProtocolTotals : CountGroup
         {
             var kind = kinds[row];
             kindCounts[kind]++;
-            withoutTime += (TrialKind.FateOf(kind) == Fate.NotRecovered) & double.IsNaN(recoveryS[row]) ? 1 : 0;
+            withoutTime += (TrialKind.FateOf(kind) == Fate.NotRecovered ? 1 : 0) & (double.IsNaN(recoveryS[row]) ? 1 : 0);
             causeCounts[(2 * causes[row]) + ((kind & TrialKind.Explicit) != 0 ? 1 : 0)]++;
             if ((kind & TrialKind.Unsafe) != 0)
             {

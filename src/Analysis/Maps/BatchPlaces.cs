@@ -66,20 +66,37 @@ public sealed class BatchPlaces
         ReadOnlySpan<int> x = _places[Array.IndexOf(_quantities, map.X)], y = _places[Array.IndexOf(_quantities, map.Y)];
         var cells = _cells.AsSpan(0, _batch.TrialCount);
         var protocols = _batch.ProtocolCount;
-        var (isXOfTrial, isYOfTrial, perProtocol) = (map.X.IsOfTrial, map.Y.IsOfTrial, numbers.PerProtocol);
+        var (isXOfTrial, isYOfTrial) = (map.X.IsOfTrial, map.Y.IsOfTrial);
+        if (!isXOfTrial && !isYOfTrial)
+        {
+            FindByScenario(x[.._batch.ScenarioCount], y, numbers, protocols, cells);
+            return cells;
+        }
+
         for (int scenario = 0, trial = 0; trial < cells.Length; scenario++)
         {
-            var cell = 0;
             for (var protocol = 0; protocol < protocols; protocol++, trial++)
             {
-                // Unless an axis depends on the trial, all trials of a scenario are at the same place.
-                cells[trial] = cell = protocol == 0 || isXOfTrial || isYOfTrial
-                    ? numbers.Of(protocol, x[isXOfTrial ? trial : scenario], y[isYOfTrial ? trial : scenario])
-                    : cell + perProtocol;
+                cells[trial] = numbers.Of(protocol, x[isXOfTrial ? trial : scenario], y[isYOfTrial ? trial : scenario]);
             }
         }
 
         return cells;
+    }
+
+    /// <summary>For maps on which all trials of a scenario are at the same place.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private static void FindByScenario(ReadOnlySpan<int> x, ReadOnlySpan<int> y, CellNumbers numbers, int protocols, Span<int> cells)
+    {
+        var perProtocol = numbers.PerProtocol;
+        for (int scenario = 0, trial = 0; scenario < x.Length; scenario++)
+        {
+            var cell = numbers.Of(0, x[scenario], y[scenario]);
+            for (var end = trial + protocols; trial < end; trial++, cell += perProtocol)
+            {
+                cells[trial] = cell;
+            }
+        }
     }
 
     /// <summary>Copies the slots, clearing the time of unrecovered trials. Multiplies to avoid a mispredicted branch.</summary>

@@ -41,9 +41,11 @@ public sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Add(ReadOnlySpan<int> cells, ReadOnlySpan<long> units)
     {
+        var sums = _sums;
+        units = units[..cells.Length];
         for (var trial = 0; trial < cells.Length; trial++)
         {
-            ref var sum = ref _sums[cells[trial]];
+            ref var sum = ref sums[cells[trial]];
             sum += units[trial];
             if (sum >= _carryAt)
             {

@@ -79,20 +79,28 @@ public sealed class MapCounts : CountGroup
         return cells;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void AddPairs(TrialBatch batch, ReadOnlySpan<int> cells)
     {
-        ReadOnlySpan<byte> kinds = batch.Kinds;
-        for (var pair = 0; pair < _pairs.Count; pair++)
+        for (var pair = 0; pair < _pairs.Count && !cells.IsEmpty; pair++)
         {
             var (first, second) = (_pairs[pair].First, _pairs[pair].Second);
-            var toPair = Cells.FromProtocolToPair(second, pair);
-            var counts = _fatePairs.ForAdding(batch.ScenarioCount);
-            for (var row = 0; row < cells.Length; row += batch.ProtocolCount)
-            {
-                var fates = ((kinds[row + first] & TrialKind.FateMask) * Fates.Count) + (kinds[row + second] & TrialKind.FateMask);
-                counts[((cells[row + second] + toPair) * _fatePairCount) + fates]++;
-            }
+            var length = cells.Length - batch.ProtocolCount + 1;
+            AddPair(_fatePairs.ForAdding(batch.ScenarioCount), Cells.FromProtocolToPair(second, pair), cells.Slice(second, length),
+                batch.Kinds.AsSpan(first), batch.Kinds.AsSpan(second), batch.ProtocolCount);
+        }
+    }
+
+    /// <summary>Each span begins at its protocol's first trial. In a method of its own, the loop has enough registers.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private static void AddPair(
+        Span<int> counts, int toPair, ReadOnlySpan<int> cells, ReadOnlySpan<byte> firstKinds, ReadOnlySpan<byte> secondKinds, int step)
+    {
+        firstKinds = firstKinds[..cells.Length];
+        secondKinds = secondKinds[..cells.Length];
+        for (var row = 0; (uint)row < (uint)cells.Length; row += step)
+        {
+            var fates = ((firstKinds[row] & TrialKind.FateMask) * Fates.Count) + (secondKinds[row] & TrialKind.FateMask);
+            counts[((cells[row] + toPair) * _fatePairCount) + fates]++;
         }
     }
 }
