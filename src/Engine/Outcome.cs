@@ -92,7 +92,7 @@ public struct Outcome
     /// <summary>When the trial ended. Not a column; for traces and tests.</summary>
     public double EndS;
 
-    /// <summary>Whether any of the four numbers about failovers is not 0. In most sweeps, none ever is.</summary>
+    /// <summary>Whether the trial has promotions, lost or leaked entries, or unavailable time. Most sweeps have no such trial.</summary>
     internal readonly bool ShowsFailover
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -17,8 +17,8 @@ public sealed class TrialBatch
 
     private static readonly byte[] _fates = FatesByColumns();
 
-    /// <summary>Until a trial has had a failover, the columns about failovers are all zeros, and need not be written.</summary>
-    private bool _hadFailover;
+    /// <summary>False while the failover columns are known to be all zeros. Never reset, because clearing keeps old values.</summary>
+    private bool _writesFailover;
 
     /// <summary>An empty batch.</summary>
     /// <param name="protocolCount">Protocols of the sweep.</param>
@@ -84,10 +84,10 @@ public sealed class TrialBatch
     /// <summary><see cref="Outcome.RecoveryS"/>.</summary>
     public double[] RecoveryS { get; }
 
-    /// <summary><see cref="Outcome.HoldS"/>.</summary>
+    /// <summary><see cref="Outcome.HoldS"/>. A running sweep does not fill it.</summary>
     public double[] HoldS { get; }
 
-    /// <summary><see cref="Outcome.BestRecoveryS"/>.</summary>
+    /// <summary><see cref="Outcome.BestRecoveryS"/>. A running sweep does not fill it.</summary>
     public double[] BestRecoveryS { get; }
 
     /// <summary><see cref="Outcome.BlockedS"/>.</summary>
@@ -146,15 +146,16 @@ public sealed class TrialBatch
     public void SetTrial(int protocolIndex, in Outcome outcome)
     {
         var row = TrialCount + protocolIndex;
-        (HoldS[row], BestRecoveryS[row], _hadFailover) = (outcome.HoldS, outcome.BestRecoveryS, true);
+        (HoldS[row], BestRecoveryS[row]) = (outcome.HoldS, outcome.BestRecoveryS);
+        _writesFailover = true; // The arrays are public, so the caller may have changed them.
         SetTrials(row, new(in outcome));
     }
 
     internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
 
     /// <summary>
-    /// Adds scenarios with all their trials. It leaves out what no count reads: <see cref="HoldS"/>, <see cref="BestRecoveryS"/> and the
-    /// other <see cref="Varied"/> values.
+    /// Adds scenarios with all their trials. It skips what no count reads: <see cref="HoldS"/>, <see cref="BestRecoveryS"/>, and the
+    /// <see cref="Varied"/> values that are not in <paramref name="variedIndexes"/>.
     /// </summary>
     internal void AddScenarios(in SimulatedScenarios scenarios, ModeOfScenario mode, ReadOnlySpan<int> variedIndexes)
     {
@@ -189,7 +190,7 @@ public sealed class TrialBatch
         fields.Copy(in first.WalPinnedByteS, PinnedByteS);
         fields.Copy(in first.TransferredBytes, TransferredBytes);
         DeriveColumns(row, outcomes);
-        if (_hadFailover)
+        if (_writesFailover)
         {
             fields.Copy(in first.UnavailableS, UnavailableS);
             fields.Copy(in first.LostEntries, LostEntries);
@@ -210,7 +211,7 @@ public sealed class TrialBatch
             var isUnsafe = false;
             if (outcome.ShowsFailover)
             {
-                (_hadFailover, isUnsafe) = (true, outcome.LostEntries > 0 || outcome.LeakedEntries > 0);
+                (_writesFailover, isUnsafe) = (true, outcome.LostEntries > 0 || outcome.LeakedEntries > 0);
             }
 
             var fate = (Fate)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];

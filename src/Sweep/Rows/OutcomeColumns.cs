@@ -31,12 +31,13 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
     private readonly ulong[] _hasBacklog = of(RowColumns.BacklogEntries).Validity;
     private readonly FailoverColumns _failover = new(of);
 
-    /// <summary>Says that something else has written into the columns.</summary>
-    public void ForgetContent() => _failover.AreInUse = true;
+    /// <summary>Stops skipping the failover columns. Call it if other code may have changed them.</summary>
+    public void StopSkipping() => _failover.AreInUse = true;
 
     /// <exception cref="ArgumentException">A number of entries lost or leaked is not whole.</exception>
     public void Store(ReadOnlySpan<Outcome> outcomes, int firstRow)
     {
+        // This comes first because it also detects failovers.
         StoreConverted(outcomes, firstRow);
         if (_failover.AreInUse)
         {
@@ -91,7 +92,7 @@ internal sealed class OutcomeColumns(Func<RowColumn, ColumnBuffer> of)
         }
     }
 
-    /// <summary>Filled at first with the values of a trial without a failover, so that most sweeps never write them.</summary>
+    /// <summary>These columns start with the values of a trial without a failover, so most sweeps never have to write them.</summary>
     private sealed class FailoverColumns(Func<RowColumn, ColumnBuffer> of)
     {
         private readonly byte[] _committedSafe = AllTrue(of(RowColumns.CommittedSafe).Bytes);

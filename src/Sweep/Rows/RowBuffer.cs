@@ -71,7 +71,7 @@ public sealed class RowBuffer
         if (_poison)
         {
             _buffer.Poison();
-            _outcome.ForgetContent();
+            _outcome.StopSkipping();
         }
     }
 
@@ -115,7 +115,7 @@ public sealed class RowBuffer
         _nextProtocol = protocolIndex + 1;
         int row = _rowCount++;
         _protocols[row] = (byte)protocolIndex;
-        _outcome.ForgetContent(); // Other programs can reach the columns through Rows.
+        _outcome.StopSkipping(); // Other programs can reach the columns through Rows.
         _outcome.Store(new(in outcome), row);
     }
 
@@ -143,7 +143,7 @@ public sealed class RowBuffer
             scenario = first++;
         }
 
-        // The versions repeat, so each copy doubles the rows that are done.
+        // Every scenario has the same versions, so write them once and then double the filled part.
         var protocols = _protocols.AsSpan(_rowCount, scenarios.Outcomes.Length);
         for (int protocol = 0; protocol < _protocolCount; protocol++)
         {
