@@ -124,7 +124,7 @@ internal static class Blocks
         CopyIfInside<T>(ref source, ref target, offset + (3 * _blockBytes));
     }
 
-    /// <summary>Allows for up to one block that was skipped for alignment. The test is decided at compile time.</summary>
+    /// <summary>Copies a block if it fits even after alignment has skipped 32 bytes. The compiler resolves the condition.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void CopyIfInside<T>(ref byte source, ref byte target, int offset)
     {

@@ -22,7 +22,7 @@ internal interface IScope
     static virtual bool Pauses => false;
 }
 
-/// <summary>Outages of one replica and of the control plane, and changes of the write rate.</summary>
+/// <summary>Outages of one replica and of the control plane, write rate changes, and harmless spikes on other replicas.</summary>
 internal readonly struct OneFaultyReplicaScope : IScope
 {
     public static bool OneFaultyReplica => true;
@@ -90,8 +90,8 @@ internal static class Scopes
     }
 
     /// <summary>
-    /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike does not change that, only how far its replica
-    /// is behind.
+    /// Like <see cref="Of"/>, for callers that read only the outcome. A harmless spike changes how far its replica lags, but not
+    /// the outcome.
     /// </summary>
     public static Scope ForOutcomeOf(in Scenario scenario)
     {

@@ -141,7 +141,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         return new(_blocked.MeanByteS(cells, trials) / PerS, new Interval(interval.Low / PerS, interval.High / PerS));
     }
 
-    /// <summary>Finds the places of some scenarios on the four charts, and the flaws of their clusters.</summary>
+    /// <summary>Finds the places of some scenarios on the four charts, and fills <see cref="_flaws"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private ReadOnlySpan<(int Scenario, int Cell)> Place(TrialBatch batch, int first, int scenarioCount)
     {
@@ -162,7 +162,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
             count += Place(BoundaryKind.WalDevice, in ratios, scenario, hasOneOutage, count);
         }
 
-        // Most scenarios are on few charts, so the ranges are looked up only now.
+        // Most scenarios are on few charts, so look up ranges only for the places that count.
         var places = _places.AsSpan(0, count);
         for (var place = 0; place < places.Length; place++)
         {

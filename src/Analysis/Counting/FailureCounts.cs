@@ -45,21 +45,21 @@ internal sealed class FailureCounts(int protocolCount) : CountGroup
 
     internal long CountOf(int version, FailureCause cause) => _counts[(version * _causeCount) + (int)cause];
 
-    /// <summary>What may keep a cluster from recovering, as two bits of an index into the lookup table.</summary>
+    /// <summary>A scenario's flaws: replay is too slow, or a copy takes too long. They are two bits of the lookup table's index.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static byte FlawsOf(in BoundaryRatios ratios) =>
         (byte)((4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0)));
 
-    /// <summary>Counts one version's trials of consecutive scenarios, whose clusters have these flaws.</summary>
+    /// <summary>Counts one version's trials in consecutive scenarios, given <see cref="FlawsOf"/> for each scenario.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     internal void Add(TrialBatch batch, int firstScenario, ReadOnlySpan<byte> flaws, int version)
     {
         var (reasons, kinds, recoveryS, causes) = (batch.Causes, batch.Kinds, batch.RecoveryS, _causes);
         var counts = _counts.AsSpan(version * _causeCount, _causeCount);
         var row = (firstScenario * protocolCount) + version;
-        foreach (var ofCluster in flaws)
+        foreach (var flawBits in flaws)
         {
-            var cause = causes[(8 * reasons[row]) + ofCluster + (recoveryS[row] >= 0 ? 1 : 0)];
+            var cause = causes[(8 * reasons[row]) + flawBits + (recoveryS[row] >= 0 ? 1 : 0)];
             counts[cause] += TrialKind.FateOf(kinds[row]) == Fate.NotRecovered ? 1 : 0;
             row += protocolCount;
         }

@@ -15,8 +15,8 @@ namespace WalSweep.Sweep.Running;
 internal sealed class PartSimulator
 {
     /// <summary>
-    /// About 30 ms of events, which is more than a usual batch has. Trials are never interrupted, so
-    /// <see cref="RecoveryParameters.EventBudget"/> bounds the time to stop.
+    /// About 30 ms of events. A batch with this many counts as slow and halves the next, so it must exceed a typical batch. Trials are
+    /// never interrupted, so <see cref="RecoveryParameters.EventBudget"/> bounds the time to stop.
     /// </summary>
     internal const int EventsPerStopCheck = 1 << 20;
 
@@ -152,9 +152,7 @@ internal sealed class PartSimulator
         return true;
     }
 
-    /// <summary>
-    /// A short batch fits the caches. But the processor needs about a dozen similar scenarios in a row to predict their branches.
-    /// </summary>
+    /// <summary>Short batches fit the caches, but the CPU needs about a dozen scenarios per group to predict their branches.</summary>
     private static int BestBatchLength(int groupCount) =>
         Math.Clamp((int)BitOperations.RoundUpToPowerOf2((uint)(12 * groupCount)), 2 * _scenariosPerStep, _mostScenariosPerBatch);
 
