@@ -18,15 +18,16 @@ internal static class ServerSlide
     public static byte[] Draw(ServerStudy study)
     {
         var main = study.MainGroup;
-        var groups = study.Groups.FindAll(group => group[0].BandwidthBytesPerS == main[0].BandwidthBytesPerS);
-        groups = [.. groups.Intersect(groups.OrderByDescending(group => group[0] == main[0]).Take(_mostColumns))];
+        var groups = study.MainLinkGroups;
+        var fastest = groups.MinBy(group => ServerStudy.BestOf(group).MedianS);
+        groups = [.. groups.Intersect(groups.OrderByDescending(group => group[0] == main[0] || group == fastest).Take(_mostColumns))];
         var shown = groups.Select(ServerStudy.BestOf).Append(ServerStudy.WorstOf(main)).Concat(main.OrderBy(result => result.MedianS))
             .Select(result => result.Name).Distinct().Take(_mostRows);
         var names = main.Select(result => result.Name).Intersect(shown).ToList();
         var longestS = groups.SelectMany(group => group).Select(result => result.MedianS).Where(double.IsFinite).Append(1e-3).Max();
         var origin = $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
             + "Green: within 5 % of the fastest, and degraded for the shortest time.";
-        return Slide.Draw(ServerText.Verdict(study, main), origin, (canvas, box) =>
+        return Slide.Draw(ServerText.Title(study), origin, (canvas, box) =>
         {
             var (namesPx, topPx) = (names.Max(SlideTheme.Text.WidthPx) + _gapPx, box.Top + 90);
             var (columnPx, rowPx) = ((box.Width - namesPx + _gapPx) / groups.Count, Math.Min(150, (box.Bottom - topPx) / names.Count));

@@ -36,11 +36,11 @@ internal sealed record ServerResult(ProtocolVersion Version, double BandwidthByt
 /// <summary>Runs the same scenarios of a server under every version, link and schedule of its config.</summary>
 internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResult> Results)
 {
+    /// <summary>Schedules whose medians differ by less are equally fast.</summary>
+    public const double EquallyFast = 1.05;
+
     /// <summary>Each outcome takes 24 bytes of memory.</summary>
     private const long _mostOutcomes = 10_000_000;
-
-    /// <summary>Schedules whose medians differ by less are equally fast.</summary>
-    private const double _equallyFast = 1.05;
 
     public int VolumeCount => Config.Server!.Volumes.Count;
 
@@ -50,6 +50,10 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
 
     /// <summary>The group shown in pictures: V2, or else the last version, on the fastest link.</summary>
     public List<ServerResult> MainGroup => Groups.FindLast(group => group[0].Version == ProtocolVersion.V2) ?? Groups[^1];
+
+    /// <summary>The groups of all versions on the link of <see cref="MainGroup"/>.</summary>
+    public List<List<ServerResult>> MainLinkGroups =>
+        Groups.FindAll(group => group[0].BandwidthBytesPerS == MainGroup[0].BandwidthBytesPerS);
 
     /// <summary>
     /// Runs a config with a server. Results do not depend on the number of threads. <paramref name="progress"/> receives the count of
@@ -107,7 +111,7 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
 
     /// <summary>Among the schedules that are about fastest, the one that leaves volumes degraded the shortest.</summary>
     public static ServerResult BestOf(List<ServerResult> group) =>
-        group.Where(one => one.MedianS <= _equallyFast * group.Min(other => other.MedianS)).MinBy(one => one.DegradedS)!;
+        group.Where(one => one.MedianS <= EquallyFast * group.Min(other => other.MedianS)).MinBy(one => one.DegradedS)!;
 
     public static ServerResult WorstOf(List<ServerResult> group) => group.MaxBy(one => (one.MedianS, one.DegradedS))!;
 

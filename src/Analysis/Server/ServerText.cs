@@ -8,6 +8,9 @@ namespace WalSweep.Analysis.Server;
 /// <summary>The answer of <c>walsweep server</c>: its table, and which schedule to take.</summary>
 internal static class ServerText
 {
+    /// <summary>A longer list of versions would not fit into the slide's title.</summary>
+    private const int _longestNames = 24;
+
     public static ReportTable Table(ServerStudy study) => new TableColumns<ServerResult>
     {
         { new ReportColumn("protocol", "version", IsNumber: false), result => TableCells.Version(result.Version) },
@@ -47,6 +50,30 @@ internal static class ServerText
             : group.TrueForAll(one => one.MedianS <= 1.05 * best.MedianS && one.DegradedS <= 1.05 * best.DegradedS)
                 ? $"{name}: the choice hardly matters. The server is whole after {time}."
             : $"{name}: recover {best.Name}. The server is then whole after {time}.";
+    }
+
+    /// <summary>The slide's title: the main version's verdict, unless another version is about as fast or faster.</summary>
+    public static string Title(ServerStudy study)
+    {
+        var main = ServerStudy.BestOf(study.MainGroup);
+        var fast = study.MainLinkGroups.Select(ServerStudy.BestOf)
+            .Where(best => double.IsFinite(best.MedianS) && best.MedianS <= ServerStudy.EquallyFast * main.MedianS).ToList();
+        if (fast.TrueForAll(best => best.Version == main.Version))
+        {
+            return Verdict(study, study.MainGroup);
+        }
+
+        var fastest = fast.MinBy(best => best.MedianS)!;
+        var (least, most) = (NumberText.Duration(fastest.MedianS), NumberText.Duration(fast.Max(best => best.MedianS)));
+        if (ServerStudy.EquallyFast * fastest.MedianS < main.MedianS)
+        {
+            var slower = double.IsFinite(main.MedianS) ? $"needs {NumberText.Duration(main.MedianS)}" : "usually never does";
+            return $"With its best choice, {fastest.Version.Label} makes the server whole after {least}. {main.Version.Label} {slower}.";
+        }
+
+        var names = DisplayText.Listed(fast.Select(best => best.Version.Label));
+        return $"{(names.Length <= _longestNames ? names : $"{fast.Count} versions")} are about equally fast at their best: "
+            + $"the server is whole after {(least == most ? least : $"{least} to {most}")}.";
     }
 
     /// <summary>The verdict, what the worst choice costs, and how often the best one fails.</summary>

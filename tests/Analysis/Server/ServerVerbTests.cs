@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Server;
 using WalSweep.Tests.Sweep.Replay;
 using WalSweep.Tests.Sweep.Running;
 
@@ -30,6 +31,22 @@ public sealed class ServerVerbTests
         Assert.Contains("of 300 scenarios simulated", errors, StringComparison.Ordinal);
         Golden.Check("docs/gallery/server-volumes.svg", File.ReadAllText(folder["server-volumes.svg"]));
         Assert.Equal("PNG"u8, File.ReadAllBytes(folder["slide-server.png"]).AsSpan(1, 3));
+    }
+
+    [Theory]
+    [InlineData(20, 10, "V2: the server is whole after 10 s.")]
+    [InlineData(10.4, 10, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s to 10.4 s.")]
+    [InlineData(10, 10, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s.")]
+    [InlineData(10, 10.4, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s to 10.4 s.")]
+    [InlineData(10, 20, "With its best choice, V1.5 makes the server whole after 10 s. V2 needs 20 s.")]
+    [InlineData(10, double.PositiveInfinity, "With its best choice, V1.5 makes the server whole after 10 s. V2 usually never does.")]
+    [InlineData(double.PositiveInfinity, double.PositiveInfinity, "V2: in most scenarios the server is never whole.")]
+    public void TheSlideTitleNamesAVersionThatIsAsFastAsV2(double v15S, double v2S, string expected)
+    {
+        static ServerResult Result(ProtocolVersion version, double wholeS) =>
+            new(version, 1e9, new Schedule(default, 1), [default(ServerOutcome) with { WholeS = wholeS }]);
+        var study = new ServerStudy(Read(Clean), [Result(ProtocolVersion.V15, v15S), Result(ProtocolVersion.V2, v2S)]);
+        Assert.Equal(expected, ServerText.Title(study).Replace('\u00a0', ' '));
     }
 
     [Fact]
@@ -108,7 +125,7 @@ public sealed class ServerVerbTests
     [InlineData("[{\"size\": \"1500MB\", \"write_rate\": \"8192kB/s\"}, {\"size\": \"20GiB\", \"write_rate\": \"0/s\"}]")]
     public void AFileOfVolumesIsReadAsPeopleWriteIt(string text)
     {
-        var volumes = WalSweep.Analysis.Server.ServerScenario.SourceOf(Read(text))(0).Volumes;
+        var volumes = ServerScenario.SourceOf(Read(text))(0).Volumes;
 
         // The default replay rate is five times the write rate, and an idle volume has the least rate that there is.
         Assert.Equal(
