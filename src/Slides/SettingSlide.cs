@@ -21,10 +21,10 @@ internal static class SettingSlide
 
     private static readonly Axis _share = new("share", "scenarios", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
 
-    /// <summary>Null if the sweep varies no setting.</summary>
+    /// <summary>Null if no setting has two values with enough scenarios to compare.</summary>
     internal static byte[]? Draw(SweepFindings findings)
     {
-        if (findings.Knobs is not { } found || found.Knobs.All(settings => OutcomesByValue(settings, found.Main).Count < 2))
+        if (findings.Knobs is not { } all || Comparable(all) is not { Knobs.Count: > 0 } found)
         {
             return null;
         }
@@ -82,6 +82,12 @@ internal static class SettingSlide
             }
         });
     }
+
+    /// <summary>Keeps the settings that get at least two bars.</summary>
+    private static SettingFindings Comparable(SettingFindings found) => found with
+    {
+        Knobs = [.. found.Knobs.Where(settings => OutcomesByValue(settings, found.Main).Count(counts => counts.Total > 0) >= 2)],
+    };
 
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>
     private static List<FateCounts> OutcomesByValue(KnobSettings settings, int version) =>

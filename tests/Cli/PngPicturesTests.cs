@@ -40,6 +40,16 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Empty(Pictures);
     }
 
+    [Theory]
+    [InlineData("knobs", 60, false)]
+    [InlineData("retention", 60, false)]
+    [InlineData("retention", 3000, true)]
+    public void The_slide_of_settings_needs_bars_to_compare(string config, int count, bool isDrawn)
+    {
+        Run(ExitCode.Done, "run", config, "--count", $"{count}", "--set", "protocols=[\"v2\"]", "--out", _folder["out"]);
+        Assert.Equal(isDrawn, Pictures.Contains("slide-knobs.png"));
+    }
+
     [Fact]
     public void A_picture_that_has_no_place_is_named_and_the_report_is_whole()
     {
