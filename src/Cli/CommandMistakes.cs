@@ -12,6 +12,11 @@ internal static class CommandMistakes
     public static IReadOnlyList<string> In(ParseResult call, string? example)
     {
         var command = call.CommandResult.Command;
+        if (NameAfterDoubleDash(call) is { } name)
+        {
+            return [$"Remove the \"--\". It turns \"{name}\" into a plain argument."];
+        }
+
         if (command.Action is null)
         {
             return [call.UnmatchedTokens is [var word, ..]
@@ -28,6 +33,16 @@ internal static class CommandMistakes
 
     public static string UnknownOption(string word, Command command) =>
         $"{_unknownOption}{word}.{Suggestion(NearestWord.To(word.Split('=')[0], command.Options.Select(option => option.Name)))}";
+
+    /// <summary>The first command or option that the parser ignored because it follows "--".</summary>
+    private static string? NameAfterDoubleDash(ParseResult call)
+    {
+        var command = call.CommandResult.Command;
+        var names = command.Options.Concat(call.RootCommandResult.Command.Options)
+            .SelectMany(option => option.Aliases.Append(option.Name)).Concat(command.Subcommands.Select(verb => verb.Name));
+        return call.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Select(token => token.Value)
+            .FirstOrDefault(word => names.Contains(word.Split('=')[0]));
+    }
 
     private static string UnknownCommand(string word, IEnumerable<string> rest, Command root)
     {
