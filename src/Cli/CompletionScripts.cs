@@ -132,7 +132,7 @@ internal static class PowerShellCompletion
           $verb = $before | Select-Object -Skip 1 | Where-Object { $_ -notlike '-*' } | Select-Object -First 1
           $key = if ($wordToComplete -like '-*') { "$verb -" }
             elseif ($words.ContainsKey("$verb $($before[-1])")) { "$verb $($before[-1])" } else { "$verb" }
-          "$($words[$key])" -split ' ' | Where-Object { $_ -and $_ -like "$wordToComplete*" } |
+          "$($words[$key])" -split ' ' | Where-Object { $_ -and $_.StartsWith($wordToComplete, 'OrdinalIgnoreCase') } |
             ForEach-Object { [System.Management.Automation.CompletionResult]::new($_) }
         }
         """;

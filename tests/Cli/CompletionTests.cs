@@ -56,6 +56,11 @@ public sealed class CompletionTests
             (string[])["run", "size", "configs", "completion", "help"], verb => Assert.Contains(verb, script, StringComparison.Ordinal));
     }
 
+    /// <summary>As a wildcard pattern, a word with an unclosed "[" raises an error.</summary>
+    [Fact]
+    public void PowerShellTakesTheTypedWordLiterally() =>
+        Assert.Contains("$_.StartsWith($wordToComplete, ", Replays.Run("completion", "powershell").Output, StringComparison.Ordinal);
+
     [Fact]
     public void HelpIsACommandToo()
     {
