@@ -3,7 +3,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
@@ -23,7 +22,7 @@ internal sealed class AnalyzeVerb : Verb
     /// <summary>The first format is the default.</summary>
     private static readonly Format[] _formats =
     [
-        new("text", IsForPrograms: false, IsSpaced: true, TableText.Aligned),
+        new("text", IsForPrograms: false, IsSpaced: true, (table, streams) => streams.Fit(table)),
         new("md", IsForPrograms: false, IsSpaced: true, (table, _) => TableText.Markdown(table)),
         new("csv", IsForPrograms: true, IsSpaced: true, (table, _) => Csv(table)) { IsNamed = true },
         new("json", IsForPrograms: true, IsSpaced: false, (table, _) => TableText.JsonLines(table)),
@@ -90,9 +89,9 @@ internal sealed class AnalyzeVerb : Verb
             var call = new Call(new ResultsLayout(result.GetRequiredValue(folder)), FormatNamed(result.GetRequiredValue(format))!,
                 result.GetValue(rows), SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
             return result.GetValue(map) is { } name ? call.PrintMap(name)
-                : result.GetResult(table) is null ? call.PrintTables(tables => call.Format.LinesOf(tables, streams.Width))
-                : result.GetValue(table) is { } one ? call.PrintTables(tables => call.Format.Lines(TableNamed(one, tables), streams.Width))
-                : call.PrintTables(tables => TerminalTable.List(tables.Select(table => (table.Name, table.Caption)), streams.Width));
+                : result.GetResult(table) is null ? call.PrintTables(tables => call.Format.LinesOf(tables, streams))
+                : result.GetValue(table) is { } one ? call.PrintTables(tables => call.Format.Lines(TableNamed(one, tables), streams))
+                : call.PrintTables(tables => streams.Fit(tables.Select(table => (table.Name, table.Caption))));
         });
         return command;
     }
@@ -119,7 +118,7 @@ internal sealed class AnalyzeVerb : Verb
         public int PrintMap(string name)
         {
             var (sweep, table) = Interruption.Run(stop => Map(name, stop));
-            Streams.Give(Format.LinesOf([table], Streams.Width));
+            Streams.Give(Format.LinesOf([table], Streams));
             return sweep.CheckFinished("the tables cover", Streams);
         }
 
@@ -191,18 +190,18 @@ internal sealed class AnalyzeVerb : Verb
     private static Format? FormatNamed(string name) => Array.Find(_formats, known => known.Name == name);
 
     /// <summary>Formats for programs also include the tables that are too long to read.</summary>
-    private sealed record Format(string Name, bool IsForPrograms, bool IsSpaced, Func<ReportTable, int, IEnumerable<string>> Lines)
+    private sealed record Format(string Name, bool IsForPrograms, bool IsSpaced, Func<ReportTable, Streams, IEnumerable<string>> Lines)
     {
         /// <summary>Whether each of several tables is preceded by its name.</summary>
         public bool IsNamed { get; init; }
 
-        public IEnumerable<string> LinesOf(IEnumerable<ReportTable> tables, int width) => tables
+        public IEnumerable<string> LinesOf(IEnumerable<ReportTable> tables, Streams streams) => tables
             .Where(table => IsForPrograms || !table.IsFileOnly)
             .SelectMany((table, index) => (string[])
             [
                 .. index > 0 && IsSpaced ? [""] : Array.Empty<string>(),
                 .. IsNamed ? [$"# {table.Name}"] : Array.Empty<string>(),
-                .. Lines(table, width),
+                .. Lines(table, streams),
             ]);
     }
 }

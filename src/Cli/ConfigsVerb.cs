@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Cli;
 
@@ -62,7 +61,7 @@ internal sealed class ConfigsVerb : Verb
         foreach (var (group, purpose, verb) in _groups)
         {
             streams.Give($"{purpose}: {CommandText.Of(verb, "NAME")}");
-            streams.Give([.. TerminalTable.List(all[group].Select(config => ($"  {config.Name}", config.Title())), streams.Width), ""]);
+            streams.Give([.. streams.Fit(all[group].Select(config => ($"  {config.Name}", config.Title()))), ""]);
         }
 
         streams.Give($"To edit a copy: {CommandText.Of("configs", "NAME", "--out", ".")}");

@@ -80,7 +80,7 @@ internal sealed class DiffVerb : Verb
             streams.Give(
                 $"The versions differ from {TextTrace.Time(pair.PartsAtS)} s on, after {NumberText.Counted(pair.Common, "common event")}.");
             streams.Give("");
-            streams.Give(SideBySide.Lines(pair, streams.Width));
+            streams.Give(SideBySide.Lines(pair, streams));
         }
         else
         {

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Server;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
@@ -70,7 +69,7 @@ internal sealed class ServerVerb : Verb
     private static void Write(ServerStudy study, string? table, string? folder, Streams streams)
     {
         var results = ServerText.Table(study);
-        streams.Give(TableText.Aligned(results, streams.Width));
+        streams.Give(streams.Fit(results));
         streams.Give(["", .. study.Groups.Select(group => ServerText.Advice(study, group))]);
         if (table is not null)
         {

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Choices;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 
@@ -43,7 +42,7 @@ internal sealed class SettingsVerb : Verb
     {
         var study = Interruption.Run(stop => ChoiceStudy.Run(config, path, threads, stop));
         var results = ChoiceTable.Of(study);
-        streams.Give(TableText.Aligned(results, streams.Width));
+        streams.Give(streams.Fit(results));
 
         if (study.Results.Any(result => result.NotRecoveredShare > 0))
         {

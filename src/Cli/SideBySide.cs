@@ -9,8 +9,19 @@ internal static class SideBySide
     private const int _leastWidth = 38;
     private const string _bar = " | ";
 
-    public static IEnumerable<string> Lines(TracePair pair, int width)
+    public static IEnumerable<string> Lines(TracePair pair, Streams streams)
     {
+        int width = streams.Width;
+        if (streams.OutputIsTerminal && width < (2 * _leastWidth) + _bar.Length)
+        {
+            return
+            [
+                .. Alone(pair.First, pair.Rest().Select(both => both.First), width),
+                "",
+                .. Alone(pair.Second, pair.Rest().Select(both => both.Second), width),
+            ];
+        }
+
         int sideWidth = Math.Max(_leastWidth, (width - _bar.Length) / 2);
         return
         [
@@ -19,6 +30,10 @@ internal static class SideBySide
             .. Beside(Ending(pair.First), Ending(pair.Second), sideWidth),
         ];
     }
+
+    /// <summary>One side, for a terminal too narrow for both.</summary>
+    private static IEnumerable<string> Alone(TrialTrace trace, IEnumerable<TraceEvent?> events, int width) =>
+        [trace.Protocol.Label, .. events.SelectMany(one => Block(one, width)), .. TerminalTable.Wrap(Ending(trace), width)];
 
     private static List<string> Block(TraceEvent? one, int width) => one is null ? [] : NarrowTrace.Lines(one, width);
 

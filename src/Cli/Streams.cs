@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 
@@ -78,6 +79,11 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
             Give(line);
         }
     }
+
+    /// <summary>The lines of a table, fitted to standard output.</summary>
+    internal IEnumerable<string> Fit(ReportTable table) => TableText.Aligned(table, Width, OutputIsTerminal);
+
+    internal IEnumerable<string> Fit(IEnumerable<(string Name, string Text)> items) => TerminalTable.List(items, Width, OutputIsTerminal);
 
     /// <summary>Prints named facts. Their texts start in column 13, where scripts expect them.</summary>
     internal void GiveFacts(IEnumerable<(string Name, string Text)> facts) =>

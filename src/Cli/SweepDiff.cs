@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -48,7 +47,7 @@ internal static class SweepDiff
                 ? new SweepDifference(TotalsOf(countedOne, one.Config, version), TotalsOf(countedOther, other.Config, version), null)
                 : new SweepDifference(pairs.TotalsOf(index, isSecond: false), pairs.TotalsOf(index, isSecond: true), pairs.CountsOf(index));
             streams.Give("");
-            streams.Give(TableText.Aligned(difference.Table(version, first, second), streams.Width));
+            streams.Give(streams.Fit(difference.Table(version, first, second)));
         }
 
         return Math.Max(one.CheckFinished("the table covers", streams), other.CheckFinished("the table covers", streams));

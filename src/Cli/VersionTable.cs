@@ -17,7 +17,7 @@ internal static class VersionTable
         }
         else
         {
-            streams.Give(plain.Lines(streams.Width));
+            streams.Give(plain.Lines(streams.Width, streams.OutputIsTerminal));
         }
     }
 

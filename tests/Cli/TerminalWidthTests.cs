@@ -62,6 +62,39 @@ public sealed partial class TerminalWidthTests
         Assert.All(Numbers(table.Replace(",", "", StringComparison.Ordinal)), number => Assert.True(shown[number.Key] >= number.Value));
     }
 
+    [Theory]
+    [InlineData("configs")]
+    [InlineData("compare", "flapping")]
+    [InlineData("settings", "probing", "--count", "50")]
+    [InlineData("server", "server", "--count", "2")]
+    [InlineData("diff", "flapping", "v1_5", "v2")]
+    public void ANarrowTerminalGetsTablesThatFitAndKeepTheirNumbers(params string[] command)
+    {
+        string On(int width)
+        {
+            using var output = new StringWriter { NewLine = "\n" };
+            Assert.Equal(ExitCode.Done, CommandLine.Run(command, new Streams(output, TextWriter.Null, true, false, width, true)));
+            return output.ToString();
+        }
+
+        var numbers = Numbers(On(80)).Keys;
+        Assert.All((int[])[44, 60], width =>
+        {
+            string text = On(width);
+            Assert.DoesNotContain(text.Split('\n'), line => line.Length > width && line.Contains("  ", StringComparison.Ordinal));
+            Assert.All(numbers, number => Assert.Contains(number, text, StringComparison.Ordinal));
+        });
+    }
+
+    [Fact]
+    public void OnlyATerminalGetsALinePerCell()
+    {
+        var table = new TerminalTable(["version", "recovery"], [["V2", "12.5 s (10 – 14)"]], [false, true]);
+        Assert.Equal(["version: V2", "  recovery: 12.5 s", "      (10 – 14)"], table.Lines(20, isTerminal: true));
+        Assert.Equal(["version           recovery", "V2        12.5 s (10 – 14)"], table.Lines(20));
+        Assert.Equal(table.Lines(26), table.Lines(26, isTerminal: true));
+    }
+
     [Fact]
     public void EveryBlockTellsTheRowsApartEvenIfThatTakesMostOfTheWidth()
     {

@@ -12,12 +12,12 @@ public static partial class TableText
     public static IEnumerable<string> Aligned(ReportTable table) => Aligned(table, int.MaxValue);
 
     /// <summary>The same for a terminal of this width.</summary>
-    internal static IEnumerable<string> Aligned(ReportTable table, int width)
+    internal static IEnumerable<string> Aligned(ReportTable table, int width, bool isTerminal = false)
     {
         var (headings, rows, shown) = Shown(table);
         List<string[]> brief = [.. rows.Select(row => row.Select(Brief).ToArray())];
         var body = new TerminalTable(headings, brief, [.. shown.Select(column => column.IsNumber)]);
-        return [.. TerminalTable.Wrap(table.Caption, width), .. body.Lines(width)];
+        return [.. TerminalTable.Wrap(table.Caption, width), .. body.Lines(width, isTerminal)];
     }
 
     /// <summary>The same as Markdown.</summary>

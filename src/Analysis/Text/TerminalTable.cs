@@ -7,8 +7,8 @@ internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> r
     private const string _gap = "   ";
     private const string _hanging = "  ";
 
-    internal static IEnumerable<string> List(IEnumerable<(string Name, string Text)> items, int width) =>
-        new TerminalTable([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width);
+    internal static IEnumerable<string> List(IEnumerable<(string Name, string Text)> items, int width, bool isTerminal = false) =>
+        new TerminalTable([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width, isTerminal);
 
     /// <summary>Breaks a text at spaces. Later lines keep its indentation and add <paramref name="hanging"/>.</summary>
     internal static List<string> Wrap(string text, int width, string hanging = "")
@@ -31,7 +31,23 @@ internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> r
         return lines;
     }
 
-    internal IEnumerable<string> Lines(int width)
+    /// <summary>A terminal too narrow for blocks gets a line per cell. Files and pipes keep the columns, for scripts.</summary>
+    internal IEnumerable<string> Lines(int width, bool isTerminal = false)
+    {
+        List<string> lines = [.. Blocks(width)];
+        return isTerminal && lines.Exists(line => line.Length > width) ? rows.SelectMany(row => Stacked(row, width)) : lines;
+    }
+
+    /// <summary>A row's first cell, with the others indented below it.</summary>
+    private IEnumerable<string> Stacked(string[] row, int width) =>
+        row.Index().Where(cell => cell.Item.Length > 0).SelectMany(cell =>
+        {
+            var indent = cell.Index == 0 ? "" : row[0][..^row[0].TrimStart(' ').Length] + _hanging;
+            var heading = headings.ElementAtOrDefault(cell.Index) is { Length: > 0 } name ? $"{name}: " : "";
+            return Wrap(indent + heading + cell.Item.TrimEnd(), width, headings.Length == 0 ? "" : _hanging + _hanging);
+        });
+
+    private IEnumerable<string> Blocks(int width)
     {
         // Each block repeats the first columns, as many as it takes to tell the rows apart.
         var keys = 1;
