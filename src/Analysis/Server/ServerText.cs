@@ -72,7 +72,7 @@ internal static class ServerText
         }
 
         var names = DisplayText.Listed(fast.Select(best => best.Version.Label));
-        return $"{(names.Length <= _longestNames ? names : $"{fast.Count} versions")} are about equally fast at their best: "
+        return $"{(names.Length <= _longestNames ? names : $"{fast.Count} versions")} are about equally fast: "
             + $"the server is whole after {(least == most ? least : $"{least} to {most}")}.";
     }
 

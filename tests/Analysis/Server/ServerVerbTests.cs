@@ -35,9 +35,9 @@ public sealed class ServerVerbTests
 
     [Theory]
     [InlineData(20, 10, "V2: the server is whole after 10 s.")]
-    [InlineData(10.4, 10, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s to 10.4 s.")]
-    [InlineData(10, 10, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s.")]
-    [InlineData(10, 10.4, "V1.5 and V2 are about equally fast at their best: the server is whole after 10 s to 10.4 s.")]
+    [InlineData(10.4, 10, "V1.5 and V2 are about equally fast: the server is whole after 10 s to 10.4 s.")]
+    [InlineData(10, 10, "V1.5 and V2 are about equally fast: the server is whole after 10 s.")]
+    [InlineData(10, 10.4, "V1.5 and V2 are about equally fast: the server is whole after 10 s to 10.4 s.")]
     [InlineData(10, 20, "With its best choice, V1.5 makes the server whole after 10 s. V2 needs 20 s.")]
     [InlineData(10, double.PositiveInfinity, "With its best choice, V1.5 makes the server whole after 10 s. V2 usually never does.")]
     [InlineData(double.PositiveInfinity, double.PositiveInfinity, "V2: in most scenarios the server is never whole.")]
