@@ -46,7 +46,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         + $"{new MapPlan(config).Cells}";
 
     /// <summary>Batches are large because the maps' counters exceed the CPU caches: each should be used several times per fetch.</summary>
-    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 49_152 / Math.Max(1, protocolCount));
+    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 98_304 / Math.Max(1, protocolCount));
 
     /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
     public static SweepAccumulator CountsOf(SweepConfig config) =>

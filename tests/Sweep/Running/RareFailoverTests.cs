@@ -7,11 +7,11 @@ namespace WalSweep.Tests.Sweep.Running;
 public sealed class RareFailoverTests
 {
     /// <summary>More than a row group and a batch of counts hold, so that their buffers are used again.</summary>
-    private const int Scenarios = 50_000;
+    private const int Scenarios = 70_000;
 
     private static readonly SweepConfig _config = Configs.Parse("""
         {
-          "name": "rare", "count": 50000, "durability": "best_effort",
+          "name": "rare", "count": 70000, "durability": "best_effort",
           "parameters": { "write_rate": { "log_uniform": ["100/s", "10k/s"] }, "latency": "20ms" },
           "weather": {
             "outage": { "log_uniform": ["1s", "1min"] },
