@@ -29,7 +29,8 @@
     const range = (axis, cell) => `${axis.label} ${axis.isChoice ? axis.edges[cell] : `${axis.edges[cell]} – ${axis.edges[cell + 1]}`}`;
     const packed = grid.cells[row * (grid.x.edges.length - 1) + column];
     const values = packed === 0 ? null : packed.split(",").map(value => unpack(value, grid.texts));
-    const told = (field, value) => value ? { ...field, value: field.before + value + field.after } : { ...field, value: field.otherwise, typed: false };
+    const told = (field, value) =>
+      value ? { ...field, value: field.before + value + field.after } : { ...field, value: field.otherwise, typed: false };
     const fields = values ? grid.fields.map((field, i) => told(field, values[i])).filter(field => field.value !== "") : [];
     // An axis of a single cell is there for the map's sake and tells nothing.
     const where = [[grid.x, column], [grid.y, row]].filter(([axis]) => axis.edges.length > 2).map(([axis, cell]) => range(axis, cell));
@@ -118,13 +119,15 @@
 
   function say(grid, column, row) {
     const lines = linesOf(grid, column, row);
-    said.textContent = [lines.name, ...lines.where, lines.none, ...lines.fields.map(field => `${field.label} ${field.value}`)].filter(text => text).join(", ");
+    said.textContent = [lines.name, ...lines.where, lines.none, ...lines.fields.map(field => `${field.label} ${field.value}`)]
+      .filter(text => text).join(", ");
   }
 
   function cellAt(rect, grid, event) {
     const all = rect.getBoundingClientRect();
     const clamp = (value, count) => Math.max(0, Math.min(count - 1, Math.floor(value * count)));
-    return [clamp((event.clientX - all.left) / all.width, grid.x.edges.length - 1), clamp((all.bottom - event.clientY) / all.height, grid.y.edges.length - 1)];
+    return [clamp((event.clientX - all.left) / all.width, grid.x.edges.length - 1),
+      clamp((all.bottom - event.clientY) / all.height, grid.y.edges.length - 1)];
   }
 
   function follow(rect, grid) {
@@ -132,7 +135,8 @@
     const rows = grid.y.edges.length - 1;
     let [column, row] = [columns >> 1, rows >> 1];
     const steps = {
-      ArrowLeft: () => [column - 1, row], ArrowRight: () => [column + 1, row], ArrowUp: () => [column, row + 1], ArrowDown: () => [column, row - 1],
+      ArrowLeft: () => [column - 1, row], ArrowRight: () => [column + 1, row],
+      ArrowUp: () => [column, row + 1], ArrowDown: () => [column, row - 1],
       Home: () => [0, row], End: () => [columns - 1, row], PageUp: () => [column, rows - 1], PageDown: () => [column, 0],
     };
     const showHere = () => {
@@ -141,7 +145,8 @@
     };
     rect.setAttribute("tabindex", "0");
     rect.setAttribute("role", "application");
-    rect.setAttribute("aria-label", `Map of ${grid.name}: ${grid.x.label} by ${grid.y.label}. Arrow keys go from cell to cell, Enter keeps what is told, Escape closes it.`);
+    rect.setAttribute("aria-label", `Map of ${grid.name}: ${grid.x.label} by ${grid.y.label}. `
+      + "Arrow keys move between cells. Enter pins the details, and Escape closes them.");
     rect.addEventListener("pointermove", event => {
       if (!isPinned) {
         [column, row] = cellAt(rect, grid, event);
@@ -248,7 +253,8 @@
   boxes.forEach(box => box.addEventListener("change", () => showVersions(boxes)));
   const dark = document.getElementById("dark");
   const system = dark.media;
-  document.querySelectorAll("input[name=theme]").forEach(choice => choice.addEventListener("change", () => switchTheme(dark, system, choice.value)));
+  document.querySelectorAll("input[name=theme]")
+    .forEach(choice => choice.addEventListener("change", () => switchTheme(dark, system, choice.value)));
   document.addEventListener("keydown", event => {
     if (event.key === "Escape") {
       hide();
