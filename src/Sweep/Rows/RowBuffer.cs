@@ -138,24 +138,17 @@ public sealed class RowBuffer
 
         _weather.Store(scenarios.Weather, ScenarioCount);
         _outcome.Store(scenarios.Outcomes, _rowCount);
+        int row = _rowCount;
         foreach (ref long scenario in _scenarios.AsSpan(ScenarioCount, scenarios.Count))
         {
             scenario = first++;
+            for (int protocol = 0; protocol < _protocolCount; protocol++)
+            {
+                _protocols[row++] = (byte)protocol;
+            }
         }
 
-        // Every scenario has the same versions, so write them once and then double the filled part.
-        var protocols = _protocols.AsSpan(_rowCount, scenarios.Outcomes.Length);
-        for (int protocol = 0; protocol < _protocolCount; protocol++)
-        {
-            protocols[protocol] = (byte)protocol;
-        }
-
-        for (int done = _protocolCount; done < protocols.Length; done *= 2)
-        {
-            protocols[..Math.Min(done, protocols.Length - done)].CopyTo(protocols[done..]);
-        }
-
-        (ScenarioCount, _rowCount) = (ScenarioCount + scenarios.Count, _rowCount + protocols.Length);
+        (ScenarioCount, _rowCount) = (ScenarioCount + scenarios.Count, row);
     }
 
     private static void PutVaried(ColumnBuffer column, int index, double value)
