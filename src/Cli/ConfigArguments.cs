@@ -1,6 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
 
@@ -35,8 +36,6 @@ internal sealed class ConfigArguments(Argument<string> path)
     public string PathIn(ParseResult call) =>
         call.GetRequiredValue(path) is var word && ShippedConfigs.FindFile(word) is { } file ? file : word;
 
-    public bool ChangesSettings(ParseResult call) => call.GetValue(_set) is { Length: > 0 };
-
     /// <summary>Reads the config, applies the overrides and prints warnings.</summary>
     /// <exception cref="ConfigException">The config is invalid.</exception>
     /// <exception cref="UsageException">The file is a scripted scenario.</exception>
@@ -47,28 +46,47 @@ internal sealed class ConfigArguments(Argument<string> path)
         return config;
     }
 
-    /// <summary>Also warns of clusters that can never recover.</summary>
+    /// <summary>
+    /// Also chooses the results folder, and warns of clusters that can never recover. A folder that an earlier version of a shipped
+    /// config began keeps that version, unless its sweep is finished and <paramref name="canStartOver"/>.
+    /// </summary>
     /// <inheritdoc cref="Load"/>
-    public SweepConfig LoadToRun(ParseResult call, Streams streams)
+    public SweepToRun LoadToRun(ParseResult call, string? folder, bool canStartOver, Streams streams)
     {
-        var config = Load(call, streams);
-        foreach (string warning in UnworkableClusters.Warnings(config))
+        var today = Read(call);
+        string root = RunVerb.FolderFor(today, folder);
+        var sweep = new SweepToRun(today, root, call.GetValue(_set) is { Length: > 0 } ? root : PathIn(call));
+        if (EarlierConfig.Find(PathIn(call), ChangesIn(call), today, new ResultsLayout(root)) is { } earlier)
+        {
+            if (canStartOver && earlier.IsFinished())
+            {
+                sweep = sweep with { StartsOver = true };
+            }
+            else
+            {
+                streams.Say(earlier.Notice);
+                sweep = new SweepToRun(earlier.Config, root, Origin: root);
+            }
+        }
+
+        streams.Warn(sweep.Config.Warnings);
+        foreach (string warning in UnworkableClusters.Warnings(sweep.Config))
         {
             streams.Say($"warning: {warning}");
         }
 
-        return config;
+        return sweep;
     }
+
+    private ConfigChange[] ChangesIn(ParseResult call) =>
+    [
+        .. (call.GetValue(_set) ?? []).Select(word => word.Split('=', 2)).Select(parts => new ConfigChange(_setOption, parts[0], parts[1])),
+        .. call.GetValue(_count) is { } count ? [new ConfigChange(_countOption, ConfigKeys.Count, count)] : Array.Empty<ConfigChange>(),
+    ];
 
     private SweepConfig Read(ParseResult call)
     {
-        var changes = (call.GetValue(_set) ?? []).Select(word => word.Split('=', 2))
-            .Select(parts => new ConfigChange(_setOption, parts[0], parts[1]));
-        ConfigChange[] all =
-        [
-            .. changes,
-            .. call.GetValue(_count) is { } count ? [new ConfigChange(_countOption, ConfigKeys.Count, count)] : Array.Empty<ConfigChange>(),
-        ];
+        var all = ChangesIn(call);
         string file = PathIn(call);
         try
         {
@@ -121,4 +139,14 @@ internal sealed class ConfigArguments(Argument<string> path)
         });
         return option;
     }
+}
+
+/// <summary>What <c>run</c> and <c>plan</c> work on.</summary>
+/// <param name="Config">The sweep.</param>
+/// <param name="Root">Its results folder.</param>
+/// <param name="Origin">The path from which to replay a failed trial: the config, or the folder if the sweep differs from it.</param>
+internal sealed record SweepToRun(SweepConfig Config, string Root, string Origin)
+{
+    /// <summary>Whether the folder has a finished sweep of an earlier version of the config, which is to be set aside.</summary>
+    public bool StartsOver { get; init; }
 }

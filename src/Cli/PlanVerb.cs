@@ -25,17 +25,17 @@ internal sealed class PlanVerb : Verb
         var command = new Command(Name, "Estimates the time and disk space a run still needs. Takes a few seconds.") { folder, threads };
         config.AddTo(command);
         command.SetAction(result => Plan(
-            config.LoadToRun(result, streams), config.PathIn(result), result.GetValue(folder),
+            config.LoadToRun(result, result.GetValue(folder), canStartOver: result.GetValue(folder) is null, streams),
             SweepArguments.OrAllProcessors(result.GetValue(threads)), streams));
         return command;
     }
 
     public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
 
-    private static int Plan(SweepConfig config, string path, string? given, int threads, Streams streams)
+    private static int Plan(SweepToRun sweep, int threads, Streams streams)
     {
-        string root = RunVerb.FolderFor(config, given);
-        var options = new RunOptions { Origin = path, Threads = threads, CreateTally = () => new SweepTally(config) };
+        var (config, root, origin) = sweep;
+        var options = new RunOptions { Origin = origin, Threads = threads, CreateTally = () => new SweepTally(config) };
         var audit = Audit(root, config, streams);
         if (audit.IsComplete)
         {

@@ -48,27 +48,26 @@ internal sealed class RunVerb : Verb
         });
         command.SetAction(result =>
         {
-            var sweep = config.LoadToRun(result, streams);
-            string root = FolderFor(sweep, result.GetValue(folder));
+            bool canStartOver = result.GetValue(folder) is null && result.GetValue(shard) is null;
+            var sweep = config.LoadToRun(result, result.GetValue(folder), canStartOver, streams);
             if (result.GetValue(shard) is { } share)
             {
                 var options = new RunOptions
                 {
-                    Origin = root,
+                    Origin = sweep.Root,
                     Threads = SweepArguments.OrAllProcessors(result.GetValue(threads)),
                     Check = result.GetValue(check),
                     Shard = share,
                 };
-                return ShardRun.Run(sweep, root, options, streams);
+                return ShardRun.Run(sweep.Config, sweep.Root, options, streams);
             }
 
             var request = new RunRequest(
-                config.ChangesSettings(result) ? root : config.PathIn(result),
                 SweepArguments.OrAllProcessors(result.GetValue(threads)),
                 result.GetValue(check),
                 new ReportRequest(!result.GetValue(noReport), !result.GetValue(noSlides), result.GetValue(png), result.GetValue(verbose)),
                 result.GetValue(open));
-            return Run(sweep, root, result.GetValue(folder) is null, request, streams);
+            return Run(sweep, canStartOver, request, streams);
         });
         return command;
     }
@@ -98,8 +97,9 @@ internal sealed class RunVerb : Verb
 
     internal static string FolderFor(SweepConfig config, string? given) => given ?? Path.Combine("results", config.Name);
 
-    private static int Run(SweepConfig config, string root, bool isUsualFolder, RunRequest request, Streams streams)
+    private static int Run(SweepToRun sweep, bool canStartOver, RunRequest request, Streams streams)
     {
+        var (config, root, origin) = sweep;
         using var interruption = new Interruption();
         using var warmUp = new CancellationTokenSource();
         bool isColdStart = streams.OwnsProcess && RuntimeFeature.IsDynamicCodeCompiled;
@@ -110,14 +110,16 @@ internal sealed class RunVerb : Verb
 
         var options = new RunOptions
         {
-            Origin = request.Origin,
+            Origin = origin,
             Threads = request.Threads,
             Check = request.Check,
             CreateTally = () => new SweepTally(config),
             IsColdStart = isColdStart,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request.Threads, streams));
-        var (runner, audit) = isUsualFolder ? start.OpenOrSetAside(streams) : start.Open();
+        var (runner, audit) = sweep.StartsOver ? start.StartOver(streams)
+            : canStartOver ? start.OpenOrSetAside(streams)
+            : start.Open();
         using var folder = runner.Folder;
         warmUp.Cancel();
         return Run(runner, audit, request, streams, interruption.Token);
@@ -198,9 +200,5 @@ internal sealed class RunVerb : Verb
         }
     }
 
-    /// <summary>
-    /// <paramref name="Origin"/> is the path from which to replay a failed trial: the config, or the results folder if <c>--set</c>
-    /// changed the config.
-    /// </summary>
-    private readonly record struct RunRequest(string Origin, int Threads, bool Check, ReportRequest Report, bool Open);
+    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open);
 }

@@ -50,10 +50,17 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         }
         catch (OtherSweepException refusal) when (refusal.IsOtherVersion || IsLeftByEarlierVersion(refusal))
         {
-            RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
-            streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {SweepFolder.SetAside(root)}.");
-            return Open();
+            return StartOver(streams);
         }
+    }
+
+    /// <summary>Renames the folder and opens a new one in its place.</summary>
+    /// <inheritdoc cref="Open()"/>
+    public (SweepRunner Runner, FolderAudit Audit) StartOver(Streams streams)
+    {
+        RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
+        streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {SweepFolder.SetAside(root)}.");
+        return Open();
     }
 
     /// <summary>A resumable unfinished sweep stays in place, since the user probably wants to finish it.</summary>

@@ -9,7 +9,8 @@ public sealed class ShippedConfigsTests
     private static readonly string[] _shipped =
         [
             .. Directory.GetFiles(Golden.PathOf("configs"), "*.json", SearchOption.AllDirectories)
-                .Where(path => !path.EndsWith(".schema.json", StringComparison.Ordinal)),
+                .Where(path => !path.EndsWith(".schema.json", StringComparison.Ordinal))
+                .Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != EarlierConfig.Folder),
         ];
 
     [Fact]

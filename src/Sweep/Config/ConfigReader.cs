@@ -44,6 +44,11 @@ public sealed class ConfigReader
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
     internal static SweepConfig LoadChanged(string path, IReadOnlyList<ConfigChange> changes) => Load(path, changes, [], isRecord: false);
 
+    /// <summary>The same for a file that has moved: its relative paths still start at <paramref name="folder"/>.</summary>
+    /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
+    internal static SweepConfig LoadChanged(string path, IReadOnlyList<ConfigChange> changes, string folder) =>
+        Parse(LocatedJson.ReadFile(path), path, folder, changes, [], isRecord: false);
+
     /// <summary>Reads a config with a "server" block, which the other methods reject.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
     internal static SweepConfig LoadServer(string path, IReadOnlyList<ConfigChange> changes) => Parse(

@@ -117,24 +117,20 @@ public sealed class SecondReleaseTests
         Assert.Equal(config.Count, counted.Counts.TotalsOf(0).TrialCount);
     }
 
-    /// <summary>That release's overnight is today's extremes. Its folder stays where it is, and the advice goes on with it.</summary>
-    [Fact]
-    public void SomebodyInTheMiddleOfItsOvernightIsToldHowToGoOn()
+    /// <summary>That release's overnight is today's extremes.</summary>
+    [PosixFact]
+    public void Its_unfinished_overnight_resumes_with_the_same_command()
     {
         using var folder = new TemporaryFolder();
-        string root = folder["results/overnight"];
-        StoredFolder.Copy("overnight", root);
-        StoredFolder.Replace(new ResultsLayout(root).ConfigLockPath, "\"count\": 200", "\"count\": 400");
-        var before = StoredFolder.Everything(root);
-        using (var run = Walsweep.StartIn($"cd '{folder.Path}'", "run", "overnight"))
-        {
-            Assert.Equal(ExitCode.OtherSweep, run.WaitForExit());
-            Assert.Contains(
-                "walsweep run results/overnight/config.lock.json --out results/overnight\n", run.Errors, StringComparison.Ordinal);
-        }
+        var layout = new ResultsLayout(folder["results/overnight"]);
+        StoredFolder.Copy("overnight", layout.Root);
+        File.Delete(layout.RowsPath(0));
+        using var run = Walsweep.StartIn($"cd '{folder.Path}'", "run", "overnight", "--count", "200", "--no-report");
+        Assert.True(run.WaitForExit() == ExitCode.Done, run.Errors);
+        Assert.StartsWith("results/overnight was started with an earlier version of the overnight", run.Errors, StringComparison.Ordinal);
 
-        Assert.Equal(before, StoredFolder.Everything(root));
-        var (exitCode, _, errors) = Replays.Run("run", Path.Combine(root, "config.lock.json"), "--out", root, "--no-report");
-        Assert.True(exitCode == ExitCode.Done, errors);
+        var stored = new ResultsLayout(StoredFolder.PathOf("overnight"));
+        Assert.Equal(File.ReadAllBytes(stored.RowsPath(0)), File.ReadAllBytes(layout.RowsPath(0)));
+        Assert.Equal(File.ReadAllBytes(stored.ReceiptPath(0)), File.ReadAllBytes(layout.ReceiptPath(0)));
     }
 }
