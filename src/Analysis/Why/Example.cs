@@ -43,20 +43,27 @@ internal sealed record Example(
             Episode.Of(scenario.Timeline, parameters.WriteRatePerS));
     }
 
+    /// <summary>A parameter with its value, as a scenario file spells them.</summary>
+    public static string Setting(ParameterDefinition parameter, double value) => $"{parameter.Key} {Units.Format(value, parameter.Unit)}";
+
+    public Example With(ParameterDefinition parameter, double value) => this with { Values = Values.SetItem(parameter, value) };
+
+    /// <summary>All parameters, with the defaults filled in.</summary>
+    public ScenarioParameters Resolve() => ScenarioParameters.For(Timeline, defaults =>
+    {
+        foreach (var (parameter, value) in Values)
+        {
+            parameter.Field!.Value.Set(ref defaults, value);
+        }
+
+        return defaults with { Durability = Durability };
+    });
+
     /// <summary>Null if the scenario is invalid.</summary>
     public TrialPair? Run(Question question, ref TrialState state)
     {
-        var timeline = Timeline;
-        var parameters = ScenarioParameters.For(timeline, defaults =>
-        {
-            foreach (var (parameter, value) in Values)
-            {
-                parameter.Field!.Value.Set(ref defaults, value);
-            }
-
-            return defaults with { Durability = Durability };
-        });
-        var scenario = new Scenario(in parameters, timeline);
+        var parameters = Resolve();
+        var scenario = new Scenario(in parameters, Timeline);
         var isInRange =
             Values.All(pair => pair.Value >= pair.Key.Min && (pair.Value <= pair.Key.Max || double.IsPositiveInfinity(pair.Value)));
         return isInRange && scenario.Validate().Count == 0 ? question.Run(in scenario, ref state) : null;
@@ -69,7 +76,7 @@ internal sealed record Example(
         var faults = sorted.Select((episode, index) => index == 0 ? episode.Text(WriteRatePerS)
             : episode.StartS == sorted[index - 1].StartS ? $", and {episode.Text(WriteRatePerS)}"
             : $"; {NumberText.Duration(episode.StartS - sorted[0].StartS)} after the start, {episode.Text(WriteRatePerS)}");
-        var settings = Set.Select(parameter => $"{parameter.Key} {Units.Format(Values[parameter], parameter.Unit)}")
+        var settings = Set.Select(parameter => Setting(parameter, Values[parameter]))
             .Concat(Durability == Durability.SyncQuorum ? [] : [Spelling.Of(Durability)]).ToList();
         var text = sorted.Count == 0 ? "nothing fails" : string.Concat(faults);
         return $"{char.ToUpperInvariant(text[0])}{text[1..]}{(settings.Count == 0 ? "" : $" ({string.Join(", ", settings)})")}.";

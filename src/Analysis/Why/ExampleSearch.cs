@@ -6,7 +6,7 @@ using WalSweep.Sweep.Scenarios;
 namespace WalSweep.Analysis.Why;
 
 /// <summary>The smallest example of one cause.</summary>
-/// <param name="Text">What happens, in two sentences.</param>
+/// <param name="Text">What happens, and the defaults that it depends on.</param>
 /// <param name="Json">Its file.</param>
 /// <param name="Scenario">That file, parsed.</param>
 internal sealed record FoundExample(string Text, byte[] Json, NamedScenario Scenario);
@@ -52,7 +52,8 @@ internal static class ExampleSearch
         var found = new List<FoundExample>();
         foreach (var (example, trials) in ranked.OrderBy(one => one.Index).Select(one => one.Item))
         {
-            if (found.Count < most && Write(question, example, trials, $"example-{found.Count + 1}.json") is { } written)
+            var file = $"example-{found.Count + 1}.json";
+            if (found.Count < most && Write(question, example, trials, survey.Config, file) is { } written)
             {
                 found.Add(written);
             }
@@ -92,7 +93,7 @@ internal static class ExampleSearch
     }
 
     /// <summary>Null if the config reader rejects these parameters.</summary>
-    private static FoundExample? Write(Question question, Example example, TrialPair trials, string file)
+    private static FoundExample? Write(Question question, Example example, TrialPair trials, SweepConfig config, string file)
     {
         var expect = new JsonObject();
         foreach (var (version, trial) in new[] { (question.Version, trials.Own), (question.Than, trials.Other) })
@@ -104,10 +105,11 @@ internal static class ExampleSearch
             }
         }
 
-        var json = example.ToJson(question.Text, expect);
+        var defaults = new NeededDefaults(question, example, question.SeverityOf(trials), config.Specs);
+        var json = defaults.AddTo(example).ToJson(question.Text, expect);
         try
         {
-            return new($"{example.Text()} {ResultOf(question, trials)}", json, ScenarioReader.Parse(json, file));
+            return new($"{example.Text()} {ResultOf(question, trials)}{defaults.Text}", json, ScenarioReader.Parse(json, file));
         }
         catch (ConfigException)
         {

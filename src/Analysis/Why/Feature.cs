@@ -11,8 +11,17 @@ namespace WalSweep.Analysis.Why;
 /// <param name="Of">Its value in the scenario that a mixer simulated last; NaN if it has none.</param>
 internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, WatchedTrial, double> Of)
 {
+    /// <summary>The key of the parameter that it shows, if any.</summary>
+    public string? Key { get; init; }
+
+    /// <summary>Whether it is the product or the quotient of two parameters.</summary>
+    public bool IsPair { get; init; }
+
     /// <summary>For a ratio, the name of its denominator.</summary>
-    private string? Whole { get; init; }
+    public string? Whole { get; init; }
+
+    /// <summary>Follows a value if <see cref="Unit"/> alone does not say what it measures.</summary>
+    public string Suffix { get; init; } = "";
 
     /// <summary>For a flag, the wording of both values.</summary>
     private (string Yes, string No)? Words { get; init; }
@@ -54,12 +63,15 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
                 Words = ("a disk is lost", "no disk is lost"),
             },
             .. config.Durability.IsDrawn ? config.Durability.Modes.Distinct().Select(Mode) : [],
-            new("the first outage", UnitKind.Duration, (mixer, _) => mixer.Weather.FirstOutageS),
-            new("the number of outages", UnitKind.Count, (mixer, _) => mixer.Weather.Outages),
-            new("the number of node losses", UnitKind.Count, (mixer, _) => mixer.Weather.PrimaryLosses),
+            new("the first outage", UnitKind.Duration, (mixer, _) => mixer.Weather.FirstOutageS) { Key = WeatherParameters.Outage.Key },
+            new("the number of outages", UnitKind.Count, (mixer, _) => mixer.Weather.Outages) { Key = WeatherParameters.Outages.Key },
+            new("the number of node losses", UnitKind.Count, (mixer, _) => mixer.Weather.PrimaryLosses)
+            {
+                Key = WeatherParameters.PrimaryLosses.Key,
+            },
             new("the backlog in entries", UnitKind.Count, (_, trial) => trial.Outcome.BacklogEntries),
-            .. config.Specs.Varied.Select(
-                (parameter, index) => new Feature(parameter.Key, parameter.Unit, (mixer, _) => mixer.Varied[index])),
+            .. config.Specs.Varied.Select((parameter, index) =>
+                new Feature(parameter.Key, parameter.Unit, (mixer, _) => mixer.Varied[index]) { Key = parameter.Key }),
         ];
     }
 
@@ -81,7 +93,7 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
     public string Text(double? over, double? atMost)
     {
         string Limit(double value) =>
-            Whole is null ? ValueText(value) : value < 2 ? NumberText.ExactPercent(value) : $"{NumberText.Plain(value)} times";
+            Whole is null ? ValueText(value) + Suffix : value < 2 ? NumberText.ExactPercent(value) : $"{NumberText.Plain(value)} times";
         var last = atMost ?? over!.Value;
         var whole = Whole is null ? "" : last < 2 ? $" of {Whole}" : $" {Whole}";
         return Words is var (yes, no) ? (over is null ? no : yes)
@@ -89,6 +101,17 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
             : Whole is not null && last == 1 ? $"{Name} {(over is null ? "does not exceed" : "exceeds")} {Whole}"
             : $"{Name} is {(over is null ? "at most" : "over")} {Limit(last)}{whole}";
     }
+
+    public string ValueText(double value) => Unit switch
+    {
+        UnitKind.Duration => NumberText.Duration(value),
+        UnitKind.Size => NumberText.Bytes(value),
+        UnitKind.ByteRate => $"{NumberText.Bytes(value)}/s",
+        UnitKind.EntryRate => NumberText.Rate(value),
+        UnitKind.Count => NumberText.Count((long)value),
+        UnitKind.Ratio when value is >= 1000 and < 1e15 => NumberText.Count((long)value),
+        _ => Units.Format(value, Unit),
+    };
 
     private static Feature Ratio(string name, string whole, Func<ScenarioMixer, WatchedTrial, double> of) =>
         new(name, UnitKind.Ratio, of) { Whole = whole };
@@ -101,14 +124,4 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
         {
             Words = ($"durability is {Spelling.Of(mode)}", $"durability is not {Spelling.Of(mode)}"),
         };
-
-    private string ValueText(double value) => Unit switch
-    {
-        UnitKind.Duration => NumberText.Duration(value),
-        UnitKind.Size => NumberText.Bytes(value),
-        UnitKind.ByteRate => $"{NumberText.Bytes(value)}/s",
-        UnitKind.EntryRate => NumberText.Rate(value),
-        UnitKind.Count => NumberText.Count((long)value),
-        _ => Units.Format(value, Unit),
-    };
 }

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Why;
 
@@ -17,138 +16,64 @@ internal sealed class RuleFinder
 {
     private const int _mostRules = 3;
     private const int _mostConditions = 3;
-    private const int _judgedCases = 2000;
     private const int _leastCases = 10;
     private const double _leastPrecision = 0.6;
     private const double _leastCoverage = 0.05;
 
-    /// <summary>A condition must raise the score this much to be worth reading.</summary>
-    private const double _leastGain = 0.015;
+    /// <summary>Thresholds are taken from this many cases, and as many other scenarios.</summary>
+    private const int _thresholdSources = 2000;
 
-    private readonly IReadOnlyList<Feature> _features;
-    private readonly bool[] _isCase;
-
-    /// <summary>Per feature: its thresholds, and how many of them each scenario exceeds (−1 for NaN).</summary>
-    private readonly (double[] Thresholds, short[] Ranks)[] _ranked;
+    private readonly RankedFeature[] _features;
+    private readonly Sample _training;
+    private readonly Sample _test;
 
     /// <summary>Ranks <paramref name="values"/>, which are indexed by feature and scenario.</summary>
     public RuleFinder(IReadOnlyList<Feature> features, double[][] values, bool[] isCase, ParallelOptions options)
     {
-        (_features, _isCase, _ranked) = (features, isCase, new (double[], short[])[features.Count]);
-        var byCase = Enumerable.Range(0, isCase.Length / 2).ToLookup(index => isCase[index]);
-        int[] judged = [.. byCase[true].Take(_judgedCases), .. byCase[false].Take(_judgedCases)];
-        Parallel.For(0, features.Count, options, feature =>
-        {
-            var own = values[feature];
-            double[] thresholds =
-                [.. judged.Select(at => own[at]).Where(double.IsFinite).Select(value => Feature.Rounded(value, features[feature].Unit, 2))
-                    .Distinct().Order()];
-            int RankOf(double value) => double.IsNaN(value) ? -1 : Array.BinarySearch(thresholds, value) is var at && at >= 0 ? at : ~at;
-            _ranked[feature] = (thresholds, Array.ConvertAll(own, value => (short)RankOf(value)));
-        });
+        var half = isCase.Length / 2;
+        (_training, _test, _features) = (Sample.Of(isCase, 0, half), Sample.Of(isCase, half, half), new RankedFeature[features.Count]);
+        int[] sources = [.. _training.Cases.Take(_thresholdSources), .. _training.Others.Take(_thresholdSources)];
+        Parallel.For(0, features.Count, options, index => _features[index] = new(features[index], index, values[index], sources));
     }
 
-    public List<Rule> Find()
+    /// <summary>If no short rule holds, tries one with a further condition: it is harder to read, but better than none.</summary>
+    public List<Rule> Find() => Find(_mostRules, _mostConditions) is [_, ..] rules ? rules : Find(mostRules: 1, _mostConditions + 1);
+
+    private List<Rule> Find(int mostRules, int mostConditions)
     {
-        var half = _isCase.Length / 2;
-        int[] left = [.. Enumerable.Range(0, half)], fresh = [.. Enumerable.Range(half, half)], freshLeft = fresh;
-        var (rules, cases) = (new List<Rule>(), Cases(fresh));
-        for (var attempt = 0; attempt < _mostRules && Cases(left) >= _leastCases && Grow(left) is [_, ..] conditions; attempt++)
+        var rules = new List<Rule>();
+        var (uncoveredTraining, uncoveredTest) = (_training, _test);
+        for (var attempt = 0; attempt < mostRules && uncoveredTraining.Cases.Length >= _leastCases; attempt++)
         {
-            var (taken, added) = (Taken(fresh, conditions), Taken(freshLeft, conditions));
-            var isBetterThanChance = added.Length > 0 && Proportion.Of(Cases(added), added.Length).Low > (double)cases / half;
-            if (isBetterThanChance && Cases(added) >= Math.Max(_leastPrecision * added.Length, _leastCoverage * cases))
+            var conditions = new RuleLearner(_features, uncoveredTraining, mostConditions).Learn();
+            if (conditions.Count == 0)
             {
-                var text = string.Join(", and ", conditions.GroupBy(one => one.Feature).Select(TextOf));
-                rules.Add(new(text, (double)Cases(taken) / cases, (double)Cases(taken) / taken.Length));
-                freshLeft = [.. freshLeft.Except(added)];
+                break;
             }
 
-            left = [.. left.Except(Taken(left, conditions))];
+            if (IsConfirmed(added: uncoveredTest.Matching(conditions)))
+            {
+                var matched = _test.Matching(conditions);
+                rules.Add(new(TextOf(conditions), (double)matched.Cases.Length / _test.Cases.Length, matched.CaseShare));
+                uncoveredTest = uncoveredTest.NotMatching(conditions);
+            }
+
+            // The scenarios of a rejected rule go too, or the next attempt would learn it again.
+            uncoveredTraining = uncoveredTraining.NotMatching(conditions);
         }
 
         return rules;
     }
 
-    /// <summary>The F-measure, with precision counting twice as much as coverage.</summary>
-    private static double Score(int hits, int taken, int cases) => 1.25 * hits / ((0.25 * cases) + taken);
+    /// <summary>Conditions on the same feature are merged into one.</summary>
+    private static string TextOf(List<Condition> conditions) => string.Join(", and ", conditions
+        .GroupBy(condition => condition.Feature).OrderBy(same => same.Key.Position)
+        .Select(same => same.Key.Text(same.Max(condition => condition.First), same.Min(condition => condition.Last))));
 
-    /// <summary>
-    /// Adds the most informative conditions (Quinlan's FOIL gain), then re-optimises each given the others and drops the weak ones.
-    /// </summary>
-    private List<Condition> Grow(int[] scenarios)
-    {
-        var (conditions, cases) = (new List<Condition>(), Cases(scenarios));
-        double ScoreOf(List<Condition> some) => Taken(scenarios, some) is var taken ? Score(Cases(taken), taken.Length, cases) : 0;
-        while (conditions.Count < _mostConditions)
-        {
-            var taken = Taken(scenarios, conditions);
-            var before = DeterministicMath.Log((double)Cases(taken) / taken.Length);
-            if (Best(taken, (hits, count) => hits * (DeterministicMath.Log((double)hits / count) - before)) is not { } next)
-            {
-                break;
-            }
-
-            conditions.Add(next);
-        }
-
-        for (var step = 0; step < 2 * _mostConditions && conditions.Count > 0; step++)
-        {
-            var others = conditions[1..];
-            var best = Best(Taken(scenarios, others), (hits, count) => Score(hits, count, cases));
-            conditions = best is { } found && ScoreOf([.. others, found]) >= ScoreOf(others) + _leastGain ? [.. others, found] : others;
-        }
-
-        return [.. conditions.OrderBy(condition => condition.Feature)];
-    }
-
-    /// <summary>The condition with the highest positive score, given the cases and scenarios that it matches.</summary>
-    private Condition? Best(int[] scenarios, Func<int, int, double> score)
-    {
-        var (best, highest) = (default(Condition?), 1e-9);
-        foreach (var (feature, (thresholds, ranks)) in _ranked.Index())
-        {
-            var (hits, counts) = (new int[thresholds.Length + 2], new int[thresholds.Length + 2]);
-            foreach (var scenario in scenarios)
-            {
-                counts[ranks[scenario] + 1]++;
-                hits[ranks[scenario] + 1] += _isCase[scenario] ? 1 : 0;
-            }
-
-            // The first features are the familiar ones, so a later one must be slightly better.
-            var weight = 1 - (0.003 * Math.Min(feature, 10));
-            var (allHits, all, hitsBelow, below) = (hits.Sum() - hits[0], scenarios.Length - counts[0], 0, 0);
-            for (var at = 0; at < thresholds.Length; at++)
-            {
-                (hitsBelow, below) = (hitsBelow + hits[at + 1], below + counts[at + 1]);
-                ReadOnlySpan<(bool, int, int)> sides = [(true, allHits - hitsBelow, all - below), (false, hitsBelow, below)];
-                foreach (var (isOver, taken, count) in sides)
-                {
-                    if (taken > 0 && weight * score(taken, count) is var value && value > highest)
-                    {
-                        (best, highest) = (new(feature, isOver, at), value);
-                    }
-                }
-            }
-        }
-
-        return best;
-    }
-
-    /// <summary>The conditions on one feature, as a range if it has two.</summary>
-    private string TextOf(IGrouping<int, Condition> conditions)
-    {
-        double? Limit(bool isOver) =>
-            conditions.Where(one => one.IsOver == isOver).Select(one => (double?)_ranked[one.Feature].Thresholds[one.At]).FirstOrDefault();
-        return _features[conditions.Key].Text(Limit(isOver: true), Limit(isOver: false));
-    }
-
-    private int Cases(int[] scenarios) => scenarios.Count(scenario => _isCase[scenario]);
-
-    private int[] Taken(int[] scenarios, List<Condition> conditions) => conditions.Aggregate(scenarios, (some, condition) =>
-        Array.FindAll(some, scenario => _ranked[condition.Feature].Ranks[scenario] is >= 0 and var rank
-            && (rank > condition.At) == condition.IsOver));
-
-    /// <summary>A feature is either above a threshold, or at most equal to it.</summary>
-    private readonly record struct Condition(int Feature, bool IsOver, int At);
+    /// <summary>Judges a rule by the test scenarios that it adds to those of the earlier rules.</summary>
+    private bool IsConfirmed(Sample added) =>
+        added.Count > 0
+        && Proportion.Of(added.Cases.Length, added.Count).Low > _test.CaseShare
+        && added.CaseShare >= _leastPrecision
+        && added.Cases.Length >= _leastCoverage * _test.Cases.Length;
 }

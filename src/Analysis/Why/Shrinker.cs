@@ -65,9 +65,6 @@ internal sealed class Shrinker(Question question, Example example)
 
     private Example With(int index, Episode episode) => _example with { Episodes = _example.Episodes.SetItem(index, episode) };
 
-    private Example With(ParameterDefinition parameter, double value) =>
-        _example with { Values = _example.Values.SetItem(parameter, value) };
-
     private void DropFaults()
     {
         for (var index = _example.Episodes.Count - 1; index >= 0; index--)
@@ -89,13 +86,13 @@ internal sealed class Shrinker(Question question, Example example)
         var (write, replay) = (VolumeParameters.WriteRate, VolumeParameters.CatchupRate);
         if (_example.Values.ContainsKey(write) && _example.Values.TryGetValue(replay, out var replayPerS))
         {
-            var scaled = With(replay, replayPerS / _example.WriteRatePerS * write.Field!.Value.Default);
+            var scaled = _example.With(replay, replayPerS / _example.WriteRatePerS * write.Field!.Value.Default);
             Try(scaled with { Values = scaled.Values.Remove(write) });
         }
 
         foreach (var parameter in _example.Set.ToList())
         {
-            var rounder = Rounder(_example.Values[parameter], parameter.Unit).Select(value => With(parameter, value));
+            var rounder = Rounder(_example.Values[parameter], parameter.Unit).Select(value => _example.With(parameter, value));
             TryFirst(rounder.Prepend(_example with { Values = _example.Values.Remove(parameter) }));
         }
     }

@@ -72,10 +72,13 @@ public sealed class WeakSpot
             return new(survey, question);
         }
 
-        progress("2/4 looking for rules");
-        var rules = new RuleFinder(survey.Features, survey.Values, survey.CasesOf(question), options).Find();
-        progress("3/4 measuring effects");
+        progress("2/4 measuring effects");
         var effects = Why.Effects.Of(survey, question, options);
+        progress("3/4 looking for rules");
+        var pairs = FeaturePairs.Of(survey.Features, survey.Values, effects);
+        var rules = new RuleFinder(
+            [.. survey.Features, .. pairs.Select(pair => pair.Feature)], [.. survey.Values, .. pairs.Select(pair => pair.Values)],
+            survey.CasesOf(question), options).Find();
         progress("4/4 shrinking examples");
         return new(survey, question)
         {

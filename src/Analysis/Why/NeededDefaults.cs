@@ -1,0 +1,61 @@
+using WalSweep.Sweep.Scenarios;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Why;
+
+/// <summary>
+/// The defaults that an example's event depends on. Shrinking drops a parameter if its default keeps the event, which is also true of a
+/// default that causes it. So each default is changed in turn, to see whether the event goes away.
+/// </summary>
+internal sealed class NeededDefaults
+{
+    /// <summary>The event has gone if at most this share of its harm is left.</summary>
+    private const double _negligible = 0.01;
+
+    private static readonly double[] _factors = [0.5, 2, 0.1, 10];
+
+    private readonly List<(ParameterDefinition Parameter, double Value)> _needed;
+    private readonly bool _needsDurability;
+
+    public NeededDefaults(Question question, Example example, double severity, SpaceSpecs specs)
+    {
+        var (parameters, state) = (example.Resolve(), default(TrialState));
+        bool Avoids(Example changed) =>
+            changed.Run(question, ref state) is { } trials && question.SeverityOf(trials) <= _negligible * severity;
+        IEnumerable<double> OtherValues(ParameterDefinition parameter, double value) =>
+            parameter == ScriptParameters.ControlPhase ? [parameters.ControlCycleS / 2]
+            : Units.Words(parameter.Unit) is [_, ..] words ? words.Select((_, index) => (double)index)
+            : Multiples(parameter, value).Concat(EndsOfRange(parameter, specs)).Where(other => other != value).Distinct();
+        _needed =
+        [
+            .. ScriptParameters.All.Except(example.Set)
+                .Select(parameter => (Parameter: parameter, Value: parameter.Field!.Value.Get(ref parameters)))
+                .Where(one => OtherValues(one.Parameter, one.Value).Any(other => Avoids(example.With(one.Parameter, other)))),
+        ];
+        _needsDurability = example.Durability == Durability.SyncQuorum
+            && (Avoids(example with { Durability = Durability.SyncAll }) || Avoids(example with { Durability = Durability.BestEffort }));
+    }
+
+    /// <summary>A sentence to append to the example's text; empty if no default matters.</summary>
+    public string Text
+    {
+        get
+        {
+            var settings = _needed.Select(one => Example.Setting(one.Parameter, one.Value))
+                .Concat(_needsDurability ? [Spelling.Of(Durability.SyncQuorum)] : []).ToList();
+            return settings.Count == 0 ? "" : $" Defaults that matter: {string.Join(", ", settings)}.";
+        }
+    }
+
+    /// <summary>The same scenario, with these defaults spelled out. Its file names the durability anyway.</summary>
+    public Example AddTo(Example example) => _needed.Aggregate(example, (named, one) => named.With(one.Parameter, one.Value));
+
+    /// <summary>0 and "none" have no multiples.</summary>
+    private static IEnumerable<double> Multiples(ParameterDefinition parameter, double value) => value is 0 or double.PositiveInfinity
+        ? []
+        : _factors.Select(factor => Math.Clamp(SpaceSpecs.Multiple(value, factor, parameter.IsWhole), parameter.Min, parameter.Max));
+
+    /// <summary>The least and the greatest value that the config gives a parameter, unless it follows from others.</summary>
+    private static double[] EndsOfRange(ParameterDefinition parameter, SpaceSpecs specs) =>
+        specs[parameter] is DrawnSpec or ConstantSpec && specs.Support(parameter) is var (least, greatest) ? [least, greatest] : [];
+}

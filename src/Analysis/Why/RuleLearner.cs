@@ -1,0 +1,126 @@
+using WalSweep.Sweep.Sampling;
+
+namespace WalSweep.Analysis.Why;
+
+/// <summary>Scenarios by number, split into those with the event and the others.</summary>
+internal sealed record Sample(int[] Cases, int[] Others)
+{
+    public int Count => Cases.Length + Others.Length;
+
+    public double CaseShare => (double)Cases.Length / Count;
+
+    public static Sample Of(bool[] isCase, int first, int count)
+    {
+        var byCase = Enumerable.Range(first, count).ToLookup(scenario => isCase[scenario]);
+        return new([.. byCase[true]], [.. byCase[false]]);
+    }
+
+    public Sample Matching(List<Condition> rule) => rule.Aggregate(this, (sample, condition) => sample.Where(condition.Matches));
+
+    public Sample NotMatching(List<Condition> rule) => Where(scenario => !rule.TrueForAll(condition => condition.Matches(scenario)));
+
+    private Sample Where(Predicate<int> keep) => new(Array.FindAll(Cases, keep), Array.FindAll(Others, keep));
+}
+
+/// <summary>Learns the one rule that best picks out the cases of a sample.</summary>
+internal sealed class RuleLearner(IReadOnlyList<RankedFeature> features, Sample sample, int mostConditions)
+{
+    /// <summary>A condition must raise the score this much to be worth reading.</summary>
+    private const double _leastGain = 0.015;
+
+    /// <summary>A rule of a richer form must raise the score this much to replace a simpler one.</summary>
+    private const double _leastGainOfForm = 0.05;
+
+    /// <summary>Within a rule, a pair's score counts this much, so a single parameter wins if it is nearly as good.</summary>
+    private const double _weightOfPair = 0.97;
+
+    /// <summary>The same for a range. It is lower, because a second threshold easily stands in for some other condition.</summary>
+    private const double _weightOfRange = 0.92;
+
+    /// <summary>What a rule may use. Each form includes those before it.</summary>
+    private enum Form
+    {
+        Thresholds,
+        Ranges,
+        Pairs,
+    }
+
+    /// <summary>The conditions of the simplest rule that does about as well as any; none if nothing tells the cases apart.</summary>
+    public List<Condition> Learn()
+    {
+        var rule = Learn(Form.Thresholds);
+        foreach (var form in (Form[])[Form.Ranges, Form.Pairs])
+        {
+            var needed = ScoreOf(rule) + _leastGainOfForm;
+            if (needed <= 1 && Learn(form) is var richer && ScoreOf(richer) >= needed)
+            {
+                rule = richer;
+            }
+        }
+
+        return rule;
+    }
+
+    private List<Condition> Learn(Form form) => Prune(Grow(form), form);
+
+    /// <summary>Adds the most informative conditions, by Quinlan's FOIL gain.</summary>
+    private List<Condition> Grow(Form form)
+    {
+        var rule = new List<Condition>();
+        while (rule.Count < mostConditions)
+        {
+            var matched = sample.Matching(rule);
+            var before = DeterministicMath.Log(matched.CaseShare);
+            if (Best(matched, form, (cases, all) => cases * (DeterministicMath.Log((double)cases / all) - before)) is not { } next)
+            {
+                break;
+            }
+
+            rule.Add(next);
+        }
+
+        return rule;
+    }
+
+    /// <summary>Chooses each condition again given the others, and drops the weak ones.</summary>
+    private List<Condition> Prune(List<Condition> rule, Form form)
+    {
+        for (var step = 0; step < 2 * mostConditions && rule.Count > 0; step++)
+        {
+            var others = rule[1..];
+            var best = Best(sample.Matching(others), form, Score);
+            rule = best is { } found && ScoreOf([.. others, found]) >= ScoreOf(others) + _leastGain ? [.. others, found] : others;
+        }
+
+        return rule;
+    }
+
+    /// <summary>The F-measure, with precision counting twice as much as coverage.</summary>
+    private double Score(int cases, int scenarios) => 1.25 * cases / ((0.25 * sample.Cases.Length) + scenarios);
+
+    private double ScoreOf(List<Condition> rule) => sample.Matching(rule) is var matched ? Score(matched.Cases.Length, matched.Count) : 0;
+
+    /// <summary>The condition with the highest positive score among some scenarios.</summary>
+    private Condition? Best(Sample among, Form form, Scoring scoring)
+    {
+        var (best, highest) = (default(Condition?), 1e-9);
+        foreach (var ranked in features.Where(ranked => form == Form.Pairs || !ranked.Feature.IsPair))
+        {
+            // The first features are the familiar ones, so a later one must be slightly better.
+            var weight = (1 - (0.003 * Math.Min(ranked.Position, 10))) * (ranked.Feature.IsPair ? _weightOfPair : 1);
+            var histogram = ranked.Count(among.Cases, among.Others);
+            Consider(histogram.BestThreshold(scoring), weight);
+            Consider(form == Form.Thresholds ? null : histogram.BestRange(scoring), weight * _weightOfRange);
+
+            void Consider(Condition? candidate, double factor)
+            {
+                if (candidate is { } condition && factor * histogram.ScoreOf(condition, scoring) is var score && score > highest)
+                {
+                    (best, highest) = (condition, score);
+                }
+            }
+        }
+
+        return best;
+    }
+}
