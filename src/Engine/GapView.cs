@@ -27,4 +27,23 @@ public enum RetentionRule : byte
 
     /// <summary>A recent window is kept for all, and more by reservations of limited time and size.</summary>
     WindowAndReservations,
+
+    /// <summary>The same, but a reservation begins when the stream breaks. During a catch-up, only the device limits it.</summary>
+    ReservationsFromBreak,
+}
+
+/// <summary>What hook 3 sees when a replica's stream or catch-up breaks.</summary>
+public readonly ref struct AbsenceView
+{
+    /// <summary>The rate at which the replica would replay, in entries per second.</summary>
+    public required double ReplayRatePerS { get; init; }
+
+    /// <inheritdoc cref="ReplayView.UsualRatePerS"/>
+    public required double UsualRatePerS { get; init; }
+
+    /// <summary>The settings.</summary>
+    public readonly ref readonly ScenarioParameters Limits;
+
+    /// <summary>Creates the view; everything but the settings is set by name.</summary>
+    public AbsenceView(ref readonly ScenarioParameters limits) => Limits = ref limits;
 }

@@ -33,6 +33,17 @@ public interface IProtocol
     /// <summary>Hook 2: whether replicas recover one at a time; otherwise they share the rates.</summary>
     static virtual bool RecoversInTurn => false;
 
+    /// <summary>
+    /// Hook 2: whether a replay that is judged by gain is also asked again when <see cref="ReplayView.CanCopyNow"/> changes.
+    /// </summary>
+    static virtual bool WatchesForCopy => false;
+
+    /// <summary>
+    /// Hooks 2 and 3: whether their verdicts may limit writes. Such a limit never admits less than
+    /// <see cref="ScenarioParameters.MinWriteShare"/> of the offered writes.
+    /// </summary>
+    static virtual bool PacesWrites => false;
+
     /// <summary>Hook 3: whether replay can close a replica's gap. Asked once a handshake or an order reveals its position.</summary>
     static abstract GapVerdict RecoverabilityPolicy(in GapView view);
 
@@ -41,6 +52,15 @@ public interface IProtocol
 
     /// <summary>Hook 3: what keeps WAL for recovery.</summary>
     static abstract RetentionRule Retention { get; }
+
+    /// <summary>
+    /// Hook 3: how many entries a replica without a session may fall behind before its reservation ends. Asked under
+    /// <see cref="RetentionRule.ReservationsFromBreak"/>, whenever a stream or a catch-up breaks. The device is always a limit.
+    /// </summary>
+    static virtual double ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
+
+    /// <summary>Hook 3: whether a replica is given up after its last rebuild attempt; otherwise it is retried after the backoff.</summary>
+    static virtual bool GivesUpReplicas => true;
 
     /// <summary>Hook 4: how a restarted process becomes known to those who recover it.</summary>
     static abstract RejoinRoute RestartRejoinPolicy(in RestartView view);

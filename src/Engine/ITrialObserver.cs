@@ -43,6 +43,11 @@ public interface ITrialObserver
     {
     }
 
+    /// <summary>Hook 3 was asked how many entries to reserve for a replica that has lost contact.</summary>
+    void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
+    {
+    }
+
     /// <summary>Hook 4 was asked how a restarted process becomes known.</summary>
     void OnRestart(in TrialState state, int node, RestartView view, RejoinRoute route)
     {
@@ -115,6 +120,11 @@ public readonly struct NoObserver : ITrialObserver
 
     /// <inheritdoc/>
     public void OnRebuild(in TrialState state, int node, in RebuildView view, RebuildVerdict verdict)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
     {
     }
 
@@ -204,6 +214,13 @@ public struct ObserverPair<TFirst, TSecond> : ITrialObserver
     {
         First.OnRebuild(in state, node, in view, verdict);
         Second.OnRebuild(in state, node, in view, verdict);
+    }
+
+    /// <inheritdoc/>
+    public void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
+    {
+        First.OnAbsence(in state, node, in view, reservedEntries);
+        Second.OnAbsence(in state, node, in view, reservedEntries);
     }
 
     /// <inheritdoc/>

@@ -55,6 +55,11 @@ public struct InvariantObserver : ITrialObserver
     }
 
     /// <inheritdoc/>
+    public readonly void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
+    {
+    }
+
+    /// <inheritdoc/>
     public readonly void OnRestart(in TrialState state, int node, RestartView view, RejoinRoute route)
     {
     }
@@ -94,6 +99,7 @@ public struct InvariantObserver : ITrialObserver
             || state.AdmittedPerS == 0, "writes go on while blocked");
         check.Require(state.AdmittedPerS >= 0 && state.AdmittedPerS <= state.OfferedPerS, "more is admitted than offered");
         CheckWal(in check, in state, in parameters);
+        CheckPacing(in check, in state, in parameters);
         CheckPrimary(in check, in state);
         CheckCounts(in check, in state);
         for (var number = 0; number <= state.ReplicaCount; number++)
@@ -128,6 +134,19 @@ public struct InvariantObserver : ITrialObserver
 
         check.Require(state.Committing || state.TermCount > 1
             || Math.Floor(tail) <= Math.Max(state.CommittedLsn, state.HeadEntries - capacity), "uncommitted WAL was dropped");
+    }
+
+    private static void CheckPacing(in Check check, in TrialState state, in ScenarioParameters parameters)
+    {
+        check.Require(state.AdmittedPerS == state.OfferedPerS || state.Blocked || state.Full || state.Slowed || state.IsPaced,
+            "writes are held back without a reason");
+        check.Require(!state.IsPaced || state.AdmittedPerS >= parameters.MinWriteShare * state.OfferedPerS,
+            "pacing admits less than min_write_share");
+        for (var number = 0; number <= state.ReplicaCount; number++)
+        {
+            var isAtWork = state.ReplicaOf(number).Stage is SessionStage.Chase or SessionStage.Round or SessionStage.Copy;
+            check.Require(isAtWork || (state.PacingNodes >> number & 1) == 0, "writes are paced for an idle or absent replica", number);
+        }
     }
 
     private static void CheckPrimary(in Check check, in TrialState state)

@@ -28,25 +28,25 @@ public readonly struct ProtocolV21 : IProtocol
             return new(ReplayStep.FinalBarrier);
         }
 
-        ref readonly var limits = ref view.Limits;
-        var untilCopiedS = limits.PlanDelayS + (view.CopyBytes / limits.RebuildRateBytesPerS);
-        if (limits.RebuildTail == RebuildTail.Streamed)
-        {
-            // After such a copy nothing is left to replay.
-            return view.RemainderEntries > (view.ReplayRatePerS - view.AdmittedRatePerS) * untilCopiedS
-                ? new(ReplayStep.Abort, Cause.CopyingFaster)
-                : new(ReplayStep.ChaseHead);
-        }
-
         // While writes outrun the replay, they would outrun it after a copy too. So the burst is waited out.
-        if (view.AdmittedRatePerS >= view.ReplayRatePerS)
+        if (view.Limits.RebuildTail != RebuildTail.Streamed && view.AdmittedRatePerS >= view.ReplayRatePerS)
         {
             return new(ReplayStep.ChaseHead);
         }
 
-        return view.RemainderEntries > (limits.SnapshotLagBytes / limits.EntryBytes) + (view.ReplayRatePerS * untilCopiedS)
+        return view.RemainderEntries > BreakEvenEntries(view.ReplayRatePerS, view.AdmittedRatePerS, view.CopyBytes, in view.Limits)
             ? new(ReplayStep.Abort, Cause.CopyingFaster)
             : new(ReplayStep.ChaseHead);
+    }
+
+    /// <summary>The gap at which a replay and a copy end together. After a streamed copy, nothing is left to replay.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static double BreakEvenEntries(double replayPerS, double writesPerS, double copyBytes, in ScenarioParameters limits)
+    {
+        var untilCopiedS = limits.PlanDelayS + (copyBytes / limits.RebuildRateBytesPerS);
+        return limits.RebuildTail == RebuildTail.Streamed
+            ? (replayPerS - writesPerS) * untilCopiedS
+            : (limits.SnapshotLagBytes / limits.EntryBytes) + (replayPerS * untilCopiedS);
     }
 
     /// <inheritdoc cref="ProtocolV2.HoldsBeforePromotion"/>

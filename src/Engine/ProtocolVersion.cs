@@ -20,6 +20,9 @@ public abstract partial class ProtocolVersion
     /// <summary>V2 that gives up a catch-up only where copying the volume looks faster.</summary>
     public static readonly ProtocolVersion V21 = new Of<ProtocolV21>("v2_1", "V2.1", V2);
 
+    /// <summary>V2.1 that reserves WAL from the break on, and slows writes where nothing else would bring a replica back.</summary>
+    public static readonly ProtocolVersion V22 = new Of<ProtocolV22>("v2_2", "V2.2", V2);
+
     /// <summary>V2 whose new addresses and rebuild orders wait for the control plane, as those of V1.5 do.</summary>
     public static readonly ProtocolVersion V2SharedControl = new Of<V2SharedControl>("v2_shared_control", "V2 shared control", V15);
 
@@ -51,6 +54,7 @@ public abstract partial class ProtocolVersion
         new Of<V2NoExplicitReassignment>("v2_no_explicit_reassignment", "V2 no reassignment"),
         new Of<V2NoLineagePromotion>("v2_no_lineage_promotion", "V2 no lineage"),
         new Of<V2NoPromotionHold>("v2_no_promotion_hold", "V2 no hold"),
+        V22,
     ];
 
     /// <summary>Its name in configurations and rows: lower-case letters, digits and "_".</summary>

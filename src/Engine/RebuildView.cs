@@ -1,15 +1,47 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>What hook 3 sees of a rebuild.</summary>
 /// <param name="TailEntries">The WAL that will be kept for it when the copy ends, at the present rates.</param>
 /// <param name="ReservationEntries">What one rebuild reservation may keep.</param>
 /// <param name="BaseIsVersionCorrect">Whether the available base matches the LSN that it claims.</param>
-public readonly record struct RebuildView(double TailEntries, double ReservationEntries, bool BaseIsVersionCorrect = true);
+public readonly record struct RebuildView(double TailEntries, double ReservationEntries, bool BaseIsVersionCorrect = true)
+{
+    /// <summary>Rate at which clients want to write now, in entries per second.</summary>
+    public double OfferedRatePerS { get; init; }
+
+    /// <summary>The lowest rate to which writes may be limited now: <c>min_write_share</c> of the offered rate.</summary>
+    public double LeastRatePerS { get; init; }
+
+    /// <summary>The highest write rate at which the WAL of the copy fits both its reservation and the device; +∞ if none is kept.</summary>
+    public double FittingRatePerS { get; init; }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static RebuildView Of(in ScenarioParameters p, double offeredPerS, double copyBytes, bool baseIsVersionCorrect)
+    {
+        var (copyS, lagEntries) = (copyBytes / p.RebuildRateBytesPerS, p.SnapshotLagBytes / p.EntryBytes);
+        var roomEntries = (Branchless.Min(p.RebuildReservationBytes, p.WalCapacityBytes) / p.EntryBytes) - lagEntries;
+        var isStreamed = p.RebuildTail == RebuildTail.Streamed;
+        return new(isStreamed ? 0 : lagEntries + (offeredPerS * copyS), p.RebuildReservationBytes / p.EntryBytes, baseIsVersionCorrect)
+        {
+            OfferedRatePerS = offeredPerS,
+            LeastRatePerS = p.MinWriteShare * offeredPerS,
+            FittingRatePerS = isStreamed || (copyS == 0 && roomEntries == 0) ? double.PositiveInfinity : roomEntries / copyS,
+        };
+    }
+}
 
 /// <summary>What hook 3 decides about a rebuild.</summary>
 /// <param name="Granted">Whether it may begin.</param>
 /// <param name="Cause">Why not.</param>
-public readonly record struct RebuildVerdict(bool Granted, Cause Cause);
+public readonly record struct RebuildVerdict(bool Granted, Cause Cause)
+{
+    /// <summary>
+    /// The most writes per second to admit during the copy; 0 for no limit. It needs <see cref="IProtocol.PacesWrites"/>.
+    /// </summary>
+    public double WriteLimitPerS { get; init; }
+}
 
 /// <summary>Who orders rebuilds.</summary>
 public enum RebuildOrders : byte

@@ -32,8 +32,23 @@ public readonly ref struct ReplayView
     /// <summary>Time since the session began, in seconds.</summary>
     public required double ElapsedS { get; init; }
 
-    /// <summary>Rate of the head now, in entries per second.</summary>
+    /// <summary>Rate of the head now, in entries per second. For a protocol that paces writes, it is the rate without pacing.</summary>
     public required double AdmittedRatePerS { get; init; }
+
+    /// <summary>Rate at which clients want to write now, in entries per second.</summary>
+    public double OfferedRatePerS { get; init; }
+
+    /// <summary>The long-term average of the clients' writes, in entries per second: the rate before the trial.</summary>
+    public double UsualRatePerS { get; init; }
+
+    /// <summary>Whether the replica applies entries as fast as they are offered, so that it could stay in the live stream.</summary>
+    public bool CanFollowWrites { get; init; }
+
+    /// <summary>Whether a copy could start now: the control plane is up, the base is usable, and no other copy has the turn.</summary>
+    public bool CanCopyNow { get; init; }
+
+    /// <summary>What hook 3 would see of a rebuild with a usable base, if it were ordered now.</summary>
+    public RebuildView Rebuild => RebuildView.Of(in Limits, OfferedRatePerS, CopyBytes, baseIsVersionCorrect: true);
 
     /// <summary>Rate of this replay now, in entries per second.</summary>
     public required double ReplayRatePerS { get; init; }
@@ -55,7 +70,14 @@ public readonly ref struct ReplayView
 /// <summary>What hook 2 decides.</summary>
 /// <param name="Step">How the replay goes on.</param>
 /// <param name="Cause">Why the replay is given up; <see cref="Cause.Recovered"/> otherwise.</param>
-public readonly record struct ConvergenceVerdict(ReplayStep Step, Cause Cause = Cause.Recovered);
+public readonly record struct ConvergenceVerdict(ReplayStep Step, Cause Cause = Cause.Recovered)
+{
+    /// <summary>
+    /// The most writes per second to admit while the replica replays, until the next verdict; 0 for no limit. It needs
+    /// <see cref="IProtocol.PacesWrites"/>.
+    /// </summary>
+    public double WriteLimitPerS { get; init; }
+}
 
 /// <summary>How a replay goes on.</summary>
 public enum ReplayStep : byte

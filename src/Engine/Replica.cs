@@ -87,6 +87,7 @@ public struct Replica
     internal Motion Copied;
     internal bool BarrierFails;
     internal bool CopiesNewerBase;
+    internal bool AskedCanCopy;
     internal double CopyBytes;
     internal double HollowSinceLsn;
 
@@ -98,6 +99,10 @@ public struct Replica
     internal double StallsLeftS;
     internal double NotBeforeS;
     internal double RefusedAtS;
+
+    // How far it may fall behind without a session before its reservation ends, and the limit on writes that its session asked for.
+    internal double AwayLimitEntries;
+    internal double WriteLimitPerS;
 
     /// <summary>Whether the primary streams to it and nothing has broken the session.</summary>
     public readonly bool IsLive => Live;
@@ -123,6 +128,9 @@ public struct Replica
     internal readonly double WholeUpToLsn => Branchless.Min(IsHollow ? Hollow.AfterLsn : double.PositiveInfinity, HollowSinceLsn);
 
     internal readonly bool ExpectsOverdue => OverdueAtS < double.PositiveInfinity;
+
+    /// <summary>Whether a replay, a copy or a final barrier is under way. A handshake comes before the session.</summary>
+    internal readonly bool HasSession => Stage > SessionStage.Handshake;
 
     internal readonly bool IsRebuild
     {

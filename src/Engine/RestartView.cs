@@ -15,4 +15,7 @@ public enum RejoinRoute : byte
 
     /// <summary>The process registers, whatever its address.</summary>
     Registration,
+
+    /// <summary>The process registers. While the control plane is down, a probe finds it too, if it has kept its address.</summary>
+    RegistrationOrProbe,
 }

@@ -115,6 +115,7 @@ internal static class ScenarioGuard
         RequireAmount(p.ChangedFraction, nameof(p.ChangedFraction));
         RequireAmount(p.RestartNoticeS, nameof(p.RestartNoticeS));
         RequireAmount(p.ProbeFromRatePerS, nameof(p.ProbeFromRatePerS));
+        Require(p.MinWriteShare is >= 0 and <= 1, p.MinWriteShare, nameof(p.MinWriteShare), "0 to 1");
     }
 
     /// <summary>Accepts the usual timelines without branching on the kind of fault, which the CPU cannot predict.</summary>

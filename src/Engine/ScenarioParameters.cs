@@ -202,6 +202,9 @@ public struct ScenarioParameters
     /// <summary>Lagging replicas are probed only while clients offer at least this many writes per second.</summary>
     public double ProbeFromRatePerS;
 
+    /// <summary>The least share of the offered writes that pacing may admit (V2.2); 0..1.</summary>
+    public double MinWriteShare = 0.25;
+
     /// <summary>Events after which the trial ends, faults included.</summary>
     public int EventBudget = 10_000;
 

@@ -11,7 +11,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         Math.Floor(_s.HeadEntries) - replica.Position.Value,
         replica.DiskValid && replica.Position.Value >= Math.Floor(TailEntries),
         _s.HeadEntries - replica.Position.Value - _s.AlwaysKept,
-        _s.ReservationEntries,
+        ReservesFromBreak ? double.PositiveInfinity : _s.ReservationEntries,
         divergentEntries,
         replica.Position.Value >= _s.PayloadMarkLsn);
 
@@ -48,6 +48,19 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return verdict.Cause;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void CheckWriteLimit(string question, double limitPerS)
+    {
+        if (TProtocol.PacesWrites ? !(limitPerS >= 0) : limitPerS != 0)
+        {
+            ThrowBadLimit(question, limitPerS);
+        }
+    }
+
+    private static void ThrowBadLimit(string question, double limitPerS) =>
+        throw new ModelViolationException(FormattableString.Invariant($"{question} limits writes to {limitPerS} per second, ")
+            + (TProtocol.PacesWrites ? "but a limit must be positive, or 0 for none" : $"but {nameof(IProtocol.PacesWrites)} is false"));
+
     private static void ThrowUndefined(string question, string type, int value) =>
         throw new ModelViolationException(FormattableString.Invariant($"{question} answers with {value}, which {type} does not define"));
 
@@ -61,10 +74,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private ConvergenceVerdict Judge(int node, in Replica replica, double position)
     {
         var verdict = TProtocol.CatchupConvergencePolicy(ViewReplay(in replica, position));
+        CheckWriteLimit(nameof(IProtocol.CatchupConvergencePolicy), verdict.WriteLimitPerS);
         if (verdict.Step == ReplayStep.FinalBarrier && _s.HeadEntries - position > BarrierEntriesOf(in replica))
         {
             // The live stream carries one barrier at most. The rest has to be replayed first.
-            verdict = new(ReplayStep.ChaseHead);
+            verdict = verdict with { Step = ReplayStep.ChaseHead, Cause = Cause.Recovered };
         }
 
         if (TObserver.IsWatching)
@@ -88,7 +102,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         NextRoundEntries = Math.Floor(_s.HeadEntries) - position,
         ReplayedEntries = position - replica.SessionStart,
         ElapsedS = _s.NowS - replica.SessionSinceS,
-        AdmittedRatePerS = HeadRatePerS,
+        AdmittedRatePerS = UnpacedPerS,
+        OfferedRatePerS = _s.OfferedPerS,
+        UsualRatePerS = _s.Parameters.WriteRatePerS,
+        CanFollowWrites = !TScope.AllRules || replica.AppliesPerS >= _s.OfferedPerS,
+        CanCopyNow = CanCopyNow,
         ReplayRatePerS = ReplayPerS(in replica),
         MissedEntries = _s.HeadEntries - replica.MissesFromLsn,
     };

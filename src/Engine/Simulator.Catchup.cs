@@ -53,7 +53,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (TProtocol.Retention != RetentionRule.CheckpointOnly)
         {
             Pin(node, ref replica);
-            replica.PinExpiresS = Reserves ? _s.NowS + _s.Parameters.ReservationTtlS : double.PositiveInfinity;
+            replica.PinExpiresS = Reserves ? _s.NowS + ReplayTtlS : double.PositiveInfinity;
             if (TProtocol.JudgesByGain)
             {
                 LimitStalls(ref replica);
@@ -77,9 +77,17 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         replica.FruitlessRounds = 0;
     }
 
+    // Inlined, so that the verdict stays in registers.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void TakeStep(int node, ref Replica replica, ConvergenceVerdict verdict)
     {
-        switch (verdict.Step)
+        Pace(node, ref replica, verdict.WriteLimitPerS);
+        TakeStep(node, ref replica, verdict.Step, verdict.Cause);
+    }
+
+    private void TakeStep(int node, ref Replica replica, ReplayStep step, Cause cause)
+    {
+        switch (step)
         {
             case ReplayStep.ChaseHead:
                 // After a round no rate changes, so nothing else would replace the event that ended the round.
@@ -94,7 +102,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 BeginFinalBarrier(node, ref replica);
                 break;
             default:
-                Abort(node, ref replica, AbortCauseOf(verdict));
+                Abort(node, ref replica, AbortCauseOf(new(step, cause)));
                 break;
         }
     }
@@ -106,10 +114,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static void EndWait(ref Replica replica) => replica.Stage = SessionStage.None;
 
     /// <summary>Ends the present stage; a replay or a copy stops where it is.</summary>
-    private void EndStage(ref Replica replica)
+    private void EndStage(int node, ref Replica replica)
     {
         var stage = replica.Stage;
         replica.Stage = SessionStage.None;
+        Pace(node, ref replica, 0);
         if (stage is SessionStage.Chase or SessionStage.Round)
         {
             AddUpPins();
@@ -206,6 +215,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 return;
             }
 
+            Pace(node, ref replica, verdict.WriteLimitPerS);
             position = SetTarget(ref replica, position, head);
             endS = EndOfRoundS(in replica, position);
         }
@@ -233,7 +243,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private void BeginFinalBarrier(int node, ref Replica replica)
     {
-        EndStage(ref replica);
+        EndStage(node, ref replica);
         ForgetSpike(ref replica);
         replica.Stage = SessionStage.FinalBarrier;
         replica.PinExpiresS = TProtocol.JudgesByGain ? double.PositiveInfinity : replica.PinExpiresS;
@@ -294,7 +304,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
-        EndStage(ref replica);
+        EndStage(node, ref replica);
         AddUpPins();
         replica.Position = Motion.Still(Math.Floor(replica.Position.Value), _s.NowS);
         CloseHollow(ref replica);
@@ -307,6 +317,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (Reserves)
         {
             Unpin(node, ref replica);
+            HoldFor(node, ref replica);
         }
         else if (replica.Pinned)
         {
@@ -326,7 +337,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
-        EndStage(ref replica);
+        EndStage(node, ref replica);
         CloseHollow(ref replica);
         FollowPrimary(node, Math.Floor(replica.Position.Value));
         RequireRebuild(node, ref replica, cause);

@@ -139,6 +139,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Admit()
     {
+        if (TProtocol.PacesWrites)
+        {
+            NoteUnpacedRate();
+        }
+
         var rate = Blocked ? 0
             : DeviceIsFull ? Branchless.Min(WelcomePerS, _s.Replicas[_s.FullHolder].Position.RatePerS)
             : WelcomePerS;
@@ -157,7 +162,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (TProtocol.JudgesByGain && IsReplaying(in replica))
+            if (TimesStalls && IsReplaying(in replica))
             {
                 TimeStalls(ref replica);
             }

@@ -15,6 +15,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             || TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.AddressRefresh;
     }
 
+    /// <summary>Whether a probe can find a restarted process that has not registered. A compile-time constant for each version.</summary>
+    private static bool ProbesOldAddress
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.RegistrationOrProbe;
+    }
+
     /// <summary>The control plane knows every address, so its orders carry one. An orchestrator has to be told.</summary>
     private static bool OrderCarriesAddress => TProtocol.OrdersRebuilds == RebuildOrders.ControlPlaneCycle;
 
@@ -99,10 +106,10 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         // With ||, the compiler would add two branches.
         var waitsForOrder = (replica.State == ReplicaState.NeedsRebuild) | (replica.State == ReplicaState.Degraded);
-        if (!replica.Known && replica.State != ReplicaState.Failed
+        if (!IsAtKnownAddress(in replica) && replica.State != ReplicaState.Failed
             && !(waitsForOrder && OrderCarriesAddress && replica.Route == RejoinRoute.AddressRefresh))
         {
-            kind = replica.Route == RejoinRoute.Registration ? EventKind.Registration : EventKind.AddressRefresh;
+            kind = replica.Route == RejoinRoute.AddressRefresh ? EventKind.AddressRefresh : EventKind.Registration;
             return RejoinS(in replica);
         }
 
@@ -128,9 +135,17 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return double.PositiveInfinity;
     }
 
+    /// <summary>Whether a probe would find the process: it is known, or it has kept its address and cannot register.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly bool IsAtKnownAddress(in Replica replica) =>
+        replica.Known || (ProbesOldAddress && replica.Route == RejoinRoute.RegistrationOrProbe && _s.ControlPlaneDown);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly ContactView ViewContact(in Replica replica) => new(Answers: replica.Reachable && IsAtKnownAddress(in replica));
+
     private double RejoinS(in Replica replica)
     {
-        if (replica.Route == RejoinRoute.Registration)
+        if (replica.Route != RejoinRoute.AddressRefresh)
         {
             return _s.ControlPlaneDown
                 ? double.PositiveInfinity
@@ -205,6 +220,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Probe(int node, ref Replica replica)
     {
+        if (ProbesOldAddress)
+        {
+            replica.Known = true;
+        }
+
         // Only a replica that answers is probed. With this constant, the compiler knows the decision.
         var view = new ContactView(Answers: true);
         if ((TObserver.IsWatching ? TreatmentOf(node, view) : TProtocol.CanAttemptCatchup(in view)) == LaggingTreatment.Exclude)

@@ -251,7 +251,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         replica.BrokenAtS = double.NegativeInfinity;
         switch (replica.State)
         {
-            case ReplicaState.InSync when TProtocol.ObeysWhoeverWrites && ViewContact(in replica).Answers && !replica.Blank
+            case ReplicaState.InSync when TProtocol.ObeysWhoeverWrites && replica.Reachable && replica.Known && !replica.Blank
                 && replica.Position.Value >= _s.HeadEntries:
                 // Nobody checks the replica's entries beyond the new head.
                 replica.Epoch = _s.Epoch;

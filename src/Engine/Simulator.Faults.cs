@@ -141,8 +141,10 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             (replica.Known || replica.RestartUnnoticed) && _s.NowS - replica.ProcessDownSinceS < _s.Parameters.RestartNoticeS;
         if (route != RejoinRoute.AlreadyKnown)
         {
+            // No probe finds a process that has moved since it was last known.
+            var hasMoved = newAddress || (!replica.Known && replica.Route != RejoinRoute.RegistrationOrProbe);
+            replica.Route = route == RejoinRoute.RegistrationOrProbe && hasMoved ? RejoinRoute.Registration : route;
             replica.Known = false;
-            replica.Route = route;
         }
 
         BecomePresent(node, ref replica);
@@ -253,7 +255,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 _s.VolumeDirty = true;
                 break;
             case SessionStage.Handshake:
-                EndStage(ref replica);
+                EndStage(node, ref replica);
                 break;
             case SessionStage.None:
                 break;
@@ -294,18 +296,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         HoldFor(node, ref replica);
     }
 
-    /// <summary>
-    /// Under <see cref="RetentionRule.Holds"/>, pins WAL from the last contact on, unless what was in flight exceeds the device.
-    /// </summary>
-    private void HoldFor(int node, ref Replica replica)
-    {
-        if (PinsWal && _s.HeadEntries - replica.Position.Value <= _s.CapacityEntries)
-        {
-            Pin(node, ref replica);
-            replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;
-        }
-    }
-
     /// <summary>Schedules the timeout for the first message sent at or after a time.</summary>
     private void ExpectOverdue(ref Replica replica, double sentFromS)
     {
@@ -343,9 +333,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         return treatment;
     }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ContactView ViewContact(in Replica replica) => new(Answers: replica.Reachable && replica.Known);
 
     /// <summary>An acknowledgement is overdue, so the replica leaves sync.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]

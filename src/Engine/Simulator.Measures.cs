@@ -225,7 +225,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             CloseState(ref replica);
             if (replica.Stage != SessionStage.None)
             {
-                EndStage(ref replica);
+                EndStage(node, ref replica);
             }
 
             if (MayHaveStaleAddress && !double.IsNaN(replica.StaleSinceS))

@@ -48,6 +48,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private void ChangeBase(bool newer)
     {
         _s.BaseNewer = newer;
+        Touch(TProtocol.WatchesForCopy ? AllReplicas : 0);
         if (!newer)
         {
             AskAllAgain();
@@ -116,6 +117,10 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         else
         {
             HoldFor(node, ref replica);
+            if (ReservesFromBreak && IsFirstRecovery(node))
+            {
+                _s.Best.AllowCatchUp(replica.Pinned);
+            }
         }
 
         if (excluded)

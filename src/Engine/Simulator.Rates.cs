@@ -5,6 +5,18 @@ namespace WalSweep.Engine;
 // docs/model.md §8: how fast replicas replay, and what a protocol is asked when a rate changes.
 internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
+    private static bool TimesStalls
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.JudgesByGain && !ReservesFromBreak;
+    }
+
+    private readonly double ReplayTtlS
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => ReservesFromBreak ? double.PositiveInfinity : _s.Parameters.ReservationTtlS;
+    }
+
     /// <summary>The remainder that the live stream carries: none for a replica that cannot follow it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double BarrierEntriesOf(in Replica replica) => IsTooSlow(in replica) ? 0 : BarrierEntries(HeadRatePerS);
@@ -28,8 +40,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         if (TProtocol.JudgesByGain)
         {
-            replica.AskedHeadPerS = HeadRatePerS;
+            replica.AskedHeadPerS = UnpacedPerS;
             replica.AskedReplayPerS = replica.Position.RatePerS;
+            if (TProtocol.WatchesForCopy)
+            {
+                replica.AskedCanCopy = CanCopyNow;
+            }
         }
     }
 
@@ -46,7 +62,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             if (IsReplaying(in replica))
             {
                 replica.Position.ChangeRate(_s.NowS, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
-                if (TProtocol.JudgesByGain)
+                if (TimesStalls)
                 {
                     TimeStalls(ref replica);
                 }
@@ -79,10 +95,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static bool GoesFirst(in Replica one, in Replica other) =>
         one.AppliesPerS > other.AppliesPerS || (one.AppliesPerS == other.AppliesPerS && one.StateSinceS < other.StateSinceS);
 
-    /// <summary>Whether the protocol judges by gain and a rate has changed since hook 2 was last asked.</summary>
+    /// <summary>Whether the protocol judges by gain, and something that it watches has changed since hook 2 was last asked.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool MustAskAgain(in Replica replica) =>
-        TProtocol.JudgesByGain && (replica.AskedHeadPerS != HeadRatePerS || replica.AskedReplayPerS != replica.Position.RatePerS);
+        TProtocol.JudgesByGain && (replica.AskedHeadPerS != UnpacedPerS || replica.AskedReplayPerS != replica.Position.RatePerS
+            || (TProtocol.WatchesForCopy && replica.AskedCanCopy != CanCopyNow));
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void AskAgain(int node, ref Replica replica)
@@ -109,7 +126,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>Makes the reservation expire only after <c>reservation_ttl</c> without gain.</summary>
     private void LimitStalls(ref Replica replica)
     {
-        replica.StallsLeftS = _s.Parameters.ReservationTtlS;
+        replica.StallsLeftS = ReplayTtlS;
         replica.PinExpiresS = double.PositiveInfinity;
     }
 }

@@ -12,6 +12,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         get => TScope.AllRules && _s.Parameters.RebuildTail == RebuildTail.Streamed;
     }
 
+    private readonly bool CanCopyNow
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => !_s.ControlPlaneDown & !_s.BaseNewer & (!TProtocol.RecoversInTurn | (_s.Copying == 0));
+    }
+
     private void RequireRebuild(int node, ref Replica replica, Cause cause)
     {
         Unpin(node, ref replica);
@@ -39,10 +45,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         replica.CopyBytes = _s.Parameters.CopyBytesAfter(_s.HeadEntries - replica.MissesFromLsn);
-        var copyEntries = _s.OfferedPerS * (replica.CopyBytes / _s.Parameters.RebuildRateBytesPerS);
-        var tail = StreamsBesideCopy ? 0 : _s.SnapshotLagEntries + copyEntries;
-        var view = new RebuildView(tail, _s.RebuildReservationEntries, !_s.BaseNewer);
+        var view = RebuildView.Of(in _s.Parameters, _s.OfferedPerS, replica.CopyBytes, !_s.BaseNewer);
         var verdict = TProtocol.GrantsRebuild(in view);
+        CheckWriteLimit(nameof(IProtocol.GrantsRebuild), verdict.WriteLimitPerS);
         if (TObserver.IsWatching)
         {
             _observer.OnRebuild(in _s, node, in view, verdict);
@@ -63,6 +68,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         BeginCopy(node, ref replica);
+        Pace(node, ref replica, verdict.WriteLimitPerS);
     }
 
     /// <summary>An excluded replica comes back without a copy. If it has entries to replay or drop, it needs a handshake.</summary>
@@ -87,7 +93,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.Outcome.Rebuilds++;
         _s.FirstRebuilt |= IsFirstRecovery(node);
         BreakWithStalePrimaries(node, isOwnCrash: false);
-        if (PinsWal && replica.State == ReplicaState.Degraded)
+        if ((PinsWal || ReservesFromBreak) && replica.State == ReplicaState.Degraded)
         {
             // The old pin is for the position that the copy replaces.
             Unpin(node, ref replica);
@@ -159,7 +165,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
-        EndStage(ref replica);
+        EndStage(node, ref replica);
         Enter(node, ref replica, ReplicaState.CatchUpAfterRebuild, Cause.CopyComplete);
         TakeBase(node, ref replica);
         BeginSession(ref replica);
@@ -189,6 +195,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
+        if (!TProtocol.GivesUpReplicas)
+        {
+            LoseRebuild(node, ref replica, cause, _s.NowS + _s.Parameters.RebuildBackoffS);
+            return;
+        }
+
         Note(node, cause);
         EndRebuild(node, ref replica);
         Enter(node, ref replica, ReplicaState.Failed, Cause.RebuildAttempts);
@@ -205,7 +217,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>A rebuild that did not succeed leaves nothing valid; the node still claims its base.</summary>
     private void EndRebuild(int node, ref Replica replica)
     {
-        EndStage(ref replica);
+        EndStage(node, ref replica);
         Unpin(node, ref replica);
         replica.Position = Motion.Still(replica.SessionStart, _s.NowS);
         InvalidateDisk(node, ref replica);

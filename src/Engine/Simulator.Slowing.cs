@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §7: writes are slowed down before the WAL device is full.
+// docs/model.md §3 and §7: writes are slowed down before the WAL device is full, or paced so that a replica can recover.
 internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>
@@ -21,7 +21,65 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double WelcomePerS
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => PacingNodes != 0 ? Branchless.Min(SlowedPerS, PacedPerS()) : SlowedPerS;
+    }
+
+    private double SlowedPerS
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => TScope.AllRules && _s.Slowed ? Branchless.Min(_s.OfferedPerS, _s.Parameters.WalSlowRatePerS) : _s.OfferedPerS;
+    }
+
+    private readonly int PacingNodes
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.PacesWrites ? _s.PacingNodes : 0;
+    }
+
+    /// <summary>
+    /// The head's rate as hook 2 sees it. If it saw the effect of its own limit, it could set and lift the limit for ever.
+    /// </summary>
+    private double UnpacedPerS
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.PacesWrites ? _s.UnpacedPerS : HeadRatePerS;
+    }
+
+    /// <summary>
+    /// The lowest limit on writes, but at least the share that they are promised. A replica that waits its turn sets none.
+    /// </summary>
+    private double PacedPerS()
+    {
+        var limitPerS = double.PositiveInfinity;
+        for (var pacing = _s.PacingNodes; pacing != 0; pacing = RestOf(pacing))
+        {
+            ref var replica = ref ReplicaAt(FirstOf(pacing));
+            if (replica.Stage == SessionStage.Copy || replica.Position.RatePerS > 0)
+            {
+                limitPerS = Branchless.Min(limitPerS, replica.WriteLimitPerS);
+            }
+        }
+
+        return Branchless.Max(limitPerS, _s.Parameters.MinWriteShare * _s.OfferedPerS);
+    }
+
+    /// <summary>Sets or lifts a replica's limit on writes. The head follows after the event.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Pace(int node, ref Replica replica, double limitPerS)
+    {
+        if (TProtocol.PacesWrites)
+        {
+            replica.WriteLimitPerS = limitPerS;
+            _s.PacingNodes = limitPerS > 0 ? _s.PacingNodes | Only(node) : _s.PacingNodes & ~Only(node);
+        }
+    }
+
+    /// <summary>Hook 2 is asked again when this rate changes, even if a limit keeps the head's rate as it is.</summary>
+    private void NoteUnpacedRate()
+    {
+        var ratePerS = Blocked ? 0 : SlowedPerS;
+        Touch(ratePerS != _s.UnpacedPerS ? AllReplicas : 0);
+        _s.UnpacedPerS = ratePerS;
     }
 
     /// <summary>When a pin passes the mark or, while writes are slowed, when all are back below it.</summary>

@@ -5,7 +5,13 @@ namespace WalSweep.Engine;
 // docs/model.md §6 and §7: what WAL is kept, and what happens when it does not fit.
 internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
-    private static bool Reserves => TProtocol.Retention == RetentionRule.WindowAndReservations;
+    private static bool Reserves
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TProtocol.Retention >= RetentionRule.WindowAndReservations;
+    }
+
+    private static bool ReservesFromBreak => TProtocol.Retention == RetentionRule.ReservationsFromBreak;
 
     private static bool PinsWal => TProtocol.Retention == RetentionRule.Holds;
 
@@ -50,10 +56,51 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    /// <summary>Keeps WAL for a replica that has lost contact, if the version does that and what it lacks fits the device.</summary>
+    private void HoldFor(int node, ref Replica replica)
+    {
+        if (PinsWal && _s.HeadEntries - replica.Position.Value <= _s.CapacityEntries)
+        {
+            Pin(node, ref replica);
+            replica.PinExpiresS = _s.NowS + _s.Parameters.RetentionTimeS;
+        }
+        else if (ReservesFromBreak)
+        {
+            ReserveWhileAway(node, ref replica);
+        }
+    }
+
+    private void ReserveWhileAway(int node, ref Replica replica)
+    {
+        var view = new AbsenceView(in _s.Parameters)
+        {
+            ReplayRatePerS = AppliedPerS(in replica, _s.Parameters.CatchupRatePerS),
+            UsualRatePerS = _s.Parameters.WriteRatePerS,
+        };
+        var wantedEntries = TProtocol.ReserveWhileAway(in view);
+        if (double.IsNaN(wantedEntries))
+        {
+            throw new ModelViolationException($"{nameof(IProtocol.ReserveWhileAway)} answers with NaN");
+        }
+
+        if (TObserver.IsWatching)
+        {
+            _observer.OnAbsence(in _s, node, in view, wantedEntries);
+        }
+
+        // A reservation within the window would keep nothing more.
+        replica.AwayLimitEntries = Branchless.Min(wantedEntries, _s.CapacityEntries);
+        if (replica.AwayLimitEntries > Branchless.Max(_s.AlwaysKept, _s.HeadEntries - replica.Position.Value))
+        {
+            Pin(node, ref replica);
+        }
+    }
+
+    /// <summary>Takes a pin away because it has grown too large. A session cannot go on without its reservation.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void ReachPinLimit(int node, ref Replica replica)
     {
-        if (Reserves)
+        if (Reserves && (!ReservesFromBreak || replica.HasSession))
         {
             Abort(node, ref replica, Cause.ReservationRevoked);
         }
@@ -102,6 +149,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double PinLimitEntries(in Replica replica)
     {
+        if (ReservesFromBreak && !replica.IsRebuild)
+        {
+            return replica.HasSession ? double.PositiveInfinity : replica.AwayLimitEntries;
+        }
+
         if (Reserves)
         {
             return replica.IsRebuild ? _s.RebuildReservationEntries : _s.AlwaysKept + _s.ReservationEntries;
@@ -192,7 +244,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         ref var replica = ref _s.Replicas[lowest];
         if (Reserves)
         {
-            Abort(lowest, ref replica, Cause.ReservationRevoked);
+            Touch(Only(lowest));
+            ReachPinLimit(lowest, ref replica);
             return;
         }
 

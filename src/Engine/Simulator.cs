@@ -100,14 +100,19 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             _s.HighestRebuildBytesPerS = HighestRate(FaultKind.RebuildRate, _s.Parameters.RebuildRateBytesPerS, timeline);
         }
 
-        _s.AlwaysKept = TProtocol.Retention == RetentionRule.WindowAndReservations
+        _s.AlwaysKept = Reserves
             ? Branchless.Min(_s.KeepEntries, _s.CapacityEntries)
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
         _s.TailFloor = -_s.AlwaysKept;
         _s.PeakEntries = _s.AlwaysKept;
         _s.PinnedEntryS = 0;
         _s.PinnedUntilS = 0;
-        _s.PinnedNodes = 0;
+        _s.PinnedNodes = _s.PacingNodes = 0;
+        if (TProtocol.PacesWrites)
+        {
+            _s.UnpacedPerS = _s.OfferedPerS;
+        }
+
         _s.Full = _s.Slowed = false;
         _s.VolumeAtS = _s.NextSyncS = SyncsAtTimes ? 0 : double.PositiveInfinity;
         _s.VolumeRank = EventOrder.VolumeRank(EventKind.Synced);
@@ -198,7 +203,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>
-    /// When anything but this node's events next needs the event loop. An observer or a full device needs it after every event.
+    /// When anything but this node's events next needs the event loop. An observer, a full device or pacing needs it after every event.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double OthersDueS(int node)
@@ -209,7 +214,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             atS = Branchless.Min(atS, DueOf(FirstOf(others)).AtS);
         }
 
-        return TObserver.IsWatching || DeviceIsFull ? _s.NowS : atS;
+        return TObserver.IsWatching || DeviceIsFull || TProtocol.PacesWrites ? _s.NowS : atS;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -322,7 +327,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             UpdateFull();
         }
 
-        if (Blocked || DeviceIsFull || IsThrottled)
+        if (Blocked || DeviceIsFull || IsThrottled || PacingNodes != 0)
         {
             Admit();
         }

@@ -90,6 +90,10 @@ public partial struct TrialState
     internal double NextSyncS;
     internal int VolumeRank;
 
+    // The replicas whose sessions have asked for a limit on writes: bit i is node i. And the head's rate without those limits.
+    internal int PacingNodes;
+    internal double UnpacedPerS;
+
     // How many replicas are in which condition.
     internal int InSync;
     internal int LiveInSync;
@@ -182,6 +186,9 @@ public partial struct TrialState
 
     /// <summary>Whether writes are throttled because the WAL device is full.</summary>
     public readonly bool IsFull => Full;
+
+    /// <summary>Whether the protocol admits fewer writes than it could, so that a replica can recover.</summary>
+    public readonly bool IsPaced => PacingNodes != 0 && !Full && HeadMotion.RatePerS < UnpacedPerS;
 
     /// <summary>The node that is primary.</summary>
     public readonly int PrimaryNode => Primary;

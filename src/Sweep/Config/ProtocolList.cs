@@ -24,6 +24,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
             ("checkpoint_only", RetentionRule.CheckpointOnly),
             ("holds", RetentionRule.Holds),
             ("window_and_reservations", RetentionRule.WindowAndReservations),
+            ("reservations_from_break", RetentionRule.ReservationsFromBreak),
         ];
 
     private IEnumerable<ProtocolVersion> Known => [.. ProtocolVersion.All, .. own];

@@ -52,6 +52,10 @@ public static class RecoveryParameters
         24, "max_catchup_time", UnitKind.Duration, 1e-3, Year, new((ref p) => ref p.MaxCatchupTimeS),
         "Longest catch-up that V2 allows. A replica that needs longer is rebuilt.", allowsNone: true);
 
+    internal static readonly ParameterDefinition MinWriteShare = _all.Add(
+        80, "min_write_share", UnitKind.Ratio, 0, 1, new((ref p) => ref p.MinWriteShare),
+        "The least share of the offered writes that V2.2 admits while it slows them down for a recovery. At 1 it never slows them.");
+
     public static readonly ParameterDefinition PromotionHold = _all.Add(
         25, "promotion_hold", UnitKind.Duration, 0, Hour, new((ref p) => ref p.PromotionHoldS),
         "How long V2 watches a recovered replica before the replica counts as in step.");
