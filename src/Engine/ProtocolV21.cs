@@ -29,12 +29,13 @@ public readonly struct ProtocolV21 : IProtocol
         }
 
         // While writes outrun the replay, they would outrun it after a copy too. So the burst is waited out.
-        if (view.Limits.RebuildTail != RebuildTail.Streamed && view.AdmittedRatePerS >= view.ReplayRatePerS)
+        ref readonly var limits = ref view.Limits;
+        if (limits.RebuildTail != RebuildTail.Streamed && view.AdmittedRatePerS >= view.ReplayRatePerS)
         {
             return new(ReplayStep.ChaseHead);
         }
 
-        return view.RemainderEntries > BreakEvenEntries(view.ReplayRatePerS, view.AdmittedRatePerS, view.CopyBytes, in view.Limits)
+        return view.RemainderEntries > BreakEvenEntries(view.ReplayRatePerS, view.AdmittedRatePerS, view.CopyBytes, in limits)
             ? new(ReplayStep.Abort, Cause.CopyingFaster)
             : new(ReplayStep.ChaseHead);
     }

@@ -24,11 +24,13 @@ public readonly struct ProtocolV22 : IVariantOfV2
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view)
     {
-        // A replica that cannot follow the writes would drop out again, so pacing for it is wasted.
+        ref readonly var limits = ref view.Limits;
         var replayPerS = view.ReplayRatePerS;
+
+        // A replica that cannot follow the writes would drop out again, so pacing for it is wasted.
         var paces = Outruns(view.AdmittedRatePerS, replayPerS) && view.CanFollowWrites
             && (Outruns(view.UsualRatePerS, replayPerS) || view.RemainderEntries < _nearlyDoneS * replayPerS);
-        var limitPerS = paces ? WriteLimitPerS(view.OfferedRatePerS, replayPerS, in view.Limits) : 0;
+        var limitPerS = paces ? WriteLimitPerS(view.OfferedRatePerS, replayPerS, in limits) : 0;
 
         // Writes that are held back count as if they were replayed.
         var heldBackPerS = HeldBackPerS(view.AdmittedRatePerS, limitPerS);

@@ -89,7 +89,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         SeekFault(0, timeline);
         _s.ControlPlaneDown = false;
         _s.ControlPlaneSinceS = double.NegativeInfinity;
-        _s.ClientsPerS = _s.OfferedPerS = _s.Parameters.WriteRatePerS;
+        _s.ClientsPerS = _s.OfferedPerS = _s.UnpacedPerS = _s.Parameters.WriteRatePerS;
         _s.Blocked = false;
         _s.Committing = true;
         _s.CommittedLsn = double.NegativeInfinity;
@@ -108,11 +108,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.PinnedEntryS = 0;
         _s.PinnedUntilS = 0;
         _s.PinnedNodes = _s.PacingNodes = 0;
-        if (TProtocol.PacesWrites)
-        {
-            _s.UnpacedPerS = _s.OfferedPerS;
-        }
-
         _s.Full = _s.Slowed = false;
         _s.VolumeAtS = _s.NextSyncS = SyncsAtTimes ? 0 : double.PositiveInfinity;
         _s.VolumeRank = EventOrder.VolumeRank(EventKind.Synced);

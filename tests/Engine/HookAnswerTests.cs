@@ -47,6 +47,16 @@ public class HookAnswerTests
         Assert.Equal(9, outcome.RebuildTimeS, tolerance: 1e-6);
     }
 
+    /// <summary>The limit of 100/s is below min_write_share, so 500/s are admitted, and the replay gains 1,500/s.</summary>
+    [Fact]
+    public void A_limit_on_writes_holds_through_rounds_but_leaves_the_least_share()
+    {
+        var outcome = Run<PacedRounds>(_volume with { MinWriteShare = 0.5 }, _outage);
+        var replayS = 99_500 / 1_500.0;
+        Assert.Equal(replayS, outcome.CatchupTimeS, tolerance: 0.1);
+        Assert.Equal(replayS / 2, outcome.BlockedS, tolerance: 0.1);
+    }
+
     [Fact]
     public void An_excluded_replica_replays_its_gap()
     {
@@ -123,6 +133,9 @@ public class HookAnswerTests
         AssertViolation<UndefinedAbort>("CatchupConvergencePolicy refuses to catch up because of 99,", _outage);
         AssertViolation<UndefinedRefusal>("GrantsRebuild answers with 35,", [new(0, FaultKind.StartsNeedingRebuild, Node: 1)]);
         AssertViolation<UndefinedRefusal>("PromotionPolicy chose report 2,", [new(1, FaultKind.Crash)]);
+        AssertViolation<LimitsWithoutPacing>("CatchupConvergencePolicy limits writes to 500 per second, but PacesWrites is false", _outage);
+        AssertViolation<NegativeLimit>("GrantsRebuild limits writes to -1 per", [new(0, FaultKind.StartsNeedingRebuild, Node: 1)]);
+        AssertViolation<NegativeLimit>("ReserveWhileAway answers with NaN", _outage);
         AssertFails<ArgumentException>("CanAttemptCatchup must", () => Create<UndefinedTreatment>());
         AssertFails<ArgumentException>("RestartRejoinPolicy must", () => Create<UndefinedRoute>());
         Assert.Equal(Causes.Last, Enum.GetValues<Cause>().Max());
@@ -144,6 +157,30 @@ public class HookAnswerTests
     {
         public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) =>
             new(view.Rounds == 0 ? ReplayStep.Round : ReplayStep.ChaseHead);
+    }
+
+    private readonly struct PacedRounds : IVariantOfV2
+    {
+        public static bool PacesWrites => true;
+
+        public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) =>
+            ProtocolV2.CatchupConvergencePolicy(in view) with { WriteLimitPerS = 100 };
+    }
+
+    private readonly struct LimitsWithoutPacing : IVariantOfV2
+    {
+        public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => new(ReplayStep.ChaseHead) { WriteLimitPerS = 500 };
+    }
+
+    private readonly struct NegativeLimit : IVariantOfV2
+    {
+        public static bool PacesWrites => true;
+
+        public static RetentionRule Retention => RetentionRule.ReservationsFromBreak;
+
+        public static RebuildVerdict GrantsRebuild(in RebuildView view) => new(true, Cause.RebuildOrdered) { WriteLimitPerS = -1 };
+
+        public static double ReserveWhileAway(in AbsenceView view) => double.NaN;
     }
 
     private readonly struct AlwaysFinal : IVariantOfV2
@@ -222,6 +259,6 @@ public class HookAnswerTests
 
     private readonly struct UndefinedRoute : IVariantOfV2
     {
-        public static RejoinRoute RestartRejoinPolicy(in RestartView view) => view.NewAddress ? RejoinRoute.Registration : (RejoinRoute)3;
+        public static RejoinRoute RestartRejoinPolicy(in RestartView view) => view.NewAddress ? RejoinRoute.Registration : (RejoinRoute)9;
     }
 }

@@ -1,8 +1,8 @@
 namespace WalSweep.Tests.Engine;
 
 /// <summary>
-/// A protocol whose constants and answers come from a seed. Each hook is a pure function of its view: it gives V2's answer,
-/// or any other legal one.
+/// A protocol whose constants and answers come from a seed. Each hook is a pure function of its view: it gives V2's answer (V2.2's
+/// if it paces writes), or any other legal one.
 /// </summary>
 internal readonly struct RandomProtocol : IProtocol
 {
@@ -23,7 +23,13 @@ internal readonly struct RandomProtocol : IProtocol
 
     public static bool RecoversInTurn => Pick(2, question: 4) == 0;
 
-    public static RetentionRule Retention => (RetentionRule)Pick(3, question: 5);
+    public static RetentionRule Retention => (RetentionRule)Pick(4, question: 5);
+
+    public static bool WatchesForCopy => Pick(2, question: 25) == 0;
+
+    public static bool PacesWrites => Pick(2, question: 26) == 0;
+
+    public static bool GivesUpReplicas => Pick(2, question: 27) == 0;
 
     public static RebuildOrders OrdersRebuilds => (RebuildOrders)Pick(2, question: 6);
 
@@ -44,11 +50,12 @@ internal readonly struct RandomProtocol : IProtocol
         var facts = view.RemainderEntries + view.ElapsedS + view.Rounds;
         if (!Strays(question: 13, facts))
         {
-            return ProtocolV2.CatchupConvergencePolicy(in view);
+            return PacesWrites ? ProtocolV22.CatchupConvergencePolicy(in view) : ProtocolV2.CatchupConvergencePolicy(in view);
         }
 
         var step = (ReplayStep)Pick(4, question: 14, facts);
-        return step == ReplayStep.Abort ? new(step, _reasons[Pick(_reasons.Length, question: 15, facts)]) : new(step);
+        var cause = step == ReplayStep.Abort ? _reasons[Pick(_reasons.Length, question: 15, facts)] : Cause.Recovered;
+        return new(step, cause) { WriteLimitPerS = WriteLimit(view.ReplayRatePerS, facts) };
     }
 
     public static GapVerdict RecoverabilityPolicy(in GapView view) => Strays(question: 16, view.BeyondWindowEntries)
@@ -57,9 +64,20 @@ internal readonly struct RandomProtocol : IProtocol
 
     public static RebuildVerdict GrantsRebuild(in RebuildView view) => Strays(question: 19, view.TailEntries)
         ? new(Pick(4, question: 20, view.TailEntries) != 0, _causes[Pick(_causes.Length, question: 21, view.TailEntries)])
-        : ProtocolV2.GrantsRebuild(in view);
+        {
+            WriteLimitPerS = WriteLimit(view.OfferedRatePerS, view.TailEntries),
+        }
+        : PacesWrites ? ProtocolV22.GrantsRebuild(in view) : ProtocolV2.GrantsRebuild(in view);
 
-    public static RejoinRoute RestartRejoinPolicy(in RestartView view) => (RejoinRoute)Pick(3, question: 22, view.NewAddress ? 1 : 2);
+    public static double ReserveWhileAway(in AbsenceView view) => Pick(4, question: 28, view.ReplayRatePerS) switch
+    {
+        0 => -1,
+        1 => view.UsualRatePerS * Pick(100, question: 29, view.ReplayRatePerS),
+        2 => double.PositiveInfinity,
+        _ => ProtocolV22.ReserveWhileAway(in view),
+    };
+
+    public static RejoinRoute RestartRejoinPolicy(in RestartView view) => (RejoinRoute)Pick(4, question: 22, view.NewAddress ? 1 : 2);
 
     public static int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view)
     {
@@ -74,6 +92,9 @@ internal readonly struct RandomProtocol : IProtocol
         string.Join(", ", typeof(RandomProtocol).GetProperties().Select(one => $"{one.Name} {one.GetValue(null)}"))
         + $", silent: {CanAttemptCatchup(new(Answers: false))}, answers: {CanAttemptCatchup(new(Answers: true))}"
         + $", same address: {RestartRejoinPolicy(new(NewAddress: false))}, new address: {RestartRejoinPolicy(new(NewAddress: true))}";
+
+    /// <summary>No limit, or a quarter to five quarters of a rate.</summary>
+    private static double WriteLimit(double ratePerS, double facts) => PacesWrites ? ratePerS * Pick(6, question: 30, facts) / 4 : 0;
 
     /// <summary>Whether a hook leaves V2's answer. Depending on the seed, it does so never, sometimes or always.</summary>
     private static bool Strays(int question, double facts) => Pick(3, question + 100, facts) < Pick(4, question);

@@ -108,6 +108,7 @@ internal sealed class RandomScenarios(int seed)
             RebuildRateBytesPerS = LogUniform(10, 2048) * 1048576,
             RebuildAttempts = _random.Next(1, 11),
             RebuildBackoffS = LogUniform(1, 60),
+            MinWriteShare = _drawn % 5 / 4.0,
         };
     }
 

@@ -12,7 +12,8 @@ public class RandomSweepTests(ITestOutputHelper output)
     /// <summary>
     /// The versions to look at in a scenario, where looking at all of them in all scenarios would take long: the ablations in every fourth.
     /// </summary>
-    private static IReadOnlyList<ProtocolVersion> VersionsIn(int index) => index % 4 == 0 ? _versions : ProtocolVersion.Generations;
+    private static ProtocolVersion[] VersionsIn(int index) =>
+        index % 4 == 0 ? _versions : [.. ProtocolVersion.Generations, ProtocolVersion.V22];
 
     private static int Scenarios => LongTier.IsOn ? 3_000_000 : 40_000;
 
@@ -89,7 +90,9 @@ public class RandomSweepTests(ITestOutputHelper output)
             var scenario = next();
             var scaled = new TestScenario(
                 ScaleTime(scenario.Parameters, scale), scenario.Timeline.Select(fault => ScaleTime(fault, scale)).ToArray());
-            foreach (var version in VersionsIn(index))
+
+            // V2.2 has a time of its own that does not scale: the 3 s of work for which it paces a burst.
+            foreach (var version in VersionsIn(index).Where(version => version != ProtocolVersion.V22))
             {
                 var expected = ScaleTime(scenario.Run(version), scale);
                 var actual = scaled.Run(version);

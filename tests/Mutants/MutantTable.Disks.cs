@@ -9,7 +9,7 @@ internal static partial class MutantTable
         OfDisks("empty-disks-need-changed-blocks-only", "Simulator.Disks.cs", "replica.MissesFromLsn = double.NegativeInfinity;", ""),
         OfDisks("lost-disks-count-as-copies", "Simulator.Disks.cs", "? 0 : 1;", "? 1 : 1;"),
         OfDisks("blank-nodes-report", "Simulator.Failover.cs", "ReplicaState.Failed && !replica.Blank", "ReplicaState.Failed"),
-        OfDisks("blank-nodes-stay-in-step", "Simulator.Failover.cs", ".Answers && !replica.Blank", ".Answers"),
+        OfDisks("blank-nodes-stay-in-step", "Simulator.Failover.cs", ".Known && !replica.Blank", ".Known"),
         OfDisks("blank-nodes-stay-blank", "Simulator.States.cs", "replica.Blank = false;", ""),
         OfDisks("blank-nodes-missed-nothing", "Simulator.Rebuild.cs", " && !IsBlank(in replica)", ""),
         OfDisks("blank-nodes-blame-the-address", "Simulator.Catchup.cs", " && !IsBlank(in replica)", ""),

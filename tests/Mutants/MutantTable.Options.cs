@@ -6,14 +6,12 @@ internal static partial class MutantTable
 {
     private static Mutant[] Options() =>
     [
-        new("streamed-wal-is-reserved", "Simulator.Rebuild.cs", "StreamsBesideCopy ? 0 : _s.SnapshotLagEntries + copyEntries",
-            "_s.SnapshotLagEntries + copyEntries"),
+        new("streamed-wal-is-reserved", "RebuildView.cs", "isStreamed ? 0 : lagEntries", "lagEntries"),
         new("streamed-wal-is-pinned", "Simulator.Rebuild.cs", "if (!StreamsBesideCopy)", "if (true)"),
         new("streamed-wal-is-replayed", "Simulator.Rebuild.cs", "if (StreamsBesideCopy)", "if (false)"),
         new("streamed-payloads-are-lost", "Simulator.Payload.cs", "(replica.Stage == SessionStage.Copy && !StreamsBesideCopy)",
             "replica.Stage == SessionStage.Copy"),
-        new("v2_1-replays-streamed-wal-too", "ProtocolV21.cs", "(view.ReplayRatePerS - view.AdmittedRatePerS) * untilCopiedS",
-            "view.ReplayRatePerS * untilCopiedS"),
+        new("v2_1-replays-streamed-wal-too", "ProtocolV21.cs", "(replayPerS - writesPerS) * untilCopiedS", "replayPerS * untilCopiedS"),
         new("new-primaries-know-changed-blocks", "Simulator.Failover.cs", "ReplicaAt(node).MissesFromLsn = double.NegativeInfinity;", ""),
         new("crashes-change-no-blocks", "Simulator.Faults.cs",
             "replica.MissesFromLsn = Branchless.Min(replica.MissesFromLsn, position);", ""),

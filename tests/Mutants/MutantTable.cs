@@ -5,7 +5,7 @@ internal static partial class MutantTable
 {
     /// <summary>All of them, hooks first.</summary>
     public static IReadOnlyList<Mutant> All =>
-        [.. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates()];
+        [.. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22()];
 
     private static Mutant[] Hooks() =>
     [
@@ -66,7 +66,7 @@ internal static partial class MutantTable
             "report.PossiblyCommittedLsn"),
         new("v2-keeps-epochs", "ProtocolV2.cs", "StartsEpochOnRestart => true;", "StartsEpochOnRestart => false;"),
         new("v2-never-fences-itself", "ProtocolV2.cs", "=> FencingRule.AtLeaseExpiry;", "=> FencingRule.AtReplicas;"),
-        new("v2_1-copies-during-bursts", "ProtocolV21.cs", "if (view.AdmittedRatePerS >= view.ReplayRatePerS)", "if (false)"),
+        new("v2_1-copies-during-bursts", "ProtocolV21.cs", "view.AdmittedRatePerS >= view.ReplayRatePerS", "false"),
         new("v2_1-forgets-the-snapshot", "ProtocolV21.cs", "(limits.SnapshotLagBytes / limits.EntryBytes) + (", "("),
         new("v2_1-copies-without-an-order", "ProtocolV21.cs", "limits.PlanDelayS + (", "("),
         new("v1_5-sees-no-divergence", "ProtocolV15.cs", "view.DivergentEntries > 0 ?", "false ?"),

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Choices;
@@ -14,6 +15,7 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
     private readonly double[] _recoveryS = new double[scenarios];
     private int _copied;
     private int _notRecovered;
+    private int _neverBack;
     private double _blockedS;
     private double _backlogBytes;
     private double _replayTakesLongerS;
@@ -83,7 +85,7 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
         double[] recovered = [.. _recoveryS.Where(time => !double.IsNaN(time)).Order()];
         (MeanRecoveryS, RecoveryIntervalS) = MeanOf(recovered);
         LongRecoveryS = recovered.Length == 0 ? double.NaN : recovered[(int)Math.Ceiling(_longQuantile * recovered.Length) - 1];
-        LongOrNeverS = new AllRecoveries(recovered.Length, _notRecovered, scenarios).Quantile(990, rank => recovered[rank - 1]);
+        LongOrNeverS = new AllRecoveries(recovered.Length, _neverBack, scenarios).Quantile(990, rank => recovered[rank - 1]);
     }
 
     /// <summary>Compares with the baseline: the result for the first value of the first setting.</summary>
@@ -100,7 +102,10 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
     private void Add(in Outcome outcome, in ScenarioParameters parameters)
     {
         _copied += outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild ? 1 : 0;
-        _notRecovered += double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap ? 1 : 0;
+
+        // A replica that is back from its first outage may still be lost in a later one.
+        _notRecovered += Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit) == Fate.NotRecovered ? 1 : 0;
+        _neverBack += double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap ? 1 : 0;
         _blockedS += outcome.BlockedS;
         if (!double.IsNaN(outcome.BacklogEntries))
         {

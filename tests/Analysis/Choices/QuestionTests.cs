@@ -76,6 +76,30 @@ public sealed class QuestionTests
     }
 
     [Fact]
+    public void A_lower_write_share_recovers_more_replicas_and_blocks_more_writes()
+    {
+        var v22 = Ask("write_share").Results.Where(result => result.Version == ProtocolVersion.V22).ToArray();
+        var (unlimited, never) = (v22[0], v22[^1]);
+        Assert.Equal(0, unlimited.NotRecoveredShare);
+        Assert.InRange(never.NotRecoveredShare, 0.015, 0.05);
+        Assert.True(unlimited.BlockedS > never.BlockedS);
+    }
+
+    [Fact]
+    public void A_replica_that_is_lost_in_its_second_outage_counts_as_not_recovered()
+    {
+        var config = ConfigReader.Parse("""
+            { "name": "twice", "count": 200, "protocols": ["v2"],
+              "parameters": { "volume_bytes": { "choice": ["1GiB", "10TiB"] } },
+              "weather": { "outages": 2, "outage_gap": "1min", "outage": { "log_uniform": ["1s", "5min"] } } }
+            """u8, "twice.json", ".");
+        var large = ChoiceStudy.Run(config, "twice.json", threads: 1).Results[1];
+
+        // The retention lasts 16 s, which half of the outages exceed, and the copy is refused.
+        Assert.InRange(large.NotRecoveredShare, 0.65, 0.85);
+    }
+
+    [Fact]
     public void Only_V21_always_takes_the_faster_way()
     {
         var study = Ask("boundary");
@@ -93,6 +117,7 @@ public sealed class QuestionTests
     [InlineData("rebuild_deadline")]
     [InlineData("changed_blocks")]
     [InlineData("boundary")]
+    [InlineData("write_share")]
     [Heavy]
     public void The_pictures_of_the_page_are_what_is_drawn(string question)
     {
@@ -109,8 +134,9 @@ public sealed class QuestionTests
         {
             var path = Path.Combine(folder, "config.json");
             var text = Golden.Read($"configs/questions/{question}.json");
-            File.WriteAllText(path, text.Replace("\"seed\": 1,", "\"seed\": 7,", StringComparison.Ordinal).Replace(
-                "\"count\": 20000,", "\"count\": 1000,", StringComparison.Ordinal));
+            File.WriteAllText(path, text.Replace("\"seed\": 1,", "\"seed\": 7,", StringComparison.Ordinal)
+                .Replace("\"count\": 20000,", "\"count\": 1000,", StringComparison.Ordinal)
+                .Replace("\"count\": 60000,", "\"count\": 1000,", StringComparison.Ordinal));
             return ChoiceStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
         }
         finally

@@ -7,7 +7,7 @@ public class HookDecisionsTests
 {
     private const string Page = "tests/Engine/Hooks/hook-decisions.md";
 
-    private static readonly ProtocolVersion[] _full = [.. ProtocolVersion.Generations, ProtocolVersion.V21];
+    private static readonly ProtocolVersion[] _full = [.. ProtocolVersion.Generations, ProtocolVersion.V21, ProtocolVersion.V22];
 
     private static readonly VersionHooks[] _versions = [.. _full.Select(VersionHooks.Of)];
 
@@ -27,7 +27,7 @@ public class HookDecisionsTests
             # What the hooks decide
 
             The versions of the protocol differ in five decisions, called hooks (`src/Engine/IProtocol.cs`). The tables put
-            the same situations to the hooks of V1, V1.5, V2 and V2.1 and show their answers side by side.
+            the same situations to the hooks of V1 to V2.2, and show their answers side by side.
 
             Hook 5 chooses a new primary from what the remaining nodes report. Node 0 is the lost primary, and its epoch
             is 5. Unless a row says otherwise, a node is in sync and took part in epoch 5. It has all entries up to 100 on
@@ -46,6 +46,7 @@ public class HookDecisionsTests
         Replays(page);
         Gaps(page);
         Rebuilds(page);
+        Absences(page);
         Restarts(page);
         PromotionSituations.Write((title, heads, rows) => Table(page, title, heads, rows));
         Ablations(page);
@@ -113,11 +114,23 @@ public class HookDecisionsTests
             (Func<VersionHooks, string>)(version => version.Gap(new GapView(gap, kept, beyond, 1000, divergent, resolvable)))));
 
     private void Rebuilds(StringBuilder page) => Table(
-        page, "3. GrantsRebuild", ["entries to keep during the copy (a reservation covers 1000)", "the base has the LSN it claims"],
-        from tail in (double[])[999, 1000, 1001]
+        page, "3. GrantsRebuild", ["entries written during a copy of 1 s (a reservation covers 1000)", "the base has the LSN it claims"],
+        from tail in (double[])[999, 1000, 1001, 3999, 4000]
         from correct in (bool[])[true, false]
-        select (new[] { Number(tail), _noYes[correct ? 1 : 0] },
-            (Func<VersionHooks, string>)(version => version.Rebuild(new RebuildView(tail, 1000, correct)))));
+        let view = new RebuildView(tail, 1000, correct) { OfferedRatePerS = tail, LeastRatePerS = tail / 4, FittingRatePerS = 1000 }
+        select (new[] { Number(tail), _noYes[correct ? 1 : 0] }, (Func<VersionHooks, string>)(version => version.Rebuild(view))));
+
+    private void Absences(StringBuilder page) => Table(
+        page, "3. ReserveWhileAway", ["rebuild_tail", "usual writes/s (replay: 1000/s, copy: 51.2 s)", "wal_slow_bytes, in entries"],
+        from tail in (RebuildTail[])[RebuildTail.Held, RebuildTail.Streamed]
+        from usualPerS in (double[])[500, 1000]
+        from slow in (double[])[double.PositiveInfinity, 8000]
+        let limits = new ScenarioParameters { RebuildTail = tail, WalSlowBytes = slow * 4096 }
+        select (new[] { Spelling.Of(tail), Number(usualPerS), double.IsFinite(slow) ? Number(slow) : "none" },
+            (Func<VersionHooks, string>)(version => AskAbsence(version, limits, usualPerS))));
+
+    private static string AskAbsence(VersionHooks version, ScenarioParameters limits, double usualPerS) =>
+        version.Absence(new AbsenceView(in limits) { ReplayRatePerS = 1000, UsualRatePerS = usualPerS });
 
     private void Restarts(StringBuilder page) => Table(
         page, "4. RestartRejoinPolicy", ["restarted at a new address"],

@@ -28,6 +28,12 @@ internal sealed record ReplaySituation(string Name)
 
     private double WritesPerS { get; init; } = 500;
 
+    private double UsualPerS { get; init; } = 500;
+
+    private bool CanFollowWrites { get; init; } = true;
+
+    private bool CanCopyNow { get; init; } = true;
+
     public static IReadOnlyList<ReplaySituation> All { get; } =
     [
         new("starts with a backlog"),
@@ -52,6 +58,14 @@ internal sealed record ReplaySituation(string Name)
         new("the backlog is what could be replayed while the volume is copied") { Remainder = _replayedWhileCopied },
         new("the backlog is larger") { Remainder = _replayedWhileCopied + 1 },
         new("the backlog is larger; clients write as fast as the replay") { Remainder = _replayedWhileCopied + 1, WritesPerS = 1000 },
+        new("the backlog is larger; no copy can start") { Remainder = _replayedWhileCopied + 1, CanCopyNow = false },
+        new("clients always write at 90 % of the replay rate") { Remainder = 5000, WritesPerS = 900, UsualPerS = 900 },
+        new("clients always write faster than that") { Remainder = 5000, WritesPerS = 901, UsualPerS = 901 },
+        new("the same; the replica cannot follow them") { Remainder = 5000, WritesPerS = 901, UsualPerS = 901, CanFollowWrites = false },
+        new("a burst of twice the replay rate, with 3 s of work left") { Remainder = 3000, WritesPerS = 2000 },
+        new("a burst of twice the replay rate, with less work left") { Remainder = 2999, WritesPerS = 2000 },
+        new("a burst of three times the replay rate, with less work left") { Remainder = 2999, WritesPerS = 3000 },
+        new("a burst of four times the replay rate, with less work left") { Remainder = 2999, WritesPerS = 4000 },
     ];
 
     public string Ask(VersionHooks version, bool afterRebuild)
@@ -69,6 +83,10 @@ internal sealed record ReplaySituation(string Name)
             ReplayedEntries = Replayed,
             ElapsedS = ElapsedS,
             AdmittedRatePerS = WritesPerS,
+            OfferedRatePerS = WritesPerS,
+            UsualRatePerS = UsualPerS,
+            CanFollowWrites = CanFollowWrites,
+            CanCopyNow = CanCopyNow,
             ReplayRatePerS = 1000,
         };
         return version.Replay(in view);

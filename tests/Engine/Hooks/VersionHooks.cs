@@ -14,6 +14,8 @@ internal abstract class VersionHooks
 
     public abstract string Rebuild(RebuildView view);
 
+    public abstract string Absence(in AbsenceView view);
+
     public abstract string Restart(RestartView view);
 
     public abstract string Promotion(CandidateReport[] reports, PromotionView view);
@@ -29,7 +31,8 @@ internal abstract class VersionHooks
         public override string Replay(in ReplayView view)
         {
             var verdict = TProtocol.CatchupConvergencePolicy(in view);
-            return Spelling.Of(verdict.Step) + (verdict.Step == ReplayStep.Abort ? $": {Spelling.Of(verdict.Cause)}" : "");
+            return Spelling.Of(verdict.Step)
+                + (verdict.Step == ReplayStep.Abort ? $": {Spelling.Of(verdict.Cause)}" : Limit(verdict.WriteLimitPerS));
         }
 
         public override string Gap(GapView view)
@@ -41,8 +44,12 @@ internal abstract class VersionHooks
         public override string Rebuild(RebuildView view)
         {
             var verdict = TProtocol.GrantsRebuild(in view);
-            return verdict.Granted ? "granted" : $"refused: {Spelling.Of(verdict.Cause)}";
+            return verdict.Granted ? "granted" + Limit(verdict.WriteLimitPerS) : $"refused: {Spelling.Of(verdict.Cause)}";
         }
+
+        public override string Absence(in AbsenceView view) => TProtocol.Retention == RetentionRule.ReservationsFromBreak
+            ? FormattableString.Invariant($"{TProtocol.ReserveWhileAway(in view):0} entries")
+            : "not asked";
 
         public override string Restart(RestartView view) => Spelling.Of(TProtocol.RestartRejoinPolicy(in view));
 
@@ -58,13 +65,18 @@ internal abstract class VersionHooks
             ("2. a recovered replica proves itself before it counts", Answer(TProtocol.HoldsBeforePromotion)),
             ("2. a replay is judged by what it gains", Answer(TProtocol.JudgesByGain)),
             ("2. replicas recover one at a time", Answer(TProtocol.RecoversInTurn)),
+            ("2. a replay is judged again when a copy can start", Answer(TProtocol.WatchesForCopy)),
+            ("2 and 3. verdicts may limit writes", Answer(TProtocol.PacesWrites)),
             ("3. what keeps WAL for recovery", Spelling.Of(TProtocol.Retention)),
+            ("3. a replica is given up after its last rebuild attempt", Answer(TProtocol.GivesUpReplicas)),
             ("4. who orders rebuilds", Spelling.Of(TProtocol.OrdersRebuilds)),
             ("4. a primary that restarts in place starts a new epoch", Answer(TProtocol.StartsEpochOnRestart)),
             ("4. a replica that rejoins drops its divergent tail", Answer(TProtocol.TruncatesDivergentTail)),
             ("4. a replica in sync goes on with whoever writes", Answer(TProtocol.ObeysWhoeverWrites)),
             ("5. what stops a primary that has lost its lease", Spelling.Of(TProtocol.Fencing)),
         ];
+
+        private static string Limit(double perS) => perS > 0 ? FormattableString.Invariant($", at most {perS} writes/s") : "";
 
         private static string Answer(bool value) => value ? "yes" : "no";
     }

@@ -11,7 +11,8 @@ public partial class ViewSourceTests
         nameof(ScenarioParameters.MaxSessions), nameof(ScenarioParameters.MaxRounds), nameof(ScenarioParameters.NoProgressRounds),
         nameof(ScenarioParameters.MaxCatchupEntries), nameof(ScenarioParameters.MaxCatchupTimeS),
         nameof(ScenarioParameters.PlanDelayS), nameof(ScenarioParameters.RebuildTail), nameof(ScenarioParameters.RebuildRateBytesPerS),
-        nameof(ScenarioParameters.SnapshotLagBytes), nameof(ScenarioParameters.EntryBytes),
+        nameof(ScenarioParameters.SnapshotLagBytes), nameof(ScenarioParameters.EntryBytes), nameof(ScenarioParameters.VolumeBytes),
+        nameof(ScenarioParameters.WalSlowBytes), nameof(ScenarioParameters.MinWriteShare),
     ];
 
     [Fact]

@@ -21,11 +21,17 @@ internal static class ViewSources
         (typeof(ReplayView), nameof(ReplayView.NextRoundEntries), "the primary's head, and the position that the replica acknowledged"),
         (typeof(ReplayView), nameof(ReplayView.ReplayedEntries), "the primary's record of the session: what it sent"),
         (typeof(ReplayView), nameof(ReplayView.ElapsedS), "the primary's clock, since the session began"),
-        (typeof(ReplayView), nameof(ReplayView.AdmittedRatePerS), "the rate of the primary's own head"),
+        (typeof(ReplayView), nameof(ReplayView.AdmittedRatePerS), "the rate of the primary's own head, or what it would be without pacing"),
+        (typeof(ReplayView), nameof(ReplayView.OfferedRatePerS), "the rate at which requests reach the primary"),
+        (typeof(ReplayView), nameof(ReplayView.UsualRatePerS), "the primary's long-term average of that rate"),
+        (typeof(ReplayView), nameof(ReplayView.CanFollowWrites), "the rate at which the replica reports that it applies entries"),
+        (typeof(ReplayView), nameof(ReplayView.CanCopyNow),
+            "whether the control plane answers, the check of the base, and the primary's own sessions"),
+        (typeof(ReplayView), nameof(ReplayView.Rebuild), "as for `RebuildView`"),
         (typeof(ReplayView), nameof(ReplayView.ReplayRatePerS), "the share of the catch-up rate at which the primary sends"),
         (typeof(ReplayView), nameof(ReplayView.CopyBytes),
             "configuration; with changed_fraction the primary's record of what it did not send"),
-        (typeof(ReplayView), nameof(ReplayView.Limits), "configuration; of it only the budgets may be read"),
+        (typeof(ReplayView), nameof(ReplayView.Limits), "configuration; of it only the primary's settings may be read"),
 
         (typeof(GapView), nameof(GapView.GapEntries), "the primary's head, and the position in the answer to the handshake"),
         (typeof(GapView), nameof(GapView.HistoryKept),
@@ -42,6 +48,13 @@ internal static class ViewSources
         (typeof(RebuildView), nameof(RebuildView.ReservationEntries), "configuration"),
         (typeof(RebuildView), nameof(RebuildView.BaseIsVersionCorrect),
             "the LSN of the extents that the base is made of, beside the LSN that it claims"),
+        (typeof(RebuildView), nameof(RebuildView.OfferedRatePerS), "the rate at which requests reach the primary"),
+        (typeof(RebuildView), nameof(RebuildView.LeastRatePerS), "that rate, and configuration"),
+        (typeof(RebuildView), nameof(RebuildView.FittingRatePerS), "the sizes of the device and the volume, and the copy rate"),
+
+        (typeof(AbsenceView), nameof(AbsenceView.ReplayRatePerS), "the catch-up rate, and the rate that the replica last reported"),
+        (typeof(AbsenceView), nameof(AbsenceView.UsualRatePerS), "the primary's long-term average of the clients' writes"),
+        (typeof(AbsenceView), nameof(AbsenceView.Limits), "configuration; of it only the primary's settings may be read"),
 
         (typeof(RestartView), nameof(RestartView.NewAddress), "the address from which the process reports, beside the one that is known"),
 
