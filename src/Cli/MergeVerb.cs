@@ -92,8 +92,9 @@ internal sealed class MergeVerb : Verb
     {
         var counted = folders.Select(folder => (Folder: folder, Config: StoredSweep.ConfigOf(new ResultsLayout(folder))))
             .Where(found => found.Config.StoredTally is not null && found.Config.ModelVersion == Simulation.ModelVersion)
-            .ToLookup(found => found.Config.HasEarlierCounts, found => found.Folder);
-        if (counted[true].FirstOrDefault() is { } earlier && counted[false].FirstOrDefault() is { } later)
+            .GroupBy(found => SweepTally.VersionOf(found.Config), found => found.Folder)
+            .OrderBy(version => version.Key).Select(version => version.First()).ToList();
+        if (counted is [var earlier, .., var later])
         {
             throw OtherSweepException.OfOtherVersion(
                 earlier,

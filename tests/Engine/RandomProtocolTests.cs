@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Engine;
 
-/// <summary>Whatever legal answers a protocol gives, the simulator keeps its rules and no recovery beats the best possible one.</summary>
+/// <summary>Whatever legal answers a protocol gives, the simulator keeps its rules and no recovery beats its best_recovery_s.</summary>
 public class RandomProtocolTests(ITestOutputHelper output)
 {
     private const int _seed = 20261227;
@@ -80,12 +80,12 @@ public class RandomProtocolTests(ITestOutputHelper output)
             }
         }
 
-        output.WriteLine($"seed {_seed}, {Trials} trials, {compared} recoveries compared with the best possible");
+        output.WriteLine($"seed {_seed}, {Trials} trials, {compared} recoveries compared with best_recovery_s");
         Assert.True(compared > Trials / 20, $"only {compared} recoveries compared");
         Assert.Empty(OnlyOfOtherProtocols.Except(transitions));
     }
 
-    /// <returns>Whether it has a recovery to compare with the best possible one.</returns>
+    /// <returns>Whether it has a recovery to compare with its best_recovery_s.</returns>
     private static bool CheckTrial(TestScenario scenario, ref TrialState state, HashSet<(ReplicaState, ReplicaState)> transitions)
     {
         var observers = new ObserverPair<InvariantObserver, ReplayChecker>(default, new(transitions));
@@ -96,7 +96,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
         var unwatched = Simulation.Run(RandomProtocol.Version, scenario.Scenario, ref state);
         Assert.True(NaiveAgreementTests.AreEqual(in outcome, in unwatched), "the outcome is different without an observer");
         var isComparable = outcome.BlockedS == 0 && outcome.RecoveryS >= 0 && outcome.BestRecoveryS >= 0;
-        Assert.False(isComparable && outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9), "faster than the best possible");
+        Assert.False(isComparable && outcome.RecoveryS < outcome.BestRecoveryS * (1 - 1e-9), "faster than best_recovery_s");
         return isComparable;
     }
 

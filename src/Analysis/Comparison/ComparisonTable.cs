@@ -87,7 +87,7 @@ public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> C
         [RowColumns.Explicit] = "every step by a rule",
         [RowColumns.Reason] = "what decided the recovery",
         [RowColumns.NeedlessRebuild] = "catching up was faster",
-        [RowColumns.BestRecoveryS] = "fastest possible recovery",
+        [RowColumns.BestRecoveryS] = "fastest for its retention",
         [RowColumns.CatchupTimeS] = "time catching up",
         [RowColumns.RebuildTimeS] = "time rebuilding",
         [RowColumns.BlockedS] = "writes blocked",

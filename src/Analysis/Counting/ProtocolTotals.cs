@@ -60,7 +60,7 @@ public sealed class ProtocolTotals : CountGroup
     /// <summary>The same without the time spent in PromotionHold.</summary>
     public LogHistogram RecoveryWithoutHoldS => _numbers[1];
 
-    /// <summary>How much longer first recoveries took than the best possible ones, in seconds.</summary>
+    /// <summary>How much longer first recoveries took than <see cref="Outcome.BestRecoveryS"/>, in seconds.</summary>
     public LogHistogram RegretS => _numbers[2];
 
     /// <summary>How long writes were blocked, in seconds.</summary>

@@ -46,6 +46,7 @@ public sealed class SweepAccumulator : CountGroup
     [
         .. IsFromConstructor ? [Counters(new long[1])] : Added.AsEnumerable<ICounts>(),
         .. IsOfEarlierRelease ? [] : _totals.Select(totals => totals.WithoutTime),
+        .. Appended,
         .. ProtocolTotals.LaterPartsOf(_totals),
     ];
 
@@ -54,17 +55,21 @@ public sealed class SweepAccumulator : CountGroup
     /// <summary>Counts that Releases 1 and 2 lack. Empty for their folders, and after the public constructor.</summary>
     internal IAddedCounts[] Added { get; init; } = [];
 
-    /// <summary>Whether these are the counts of a folder that an earlier release began.</summary>
+    /// <summary>Counts added in version 11 or later. They are saved after all of version 10, so its receipts can still be added.</summary>
+    internal IAddedCounts[] Appended { get; init; } = [];
+
+    /// <summary>Whether these are the counts of a folder that Release 1 or 2 began.</summary>
     internal bool IsOfEarlierRelease { get; init; }
 
     /// <summary>Counts of a certain kind; null unless they cover all scenarios.</summary>
     internal TCounts? Find<TCounts>()
         where TCounts : class, IAddedCounts =>
-        Added.OfType<TCounts>().FirstOrDefault(counts => counts.Scenarios == _totals[0].TrialCount);
+        Added.Concat(Appended).OfType<TCounts>().FirstOrDefault(counts => counts.Scenarios == _totals[0].TrialCount);
 
     /// <summary>Whether anything needs the values of a varying parameter.</summary>
     internal bool Reads(int variedIndex) =>
-        _maps.Any(map => map.Map.X.Reads(variedIndex) || map.Map.Y.Reads(variedIndex)) || Added.Any(counts => counts.Reads(variedIndex));
+        _maps.Any(map => map.Map.X.Reads(variedIndex) || map.Map.Y.Reads(variedIndex))
+        || Added.Concat(Appended).Any(counts => counts.Reads(variedIndex));
 
     /// <summary>The totals of a protocol.</summary>
     public ProtocolTotals TotalsOf(int protocolIndex) => _totals[protocolIndex];
@@ -95,11 +100,16 @@ public sealed class SweepAccumulator : CountGroup
         {
             counts.Add(batch, _found);
         }
+
+        foreach (var counts in Appended)
+        {
+            counts.Add(batch, _found);
+        }
     }
 
     /// <summary>Whether another accumulator has exactly the same counts.</summary>
     public bool HasCountsOf(SweepAccumulator other) =>
-        (Added.Length, IsOfEarlierRelease) == (other.Added.Length, other.IsOfEarlierRelease)
+        (Added.Length, Appended.Length, IsOfEarlierRelease) == (other.Added.Length, other.Appended.Length, other.IsOfEarlierRelease)
         ? Save().AsSpan().SequenceEqual(other.Save())
         : SaveWithoutAdded().AsSpan().SequenceEqual(other.SaveWithoutAdded());
 
@@ -145,7 +155,7 @@ public sealed class SweepAccumulator : CountGroup
     }
 }
 
-/// <summary>Counts added in format version 10. Folders of earlier releases lack them.</summary>
+/// <summary>Counts added in format version 10 or later. Folders with earlier counts lack them.</summary>
 internal interface IAddedCounts : ICounts
 {
     /// <summary>How many scenarios were counted.</summary>

@@ -16,8 +16,8 @@ namespace WalSweep.Analysis.Counting;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 {
-    /// <summary>Increase when the saved counts change in content, order or meaning.</summary>
-    private const int _version = 10;
+    /// <summary>Increase when released counts change in content, order or meaning.</summary>
+    private const int _version = 11;
 
     private readonly SweepConfig _config;
     private readonly SweepAccumulator _counts;
@@ -42,8 +42,10 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 
     /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
     public static string FormatOf(SweepConfig config) =>
-        $"{(config.HasEarlierCounts ? SweepConfig.EarlierCounts : FormattableString.Invariant($"counts {_version}"))}, "
-        + $"{new MapPlan(config).Cells}";
+        FormattableString.Invariant($"counts {VersionOf(config)}, {new MapPlan(config).Cells}");
+
+    /// <summary>The version of a sweep's counts. A folder keeps the one with which it began.</summary>
+    internal static int VersionOf(SweepConfig config) => Math.Min(_version, SweepConfig.CountsVersionOf(config.StoredTally) ?? _version);
 
     /// <summary>Batches are large because the maps' counters exceed the CPU caches: each should be used several times per fetch.</summary>
     internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 98_304 / Math.Max(1, protocolCount));
@@ -52,7 +54,8 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     public static SweepAccumulator CountsOf(SweepConfig config) =>
         new(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]))
         {
-            Added = config.HasEarlierCounts ? [] : AddedCountsOf(config),
+            Added = VersionOf(config) < 10 ? [] : AddedIn(10, config),
+            Appended = [.. Enumerable.Range(11, Math.Max(0, VersionOf(config) - 10)).SelectMany(version => AddedIn(version, config))],
             IsOfEarlierRelease = config.HasEarlierCounts,
         };
 
@@ -74,7 +77,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
             return;
         }
 
-        _batch.SetWeather(_batch.ScenarioCount, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
+        _batch.SetWeather(_batch.ScenarioCount, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
         if (_batch.AddScenario(varied, weather.FirstOutageS, _mode.Of(varied)))
         {
             Count();
@@ -105,14 +108,19 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
         return true;
     }
 
-    /// <summary>Saved counts are in this order.</summary>
-    private static IAddedCounts[] AddedCountsOf(SweepConfig config) =>
-    [
-        new BoundaryCounts(config),
-        .. CanLosePrimary(config) ? [new UnavailableCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
-        new FineMaps(config),
-        .. CanLoseDisk(config) ? [new RebuildRiskCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
-    ];
+    /// <summary>The counts that a version added, in saved order. The list of a released version must not change.</summary>
+    private static IAddedCounts[] AddedIn(int version, SweepConfig config) => version switch
+    {
+        10 =>
+        [
+            new BoundaryCounts(config),
+            .. CanLosePrimary(config) ? [new UnavailableCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
+            new FineMaps(config),
+            .. CanLoseDisk(config) ? [new RebuildRiskCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
+        ],
+        11 => [new RecoveryLimitCounts(config)],
+        _ => [],
+    };
 
     internal static bool CanLosePrimary(SweepConfig config) => config.Specs.Support(WeatherParameters.PrimaryLosses).Max > 0;
 

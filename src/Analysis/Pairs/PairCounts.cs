@@ -89,7 +89,7 @@ public enum PairedTime : byte
     /// <summary>The first recovery without PromotionHold.</summary>
     RecoveryWithoutHold = 1,
 
-    /// <summary>How much longer the first recovery took than the best possible one.</summary>
+    /// <summary>How much longer the first recovery took than <see cref="Outcome.BestRecoveryS"/>.</summary>
     Regret = 2,
 
     /// <summary>How long writes were blocked.</summary>
@@ -110,7 +110,7 @@ public static class PairedTimes
 
     private static readonly string[] _labels =
     [
-        "recovery", "recovery without PromotionHold", "recovery above the best possible", "writes blocked",
+        "recovery", "recovery without PromotionHold", "recovery above its own best", "writes blocked",
         "fewer durable copies than promised",
     ];
 

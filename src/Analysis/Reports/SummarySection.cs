@@ -12,6 +12,7 @@ internal static class SummarySection
 
     internal static ReportSection Build(SweepFindings findings) => new("summary", "Totals by version")
     {
+        Paragraphs = [.. RecoveryLimitShares.Explained(findings)],
         Guide =
         [
             "Every step by a rule: each decision followed a rule, in time, on current facts.",
@@ -26,7 +27,7 @@ internal static class SummarySection
                 : Array.Empty<string>(),
             .. ControlPlaneShare.Explained(findings),
         ],
-        Tables = [Table(findings.Summary, findings.Failures)],
+        Tables = [Table(findings.Summary, findings.Failures), .. RecoveryLimitShares.Tables(findings)],
     };
 
     /// <summary>The file has exact counts and times in seconds; the page has shares and times with units.</summary>

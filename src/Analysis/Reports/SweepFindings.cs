@@ -43,6 +43,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>Why replicas did not recover; null if an earlier release counted the sweep.</summary>
     internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
 
+    /// <summary>How often versions are behind the recovery limit; null if no scenario has one, or an earlier release counted.</summary>
+    internal RecoveryLimitCounts? Limit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
+
     /// <summary>What the values of settings cost; null if no setting varies.</summary>
     internal SettingFindings? Knobs => _settings.Value;
 

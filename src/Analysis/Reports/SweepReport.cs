@@ -80,8 +80,13 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             var isBound = findings.Summary.HasFailover || config.Specs.Support(WeatherParameters.Outages).Min == 0;
             var times = isBound && hasFailures ? " Medians and percentiles of recovery times may be too high." : "";
             yield return "An earlier release counted this sweep, so the report lacks V2's boundaries, the causes of \"not recovered\", "
-                + $"the time without a primary and the finer maps.{choices}{times} "
+                + $"the time without a primary, the finer maps and the recovery limit.{choices}{times} "
                 + "To get all of it, run the sweep again with another --out.";
+        }
+        else if (scenarios > 0 && counts.Find<BoundaryCounts>() is not null && counts.Find<RecoveryLimitCounts>() is null)
+        {
+            yield return "An earlier release counted this sweep, so the report lacks the recovery limit. "
+                + "To get it, run the sweep again with another --out.";
         }
     }
 }

@@ -184,6 +184,7 @@ internal static class VersionsOpening
             rows.Add("recovery_s_median", "recovery, median", line => Recovery(findings, line));
         }
 
+        rows.Add(RecoveryLimitShares.Rows(findings));
         rows.Add(TimeRows(findings, lines, reference, "later", $"against {reference.Label}"));
         if (ControlPlaneShare.IsCompared(findings))
         {

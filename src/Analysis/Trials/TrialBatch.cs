@@ -32,7 +32,7 @@ public sealed class TrialBatch
     {
         ProtocolCount = protocolCount;
         (FirstOutageS, Modes) = (new double[capacity], new Durability[capacity]);
-        HasOneOutage = new bool[capacity];
+        (HasOneOutage, Ordinals) = (new bool[capacity], new long[capacity]);
         Varied = [.. Enumerable.Range(0, variedCount).Select(_ => new double[capacity])];
         double[] Numbers() => new double[protocolCount * capacity];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
@@ -117,10 +117,13 @@ public sealed class TrialBatch
     /// <summary>By scenario: whether the only outage is that of one replica.</summary>
     internal bool[] HasOneOutage { get; }
 
+    /// <summary>By scenario: <see cref="WeatherSummary.Ordinal"/>.</summary>
+    internal long[] Ordinals { get; }
+
     /// <summary>Time of the first recovery without PromotionHold, in seconds. NaN without a recovery.</summary>
     internal double[] RecoveryWithoutHoldS { get; }
 
-    /// <summary>How much longer the first recovery took than the best possible one, in seconds. NaN without either.</summary>
+    /// <summary>How much longer the first recovery took than <see cref="Outcome.BestRecoveryS"/>, in seconds. NaN without either.</summary>
     internal double[] RegretS { get; }
 
     /// <summary>The numeric row columns, with their values by trial.</summary>
@@ -170,14 +173,14 @@ public sealed class TrialBatch
         {
             Modes[ScenarioCount + index] = mode.Of(scenarios.VariedOf(index));
             ref readonly var weather = ref scenarios.Weather[index];
-            SetWeather(ScenarioCount + index, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
+            SetWeather(ScenarioCount + index, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
         }
 
         ScenarioCount += scenarios.Count;
     }
 
-    internal void SetWeather(int scenario, int outages, bool isCorrelated, bool isPrimaryLost) =>
-        HasOneOutage[scenario] = (outages == 1) & !isCorrelated & !isPrimaryLost;
+    internal void SetWeather(int scenario, long ordinal, int outages, bool isCorrelated, bool isPrimaryLost) =>
+        (Ordinals[scenario], HasOneOutage[scenario]) = (ordinal, (outages == 1) & !isCorrelated & !isPrimaryLost);
 
     private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
     {

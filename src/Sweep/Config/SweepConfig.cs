@@ -13,7 +13,7 @@ public sealed class SweepConfig
     public const long MaxSeed = (1L << 53) - 1;
 
     /// <summary>The counts of Releases 1 and 2. Their folders keep this format when they are resumed or extended.</summary>
-    internal const string EarlierCounts = "counts 9";
+    private const int _firstReleasedCounts = 9;
 
     internal SweepConfig()
     {
@@ -57,8 +57,8 @@ public sealed class SweepConfig
     /// </summary>
     public string? StoredTally { get; private set; }
 
-    /// <summary>Whether the sweep is from a folder that an earlier release began.</summary>
-    internal bool HasEarlierCounts => StoredTally?.StartsWith($"{EarlierCounts},", StringComparison.Ordinal) == true;
+    /// <summary>Whether the sweep is from a folder that Release 1 or 2 began.</summary>
+    internal bool HasEarlierCounts => CountsVersionOf(StoredTally) == _firstReleasedCounts;
 
     /// <summary>The server whose volumes these are; null for a sweep.</summary>
     internal ServerSpec? Server { get; set; }
@@ -73,6 +73,10 @@ public sealed class SweepConfig
         version.Record ?? (ProtocolVersion.All.Contains(version) ? null : Records.GetOrAdd(version,
             _ => new RecordedProtocol(
                 version.Name, version.Label, version.Retention, version.CatchesUpInRounds, ProtocolChecksum.Of(this, version))));
+
+    /// <summary>The version in a tally format such as "counts 10, 3 maps"; null for other or unreleased formats.</summary>
+    internal static int? CountsVersionOf(string? tallyFormat) => tallyFormat?.Split(' ', ',') is ["counts", var number, ..]
+        && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
 
     /// <summary>The scenarios of this sweep.</summary>
     public ScenarioSource CreateSource() => new(Specs, Durability, Seed);

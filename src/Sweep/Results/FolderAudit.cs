@@ -7,8 +7,6 @@ namespace WalSweep.Sweep.Results;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FolderAudit
 {
-    private const int _firstReleasedCounts = 9;
-
     private readonly List<PartReceipt> _finished = [];
     private readonly List<string> _damage = [];
     private readonly Range _parts;
@@ -58,11 +56,9 @@ public sealed class FolderAudit
 
     /// <summary>Lets callers that pass the current tally format also find parts in an earlier one.</summary>
     private static SweepIdentity WithEarlierCounts(SweepIdentity sweep, SweepIdentity? stored) =>
-        stored is not null && CountsVersionOf(stored) < CountsVersionOf(sweep) ? sweep with { TallyFormat = stored.TallyFormat } : sweep;
-
-    /// <summary>The version in a format such as "counts 10, 3 maps"; null for other or unreleased formats.</summary>
-    private static int? CountsVersionOf(SweepIdentity sweep) => sweep.TallyFormat.Split(' ', ',') is ["counts", var number, ..]
-        && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
+        stored is not null && SweepConfig.CountsVersionOf(stored.TallyFormat) < SweepConfig.CountsVersionOf(sweep.TallyFormat)
+            ? sweep with { TallyFormat = stored.TallyFormat }
+            : sweep;
 
     /// <summary>Scans only one shard's parts.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>

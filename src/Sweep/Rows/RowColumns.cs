@@ -132,7 +132,8 @@ public static class RowColumns
     public static readonly RowColumn WorstRecoveryS =
         Time("worst_recovery_s", "Time of the longest recovery of any replica.", "no replica recovered");
 
-    /// <summary>Time of the best possible recovery.</summary>
+    /// <summary>The fastest recovery with the WAL that this version kept. A protocol that keeps more can beat it.</summary>
+    /// <remarks>The description claims more. It is stored in every part, so rewording it would change their bytes.</remarks>
     public static readonly RowColumn BestRecoveryS = Time(
         "best_recovery_s", "The shortest time in which any protocol could have made the first recovery, by catching up or by a rebuild.",
         "there was none, it ended with a promotion, or nothing could have ended it before the horizon");

@@ -69,6 +69,7 @@ internal ref struct WeatherTimeline
     public void LayOut(ref ParameterValues values, out WeatherSummary weather)
     {
         weather = default;
+        weather.Ordinal = _scenario + 1;
         var startS = values[OutageStart];
         var replicas = (int)values[VolumeParameters.Replicas];
         var burstS = startS + values[BurstDelay];
@@ -316,4 +317,7 @@ public struct WeatherSummary
 
     /// <summary>For a time, the base for rebuilds is newer than it claims.</summary>
     public bool BaseNewer;
+
+    /// <summary>The scenario's number plus 1, so that a tally can draw it again; 0 if no sweep drew this weather.</summary>
+    internal long Ordinal;
 }

@@ -1,0 +1,78 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Counting;
+
+/// <summary>
+/// Counts how often each version is clearly behind the <see cref="RecoveryLimit"/>. Rows lack the timeline, so a sample of the
+/// scenarios is drawn again. Only a scenario's number decides whether it is in the sample, so threads, parts and extensions do not.
+/// </summary>
+internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAddedCounts
+{
+    /// <summary>The sample has this many scenarios from the start of the sweep, and then every <see cref="SampleStep"/>-th.</summary>
+    internal const long SampledWhole = 10_000, SampleStep = 50;
+
+    private const int _seen = 0, _sampled = 1, _withLimit = 2, _unrecoverable = 3, _totalCount = 4;
+
+    private readonly long[] _totals = new long[_totalCount];
+    private readonly long[] _behind = new long[config.Protocols.Count];
+    private readonly ScenarioSource _source = config.CreateSource();
+    private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
+    private readonly double[] _varied = new double[config.Specs.VariedCount(config.Durability)];
+
+    public long Scenarios => _totals[_seen];
+
+    /// <summary>Scenarios in the sample.</summary>
+    internal long Sampled => _totals[_sampled];
+
+    /// <summary>Those of them that have a limit, finite or not. Shares refer to these.</summary>
+    internal long WithLimit => _totals[_withLimit];
+
+    /// <summary>Those of them that nobody can recover without slowing writes. No version is behind in them.</summary>
+    internal long Unrecoverable => _totals[_unrecoverable];
+
+    protected override IReadOnlyList<ICounts> Parts => [Counters(_totals), Counters(_behind)];
+
+    /// <summary>In how many scenarios a version is clearly behind the limit.</summary>
+    internal long BehindOf(int version) => _behind[version];
+
+    public bool Reads(int variedIndex) => false;
+
+    public void Add(TrialBatch batch, BatchPlaces found)
+    {
+        _totals[_seen] += batch.ScenarioCount;
+        var ordinals = batch.Ordinals.AsSpan(0, batch.ScenarioCount);
+        for (var scenario = 0; scenario < ordinals.Length; scenario++)
+        {
+            var number = ordinals[scenario] - 1;
+            if (number >= 0 && (number < SampledWhole || number % SampleStep == 0))
+            {
+                _totals[_sampled]++;
+                if (batch.HasOneOutage[scenario] && LimitOf(number) is { } limit)
+                {
+                    Add(batch, scenario, limit);
+                }
+            }
+        }
+    }
+
+    private RecoveryLimit? LimitOf(long number)
+    {
+        var faults = _source.Draw(number, out var parameters, _timeline, _varied, out _);
+        return RecoveryLimit.Of(new Scenario(in parameters, _timeline.AsSpan(0, faults)));
+    }
+
+    private void Add(TrialBatch batch, int scenario, RecoveryLimit limit)
+    {
+        _totals[_withLimit]++;
+        _totals[_unrecoverable] += double.IsPositiveInfinity(limit.LagS) ? 1 : 0;
+        for (int version = 0, row = scenario * _behind.Length; version < _behind.Length; version++, row++)
+        {
+            var lagS = limit.LagOf(TrialKind.FateOf(batch.Kinds[row]), batch.RecoveryWithoutHoldS[row]);
+            _behind[version] += Clearly.IsLonger(lagS, limit.LagS) ? 1 : 0;
+        }
+    }
+}

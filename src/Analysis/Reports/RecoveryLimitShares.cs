@@ -1,0 +1,48 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>How often each version is clearly behind the recovery limit. Everything here is empty if no scenario has a limit.</summary>
+internal static class RecoveryLimitShares
+{
+    private const string _heading = "clearly behind the recovery limit";
+
+    /// <summary>The row of the opening table.</summary>
+    internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> Rows(SweepFindings findings) =>
+        findings.Limit is not { } limit ? []
+        : [(new("behind_limit", _heading), line => TableCells.Share(limit.BehindOf(findings.IndexOf(line.Protocol)), limit.WithLimit))];
+
+    internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Limit is not { } limit ? [] :
+    [
+        "The recovery limit is the fastest recovery from one outage of one replica that the WAL device and the rates allow without "
+            + $"slowing writes. A version is clearly behind it if it takes {Clearly.Margin} longer."
+            + (limit.Unrecoverable == 0 ? "" : $" In {NumberText.Percent((double)limit.Unrecoverable / limit.WithLimit)} of these "
+                + "scenarios nobody can recover without slowing writes, so no version is behind."),
+    ];
+
+    internal static IEnumerable<ReportTable> Tables(SweepFindings findings)
+    {
+        if (findings.Limit is not { } limit)
+        {
+            yield break;
+        }
+
+        var columns = new TableColumns<(ProtocolVersion Version, long Behind)>
+        {
+            { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
+            { "sampled", null, _ => TableCells.Count(limit.Sampled) },
+            { "with_limit", "sampled scenarios with one outage", _ => TableCells.Count(limit.WithLimit) },
+            { "unrecoverable", null, _ => TableCells.Count(limit.Unrecoverable) },
+            { "behind", null, line => TableCells.Count(line.Behind) },
+            { "behind_share", _heading, line => TableCells.Percent((double)line.Behind / limit.WithLimit) },
+            { "behind_share_low", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).Low) },
+            { "behind_share_high", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).High) },
+        };
+        var lines = findings.Config.Protocols.Select((version, index) => (version, limit.BehindOf(index)));
+        yield return columns.Of("recovery-limit", "Versions against the recovery limit", lines, line => line.Version.Name);
+    }
+}
