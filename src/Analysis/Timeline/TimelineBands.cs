@@ -46,6 +46,7 @@ internal static class TimelineBands
             : state.IsBlocked ? HeldBack(WhoOf(primary.Epoch, namesEpochs), "writes blocked", "blocked")
             : state.IsFull
                 ? HeldBack(WhoOf(primary.Epoch, namesEpochs), $"device full, writes {NumberText.Rate(state.AdmittedPerS)}", "device full")
+            : state.IsPaced == true ? Paced(WhoOf(primary.Epoch, namesEpochs), state)
             : Writing(WhoOf(primary.Epoch, namesEpochs), state.OfferedPerS > 0 ? state.AdmittedPerS : 0);
     }
 
@@ -57,6 +58,9 @@ internal static class TimelineBands
     private static BandText Writing(string who, double ratePerS) => new(TimelineBandKind.Writes, $"{who}: {Rate(ratePerS)}", who);
 
     private static BandText HeldBack(string who, string how, string shorter) => new(TimelineBandKind.HeldBack, $"{who}: {how}", shorter);
+
+    private static BandText Paced(string who, TraceState state) => new(
+        TimelineBandKind.Paced, $"{who}: paced to {NumberText.Rate(state.AdmittedPerS)} of {NumberText.Rate(state.OfferedPerS)}", "paced");
 
     private static string Rate(double perS) => perS > 0 ? $"writes {NumberText.Rate(perS)}" : "no writes";
 

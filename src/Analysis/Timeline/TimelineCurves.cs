@@ -49,6 +49,7 @@ internal static class TimelineCurves
             AdmittedPerS = ratePerS,
             IsBlocked = false,
             IsFull = false,
+            IsPaced = false,
             Nodes = [.. first.Nodes.Select(node => StartOf(node, ratePerS))],
         };
     }

@@ -24,6 +24,9 @@ internal sealed record TimelineBandKind(string Style, string? Meaning = null, st
 
     internal static readonly TimelineBandKind HeldBack = new(TimelineTheme.BlockedStyle, "primary, writes blocked or throttled");
 
+    internal static readonly TimelineBandKind Paced =
+        new(TimelineTheme.PacedStyle, "primary, writes paced so that a replica can recover");
+
     internal static readonly TimelineBandKind Unserved =
         new(TimelineTheme.UnservedStyle, "primary, takes no writes: its lease expired or its process is down", "onhatch");
 

@@ -10,6 +10,7 @@ internal static class TimelineTheme
 {
     internal const string WritesStyle = "writes";
     internal const string BlockedStyle = "blocked";
+    internal const string PacedStyle = "paced";
     internal const string StaleStyle = "stale";
     internal const string UpStyle = "up";
     internal const string DownStyle = "down";
@@ -53,6 +54,12 @@ internal static class TimelineTheme
     internal static string StyleOf(int node) => string.Create(CultureInfo.InvariantCulture, $"r{node}");
 
     internal static string LabelOf(string curveStyle) => curveStyle + "label";
+
+    /// <summary>Adds a lighter shade of blocked writes, if the lanes show any that are paced.</summary>
+    internal static string Rules(bool isDark, IEnumerable<TimelineLane> lanes) =>
+        Rules(isDark) + (lanes.SelectMany(lane => lane.Bands).Any(band => band.Kind == TimelineBandKind.Paced)
+            ? $".ws .{PacedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 28, isDark)}}}\n"
+            : "");
 
     internal static string Rules(bool isDark)
     {

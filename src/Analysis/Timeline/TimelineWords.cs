@@ -25,7 +25,10 @@ internal static class TimelineWords
         ["admitted_per_s"] = fact => $"writes {Number(fact)}/s",
         ["replay_per_s"] = fact => $"replay {Number(fact)}/s",
         ["tail_entries"] = fact => $"WAL to keep {Number(fact)} entries",
-        ["reservation_entries"] = fact => $"reservation up to {Number(fact)} entries",
+        ["reservation_entries"] = fact => IsUnlimited(fact) ? null : $"reservation up to {Number(fact)} entries",
+        ["wal_capacity_entries"] = fact => $"the device holds {Number(fact)} entries",
+        ["can_follow_writes"] = fact => fact.Flag == true ? null : "too slow to follow the writes",
+        ["can_copy_now"] = fact => fact.Flag == true ? null : "no copy can start",
         ["new_address"] = fact => fact.Flag == true ? "new address" : "same address",
         ["divergent_entries"] = fact =>
             fact.Number == 0 ? null : fact.Number is null ? "all entries divergent" : $"{Number(fact)} divergent entries",
@@ -55,9 +58,11 @@ internal static class TimelineWords
         [(PolicyHooks.Recoverability, "not_recoverable")] = "the backlog is not recoverable",
         [(PolicyHooks.Rebuild, "granted")] = "rebuild granted",
         [(PolicyHooks.Rebuild, "refused")] = "rebuild refused",
+        [(PolicyHooks.Absence, "reserve")] = "reserve its WAL",
         [(PolicyHooks.Rejoin, "already_known")] = "its address is known",
         [(PolicyHooks.Rejoin, "address_refresh")] = "the control plane must hand out its address",
         [(PolicyHooks.Rejoin, "registration")] = "it must register",
+        [(PolicyHooks.Rejoin, "registration_or_probe")] = "it must register, or be found at its old address",
         [(PolicyHooks.Promotion, "nobody")] = "nobody is promoted",
     };
 
@@ -77,13 +82,18 @@ internal static class TimelineWords
         var isOfMany = one.Steps.Select(step => step.Node).Append(one.Node).Distinct().Count() > 1;
         string[] consequences =
         [
-            .. one.Steps.Where(step => !(isOfMany && step is PolicyDecision { Hook: PolicyHooks.Contact })
+            .. StepsOf(one).Where(step => !(isOfMany && step is PolicyDecision { Hook: PolicyHooks.Contact })
                 && step is not TraceTransition { Cause: Cause.Promoted })
                 .GroupBy(Of, step => step is PolicyDecision { Hook: PolicyHooks.Promotion } ? _named : step.Node)
                 .Select(alike => isOfMany && !alike.Contains(_named) ? NamesOf([.. alike.Distinct()]) + alike.Key : alike.Key),
+            .. one.DropsReservationOf is { } node ? [$"the reservation for {NameOf(node)} is dropped"] : Array.Empty<string>(),
         ];
         return consequences.Length == 0 ? NameOf(one) : $"{NameOf(one)}: {string.Join("; ", consequences)}";
     }
+
+    /// <summary>A reservation is left out if it was not made, for example because the window already keeps as much.</summary>
+    private static IEnumerable<TraceStep> StepsOf(TraceEvent one) =>
+        one.Steps.Where(step => step is not PolicyDecision { Hook: PolicyHooks.Absence } || one.After.Nodes[step.Node].IsPinned);
 
     private static string NamesOf(int[] nodes) => nodes.Length == 1 ? $"{NameOf(nodes[0])} " : $"nodes {string.Join(", ", nodes)} ";
 
@@ -91,7 +101,7 @@ internal static class TimelineWords
     internal static string Facts(TraceEvent one)
     {
         var isOfTerm = one.Kind is EventKind.Failover or EventKind.Resume;
-        var decisions = one.Steps.OfType<PolicyDecision>().ToList();
+        var decisions = StepsOf(one).OfType<PolicyDecision>().ToList();
         var facts = decisions.SelectMany(decision => decision.Facts).Where(fact => !(isOfTerm && fact.Name == "answers")).Distinct()
             .Select(fact => _facts.GetValueOrDefault(fact.Name)?.Invoke(fact)).OfType<string>();
         return string.Join(", ", facts.Concat(decisions.SelectMany(decision => decision.Reports).Select(Report)));
@@ -162,8 +172,17 @@ internal static class TimelineWords
         var verdict = decision is { Hook: PolicyHooks.Promotion, Cause: null }
             ? $"{NameOf(decision.Node)} is promoted"
             : _verdicts.GetValueOrDefault((decision.Hook, decision.Verdict), $"{decision.Hook}: {decision.Verdict}".Replace('_', ' '));
-        return decision.Cause is { } cause ? $"{verdict} ({Spelling.Of(cause)})" : verdict;
+        return (decision.Cause is { } cause ? $"{verdict} ({Spelling.Of(cause)})" : verdict) + decision.Limit switch
+        {
+            { Name: PolicyFacts.WriteLimit, Number: { } perS } limit when !IsUnlimited(limit) =>
+                $", limit writes to {NumberText.Rate(perS)}",
+            { Name: PolicyFacts.AwayLimit, Number: { } entries } limit when !IsUnlimited(limit) =>
+                $", up to {entries.ToString("#,0", CultureInfo.InvariantCulture)} entries",
+            _ => "",
+        };
     }
+
+    private static bool IsUnlimited(Fact fact) => fact.Number == double.PositiveInfinity;
 
     internal static string NameOf(int node) => string.Create(CultureInfo.InvariantCulture, $"node {node}");
 

@@ -87,6 +87,11 @@ public static class JsonTrace
                 line["hook"] = decision.Hook;
                 line["verdict"] = decision.Verdict;
                 line["cause"] = decision.Cause is { } cause ? Spelling.Of(cause) : null;
+                if (decision.Limit is { } limit)
+                {
+                    line[limit.Name] = Value(limit);
+                }
+
                 line["facts"] = Facts(decision.Facts);
                 line["reports"] = List(decision.Reports, Facts);
                 return Line("decision", line);
@@ -109,6 +114,11 @@ public static class JsonTrace
         members["admitted_per_s"] = Number(state.AdmittedPerS);
         members["writes_blocked"] = state.IsBlocked;
         members["wal_full"] = state.IsFull;
+        if (state.IsPaced is { } isPaced)
+        {
+            members["writes_paced"] = isPaced;
+        }
+
         members["nodes"] = List(state.Nodes, Node);
         return Line(kind, members);
     }

@@ -7,8 +7,12 @@ public sealed record PolicyDecision(string Hook, int Node, string Verdict, Cause
     /// <summary>Each candidate's reported facts; only for promotions.</summary>
     public IReadOnlyList<IReadOnlyList<Fact>> Reports { get; init; } = [];
 
-    /// <summary>The verdict with its reason.</summary>
-    public string VerdictText => Cause is { } cause ? $"{Verdict} ({Spelling.Of(cause)})" : Verdict;
+    /// <summary>The verdict with its reason, and any limit that it sets.</summary>
+    public string VerdictText =>
+        (Cause is { } cause ? $"{Verdict} ({Spelling.Of(cause)})" : Verdict) + (Limit is { } limit ? $" with {limit}" : "");
+
+    /// <summary>The limit on writes or on a reservation that the verdict sets, if any.</summary>
+    internal Fact? Limit { get; init; }
 }
 
 /// <summary>The hooks' names in traces and pictures (docs/trace-format.md).</summary>
@@ -26,6 +30,9 @@ public static class PolicyHooks
 
     /// <summary>Whether a rebuild may begin.</summary>
     public const string Rebuild = "grants_rebuild";
+
+    /// <summary>How much WAL is reserved for a replica that has lost contact.</summary>
+    internal const string Absence = "reserve_while_away";
 
     /// <summary>How a restarted process rejoins.</summary>
     public const string Rejoin = "restart_rejoin";

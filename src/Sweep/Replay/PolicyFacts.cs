@@ -3,6 +3,9 @@ namespace WalSweep.Sweep.Replay;
 /// <summary>Names the facts that each hook sees, and its verdict. A new member of a view needs a line here.</summary>
 internal static class PolicyFacts
 {
+    public const string WriteLimit = "write_limit_per_s";
+    public const string AwayLimit = "away_limit_entries";
+
     public static PolicyDecision Of(int node, ContactView view, LaggingTreatment treatment) =>
         new(PolicyHooks.Contact, node, Spelling.Of(treatment), null, [Fact.Of("answers", view.Answers)]);
 
@@ -29,6 +32,42 @@ internal static class PolicyFacts
             Fact.Of("copy_s", view.Limits.VolumeBytes / view.Limits.RebuildRateBytesPerS),
             Fact.Of("snapshot_lag_entries", view.Limits.SnapshotLagBytes / view.Limits.EntryBytes),
         ]);
+
+    /// <summary>With the facts and the limit that came with V2.2. They go last, so that two versions' facts line up.</summary>
+    public static PolicyDecision WithPacing(int node, in ReplayView view, ConvergenceVerdict verdict) => Extended(
+        Of(node, in view, verdict), verdict.WriteLimitPerS,
+        [
+            Fact.Of("offered_per_s", view.OfferedRatePerS),
+            Fact.Of("usual_per_s", view.UsualRatePerS),
+            Fact.Of("min_write_share", view.Limits.MinWriteShare),
+            Fact.Of("can_follow_writes", view.CanFollowWrites),
+            Fact.Of("can_copy_now", view.CanCopyNow),
+            Fact.Of("fitting_per_s", view.Rebuild.FittingRatePerS),
+        ]);
+
+    /// <inheritdoc cref="WithPacing(int, in ReplayView, ConvergenceVerdict)"/>
+    public static PolicyDecision WithPacing(int node, in RebuildView view, RebuildVerdict verdict) => Extended(
+        Of(node, in view, verdict), verdict.Granted ? verdict.WriteLimitPerS : 0,
+        [
+            Fact.Of("offered_per_s", view.OfferedRatePerS),
+            Fact.Of("least_per_s", view.LeastRatePerS),
+            Fact.Of("fitting_per_s", view.FittingRatePerS),
+        ]);
+
+    public static PolicyDecision Of(int node, in AbsenceView view, double reservedEntries, double windowEntries) =>
+        new(PolicyHooks.Absence, node, "reserve", null,
+        [
+            Fact.Of("usual_per_s", view.UsualRatePerS),
+            Fact.Of("replay_per_s", view.ReplayRatePerS),
+            Fact.Of("min_write_share", view.Limits.MinWriteShare),
+            Fact.Of("plan_delay_s", view.Limits.PlanDelayS),
+            Fact.Of("copy_s", view.Limits.VolumeBytes / view.Limits.RebuildRateBytesPerS),
+            Fact.Of("snapshot_lag_entries", view.Limits.SnapshotLagBytes / view.Limits.EntryBytes),
+            Fact.Of("window_entries", windowEntries),
+            Fact.Of("wal_slow_entries", view.Limits.WalSlowBytes / view.Limits.EntryBytes),
+            Fact.Of("wal_capacity_entries", view.Limits.WalCapacityBytes / view.Limits.EntryBytes),
+        ])
+        { Limit = Fact.Of(AwayLimit, reservedEntries) };
 
     public static PolicyDecision Of(int node, in GapView view, GapVerdict verdict) =>
         new(PolicyHooks.Recoverability, node, verdict.Recoverable ? "recoverable" : "not_recoverable",
@@ -67,6 +106,9 @@ internal static class PolicyFacts
         IReadOnlyList<Fact> facts = [Fact.Of("durability", view.Durability), Fact.Of("nodes", view.Nodes), Fact.Of("epoch", view.Epoch)];
         return new(PolicyHooks.Promotion, node, verdict, chosen < 0 ? Cause.NoEligibleCandidate : null, facts) { Reports = reported };
     }
+
+    private static PolicyDecision Extended(PolicyDecision decision, double limitPerS, Fact[] facts) =>
+        decision with { Facts = [.. decision.Facts, .. facts], Limit = limitPerS > 0 ? Fact.Of(WriteLimit, limitPerS) : null };
 
     private static IReadOnlyList<Fact> Of(in CandidateReport report) =>
     [

@@ -67,7 +67,7 @@ public abstract class ReplaySource
         where TCheck : struct, ITrialObserver
     {
         TraceState? end = null;
-        var observers = new ObserverPair<TraceObserver, TCheck>(new TraceObserver(sink, state => end = state), check);
+        var observers = new ObserverPair<TraceObserver, TCheck>(new TraceObserver(sink, state => end = state, protocol), check);
         var parameters = Parameters;
         var scenario = new Scenario(in parameters, [.. Timeline]);
         var state = new TrialState();

@@ -35,7 +35,8 @@ public static class TextTrace
     public static TraceCells Cells(TraceEvent one)
     {
         var after = one.After;
-        var blocked = (after.IsBlocked ? "  [writes blocked]" : "") + (after.IsFull ? "  [WAL device full]" : "");
+        var blocked = (after.IsBlocked ? "  [writes blocked]" : "") + (after.IsFull ? "  [WAL device full]" : "")
+            + (after.IsPaced == true ? Invariant($"  [writes paced to {after.AdmittedPerS:0.###}/s]") : "");
         IReadOnlyList<string> nodes = [.. after.Nodes.Select(node => Describe(node, after.Primary))];
         return new(Time(after.TimeS), NameOf(one), Describe(after.Primary), Position(after.HeadEntries), Position(after.TailEntries),
             Lsn(after.CommittedLsn), nodes, blocked);
@@ -135,7 +136,7 @@ public static class TextTrace
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
 
-/// <summary>The cells of an event's line. <paramref name="HeldBack"/> says in brackets what blocks writes, if anything.</summary>
+/// <summary>The cells of an event's line. <paramref name="HeldBack"/> says in brackets what holds back writes, if anything.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TraceCells(
     string Time, string Event, string Primary, string Head, string Tail, string Committed, IReadOnlyList<string> Nodes, string HeldBack)

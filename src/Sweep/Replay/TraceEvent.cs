@@ -11,4 +11,7 @@ public sealed record TraceEvent(EventKind Kind, int Node, Fault Fault, IReadOnly
     /// The nodes whose logs are shown: all when a term begins, then those that lost entries or got a term's first entries.
     /// </summary>
     public IReadOnlyList<int> TellsLogsOf { get; init; } = [];
+
+    /// <summary>The replica whose reservation this event drops while it has no session, if any.</summary>
+    internal int? DropsReservationOf { get; init; }
 }

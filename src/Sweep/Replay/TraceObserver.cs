@@ -1,9 +1,12 @@
 namespace WalSweep.Sweep.Replay;
 
 /// <summary>Reports each event with its consequences, then the final state. It allocates freely, since it traces only one trial.</summary>
-internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd = null) : ITrialObserver
+internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd = null, ProtocolVersion? version = null) : ITrialObserver
 {
     private readonly List<TraceStep> _steps = [];
+
+    // The built-in versions before V2.2 cannot pace, so their traces keep the keys and facts that programs already read.
+    private readonly bool _showsPacing = !ProtocolVersion.All.TakeWhile(earlier => earlier != ProtocolVersion.V22).Contains(version);
     private TraceState? _before;
 
     public static bool IsWatching => true;
@@ -17,13 +20,16 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
         _steps.Add(PolicyFacts.Of(node, view, treatment));
 
     public readonly void OnReplay(in TrialState state, int node, in ReplayView view, ConvergenceVerdict verdict) =>
-        _steps.Add(PolicyFacts.Of(node, in view, verdict));
+        _steps.Add(_showsPacing ? PolicyFacts.WithPacing(node, in view, verdict) : PolicyFacts.Of(node, in view, verdict));
 
     public readonly void OnGap(in TrialState state, int node, in GapView view, GapVerdict verdict) =>
         _steps.Add(PolicyFacts.Of(node, in view, verdict));
 
     public readonly void OnRebuild(in TrialState state, int node, in RebuildView view, RebuildVerdict verdict) =>
-        _steps.Add(PolicyFacts.Of(node, in view, verdict));
+        _steps.Add(_showsPacing ? PolicyFacts.WithPacing(node, in view, verdict) : PolicyFacts.Of(node, in view, verdict));
+
+    public readonly void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries) =>
+        _steps.Add(PolicyFacts.Of(node, in view, reservedEntries, state.WindowEntries));
 
     public readonly void OnRestart(in TrialState state, int node, RestartView view, RejoinRoute route) =>
         _steps.Add(PolicyFacts.Of(node, view, route));
@@ -36,13 +42,27 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
 
     public void OnEvent(in TrialState state, in ScenarioParameters parameters, EventKind kind, int node, Fault fault)
     {
-        var after = TraceState.Of(in state);
-        sink(new TraceEvent(kind, node, fault, [.. _steps], after) { TellsLogsOf = LogsToShow(_before, after) });
+        var after = Snapshot(in state);
+        sink(new TraceEvent(kind, node, fault, [.. _steps], after)
+        {
+            TellsLogsOf = LogsToShow(_before, after),
+            DropsReservationOf = DroppedReservation(kind, after),
+        });
         _steps.Clear();
         _before = after;
     }
 
-    public readonly void OnEnd(in TrialState state) => atEnd?.Invoke(TraceState.Of(in state));
+    public readonly void OnEnd(in TrialState state) => atEnd?.Invoke(Snapshot(in state));
+
+    private readonly TraceState Snapshot(in TrialState state) =>
+        TraceState.Of(in state) with { IsPaced = _showsPacing ? state.IsPaced : null };
+
+    /// <summary>A reservation without a session ends with no decision or state change, so only the pin shows it.</summary>
+    private readonly int? DroppedReservation(EventKind kind, TraceState after) =>
+        version?.Retention == RetentionRule.ReservationsFromBreak && kind is EventKind.PinLimit or EventKind.WalFull
+            ? _before?.Nodes.FirstOrDefault(node =>
+                node is { IsPinned: true, Stage: SessionStage.None or SessionStage.Handshake } && !after.Nodes[node.Node].IsPinned)?.Node
+            : null;
 
     /// <summary>Within the first term, all logs are prefixes of one log, so positions suffice.</summary>
     private static IReadOnlyList<int> LogsToShow(TraceState? before, TraceState after)

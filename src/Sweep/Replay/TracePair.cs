@@ -2,8 +2,8 @@ namespace WalSweep.Sweep.Replay;
 
 /// <summary>One scenario under two versions, and where they first differ.</summary>
 /// <remarks>
-/// They diverge at the first different event, time, verdict, state, position, commit or rate. The tail, pins and facts behind equal
-/// verdicts are ignored: versions keep WAL by different rules, so whole states would differ before the first fault.
+/// They diverge at the first different event, time, verdict, state, position, commit or rate. The tail, pins, reservations and facts
+/// behind equal verdicts are ignored: versions keep WAL by different rules, so whole states would differ before the first fault.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TracePair
@@ -42,7 +42,15 @@ public sealed class TracePair
 
     internal TraceCells CommonCells(int index) => TextTrace.Cells(First.Events[index]).Zip(TextTrace.Cells(Second.Events[index]), Merge);
 
-    internal IEnumerable<TraceStep> CommonSteps(int index) => First.Events[index].Steps.Zip(Second.Events[index].Steps, Merge);
+    /// <summary>The steps of a common event. Each version's reservations follow, with its name.</summary>
+    internal IEnumerable<TraceStep> CommonSteps(int index) =>
+    [
+        .. ComparedSteps(First.Events[index]).Zip(ComparedSteps(Second.Events[index]), Merge),
+        .. from trace in (TrialTrace[])[First, Second]
+           from decision in trace.Events[index].Steps.OfType<PolicyDecision>()
+           where decision.Hook == PolicyHooks.Absence
+           select decision with { Hook = $"{decision.Hook} of {trace.Protocol.Name}" },
+    ];
 
     /// <summary>The remaining events, paired by time; null where one version has none.</summary>
     public IEnumerable<(TraceEvent? First, TraceEvent? Second)> Rest()
@@ -61,20 +69,28 @@ public sealed class TracePair
     private static bool IsSame(TraceEvent one, TraceEvent other) =>
         one.Kind == other.Kind && one.Node == other.Node && one.Fault == other.Fault
         && IsSame(one.After, other.After)
-        && one.Steps.Select(TextTrace.Words).SequenceEqual(other.Steps.Select(TextTrace.Words));
+        && ComparedSteps(one).Select(TextTrace.Words).SequenceEqual(ComparedSteps(other).Select(TextTrace.Words));
+
+    private static IEnumerable<TraceStep> ComparedSteps(TraceEvent one) =>
+        one.Steps.Where(step => step is not PolicyDecision { Hook: PolicyHooks.Absence });
 
     private static bool IsSame(TraceState one, TraceState other) =>
         WithoutRetention(one) == WithoutRetention(other)
         && one.Nodes.Select(WithoutRetention).SequenceEqual(other.Nodes.Select(WithoutRetention));
 
-    private static TraceState WithoutRetention(TraceState state) => state with { TailEntries = 0, WindowEntries = 0, Nodes = [] };
+    private static TraceState WithoutRetention(TraceState state) =>
+        state with { TailEntries = 0, WindowEntries = 0, Nodes = [], IsPaced = state.IsPaced == true };
 
     private static TraceNode WithoutRetention(TraceNode node) => node with { IsPinned = false };
 
     private static TraceStep Merge(TraceStep one, TraceStep other) =>
         one is PolicyDecision decision && other is PolicyDecision rival
-            ? decision with { Facts = [.. decision.Facts.Zip(rival.Facts, Fact.Merge)] }
+            ? decision with { Facts = Merge(decision.Facts, rival.Facts) }
             : one;
+
+    /// <summary>Facts that only one version has come last, unmerged.</summary>
+    private static IReadOnlyList<Fact> Merge(IReadOnlyList<Fact> one, IReadOnlyList<Fact> other) =>
+        [.. one.Zip(other, Fact.Merge), .. one.Skip(other.Count), .. other.Skip(one.Count)];
 
     private static string Merge(string one, string other) => one == other ? one : $"{one} | {other}";
 }

@@ -12,6 +12,9 @@ public sealed record TraceState(
     bool IsCommitting, double OfferedPerS, double AdmittedPerS, bool IsBlocked, bool IsFull,
     IReadOnlyList<TraceNode> Nodes)
 {
+    /// <summary>Whether the protocol admits fewer writes so that a replica can recover; null for versions that never do.</summary>
+    internal bool? IsPaced { get; init; }
+
     internal static TraceState Of(in TrialState state)
     {
         var nodes = new TraceNode[state.ReplicaCount + 1];

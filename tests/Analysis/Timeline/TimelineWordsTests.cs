@@ -8,11 +8,18 @@ public sealed class TimelineWordsTests
     [
         .. Enum.GetValues<LaggingTreatment>().Select(treatment => PolicyFacts.Of(1, new ContactView(true), treatment)),
         .. Enum.GetValues<ReplayStep>().Select(Convergence),
+        Absence(),
         .. ((bool[])[true, false]).Select(yes => PolicyFacts.Of(1, new GapView(), new GapVerdict(yes, Cause.NotRetained))),
         .. ((bool[])[true, false]).Select(yes => PolicyFacts.Of(1, new RebuildView(), new RebuildVerdict(yes, Cause.ReservationRefused))),
         .. Enum.GetValues<RejoinRoute>().Select(route => PolicyFacts.Of(1, new RestartView(), route)),
         .. ((int[])[-1, 0]).Select(chosen => PolicyFacts.Of(0, [default(CandidateReport) with { Node = 1 }], new PromotionView(), chosen)),
     ];
+
+    private static PolicyDecision Absence()
+    {
+        var limits = new ScenarioParameters();
+        return PolicyFacts.Of(1, new AbsenceView(in limits) { ReplayRatePerS = 1000, UsualRatePerS = 500 }, 2000, 1000);
+    }
 
     private static PolicyDecision Convergence(ReplayStep step)
     {
@@ -31,7 +38,7 @@ public sealed class TimelineWordsTests
             AdmittedRatePerS = 500,
             ReplayRatePerS = 1000,
         };
-        return PolicyFacts.Of(1, in view, new ConvergenceVerdict(step, Cause.NoProgress));
+        return PolicyFacts.WithPacing(1, in view, new ConvergenceVerdict(step, Cause.NoProgress));
     }
 
     [Fact]

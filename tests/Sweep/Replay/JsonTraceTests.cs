@@ -7,6 +7,8 @@ namespace WalSweep.Tests.Sweep.Replay;
 /// <summary>The JSON lines: what is promised of them in docs/trace-format.md.</summary>
 public sealed partial class JsonTraceTests
 {
+    private static ProtocolVersion[] Versions => [.. ProtocolVersion.Generations, ProtocolVersion.V22];
+
     private static IReadOnlyList<JsonElement> Lines(string name, string version)
     {
         var (exitCode, output, errors) = Replays.Run("replay", Golden.PathOf(Scripts.PathOf(name)), "--protocol", version, "--json");
@@ -21,8 +23,7 @@ public sealed partial class JsonTraceTests
     public void The_page_names_the_keys_of_every_kind_of_line()
     {
         var found = new SortedDictionary<string, SortedSet<string>>();
-        foreach (var line in Scripts.Shipped.SelectMany(name =>
-            ProtocolVersion.Generations.SelectMany(version => Lines(name, version.Name))))
+        foreach (var line in Scripts.Shipped.SelectMany(name => Versions.SelectMany(version => Lines(name, version.Name))))
         {
             Add(KindOf(line), line);
         }
@@ -67,7 +68,7 @@ public sealed partial class JsonTraceTests
     {
         var page = Golden.Read("docs/trace-format.md");
         var decisions =
-            Scripts.Shipped.SelectMany(name => ProtocolVersion.Generations.SelectMany(version => Replays.Trace(name, version).Events))
+            Scripts.Shipped.SelectMany(name => Versions.SelectMany(version => Replays.Trace(name, version).Events))
                 .SelectMany(one => one.Steps).OfType<PolicyDecision>().ToList();
         foreach (var hook in decisions.GroupBy(decision => decision.Hook))
         {
