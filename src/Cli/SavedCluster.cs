@@ -27,7 +27,7 @@ internal static class SavedCluster
 
         if (deciding is not { } outage)
         {
-            streams.Say($"{path} was not written, because no retention is enough.");
+            streams.Say($"{path} was not written, because no {(advice.Trials.SizesDevice ? "WAL device" : "retention")} is enough.");
             return;
         }
 

@@ -34,6 +34,10 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
 {
     public const string Name = "sizing.png";
 
+    /// <summary>The slide advises on the newest generation, or else the first version.</summary>
+    public static RetentionCurve Asked(IReadOnlyList<RetentionCurve> curves) =>
+        curves.LastOrDefault(curve => ProtocolVersion.Generations.Contains(curve.Version)) ?? curves[0];
+
     /// <summary>
     /// Writes the slide if requested. <paramref name="neededFor"/> gives a version's recommended size, or +∞ if none is enough.
     /// </summary>
@@ -44,16 +48,17 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
             return;
         }
 
-        // Advise on the newest generation, or else the first version.
-        var asked = curves.LastOrDefault(curve => ProtocolVersion.Generations.Contains(curve.Version)) ?? curves[0];
+        var asked = Asked(curves);
         var needed = neededFor(asked);
         var helps = needed < double.PositiveInfinity;
         var size = helps ? unit.Text(needed) : "";
         var share = asked.Within(needed) == asked.Sizes.Count ? "all outages" : $"{NumberText.ExactPercent(request.Target)} of the outages";
+        var having = asked.SizesDevice ? $"a WAL device of {size}" : $"{size} of WAL";
+        var drawn = curves.Where(curve => curve.MostShare > 0 || curve == asked);
         var content = new SizingSlideContent(
-            helps ? $"With {size} of WAL, {share} end in catch-up under {LabelOf(asked)}"
-                : $"{LabelOf(asked)} stops at {NumberText.Percent(asked.MostShare)}, however much WAL you keep",
-            [.. curves.Where(curve => curve.MostShare > 0 || curve == asked).Select(curve => new SizingCurve(LabelOf(curve), curve.Sizes))],
+            helps ? $"With {having}, {share} end in catch-up under {LabelOf(asked)}"
+                : $"{LabelOf(asked)} stops at {NumberText.Percent(asked.MostShare)}, {asked.AtAnySize}",
+            [.. drawn.Select(curve => new SizingCurve(LabelOf(curve) + (curve.SizesDevice ? ", device" : ""), curve.Sizes))],
             request.Target,
             today is null ? null : new(today.Bytes, $"today: {today.Text}"),
             helps ? new(needed, size) : null)
@@ -76,7 +81,8 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
         var history = advice.Trials.Cluster.History!;
         var outage = answer.Deciding ?? advice.Worst(request.Log is null ? request.OutageS : history.Peak.LengthS);
         var (length, share) = (SizeText.Duration(outage.LengthS), NumberText.ExactPercent(answer.Share));
-        var title = answer.Deciding is null ? $"No retention covers an outage of {length} at every start"
+        var title = answer.Deciding is null
+            ? $"No {(advice.Trials.SizesDevice ? "WAL device" : "retention")} covers an outage of {length} at every start"
             : request.Log is not null ? $"{unit.Text(outage.Bytes)} of WAL covers {share} of the outages"
             : $"An outage of {length} needs {unit.Text(outage.Bytes)} of WAL "
                 + $"at {(answer.Share == 1 ? "its worst start" : $"{share} of its starts")}";

@@ -73,7 +73,9 @@ internal sealed class SizeVerb : Verb
         }
 
         double ShareToday(RetentionCurve curve) => SizingStudy.Today(config, curve.Version, today!.Value.Value).Share;
-        var todayBytes = today?.Value ?? (config.Specs[VolumeParameters.RetentionBytes] as ConstantSpec)?.Value;
+        var todayBytes = SizePicture.Asked(curves).SizesDevice
+            ? (config.Specs[VolumeParameters.WalCapacityBytes] as ConstantSpec)?.Value
+            : today?.Value ?? (config.Specs[VolumeParameters.RetentionBytes] as ConstantSpec)?.Value;
         new SizePicture(request, RetentionUnit.OfBytes(isDecimal), isDecimal, streams).Write(
             curves,
             curve => curve.SizeFor(request.Target),

@@ -56,7 +56,25 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// </summary>
     public IEnumerable<string> Keep(double bytes, string purpose) => System is { } system
         ? [system.LineFor(bytes), $"That keeps enough log{purpose}"]
+        : trials.SizesDevice ? [$"The WAL device must hold {unit.Text(bytes)}{purpose}"]
         : [$"Keep {unit.Text(bytes)} of WAL{purpose}"];
+
+    /// <summary>The advice as a clause: "keep 1 GiB".</summary>
+    public string KeepClause(double bytes) => $"{(trials.SizesDevice ? "the WAL device must hold" : "keep")} {unit.Text(bytes)}";
+
+    /// <summary>Today's size as the subject of a sentence.</summary>
+    public string Subject(KeptToday today) => trials.SizesDevice ? $"A WAL device of {today.Text}" : $"The {today.Text} you keep";
+
+    /// <summary>
+    /// The longest outage after which a version that reserves WAL by itself still catches up; null for other versions, or if there is none.
+    /// </summary>
+    public double? CopiesAfterS =>
+        trials.SizesDevice && LongestWith(LeastRetention.MostBytes) is > 0 and var longestS && longestS < LongestS ? longestS : null;
+
+    /// <summary>When such a version copies however large the device is.</summary>
+    public IEnumerable<string> CopiesInstead() => CopiesAfterS is { } longestS
+        ? [$"After an outage of more than {SizeText.Duration(longestS)}, {Name} may copy the volume instead, because that looks faster."]
+        : [];
 
     /// <summary>What the size includes, how long the catch-up takes, and what else has to be set.</summary>
     public IEnumerable<string> CatchUp(SizedOutage outage, bool isOneOfMany)
@@ -68,6 +86,11 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             : $"It includes {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
         var settings = SettingsFor(outage).Select(setting => $"{setting.Name} to {setting.Value} (default {setting.Default})").ToList();
         var time = $"{includes} The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
+        if (trials.SizesDevice && outage.HeldBackS > 0)
+        {
+            time += $" Writes are slowed for it, which costs as much as blocking them for {SizeText.Duration(outage.HeldBackS)}.";
+        }
+
         return [settings.Count == 0 ? time : $"{time} Also set {DisplayText.Listed(settings)}."];
     }
 
@@ -82,9 +105,10 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             ? $" That is thanks to the checkpoint window of {SizeText.Exact(kept)}, which is always kept (--checkpoint-window)."
             : "";
         var time = $"{(lastsS == LongestS ? "at least " : "")}{SizeText.Duration(lastsS)}";
-        return lastsS == 0 ? $"With a retention of {today.Text}, even a brief outage may need a full copy."
-            : kept >= neededBytes ? $"The {today.Text} you keep is enough for this outage: it lasts {time}.{window}"
-            : $"The {today.Text} you keep lasts {time}: a longer outage may need a full copy.{window}";
+        var setting = trials.SizesDevice ? "a WAL device" : "a retention";
+        return lastsS == 0 ? $"With {setting} of {today.Text}, even a brief outage may need a full copy."
+            : kept >= neededBytes ? $"{Subject(today)} is enough for this outage: it lasts {time}.{window}"
+            : $"{Subject(today)} lasts {time}: a longer outage may need a full copy.{window}";
     }
 
     /// <summary>How much WAL a copy needs, if the user asked.</summary>
@@ -93,7 +117,8 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         if (Copy is var (bytes, timeS))
         {
             var size = SizeText.RoundedUp(bytes, isDecimal || (trials.Cluster.VolumeSize is { } volume && SizeText.IsDecimal(volume)));
-            var advice = trials.WriteBytesPerS >= trials.ReplayBytesPerS ? ""
+            var advice = trials.SizesDevice ? $" With less room, {Name} slows writes during the copy, or refuses it."
+                : trials.WriteBytesPerS >= trials.ReplayBytesPerS ? ""
                 : today is not null && Kept(today) < bytes
                     ? $" That is more than the {today.Text} you keep, so reserve it for the copy."
                 : " It must be kept until the copy ends.";
@@ -106,26 +131,30 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     {
         if (Version == ProtocolVersion.V1)
         {
-            yield return "V1 copies the volume after every outage, however much WAL you keep. V1.5, V2 and V2.1 can catch up.";
+            yield return "V1 copies the volume after every outage, however much WAL you keep. All later versions can catch up.";
             yield break;
         }
 
-        var isFaster = trials.ReplayBytesPerS > trials.WriteBytesPerS;
+        // A version that paces writes can catch up with a replay that is slower than them.
+        var isFaster = trials.ReplayBytesPerS > trials.WriteBytesPerS || (trials.SizesDevice && IsCopiedByChoice(outage));
         var when = !isFaster ? null
             : trials.Cluster.History is { } history ? $"of {SizeText.Duration(outage.LengthS)} from {history.TimeAt(outage.StartS)}"
             : LongestWith(LeastRetention.MostBytes) is > 0 and var longestS ? $"of more than {SizeText.Duration(longestS)}"
             : null;
-        var ending = Version == ProtocolVersion.V15 ? "It never catches up." : "It gives up and copies the volume.";
+        var reason = IsCopiedByChoice(outage) ? "that looks faster" : Reason(outage.Obstacle);
+        var ending = Version == ProtocolVersion.V15 ? "It never catches up."
+            : trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
+            : "It gives up and copies the volume.";
         yield return $"More WAL does not help {Name}: " + (when is null
             ? $"the replica replays {Rate(trials.ReplayBytesPerS)} while {Rate(trials.WriteBytesPerS)} is written. {ending}"
-            : $"after an outage {when} it copies the volume, because {Reason(outage.Obstacle)}.");
-        if (outage.Obstacle != Cause.CopyingFaster && LeastReplayRate(outage) is { } needed)
+            : $"after an outage {when} it copies the volume, because {reason}.");
+        if (!IsCopiedByChoice(outage) && LeastReplayRate(outage) is { } needed)
         {
             var rounded = SizeText.RoundedUpBytes(needed, isDecimal: true);
             var faster = new[] { Worst(outage.LengthS, rounded), trials.Size(outage, 0, rounded) }.MaxBy(one => one.Bytes);
             var advice = trials.Cluster.History is null ? "Replay has to reach" : "To outrun the busiest period, replay has to reach";
             yield return $"{advice} {Rate(rounded)}. "
-                + $"Then keep {unit.Text(faster.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "
+                + $"Then {KeepClause(faster.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "
                 + CatchUp(faster, isOneOfMany: false).Single();
         }
     }
@@ -143,15 +172,23 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
                 + $"from {history.TimeAt(history.Peak.StartS)}. Replay at {Rate(trials.ReplayBytesPerS)}{guess}."
             : $"Assumed: {Rate(trials.WriteBytesPerS)} written{(System is null ? $" ({entries})" : "")}, steadily; "
                 + $"replay {NumberText.Plain(trials.ReplayBytesPerS / trials.WriteBytesPerS)} × as fast{guess}.";
+        var (volume, copyRate) = (SizeText.Exact(trials.Parameters.VolumeBytes), SizeText.Exact(trials.Parameters.RebuildRateBytesPerS));
+        string[] reserves = trials.SizesDevice
+            ? [$"{Name} reserves WAL by itself, beyond its retention, until a copy looks faster: {volume} (--volume) at {copyRate}/s "
+                + "(--rebuild-rate)."]
+            : [];
         return System is not { } system
-            ? [writes, $"This is for WalSweep's {Version.Label}. For a real server, add --system postgres or --system redis."]
+            ? [writes, .. reserves, $"This is for WalSweep's {Version.Label}. For a real server, add --system postgres or --system redis."]
             : trials.Cluster.History is null ? [system.NoHelp, writes, system.HowToMeasure]
             : [system.NoHelp, writes];
     }
 
+    /// <summary>A version that reserves by itself lets the WAL go once a copy looks faster.</summary>
+    private bool IsCopiedByChoice(SizedOutage outage) =>
+        outage.Obstacle == Cause.CopyingFaster || (trials.SizesDevice && outage.Obstacle == Cause.NotRetained);
+
     private static string Reason(Cause obstacle) => obstacle switch
     {
-        Cause.CopyingFaster => "that looks faster",
         Cause.BudgetRounds => "replay gains too little on the writes to close the gap within max_rounds",
         Cause.NotRetained or Cause.HistoryLostMidway => "it needs more WAL than can be kept",
         _ => CauseWords.Of(obstacle),
@@ -169,7 +206,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         return first;
     }
 
-    /// <summary>The least replay rate above the highest write rate with which some retention helps; null if none does.</summary>
+    /// <summary>The least replay rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
     private double? LeastReplayRate(SizedOutage outage)
     {
         var written = trials.Cluster.History?.Peak.BytesPerS ?? trials.WriteBytesPerS;
@@ -178,6 +215,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         bool Helps(double times) => Worst(outage.LengthS, times * written) is { Bytes: < double.PositiveInfinity } worst
             && worst.CatchUpS < 100 * (outage.LengthS + trials.ReconnectS)
             && trials.Size(outage, 0, times * written).Bytes < double.PositiveInfinity;
-        return Helps(_maxReplayFactor) ? written * -Bisect(-_maxReplayFactor, -1, times => Helps(-times)) : null;
+        var leastFactor = trials.SizesDevice ? trials.Parameters.MinWriteShare : 1;
+        return Helps(_maxReplayFactor) ? written * -Bisect(-_maxReplayFactor, -leastFactor, times => Helps(-times)) : null;
     }
 }

@@ -60,6 +60,15 @@ internal sealed record ClusterNumbers
             (History?.Peak.BytesPerS ?? 0, Units.TryParse(CheckpointWindow ?? "", UnitKind.Size, out var given) ? given : 0);
         var capacityBytes = Math.Max(
             2 * Math.Max(retentionBytes, windowBytes), SizeText.RoundedUpBytes(1.1 * (copyBytes + (2 * windowBytes)), isDecimal: false));
+        var leastCapacityBytes = _leastCapacityBytes;
+        if (LeastRetention.SizesDevice(Version))
+        {
+            // The size is the device's, and nothing is retained beyond the checkpoint window.
+            var keptBytes = CheckpointWindow is null ? new ScenarioParameters().CheckpointWindowBytes : windowBytes;
+            (capacityBytes, leastCapacityBytes) = (copyBytes > 0 ? capacityBytes : retentionBytes, VolumeParameters.WalCapacityBytes.Min);
+            (capacityBytes, retentionBytes) = (Math.Max(capacityBytes, keptBytes), keptBytes);
+        }
+
         var parameters = new JsonObject
         {
             ["replicas"] = 1,
@@ -75,7 +84,7 @@ internal sealed record ClusterNumbers
             ["retention_time"] = "none",
             ["reservation_ttl"] = "none",
             ["reservation_bytes"] = "0B",
-            ["wal_capacity_bytes"] = SizeText.InConfig(Math.Clamp(capacityBytes, _leastCapacityBytes, LeastRetention.MostBytes)),
+            ["wal_capacity_bytes"] = SizeText.InConfig(Math.Clamp(capacityBytes, leastCapacityBytes, LeastRetention.MostBytes)),
             ["volume_bytes"] = VolumeSize,
             ["rebuild_rate"] = RebuildRate,
         };

@@ -22,7 +22,8 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
     {
         if (curve.Sizes[0] == curve.Sizes[^1] && Shares.Count > 0)
         {
-            yield return $"{curve.Version.Label}: keep {Size(curve.Sizes[0])} of WAL. All outages are alike in this config.";
+            var advice = curve.SizesDevice ? $"the WAL device must hold {Size(curve.Sizes[0])}" : $"keep {Size(curve.Sizes[0])} of WAL";
+            yield return $"{curve.Version.Label}: {advice}. All outages are alike in this config.";
         }
         else if (Shares.Count > 0)
         {
@@ -47,9 +48,10 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
     }
 
     private ReportTable Table(double? perMonth) => new(
-        "size", $"{curve.Version.Label}: how much WAL to keep",
+        "size", $"{curve.Version.Label}: how much WAL {(curve.SizesDevice ? "the device must hold" : "to keep")}",
         [
-            new("share", "outages that catch up"), new("retention_bytes", "keep"), new("interval", "95 % confidence"),
+            new("share", "outages that catch up"), new("retention_bytes", curve.SizesDevice ? "device" : "keep"),
+            new("interval", "95 % confidence"),
             .. perMonth is null ? Array.Empty<ReportColumn>() : [new("rebuilds_per_month", "rebuilds a month")],
         ],
         [.. Shares.Select(share => new ReportRow([.. Cells(share, perMonth)]))]);
@@ -71,19 +73,20 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
     {
         if (curve.MostShare == 0 && curve.Obstacles.Count == 1)
         {
-            return $"{curve.Version.Label} copies the volume after every outage, however much WAL you keep: "
+            return $"{curve.Version.Label} copies the volume after every outage, {curve.AtAnySize}: "
                 + $"{Reason(curve.Obstacles.Keys.Single())}.";
         }
 
         var reasons = curve.Obstacles.OrderByDescending(obstacle => obstacle.Value).Take(_mostReasons)
             .Select(obstacle => $"{Reason(obstacle.Key)} ({NumberText.Percent(obstacle.Value / (double)curve.Sizes.Count)})");
-        return $"{curve.Version.Label} stops at {NumberText.Percent(curve.MostShare)}, however much WAL you keep: "
+        return $"{curve.Version.Label} stops at {NumberText.Percent(curve.MostShare)}, {curve.AtAnySize}: "
             + $"{string.Join("; ", reasons)}.";
     }
 
-    private static string Reason(Cause obstacle) => obstacle switch
+    private string Reason(Cause obstacle) => obstacle switch
     {
         Cause.Recovered => "another replica is copied",
+        Cause.NotRetained when curve.SizesDevice => "the WAL is no longer reserved when the replica returns",
 
         // The old primary kept everything, but V1.5 keeps WAL for a replica only until the next primary takes over.
         Cause.NotRetained => "a new primary no longer keeps the WAL that the replica needs",
@@ -94,11 +97,12 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
     private IEnumerable<string> Today(double size)
     {
         var today = SizingStudy.Today(config, curve.Version, size);
-        var kept = config.Specs[VolumeParameters.RetentionBytes] is ConstantSpec retention
-            ? $"{SizeText.Exact(retention.Value)} kept"
+        string Having(string bytes) => curve.SizesDevice ? $"a WAL device of {bytes}" : $"{bytes} kept";
+        var kept = config.Specs[curve.SizesDevice ? VolumeParameters.WalCapacityBytes : VolumeParameters.RetentionBytes] is ConstantSpec own
+            ? Having(SizeText.Exact(own.Value))
             : "the settings in the config";
         yield return $"With {kept}, {NumberText.Percent(today.Share)} catch up.";
-        yield return $"With {Size(size)} kept, a catch-up takes up to {SizeText.Duration(today.CatchUpS)}.";
+        yield return $"With {Having(Size(size))}, a catch-up takes up to {SizeText.Duration(today.CatchUpS)}.";
         foreach (var (limit, share, needed) in today.InTheWay)
         {
             var value = config.Specs[limit] is ConstantSpec constant ? $" of {Units.Format(constant.Value, limit.Unit)}" : "";

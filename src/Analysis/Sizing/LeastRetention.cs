@@ -2,7 +2,7 @@ namespace WalSweep.Analysis.Sizing;
 
 /// <summary>
 /// Bisects for the least retention with which a scenario needs no rebuild. More retention never prevents a catch-up, so the result is
-/// unique.
+/// unique. For a version that reserves WAL from the break on, it finds the least WAL device instead.
 /// </summary>
 /// <remarks>The first trial keeps everything and shows roughly what was needed, so bisection usually ends at once.</remarks>
 /// <param name="version">The version.</param>
@@ -21,6 +21,16 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
     /// <summary>How long the longest catch-up took, if the last search found a size.</summary>
     public double CatchUpS { get; private set; }
 
+    /// <summary>For how long writes were blocked in that trial, as in <c>blocked_s</c>.</summary>
+    public double BlockedS { get; private set; }
+
+    /// <summary>Whether a version keeps WAL beyond its retention by itself, so that the device is what must be large enough.</summary>
+    public static bool SizesDevice(ProtocolVersion version) => version.Retention == RetentionRule.ReservationsFromBreak;
+
+    /// <summary>Sets whichever size is searched for.</summary>
+    public static void SetSize(ProtocolVersion version, ref ScenarioParameters parameters, double bytes) =>
+        (SizesDevice(version) ? ref parameters.WalCapacityBytes : ref parameters.RetentionBytes) = bytes;
+
     /// <summary>
     /// The least retention in bytes: at least the checkpoint window, and +∞ if none helps. <paramref name="guessBytes"/> is another
     /// version's result, which is usually the same; 0 or +∞ if unknown.
@@ -30,11 +40,12 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         _parameters = Unlimited(in parameters);
         if (!IsEnough(MostBytes, timeline))
         {
-            Obstacle = FindObstacle(timeline);
+            Obstacle = SizesDevice(version) ? FindDeviceObstacle(timeline) : FindObstacle(timeline);
             return double.PositiveInfinity;
         }
 
         CatchUpS = double.IsNaN(_state.Result.WorstRecoveryS) ? 0 : _state.Result.WorstRecoveryS;
+        BlockedS = _state.Result.BlockedS;
         var window = parameters.CheckpointWindowBytes;
         var (least, enough) = Guess(in parameters, guessBytes);
         least = Math.Max(window, least);
@@ -81,6 +92,13 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
         return isCopied && _state.Result.Reason != Cause.CopyingFaster ? _state.Result.Reason : reason;
     }
 
+    /// <summary>A reservation that ends early only shows as missing WAL. Rerunning with all WAL retained shows why it ended.</summary>
+    private Cause FindDeviceObstacle(ReadOnlySpan<Fault> timeline)
+    {
+        _parameters.RetentionBytes = MostBytes;
+        return IsEnough(MostBytes, timeline) ? Cause.NotRetained : FindObstacle(timeline);
+    }
+
     /// <summary>Two close sizes that probably bracket the answer.</summary>
     private readonly (double Less, double More) Guess(in ScenarioParameters parameters, double guessBytes)
     {
@@ -125,7 +143,7 @@ internal struct LeastRetention(ProtocolVersion version, double tolerance)
 
     private bool IsEnough(double retentionBytes, ReadOnlySpan<Fault> timeline)
     {
-        _parameters.RetentionBytes = retentionBytes;
+        SetSize(version, ref _parameters, retentionBytes);
         return GetsThrough(in _parameters, timeline);
     }
 }

@@ -52,7 +52,7 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
         List<string> lines =
         [
             .. deciding is { } outage ? advice.Keep(needed, Purpose(needed)).Concat(advice.CatchUp(outage, isOneOfMany: Count > 1)) : [],
-            .. !isReached && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : [],
+            .. !isReached && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : advice.CopiesInstead(),
             .. TooLong(outagesS),
             .. isForAll ? Longest(needed).Concat(Unsure(target))
                 : !isReached ? []
@@ -82,7 +82,7 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
     {
         var kept = advice.Kept(today);
         var rebuilds = perMonth is { } count ? $" That makes {Rebuilds(count * RebuiltShare(kept))} a month." : "";
-        return $"The {today.Text} you keep is enough for {NumberText.Count(_curve.Within(kept))} of {NumberText.Count(Count)}.{rebuilds}";
+        return $"{advice.Subject(today)} is enough for {NumberText.Count(_curve.Within(kept))} of {NumberText.Count(Count)}.{rebuilds}";
     }
 
     private double RebuiltShare(double kept) => double.IsPositiveInfinity(kept) ? 1 : 1 - _curve.ShareWithin(kept);

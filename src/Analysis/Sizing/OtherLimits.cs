@@ -49,13 +49,13 @@ internal static class OtherLimits
         {
             yield return Time(VolumeParameters.RetentionTime, awayS, defaults.RetentionTimeS);
         }
-        else if (version.Retention != RetentionRule.Holds && (version != ProtocolVersion.V21 || mayStall)
+        else if (version.Retention == RetentionRule.WindowAndReservations && (version != ProtocolVersion.V21 || mayStall)
             && _margin * outage.CatchUpS > defaults.ReservationTtlS)
         {
             yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, defaults.ReservationTtlS);
         }
 
-        if (_margin * retentionBytes > defaults.WalCapacityBytes)
+        if (!trials.SizesDevice && _margin * retentionBytes > defaults.WalCapacityBytes)
         {
             var needed =
                 SizeText.InConfig(SizeText.RoundedUpBytes(Math.Min(_margin * retentionBytes, LeastRetention.MostBytes), isDecimal));

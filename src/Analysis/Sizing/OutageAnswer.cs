@@ -29,6 +29,7 @@ internal static class OutageAnswer
         [
             .. advice.Keep(bytes, $" to get through an outage of {length}{purpose}"),
             .. advice.CatchUp(deciding, isOneOfMany: history is not null),
+            .. advice.CopiesInstead(),
             .. today is null ? [] : new[] { share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "starts") },
         ];
         return new(lines, deciding, share);
@@ -50,7 +51,7 @@ internal static class OutageAnswer
             lines.AddRange(advice.CatchUp(outage, isOneOfMany: true));
         }
 
-        lines.AddRange(share < target && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : []);
+        lines.AddRange(share < target && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : advice.CopiesInstead());
         lines.AddRange(LogAnswer.TooLong(outagesS));
         if (outagesS.Count(outageS => outageS > history.SpanS) is > 0 and var longer)
         {
@@ -69,18 +70,18 @@ internal static class OutageAnswer
             + $"and needs {advice.Unit.Text(outages.Curve.Sizes[^1])}.";
 
     private static string Covers(ClusterAdvice advice, SizedOutages outages, KeptToday today, string cases) =>
-        $"The {today.Text} you keep covers {NumberText.Percent(outages.Curve.ShareWithin(advice.Kept(today)))} of the {cases}.";
+        $"{advice.Subject(today)} covers {NumberText.Percent(outages.Curve.ShareWithin(advice.Kept(today)))} of the {cases}.";
 
     /// <summary>What WAL can still do: cover some starts, or shorter outages.</summary>
     private static IEnumerable<string> PartialCover(ClusterAdvice advice, SizedOutages outages)
     {
         if (outages.Curve.MostShare is > 0 and var share)
         {
-            yield return $"For {NumberText.Percent(share)} of the starts, keep {advice.Unit.Text(outages.Curve.SizeFor(share))}.";
+            yield return $"For {NumberText.Percent(share)} of the starts, {advice.KeepClause(outages.Curve.SizeFor(share))}.";
         }
         else if (advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS)
         {
-            yield return $"For outages of up to {SizeText.Duration(longestS)}, keep {advice.Unit.Text(advice.Worst(longestS).Bytes)}.";
+            yield return $"For outages of up to {SizeText.Duration(longestS)}, {advice.KeepClause(advice.Worst(longestS).Bytes)}.";
         }
     }
 }

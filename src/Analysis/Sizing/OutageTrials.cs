@@ -12,6 +12,9 @@ internal readonly record struct SizedOutage(double LengthS, double StartS = 0)
     /// <summary>How long its catch-up takes.</summary>
     public double CatchUpS { get; init; }
 
+    /// <summary>How many seconds of writes are held back so that it can catch up.</summary>
+    public double HeldBackS { get; init; }
+
     /// <summary>Why no retention helps.</summary>
     public Cause Obstacle { get; init; }
 
@@ -40,6 +43,11 @@ internal sealed class OutageTrials
         ReconnectS = _parameters.ReconnectIntervalS;
         _parameters.ReconnectIntervalS = RecoveryParameters.ReconnectInterval.Min;
         _parameters.HorizonS = RecoveryParameters.Horizon.Max;
+        if (SizesDevice && cluster.History is { } history)
+        {
+            // The version takes this rate for the clients' long-term average.
+            _parameters.WriteRatePerS = history.MeanPerS / _parameters.EntryBytes;
+        }
     }
 
     public ClusterNumbers Cluster { get; }
@@ -47,6 +55,9 @@ internal sealed class OutageTrials
     public ref readonly ScenarioParameters Parameters => ref _parameters;
 
     public double ReconnectS { get; }
+
+    /// <inheritdoc cref="LeastRetention.SizesDevice"/>
+    public bool SizesDevice => LeastRetention.SizesDevice(Cluster.Version);
 
     public double ReplayBytesPerS => _parameters.CatchupRatePerS * _parameters.EntryBytes;
 
@@ -68,7 +79,7 @@ internal sealed class OutageTrials
             search.Find(in parameters, TimelineOf(outage, replayBytesPerS ?? ReplayBytesPerS)) * (1 + (Cluster.System?.Headroom ?? 0));
         return bytes > Cluster.System?.MaxBytes
             ? outage with { Bytes = double.PositiveInfinity, Obstacle = double.IsFinite(bytes) ? Cause.NotRetained : search.Obstacle }
-            : outage with { Bytes = bytes, CatchUpS = search.CatchUpS, Obstacle = search.Obstacle };
+            : outage with { Bytes = bytes, CatchUpS = search.CatchUpS, HeldBackS = search.BlockedS, Obstacle = search.Obstacle };
     }
 
     /// <summary>The largest backlog by formula, fast enough to rank many start times.</summary>

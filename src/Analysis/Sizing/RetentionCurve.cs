@@ -16,6 +16,12 @@ internal sealed class RetentionCurve
 
     public ProtocolVersion Version { get; }
 
+    /// <inheritdoc cref="LeastRetention.SizesDevice"/>
+    public bool SizesDevice => LeastRetention.SizesDevice(Version);
+
+    /// <summary>The end of a sentence about what no size can change.</summary>
+    public string AtAnySize => SizesDevice ? "however large the WAL device is" : "however much WAL you keep";
+
     /// <summary>The least retention for each outage in bytes, ascending; +∞ where no retention helps.</summary>
     public IReadOnlyList<double> Sizes => _sizes;
 

@@ -72,7 +72,12 @@ internal sealed class SizedOutages
         // Among equal starts, the exact one from LikelyWorstStarts comes last.
         var most = covered.Max(outage => outage.Bytes);
         var deciding = covered.FindLast(outage => outage.Bytes >= most * (1 - 1e-4));
-        return deciding with { Bytes = most, CatchUpS = covered.Max(outage => outage.CatchUpS) };
+        return deciding with
+        {
+            Bytes = most,
+            CatchUpS = covered.Max(outage => outage.CatchUpS),
+            HeldBackS = covered.Max(outage => outage.HeldBackS),
+        };
     }
 
     private static SizedOutage[] Starts(OutageTrials trials, IReadOnlyList<double> outagesS, ParallelOptions options)

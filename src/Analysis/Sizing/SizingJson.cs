@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
@@ -36,6 +37,11 @@ internal static class SizingJson
         {
             json["catchup_s"] = outage.CatchUpS;
             json["other_settings"] = new JsonArray([.. advice.SettingsFor(outage).Select(setting => Setting(setting.Name, setting.Value))]);
+            if (advice.Trials.SizesDevice)
+            {
+                json["blocked_s"] = outage.HeldBackS;
+            }
+
             if (advice.Unit.InJson is var (key, bytesEach))
             {
                 json[key] = Math.Ceiling(bytes / bytesEach);
@@ -51,6 +57,12 @@ internal static class SizingJson
     /// <summary>Adds the copy's needs and a summary of the history, if present.</summary>
     public static void AddCluster(JsonObject json, ClusterAdvice advice)
     {
+        if (advice.Trials.SizesDevice)
+        {
+            json["sizes_are"] = VolumeParameters.WalCapacityBytes.Key;
+            json["copies_after_s"] = advice.CopiesAfterS;
+        }
+
         if (advice.Copy is var (bytes, timeS))
         {
             json["copy"] = new JsonObject { ["wal_bytes"] = Bytes(bytes), ["time_s"] = timeS };
@@ -80,6 +92,11 @@ internal static class SizingJson
             ["obstacles"] = new JsonObject(
                 curve.Obstacles.Select(obstacle => KeyValuePair.Create(Spelling.Of(obstacle.Key), (JsonNode?)obstacle.Value))),
         };
+        if (curve.SizesDevice)
+        {
+            json["sizes_are"] = VolumeParameters.WalCapacityBytes.Key;
+        }
+
         if (curve.TooLong > 0)
         {
             json["obstacles"]!["too_long"] = curve.TooLong;

@@ -91,7 +91,8 @@ internal static class SizingStudy
         {
             var timeline = feed(index, out var parameters);
             today += search.GetsThrough(in parameters, timeline) ? 1 : 0;
-            var free = LeastRetention.Unlimited(in parameters) with { RetentionBytes = retentionBytes };
+            var free = LeastRetention.Unlimited(in parameters);
+            LeastRetention.SetSize(version, ref free, Math.Max(retentionBytes, parameters.CheckpointWindowBytes));
             if (search.GetsThrough(in free, timeline))
             {
                 covered.Add((parameters, free, timeline.ToArray()));
@@ -105,7 +106,7 @@ internal static class SizingStudy
             limit.Field!.Value.Set(ref scenario.Free, value ?? limit.Field.Value.Get(ref scenario.Own));
             return search.GetsThrough(in scenario.Free, scenario.Timeline);
         });
-        var inTheWay = from limit in _limits
+        var inTheWay = from limit in LeastRetention.SizesDevice(version) ? [] : _limits
                        let through = Through(limit, null)
                        where through < covered.Count - (Noticed * Sample)
                        select new LimitInTheWay(

@@ -1,0 +1,78 @@
+using WalSweep.Tests.Sweep.Running;
+using static WalSweep.Tests.Analysis.Sizing.SizeCalls;
+
+namespace WalSweep.Tests.Analysis.Sizing;
+
+/// <summary>V2.2 reserves WAL by itself, so <c>size</c> finds how much its device must hold.</summary>
+public sealed class DeviceSizeTests
+{
+    private const string Cluster = "--protocol v2_2 --write-rate 20MB/s";
+
+    /// <summary>
+    /// 41 s of writes are 820 MB. A copy ends after 1 + 51.2 s, in which 100 MB/s replay 5,220 MB. With the snapshot's lag of 4 MiB,
+    /// that is 261.2 s of writes, of which 1 s is for the reconnect.
+    /// </summary>
+    [Fact]
+    public void The_answer_is_the_device_and_the_outage_after_which_it_copies()
+    {
+        var lines = Lines($"{Cluster} --outage 40s --retention 256MB");
+        Assert.StartsWith("The WAL device must hold 821 MB to get through an outage of 40s", lines[0], StringComparison.Ordinal);
+        Assert.StartsWith("After an outage of more than 4m20s, V2.2 may copy", lines[2], StringComparison.Ordinal);
+        Assert.StartsWith("A WAL device of 256 MB lasts 11s", lines[3], StringComparison.Ordinal);
+
+        var json = Json($"{Cluster} --outage 40s");
+        Assert.Equal("wal_capacity_bytes", (string)json["sizes_are"]!);
+        Assert.Equal(260.2, (double)json["copies_after_s"]!, 0.1);
+        Assert.Null(Json("--write-rate 20MB/s --outage 40s")["sizes_are"]);
+    }
+
+    [Fact]
+    public void No_device_helps_where_a_copy_is_faster() => Assert.Equal(
+        [
+            "More WAL does not help V2.2: after an outage of more than 4m20s it copies the volume, because that looks faster.",
+            "For outages of up to 4m20s, the WAL device must hold 4.87 GiB.",
+        ],
+        Lines($"{Cluster} --outage 10h")[..2]);
+
+    /// <summary>Writes are paced to 7.5 MB/s. So 820 MB take 109 s, in which 62.5 % of the writes are held back.</summary>
+    [Fact]
+    public void The_answer_says_what_pacing_costs() => Assert.EndsWith(
+        "costs as much as blocking them for 1m08s.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
+
+    /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the replay rate.</summary>
+    [Fact]
+    public void The_replay_rate_that_is_needed_allows_for_pacing() => Assert.StartsWith(
+        "Replay has to reach 5.56 MB/s.", Lines($"{Cluster} --outage 10s --catchup-rate 2MB/s")[1], StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(0.95, 1)]
+    public void The_saved_device_is_just_large_enough(double share, int rebuilds)
+    {
+        using var folder = new TemporaryFolder();
+        Lines($"{Cluster} --outage 40s", "--save", folder["my.json"]);
+        var (source, timeline) = (ConfigReader.Load(folder["my.json"]).CreateSource(), new Fault[ScenarioSource.TimelineCapacity]);
+        var faults = source.Draw(0, out var parameters, timeline, new double[source.VariedCount], out _);
+        parameters.WalCapacityBytes *= share;
+
+        Assert.Equal(rebuilds, Simulation.Run(ProtocolVersion.V22, new Scenario(in parameters, timeline.AsSpan(0, faults))).Rebuilds);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_config_is_answered_with_its_device()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["x.json"], """
+            { "name": "x", "count": 10, "protocols": ["v2_2"], "parameters": { "wal_capacity_bytes": "200MiB" },
+              "weather": { "outage": { "uniform": ["1s", "10min"] } } }
+            """);
+        var answer = Answer("--target 20%", folder["x.json"]);
+
+        // At 1,000 entries of 4 KiB a second, 200 MiB last 51.2 s, and a copy is faster after 262 s.
+        Assert.StartsWith("V2.2: how much WAL the device must hold", answer, StringComparison.Ordinal);
+        Assert.Matches(@"V2\.2 stops at 4[34] %, however large the WAL device is: copying the volume was faster", answer);
+        Assert.Matches(@"With a WAL device of 200 MiB, [789](\.\d)? % catch up\.", answer);
+        Assert.DoesNotContain("Also set", answer, StringComparison.Ordinal);
+    }
+}
