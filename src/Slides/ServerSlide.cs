@@ -20,13 +20,17 @@ internal static class ServerSlide
         var main = study.MainGroup;
         var groups = study.MainLinkGroups;
         var fastest = groups.MinBy(group => ServerStudy.BestOf(group).MedianS);
-        groups = [.. groups.Intersect(groups.OrderByDescending(group => group[0] == main[0] || group == fastest).Take(_mostColumns))];
+
+        // If there are too many versions, the oldest are left out.
+        groups = [.. groups.Intersect(groups.OrderBy(group => group[0] == main[0] || group == fastest).TakeLast(_mostColumns))];
         var shown = groups.Select(ServerStudy.BestOf).Append(ServerStudy.WorstOf(main)).Concat(main.OrderBy(result => result.MedianS))
             .Select(result => result.Name).Distinct().Take(_mostRows);
         var names = main.Select(result => result.Name).Intersect(shown).ToList();
         var longestS = groups.SelectMany(group => group).Select(result => result.MedianS).Where(double.IsFinite).Append(1e-3).Max();
-        var origin = $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
-            + "Green: within 5 % of the fastest, and degraded for the shortest time.";
+        var origin = ServerText.ReservesMore(groups.Select(group => group[0])) is { Length: > 0 } reserves
+            ? $"Median time until all {study.VolumeCount} volumes are in sync. Green: recommended.{reserves}"
+            : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
+                + "Green: within 5 % of the fastest, and degraded for the shortest time.";
         return Slide.Draw(ServerText.Title(study), origin, (canvas, box) =>
         {
             var (namesPx, topPx) = (names.Max(SlideTheme.Text.WidthPx) + _gapPx, box.Top + 90);
@@ -55,7 +59,13 @@ internal static class ServerSlide
         using var paint = new SKPaint { Color = SlideTheme.Skia(colour) };
         var widthPx = Math.Max(3, area.Width * (float)Math.Min(1, result.MedianS / longestS));
         canvas.DrawRect(area.Left, area.Top + 38, widthPx, 36, paint);
-        (_small with { SizePx = 24 }).Draw(canvas, $"degraded for {NumberText.Duration(result.DegradedS)}", area.Left, area.Top + 100);
+        var (detail, degraded) = (_small with { SizePx = 24 }, NumberText.Duration(result.DegradedS));
+        detail.Draw(canvas, $"degraded for {degraded}", area.Left, area.Top + 100);
+        if (result.BlockedS > 0)
+        {
+            detail.Draw(canvas, $"writes held back {NumberText.Duration(result.BlockedS)}", area.Left, area.Top + 125);
+        }
+
         var text = $"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied";
         (_small with { IsBold = isBest && double.IsFinite(result.MedianS) }).Draw(canvas, text, area.Left, area.Top + 28);
     }

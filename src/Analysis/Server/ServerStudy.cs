@@ -19,6 +19,8 @@ internal sealed record ServerResult(ProtocolVersion Version, double BandwidthByt
 
     public double DegradedS => Outcomes.Average(outcome => outcome.DegradedS);
 
+    public double BlockedS => Outcomes.Average(outcome => outcome.BlockedS);
+
     public double Copied => Outcomes.Average(outcome => outcome.Copied);
 
     public double CopiedForWaiting => Outcomes.Average(outcome => outcome.CopiedForWaiting);
@@ -39,7 +41,7 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
     /// <summary>Schedules whose medians differ by less are equally fast.</summary>
     public const double EquallyFast = 1.05;
 
-    /// <summary>Each outcome takes 24 bytes of memory.</summary>
+    /// <summary>Each outcome takes 32 bytes of memory.</summary>
     private const long _mostOutcomes = 10_000_000;
 
     public int VolumeCount => Config.Server!.Volumes.Count;

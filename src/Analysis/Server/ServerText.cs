@@ -34,6 +34,10 @@ internal static class ServerText
             "copied_for_waiting_mean", "only for waiting",
             result => TableCells.Number(result.CopiedForWaiting, Volumes(result.CopiedForWaiting))
         },
+        {
+            "blocked_mean_s", study.Results.Any(result => result.BlockedS > 0) ? "writes held back, mean" : null,
+            result => TableCells.Time(result.BlockedS)
+        },
     }.Of("server", study.Config.Title, study.Results, result => result.Version.Name);
 
     /// <summary>The version, and the link if there are several.</summary>
@@ -88,8 +92,16 @@ internal static class ServerText
             : "";
         var never = best.NeverWholeShare == 0 ? ""
             : $" In {NumberText.Percent(best.NeverWholeShare)} of the scenarios, some volume does not recover before the horizon.";
-        return Verdict(study, group) + cost + never;
+        var blocked = best.BlockedS == 0 ? ""
+            : $" On average, a volume's writes are held back for {NumberText.Duration(best.BlockedS)}.";
+        return Verdict(study, group) + cost + never + blocked + ReservesMore([best]);
     }
+
+    /// <summary>A sentence for each version that keeps more WAL than the others, so that the comparison is fair.</summary>
+    public static string ReservesMore(IEnumerable<ServerResult> results) => string.Concat(
+        from result in results
+        where result.Version.Retention == RetentionRule.ReservationsFromBreak
+        select $" {result.Version.Label} reserves WAL beyond the retention while the server is down.");
 
     /// <summary>What a user should know before reading the results.</summary>
     public static IEnumerable<string> Notes(SweepConfig config)

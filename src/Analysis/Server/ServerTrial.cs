@@ -20,7 +20,11 @@ internal readonly record struct Schedule(VolumeOrder Order, double AtOnce)
 /// <param name="DegradedS">How long a volume is out of sync on average, from the start of the outage up to the horizon.</param>
 /// <param name="Copied">Volumes that were copied.</param>
 /// <param name="CopiedForWaiting">Copied volumes that would have caught up with the link to themselves.</param>
-internal readonly record struct ServerOutcome(double WholeS, double DegradedS, int Copied, int CopiedForWaiting);
+internal readonly record struct ServerOutcome(double WholeS, double DegradedS, int Copied, int CopiedForWaiting)
+{
+    /// <summary>For how long the writes of a volume that got its turn were blocked, averaged over all volumes.</summary>
+    public double BlockedS { get; init; }
+}
 
 /// <summary>
 /// Simulates a server's volumes on one clock. It only schedules turns and divides the link; the engine does the rest. Reusable on one
@@ -88,7 +92,10 @@ internal sealed class ServerTrial(int volumeCount)
             Volumes.Max(volume => volume.WholeS) - scenario.Back.TimeS,
             Volumes.Average(volume => Math.Min(volume.WholeS, horizonS)) - scenario.Down.TimeS,
             Volumes.Count(volume => volume.WasCopied),
-            numbers.Count(at => Volumes[at].WasCopied && scenario.Alone(version, at, scenario.Back.TimeS, ref _forecast).Rebuilds == 0));
+            numbers.Count(at => Volumes[at].WasCopied && scenario.Alone(version, at, scenario.Back.TimeS, ref _forecast).Rebuilds == 0))
+        {
+            BlockedS = Volumes.Average(volume => volume.BlockedS),
+        };
     }
 
     private double NextEventS()

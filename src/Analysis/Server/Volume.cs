@@ -36,6 +36,9 @@ internal sealed class Volume
 
     public bool WasCopied => double.IsFinite(TurnS) && Outcome.Rebuilds > 0;
 
+    /// <summary>For how long its writes were blocked. Slowed writes count in proportion.</summary>
+    public double BlockedS => double.IsFinite(TurnS) ? Outcome.BlockedS : 0;
+
     public double NextEventS => _trial.NextEventS;
 
     public Activity Activity { get; private set; }

@@ -36,6 +36,25 @@ public sealed class ServerTrialTests
         }
     }
 
+    /// <summary>
+    /// Each volume misses 60,000 entries. Half the link replays 1,000 a second, as many as are written, so writes are paced to 500.
+    /// That takes 120 s, in which half of the writes are held back. With the whole link, a volume needs 60 s and no pacing.
+    /// </summary>
+    [Theory]
+    [InlineData(2, 120, 60)]
+    [InlineData(1, 180, 0)]
+    public void V22_paces_writes_when_its_share_of_the_link_is_too_small(double atOnce, double wholeS, double blockedS)
+    {
+        var volume = new ScenarioParameters { WriteRatePerS = 1000, CatchupRatePerS = 1e6, VolumeBytes = 1e11 };
+        var scenario = new ServerScenario(new(1, FaultKind.LinkDown, 1), new(61, FaultKind.LinkUp, 1), [volume, volume]);
+
+        var outcome = new ServerTrial(2).Run(ProtocolVersion.V22, scenario, 2000 * volume.EntryBytes, new(VolumeOrder.Arrival, atOnce));
+
+        Assert.Equal(0, outcome.Copied);
+        Assert.Equal(wholeS, outcome.WholeS, 0.03 * wholeS);
+        Assert.Equal(blockedS, outcome.BlockedS, 0.03 * blockedS);
+    }
+
     /// <summary>133 GB ÷ 37 MB/s is 3,595 s.</summary>
     [Theory]
     [InlineData(1, 1, 2, 3)]

@@ -50,6 +50,19 @@ public sealed class ServerVerbTests
     }
 
     [Fact]
+    public void The_answer_names_what_V22_pays_in_WAL_and_in_writes()
+    {
+        var shipped = Replays.Run("server", "server", "--count", "3").Output;
+        Assert.Matches(@"(?m)^V2\.2: recover all at once\. .* after \d\.\d+.s\..* V2\.2 reserves WAL beyond the retention", shipped);
+        Assert.DoesNotContain("held back", shipped, StringComparison.Ordinal);
+
+        var slow = Replays.RunAt(200, "server", "server", "--count", "3", "--set", "protocols=[\"v2_2\"]",
+            "--set", "parameters.write_rate=100/s", "--set", "parameters.catchup_rate=80/s").Output;
+        Assert.Contains("writes held back, mean", slow, StringComparison.Ordinal);
+        Assert.Contains("a volume's writes are held back for ", slow, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void TheAnswerIsTheSameOnAnyNumberOfThreads()
     {
         using var folder = new TemporaryFolder();
