@@ -10,7 +10,8 @@ internal static class VersionTable
     public static void Write(IReadOnlyList<string> labels, List<VersionLine> lines, Streams streams)
     {
         var plain = new TerminalTable(
-            ["", .. labels], [.. lines.Select(line => (string[])[line.Name, .. line.Values])], [false, .. labels.Select(_ => true)]);
+            ["", .. labels], [.. lines.Select(line => (string[])[line.Name, .. line.Values])], [false, .. labels.Select(_ => true)])
+        { PrefersOneBlock = true };
         if (streams.OutputIsTerminal && plain.Lines(int.MaxValue).Max(line => line.Length) + 4 <= streams.Width)
         {
             WriteRuled(labels, lines, streams);

@@ -7,6 +7,9 @@ internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> r
     private const string _gap = "   ";
     private const string _hanging = "  ";
 
+    /// <summary>Whether text wraps to a quarter of the terminal if all columns then fit side by side.</summary>
+    internal bool PrefersOneBlock { get; init; }
+
     internal static IEnumerable<string> List(IEnumerable<(string Name, string Text)> items, int width, bool isTerminal = false) =>
         new TerminalTable([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width, isTerminal);
 
@@ -49,6 +52,12 @@ internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> r
 
     private IEnumerable<string> Blocks(int width)
     {
+        List<int> all = [.. Enumerable.Range(0, isNumber.Length)];
+        if (PrefersOneBlock && Total([.. all.Select(column => Width(column, 0, width / 4))]) <= width)
+        {
+            return Block(all, width);
+        }
+
         // Each block repeats the first columns, as many as it takes to tell the rows apart.
         var keys = 1;
         bool AreRowsAlike() => rows.DistinctBy(row => string.Join('\n', row[..keys])).Count() < rows.Count;

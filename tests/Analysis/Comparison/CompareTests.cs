@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Sweep.Replay;
 using WalSweep.Tests.Sweep.Running;
 using WalSweep.Tests.Sweep.Scenarios;
 
@@ -25,6 +26,20 @@ public sealed class CompareTests
         Assert.Contains("brief_disconnect,v1,events,,7,7,true", lines);
         Assert.Contains("endless_chase,v1,recovery_s,s,NULL,NULL,true", lines);
         Assert.All(lines, line => Assert.Equal(7, line.Split(',').Length));
+    }
+
+    [Theory]
+    [InlineData("catchup", ExitCode.Done)]
+    [InlineData("rebuild", ExitCode.Unequal)]
+    public void A_scenario_that_names_V22_shows_it_beside_the_others(string path, int expected)
+    {
+        using var folder = new TemporaryFolder();
+        var expect = $$""" "v2_1": { "path": "rebuild" }, "v2_2": { "path": "{{path}}" } """;
+        var (exitCode, output, _) = Replays.RunAt(120, "compare", PacingScripts.Write(folder, PacingScripts.SlowReplay, 10, expect));
+
+        Assert.Equal(expected, exitCode);
+        Assert.Matches(@"(?m)^ +V1 +V1\.5 +V2 +V2\.1 +V2\.2$", output);
+        Assert.All(output.Split('\n'), line => Assert.InRange(line.Length, 0, 120));
     }
 
     [Fact]
