@@ -66,9 +66,10 @@ internal static class RecoverySlide
             : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";
     }
 
-    /// <summary>The maps' versions, and V2.1 if there is room.</summary>
+    /// <summary>The maps' versions, and the newest versions if there is room.</summary>
     private static IEnumerable<int> VersionsOf(SweepFindings findings) =>
-        MapFigures.VersionsShown(findings).Union([findings.IndexOf(ProtocolVersion.V21)]).Where(version => version >= 0);
+        MapFigures.VersionsShown(findings).Union([findings.IndexOf(ProtocolVersion.V22), findings.IndexOf(ProtocolVersion.V21)])
+            .Where(version => version >= 0);
 
     private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
 

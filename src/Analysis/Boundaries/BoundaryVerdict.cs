@@ -69,11 +69,14 @@ internal sealed class BoundaryVerdict
             && double.IsFinite(_config.Specs.Support(RecoveryParameters.MaxRounds).Min) =>
             $"{Key(RecoveryParameters.MaxRounds)}{(Boundary.IsStreamed ? "" : ", which also ends the replay after a copy")}. "
             + $"More rounds move the boundary towards 1. Above 1, it takes a higher catchup_rate{OrStreaming}.",
-        BoundaryKind.ReplayRate => $"A higher catchup_rate{OrStreaming}.",
+        BoundaryKind.ReplayRate => $"A higher catchup_rate{OrStreaming}.{OrPacing}",
         BoundaryKind.ReservationTime =>
             $"{Key(RecoveryParameters.ReservationTtl)}. A replay that outlasts it is thrown away, and the copy only begins then.",
-        _ => $"{Key(RoomForACopy)}, or a higher rebuild_rate. With rebuild_tail set to streamed, this boundary is gone.",
+        _ => $"{Key(RoomForACopy)}, or a higher rebuild_rate. With rebuild_tail set to streamed, this boundary is gone.{OrPacing}",
     };
+
+    private string OrPacing =>
+        MainVersion == ProtocolVersion.V22 ? $" A lower {Key(RecoveryParameters.MinWriteShare)} moves it too, at the cost of writes." : "";
 
     private string OrStreaming => Boundary.IsStreamed ? "" : ", or rebuild_tail set to streamed";
 
@@ -117,12 +120,13 @@ internal sealed class BoundaryVerdict
 
     private static string EndText(double ratio) => ratio.ToString(ratio < 0.1 ? "0.###" : "0.##", CultureInfo.InvariantCulture);
 
-    /// <summary>V2 with its predecessor and successor. V1 never catches up, so it is drawn only if there are no others.</summary>
+    /// <summary>V2 with its predecessor and newest successor. V1 never catches up, so it is drawn only if there are no others.</summary>
     private static int[] VersionsOf(SweepConfig config, int main)
     {
-        static bool IsRival(ProtocolVersion version) =>
-            version == ProtocolVersion.V15 || version == ProtocolVersion.V21 || !ProtocolVersion.All.Contains(version);
         var others = config.Protocols.Index().Where(version => version.Index != main).ToList();
+        var successor = others.Exists(version => version.Item == ProtocolVersion.V22) ? ProtocolVersion.V22 : ProtocolVersion.V21;
+        bool IsRival(ProtocolVersion version) =>
+            version == ProtocolVersion.V15 || version == successor || !ProtocolVersion.All.Contains(version);
         var shown = others.Exists(version => IsRival(version.Item)) ? others.FindAll(version => IsRival(version.Item)) : others;
         return [.. shown.Select(version => version.Index).TakeLast(_mostVersions - 1).Append(main).Order()];
     }

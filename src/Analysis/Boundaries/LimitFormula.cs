@@ -27,7 +27,7 @@ internal sealed record LimitFormula(
     internal bool LeavesABarrier { get; init; }
 
     /// <summary>Whether it can matter in a sweep. The capacity cannot, for example, if it always exceeds the retention.</summary>
-    internal Func<LimitNumbers, bool> MayMatter { get; init; } = _ => true;
+    internal Func<LimitNumbers, ProtocolVersion, bool> MayMatter { get; init; } = (_, _) => true;
 
     private static readonly LimitNumber[] _catchup = [WriteRatePerS, Catchup, Load, BarrierEntries, RoundTripS];
 
@@ -39,11 +39,12 @@ internal sealed record LimitFormula(
     /// </summary>
     internal static IReadOnlyList<LimitFormula> All { get; } =
     [
-        new("backlog = retention", "its WAL is no longer kept", RetentionBytes, KeepsHistory, [.. _retention, CapacityBytes], Retained),
-        new("WAL device full", "the device cannot hold its backlog", CapacityBytes, Reserves, [CapacityBytes, EntryBytes],
+        new("backlog = retention", "its WAL is no longer kept", RetentionBytes, KeepsRetention, [.. _retention, CapacityBytes], Retained),
+        new("WAL device full", "the device cannot hold its backlog", CapacityBytes,
+            version => Reserves(version) || ReservesFromBreak(version), [CapacityBytes, EntryBytes],
             values => values[CapacityBytes] / values[EntryBytes])
         {
-            MayMatter = numbers => numbers.MayFillTheDevice,
+            MayMatter = (numbers, version) => numbers.MayFillTheDevice || ReservesFromBreak(version),
         },
         new(
             "catch-up takes {0} rounds", "more are not allowed", MaxRounds, version => version.CatchesUpInRounds, [.. _catchup, MaxRounds],
@@ -69,7 +70,7 @@ internal sealed record LimitFormula(
         { LabelWithoutNumber = "session ends", LeavesABarrier = true },
         new(
             "writes as fast as catch-up", "it never gets to the end of them", Catchup,
-            version => KeepsHistory(version) && !version.CatchesUpInRounds, _catchup,
+            version => KeepsRetention(version) && !version.CatchesUpInRounds, _catchup,
             values => values.Load < 1 ? double.PositiveInfinity : values.Barrier)
         { IsOfLoadAlone = true },
         new(
@@ -79,7 +80,10 @@ internal sealed record LimitFormula(
         { LabelWithoutNumber = "silent for too long" },
     ];
 
-    private static bool KeepsHistory(ProtocolVersion version) => version.Retention != RetentionRule.CheckpointOnly;
+    private static bool KeepsRetention(ProtocolVersion version) => PinsWal(version) || Reserves(version);
+
+    /// <summary>Such a version keeps more than its retention. V2.2 also paces writes that would outrun a catch-up.</summary>
+    private static bool ReservesFromBreak(ProtocolVersion version) => version.Retention == RetentionRule.ReservationsFromBreak;
 
     private static bool PinsWal(ProtocolVersion version) => version.Retention == RetentionRule.Holds;
 

@@ -43,8 +43,8 @@ public sealed class LimitsOfSweep
         var scale = new BacklogScale(map.X, _numbers);
         foreach (var (number, formula) in _writesAlwaysStop ? [] : LimitFormula.All.Index())
         {
-            if (double.IsFinite(_middle[formula.Subject]) && formula.MayMatter(_numbers)
-                && _versions.Where(formula.AppliesTo).ToList() is { Count: > 0 } versions)
+            var versions = _versions.Where(version => formula.AppliesTo(version) && formula.MayMatter(_numbers, version)).ToList();
+            if (double.IsFinite(_middle[formula.Subject]) && versions.Count > 0)
             {
                 limits.Add(Over(map, scale, formula, _middle) with { Number = number, Versions = versions });
             }

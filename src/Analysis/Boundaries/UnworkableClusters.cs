@@ -38,7 +38,10 @@ internal static class UnworkableClusters
 
         if (slow >= _leastShare)
         {
-            warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers. "
+            var unless = config.Protocols.Any(version => version.Retention == RetentionRule.ReservationsFromBreak)
+                ? " unless writes are slowed, as under V2.2"
+                : "";
+            warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers{unless}. "
                 + "Raise catchup_rate above write_rate.");
         }
 

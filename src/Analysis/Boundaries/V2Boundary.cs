@@ -28,8 +28,10 @@ internal sealed class V2Boundary
         Points = inside.Count == 0 || beyond.Count == 0 ? [] : [.. Enumerable.Reverse(inside), .. beyond];
 
         // Other versions catch up less often after long outages too, but no reservation ends their replay at a fixed time.
-        if (kind != BoundaryKind.ReservationTime
-            || config.Protocols[Main] is { Retention: RetentionRule.WindowAndReservations, CatchesUpInRounds: true })
+        // Nor is it the retention that stops a version that reserves from the break on.
+        var main = config.Protocols[Main];
+        if (kind == BoundaryKind.ReservationTime ? main is { Retention: RetentionRule.WindowAndReservations, CatchesUpInRounds: true }
+            : kind != BoundaryKind.Retention || main.Retention != RetentionRule.ReservationsFromBreak)
         {
             FindLimit();
         }

@@ -24,6 +24,7 @@ public sealed class LimitsOfSweepTests(ITestOutputHelper output)
     [InlineData("v2", "reservation full", 16.384 + 262.144 - 0.504)]
     [InlineData("v2", "catch-up replays 20,000 entries", (20_000 * 0.75 / 1000) - 0.504)]
     [InlineData("v2", "session takes 11\u00a0s", (11 * 3) - 0.504)]
+    [InlineData("v2_2", "WAL device full", 4194.304 - 0.504)]
     [InlineData("v1_5", "backlog = retention", 16.384 - 0.504)]
     [InlineData("v1_5", "silent for 5\u00a0min", 300 - 0.504)]
     [InlineData("v2_no_reservation", "silent for 5\u00a0min", 300 - 0.504)]
@@ -58,6 +59,7 @@ public sealed class LimitsOfSweepTests(ITestOutputHelper output)
                 "silent for 5\u00a0min"], labels("v2_no_reservation"));
         Assert.Equal(["backlog = retention", "catch-up takes 7\u00a0s", "reservation full", "writes as fast as catch-up"],
             labels("v2_no_convergence_budget"));
+        Assert.Equal(["WAL device full"], labels("v2_2"));
     }
 
     [Fact]

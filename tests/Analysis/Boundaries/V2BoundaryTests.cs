@@ -89,6 +89,35 @@ public sealed class V2BoundaryTests
         Assert.Empty(UnworkableClusters.Warnings(findings.Config));
     }
 
+    /// <summary>V2.2 stops where a copy is faster, which more retention would not change.</summary>
+    [Fact]
+    public void V22_is_given_no_boundary_at_the_retention()
+    {
+        var verdict = Assert.Single(Sweep(""" "volume_bytes": "1GiB" """, LongOutages, "\"v2_2\"").Verdicts);
+        Assert.Equal("V2.2 has no sharp boundary in missed WAL ÷ retention", verdict.Title);
+    }
+
+    [Fact]
+    public void V2_is_compared_with_its_predecessor_and_its_newest_successor()
+    {
+        var findings = Sweep(""" "retention_bytes": "64MiB" """, LongOutages, """ "v1_5", "v2", "v2_1", "v2_2" """);
+        Assert.Equal(["v1_5", "v2", "v2_2"], Assert.Single(findings.Verdicts).Versions.Select(at => findings.Config.Protocols[at].Name));
+    }
+
+    [Fact]
+    public void Warnings_about_slow_replay_mention_pacing_only_where_it_helps()
+    {
+        static string OfConfig(string version) => Assert.Single(UnworkableClusters.Warnings(
+            Configs.With($$""" "protocols": ["{{version}}"], "parameters": { "write_rate": "1k/s", "catchup_rate": "800/s" } """)));
+        Assert.Contains("almost no replica recovers. ", OfConfig("v2"), StringComparison.Ordinal);
+        Assert.Contains("recovers unless writes are slowed", OfConfig("v2_2"), StringComparison.Ordinal);
+
+        static string OfScenario(double replayPerS) => Assert.Single(
+            ScenarioWarnings.Find(new ScenarioParameters { WriteRatePerS = 1000, CatchupRatePerS = replayPerS }, [])).Rule;
+        Assert.EndsWith("only pacing writes (V2.2) can help", OfScenario(800), StringComparison.Ordinal);
+        Assert.EndsWith("clients write 1000/s", OfScenario(200), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("v1")]
     [InlineData("v1_5")]
