@@ -11,11 +11,11 @@ public sealed class DiskLossAgreementTests
     public void They_agree_to_the_last_bit(string name)
     {
         var version = ProtocolVersion.Find(name)!;
-        var wanted = (LongTier.IsOn ? 10 : 1) * (ProtocolVersion.Generations.Contains(version) ? 2_000 : 400);
+        var wanted = (LongTier.IsOn ? 10 : 1) * (ProtocolVersion.Generations.Contains(version) || name == "v2_2" ? 2_000 : 400);
         var words = new HashSet<string>();
         for (var (seed, compared) = (0UL, 0); compared < wanted; seed++)
         {
-            if (Draw(seed) is not { } scenario || scenario.RunNaively(version) is not { Outcome: { } naive } result)
+            if (Draw(seed, version) is not { } scenario || scenario.RunNaively(version) is not { Outcome: { } naive } result)
             {
                 continue;
             }
@@ -31,12 +31,23 @@ public sealed class DiskLossAgreementTests
 
         HashSet<string> mustOccur = ["primary lost its disk", "replica lost its disk", "blank primary replaced while it runs"];
         Assert.Superset(mustOccur, words);
+        Assert.Equal(name == "v2_2", words.Contains("paced for a lost disk"));
+    }
+
+    /// <summary>A replaced primary loses its disk, is rebuilt to a lower position, and is promoted during its hold.</summary>
+    [Fact]
+    public void A_lost_disk_takes_what_was_possibly_committed_with_it()
+    {
+        var scenario = Draw(10903, ProtocolVersion.V22)!;
+        var naive = scenario.RunNaively(ProtocolVersion.V22).Outcome!.Value;
+        Assert.Equal(2, naive.Promotions);
+        Assert.True(NaiveAgreementTests.AreEqual(naive, NaiveAgreementTests.RunEngine(scenario, ProtocolVersion.V22)));
     }
 
     /// <summary>The scenario of a seed; null if it loses no disk.</summary>
-    private static GridScenario? Draw(ulong seed)
+    internal static GridScenario? Draw(ulong seed, ProtocolVersion version)
     {
-        var (scenario, random) = (GridScenarios.Draw(seed), new GridRandom(seed ^ 0x3C6EF372FE94F82B));
+        var (scenario, random) = (GridScenarios.Draw(seed, version), new GridRandom(seed ^ 0x3C6EF372FE94F82B));
         Fault Worsen(Fault fault) => fault.Kind == FaultKind.Crash && random.Percent(65) ? fault with { Kind = FaultKind.DiskLoss } : fault;
         List<Fault> timeline = [.. scenario.Timeline.Select(Worsen)];
         return timeline.Exists(fault => fault.Kind == FaultKind.DiskLoss) ? scenario with { Timeline = timeline } : null;

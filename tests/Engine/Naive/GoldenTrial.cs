@@ -53,7 +53,7 @@ internal sealed record GoldenTrial(
     public static IEnumerable<GoldenTrial> All =>
     [
         .. GoldenCatchups.All, .. GoldenRebuilds.All, .. GoldenWal.All, .. GoldenTurns.All, .. GoldenOptions.All, .. GoldenBackPressure.All,
-        .. GoldenFailovers.All,
+        .. GoldenFailovers.All, .. GoldenPacing.All, .. GoldenReservations.All,
     ];
 
     /// <summary>A trial in which nothing was measured: completed, explicit, no recovery.</summary>

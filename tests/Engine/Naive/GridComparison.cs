@@ -21,7 +21,7 @@ internal sealed class GridComparison
     {
         for (var seed = 0UL; Compared < wanted && Differences < _mostDifferences; seed++)
         {
-            var scenario = GridScenarios.Draw(seed);
+            var scenario = GridScenarios.Draw(seed, version);
             var (engine, naive) = (NaiveAgreementTests.RunEngine(scenario, version), scenario.RunNaively(version));
             foreach (var word in GridCoverageTests.WordsOf(scenario, version, engine, naive))
             {
@@ -56,5 +56,5 @@ internal sealed class GridComparison
 
     /// <summary>A variant shares most of its rules with V2, so fewer scenarios do.</summary>
     private static int WantedOf(ProtocolVersion version) =>
-        (LongTier.IsOn ? 10 : 1) * (ProtocolVersion.Generations.Contains(version) || version == ProtocolVersion.V21 ? 10_000 : 5_000);
+        (LongTier.IsOn ? 10 : 1) * (ProtocolVersion.Generations.Contains(version) || version.Name is "v2_1" or "v2_2" ? 10_000 : 5_000);
 }

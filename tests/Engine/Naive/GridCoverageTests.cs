@@ -75,6 +75,24 @@ public sealed class GridCoverageTests
         .. Words("event", "v1", "resumed", "stale primary", "stale primary blocked", "follower let go"),
         .. Words("event", "v1_5", "resumed", "stale primary", "stale primary blocked", "hollow"),
         .. Words("event", "v2", "resumed", "fenced", "served again", "truncated"),
+        .. Words("event", "v2_2", "replay paced with a share of 0", "replay paced with a share of 0.25", "replay paced with a share of 0.5",
+            "copy paced with a share of 0", "copy paced with a share of 0.25", "copy paced with a share of 0.5",
+            "replay paced in a later term", "copy paced in a later term", "replay paced after a copy", "least is above the limit of a copy",
+            "two limits at once", "paced while another waits for its turn", "paced and slowed"),
+        .. Words("event", "v2_2", "usual writes paced", "burst paced near the end", "burst waited out", "least outruns the replay",
+            "no pacing for a slow replica", "replay goes on as the control plane is down", "replay goes on as the base is newer",
+            "replay goes on as another replica is copied", "replay goes on as the copy would be refused",
+            "replay given up once a copy can start"),
+        .. Words("event", "v2_2", "reserved when a stream ends", "reserved when a catch-up is cut off", "reserved when it starts lagging",
+            "no reservation within what is always kept", "too far behind to reserve", "break-even counts on pacing",
+            "tail moves back to a reservation", "crash after a reservation", "catch-up from a reservation",
+            "reservation dropped at break-even", "reservation dropped at break-even of a streamed copy",
+            "reservation dropped at wal_slow_bytes", "reservation dropped at the device", "promotion ends a reservation",
+            "reservation outlasts a restart in place"),
+        .. Words("event", "v2_2", "tries again after the last attempt", "probed without the control plane", "no probe at a new address",
+            "streamed copy", "only changed blocks", "too slow", "truncated"),
+        .. Words("cause", "v2_2", "CopyingFaster", "ReservationRefused", "ReservationRevoked", "ReservationExpired", "PayloadLost"),
+        .. Words("setting", "v2_2", "share 0", "share 0.25", "share 0.5", "share 1"),
         .. Words("weather", "all", "primary crash", "primary isolated", "primary link", "replica isolated", "payload loss", "newer base",
             "starts lagging", "starts needing rebuild"),
         .. Words("setting", "all", "stale share 0", "stale share 0.25", "stale share 0.5", "stale share 1"),
@@ -145,6 +163,7 @@ public sealed class GridCoverageTests
         yield return string.Create(CultureInfo.InvariantCulture, $"setting all {scenario.Parameters.Replicas} replicas");
         yield return $"setting all {scenario.Parameters.Durability}";
         yield return string.Create(CultureInfo.InvariantCulture, $"setting all stale share {scenario.Parameters.StaleClientShare}");
+        yield return string.Create(CultureInfo.InvariantCulture, $"setting {version} share {scenario.Parameters.MinWriteShare}");
         foreach (var word in SettingsOf(scenario.Parameters))
         {
             yield return $"setting all {word}";

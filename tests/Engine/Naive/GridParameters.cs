@@ -13,7 +13,7 @@ internal sealed class GridParameters
         BarrierInterval = grid.Ticks(p.BarrierIntervalS, "barrier_interval");
         BarrierTimeout = grid.Ticks(p.BarrierTimeoutS, "barrier_timeout");
         RetentionTime = grid.Ticks(p.RetentionTimeS, "retention_time");
-        ReservationTtl = grid.Ticks(p.ReservationTtlS, "reservation_ttl");
+        ReservationTtl = ReservesFromTheBreak ? Grid.Never : grid.Ticks(p.ReservationTtlS, "reservation_ttl");
         RebuildReservationTtl = grid.Ticks(p.RebuildReservationTtlS, "rebuild_reservation_ttl");
         PromotionHold = grid.Ticks(p.PromotionHoldS, "promotion_hold");
         ReconnectInterval = grid.Ticks(p.ReconnectIntervalS, "reconnect_interval");
@@ -31,6 +31,7 @@ internal sealed class GridParameters
 
         EntryBytes = p.EntryBytes;
         StaleClientShare = p.StaleClientShare;
+        MinWriteShare = p.MinWriteShare;
         ExtentFraction = p.ExtentFraction;
         WriteRate = grid.PerTick(p.WriteRatePerS, "write_rate");
         ProbeFromRate = grid.PerTick(p.ProbeFromRatePerS, "probe_from_rate");
@@ -47,7 +48,7 @@ internal sealed class GridParameters
         SnapshotLag = Entries(p.SnapshotLagBytes, "snapshot_lag");
         Capacity = Entries(p.WalCapacityBytes, "wal_capacity");
         WalSlow = Entries(p.WalSlowBytes, "wal_slow_bytes");
-        ReservationEntries = Entries(p.ReservationBytes, "reservation_bytes");
+        ReservationEntries = ReservesFromTheBreak ? double.PositiveInfinity : Entries(p.ReservationBytes, "reservation_bytes");
         RebuildReservationEntries = Entries(p.RebuildReservationBytes, "rebuild_reservation_bytes");
         CheckpointWindow = Entries(p.CheckpointWindowBytes, "checkpoint_window");
         Keep = Math.Max(CheckpointWindow, Entries(p.RetentionBytes, "retention_bytes"));
@@ -76,11 +77,13 @@ internal sealed class GridParameters
 
     private bool IsV15 => Version == ProtocolVersion.V15;
 
+    private bool IsV22 => Version == ProtocolVersion.V22;
+
     /// <summary>
-    /// V2.1, V2, or V2 with another rule in one place. A version that is none of those known here has to be added here first.
+    /// V2, V2.1, V2.2, or V2 with another rule in one place. A version that is none of those known here has to be added here first.
     /// </summary>
     private bool IsOfV2 => !IsV1 && !IsV15
-        && (Version.Name is "v2" or "v2_1" or "v2_in_turn" or "v2_shared_control"
+        && (Version.Name is "v2" or "v2_1" or "v2_2" or "v2_in_turn" or "v2_shared_control"
             || Version.Name.StartsWith("v2_no_", StringComparison.Ordinal)
             ? true
             : throw new InvalidOperationException(
@@ -94,9 +97,19 @@ internal sealed class GridParameters
     public bool AsksOfSources => IsOfV2;
 
     /// <summary>A replay chases the head as long as copying the volume is not faster.</summary>
-    public bool AsksWhetherToGoOn => Version.Name == "v2_1";
+    public bool AsksWhetherToGoOn => Version.Name is "v2_1" or "v2_2";
 
-    public bool RecoversInTurn => Version.Name is "v2_1" or "v2_in_turn";
+    public bool RecoversInTurn => Version.Name is "v2_1" or "v2_2" or "v2_in_turn";
+
+    /// <summary>Fewer writes are admitted so that a replay or a copy can end.</summary>
+    public bool Paces => IsV22;
+
+    /// <summary>WAL is reserved before a session begins, and only the device limits the reservation of a catch-up.</summary>
+    public bool ReservesFromTheBreak => IsV22;
+
+    public bool NeverGivesUp => IsV22;
+
+    public bool ProbesWithoutControlPlane => IsV22;
 
     public bool ReplaysInRounds => IsOfV2 && !AsksWhetherToGoOn && Version.Name != "v2_no_convergence_budget";
 
@@ -174,6 +187,8 @@ internal sealed class GridParameters
     public double EntryBytes { get; }
 
     public double StaleClientShare { get; }
+
+    public double MinWriteShare { get; }
 
     public double ExtentFraction { get; }
 

@@ -8,6 +8,10 @@ internal static class GridScenarios
 {
     private const int _unit = 16;
 
+    /// <summary>The scenario of a seed, with what only this version needs.</summary>
+    public static GridScenario Draw(ulong seed, ProtocolVersion version) =>
+        version == ProtocolVersion.V22 ? GridPacing.Add(seed, Draw(seed)) : Draw(seed);
+
     /// <summary>The scenario of a seed.</summary>
     public static GridScenario Draw(ulong seed)
     {

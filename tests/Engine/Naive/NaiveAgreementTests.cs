@@ -70,10 +70,10 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     {
         for (var seed = 0UL; seed < 500; seed++)
         {
-            var scenario = GridScenarios.Draw(seed);
-            var finer = scenario with { DtS = scenario.DtS / 2 };
             foreach (var version in ProtocolVersion.All)
             {
+                var scenario = GridScenarios.Draw(seed, version);
+                var finer = scenario with { DtS = scenario.DtS / 2 };
                 if (scenario.RunNaively(version).Outcome is { } coarse)
                 {
                     Assert.True(finer.RunNaively(version).Outcome is { } fine && AreEqual(coarse, fine),
@@ -109,9 +109,11 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     {
         for (var seed = 0UL; seed < 2000; seed++)
         {
-            var scenario = GridScenarios.Draw(seed);
-            var p = scenario.Parameters;
-            Assert.Empty(new Scenario(in p, scenario.Timeline.ToArray()).Validate());
+            foreach (var scenario in new[] { GridScenarios.Draw(seed), GridScenarios.Draw(seed, ProtocolVersion.V22) })
+            {
+                var p = scenario.Parameters;
+                Assert.Empty(new Scenario(in p, scenario.Timeline.ToArray()).Validate());
+            }
         }
     }
 

@@ -9,6 +9,7 @@ internal sealed partial class NaiveTrial
     private void DestroyDisk(Node node)
     {
         node.Blank = true;
+        node.PossiblyCommitted = double.NegativeInfinity;
         _measures.Words.Add(node == _primary ? "primary lost its disk" : "replica lost its disk");
         if (node != _primary)
         {

@@ -148,6 +148,7 @@ internal sealed partial class NaiveTrial
 
         var r = ReplicaOf(node);
         r.RestartUnnoticed = (r.Known || r.RestartUnnoticed) && _now - node.CrashedAt < _p.RestartNotice;
+        r.Moved = (r.Moved && !r.Known) || !sameAddress;
         r.Known = _p.RefreshesAddresses ? r.Known && sameAddress : !_p.Registers;
         Hear(node);
         ComeBack(node);
@@ -244,6 +245,7 @@ internal sealed partial class NaiveTrial
             }
             else if (r.HasPin)
             {
+                Note(_p.ReservesFromTheBreak, "crash after a reservation");
                 StartPin(r);
             }
         }

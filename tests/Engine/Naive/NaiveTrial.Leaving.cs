@@ -145,5 +145,7 @@ internal sealed partial class NaiveTrial
             StartPin(r);
             r.PinExpires = _p.RetentionTime == Grid.Never ? Grid.Never : _now + _p.RetentionTime;
         }
+
+        ReserveWithoutSession(r, r.StreamEnded == _now ? "a stream ends" : "it starts lagging");
     }
 }

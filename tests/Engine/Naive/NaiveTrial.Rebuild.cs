@@ -39,7 +39,14 @@ internal sealed partial class NaiveTrial
     }
 
     private bool ProbeIsDue(Replica r) =>
-        IsReachable(r) && r.Known && r.HandshakeEnds == Grid.Never && IsProbeTime(r) && ClientsWriteEnoughToProbe();
+        IsReachable(r) && r.HandshakeEnds == Grid.Never && IsProbeTime(r) && MayBeProbed(r) && ClientsWriteEnoughToProbe();
+
+    private bool MayBeProbed(Replica r)
+    {
+        var triesOldAddress = !r.Known && _p.ProbesWithoutControlPlane && !_controlPlaneUp;
+        Note(triesOldAddress && r.Moved, "no probe at a new address");
+        return r.Known || (triesOldAddress && !r.Moved);
+    }
 
     private bool ClientsWriteEnoughToProbe()
     {
@@ -97,6 +104,8 @@ internal sealed partial class NaiveTrial
         }
         else if (r.State == ReplicaState.Lagging)
         {
+            Note(!r.Known, "probed without the control plane");
+            r.Known = true;
             StartHandshake(r);
         }
         else
@@ -130,7 +139,7 @@ internal sealed partial class NaiveTrial
             return;
         }
 
-        if ((_p.AsksOfSources && _baseIsNewer) || (_p.Reserves && RebuildWouldPinTooMuch(r)))
+        if ((_p.AsksOfSources && _baseIsNewer) || (_p.Paces ? LimitOfCopy(r) is null : _p.Reserves && RebuildWouldPinTooMuch(r)))
         {
             r.LastOrderRefused = true;
             r.RefusedAt = _now;
@@ -152,6 +161,7 @@ internal sealed partial class NaiveTrial
         StartReplenishing(r);
         r.CopiedBytes = 0;
         r.BytesToCopy = BytesToCopy(r);
+        r.WriteLimit = _p.Paces ? LimitOfCopy(r)!.Value : _noLimit;
         r.Copying = true;
         if (_p.StreamsBesideCopies)
         {
@@ -282,12 +292,17 @@ internal sealed partial class NaiveTrial
         }
     }
 
-    /// <summary>A rebuild that went wrong by itself; the last one permitted makes the replica Failed.</summary>
+    /// <summary>A rebuild that went wrong by itself; the last one permitted makes the replica Failed, or under V2.2 wait.</summary>
     private void FailAttempt(Replica r, Cause cause)
     {
         r.Attempts++;
         EndRebuild(r, cause);
-        if (r.Attempts >= _p.RebuildAttempts)
+        if (r.Attempts >= _p.RebuildAttempts && _p.NeverGivesUp)
+        {
+            _measures.Words.Add("tries again after the last attempt");
+            r.NotBefore = _now + _p.RebuildBackoff;
+        }
+        else if (r.Attempts >= _p.RebuildAttempts)
         {
             Enter(r, ReplicaState.Failed, Cause.RebuildAttempts);
         }

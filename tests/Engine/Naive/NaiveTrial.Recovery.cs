@@ -94,6 +94,7 @@ internal sealed partial class NaiveTrial
         }
         else
         {
+            Note(_p.ReservesFromTheBreak && r.HasPin && gap > _p.AlwaysKept, "catch-up from a reservation");
             StartPin(r);
             r.PinExpires = _p.Reserves && !_p.AsksWhetherToGoOn && _p.ReservationTtl != Grid.Never ? _now + _p.ReservationTtl : Grid.Never;
             Enter(r, ReplicaState.CatchingUp, Cause.GapRecoverable);
@@ -185,6 +186,7 @@ internal sealed partial class NaiveTrial
 
             r.HasPin &= _p.Holds;
             r.PinExpires = _p.Holds && _p.RetentionTime != Grid.Never ? _now + _p.RetentionTime : Grid.Never;
+            ReserveWithoutSession(r, "a catch-up is cut off");
         }
         else if (r.Rebuilds)
         {
@@ -198,16 +200,17 @@ internal sealed partial class NaiveTrial
     }
 
     /// <summary>
-    /// The pin is at its limit or its time is up: a hold is dropped and what it was for goes on, with a reservation it is given up.
+    /// The pin is at its limit or its time is up: it is dropped, and if it was reserved for a session, that is given up.
     /// </summary>
     private void LosePin(Replica r, Cause cause)
     {
-        if (_p.Reserves)
+        if (_p.Reserves && HasSession(r))
         {
             Abort(r, cause);
         }
         else
         {
+            Note(_p.Reserves, $"reservation dropped at {r.ReservedUpTo}");
             r.HasPin = false;
             r.PinExpires = Grid.Never;
         }

@@ -26,6 +26,9 @@ internal sealed partial class NaiveTrial
             && (-other.Node.AppliesAtMost, other.StateSince,
                 other.Node.Number).CompareTo((-r.Node.AppliesAtMost, r.StateSince, r.Node.Number)) < 0);
 
+    /// <summary>It is asked again whether to go on as soon as one of these changes.</summary>
+    private (double, double, bool) Circumstances(Replica r) => (Unpaced, RateOf(r), _p.Paces && CopyCanStart);
+
     /// <summary>Why a replay is not even begun, or null.</summary>
     private Cause? ObjectionToReplay(Replica r, double gap)
     {
@@ -36,7 +39,7 @@ internal sealed partial class NaiveTrial
 
         if (_p.AsksWhetherToGoOn)
         {
-            return CopyingIsFaster(r) ? Cause.CopyingFaster : null;
+            return GivesWayToCopy(r) ? Cause.CopyingFaster : null;
         }
 
         if (!_p.ReplaysInRounds)
@@ -51,21 +54,25 @@ internal sealed partial class NaiveTrial
     private bool TakesTooLong(long elapsed, double entries, double rate) =>
         !double.IsPositiveInfinity(_p.MaxCatchupTicks) && (elapsed * rate) + entries > _p.MaxCatchupTicks * rate;
 
+    private bool GivesWayToCopy(Replica r) => CopyingIsFaster(r) && CopyWouldFollow(r);
+
     /// <summary>
     /// Unless writes outrun the replay: gap > snapshot_lag + rate × (plan_delay + copied bytes ÷ rebuild_rate), without the
-    /// division's rounding. If nothing is left to replay after a copy: gap > (rate − admitted) × the same.
+    /// division's rounding. If nothing is left to replay after a copy: gap > (rate − admitted) × the same. What pacing holds back is
+    /// added to the rate.
     /// </summary>
     private bool CopyingIsFaster(Replica r)
     {
-        var rate = ReplayRate(r);
+        var limit = LimitOfReplay(r);
+        var rate = ReplayRate(r) + (limit == _noLimit ? 0 : Unpaced - limit);
         if (_p.StreamsBesideCopies)
         {
             return (_volume.Head - r.Position) * _rebuildRate
-                > (rate - _volume.Admitted) * ((_p.PlanDelay * _rebuildRate) + BytesToCopy(r));
+                > (rate - Unpaced) * ((_p.PlanDelay * _rebuildRate) + BytesToCopy(r));
         }
 
         var beyond = _volume.Head - r.Position - _p.SnapshotLag - (rate * _p.PlanDelay);
-        return _volume.Admitted < rate && beyond * _rebuildRate > rate * BytesToCopy(r);
+        return Unpaced < rate && beyond * _rebuildRate > rate * BytesToCopy(r);
     }
 
     private void StartReplay(Replica r, double gap)
@@ -89,7 +96,13 @@ internal sealed partial class NaiveTrial
 
         r.Target = Math.Floor(_volume.Head);
         r.RoundEntries = gap;
-        r.AskedAt = (_volume.Admitted, RateOf(r));
+        GoOn(r);
+    }
+
+    private void GoOn(Replica r)
+    {
+        r.AskedAt = Circumstances(r);
+        r.WriteLimit = LimitOfReplay(r);
     }
 
     /// <summary>A round is over, the head is near, or it has to be asked again whether to go on.</summary>
@@ -100,7 +113,7 @@ internal sealed partial class NaiveTrial
             return r.Position >= r.Target;
         }
 
-        return IsWithinOneBarrier(r) || (_p.AsksWhetherToGoOn && r.AskedAt != (_volume.Admitted, RateOf(r)));
+        return IsWithinOneBarrier(r) || (_p.AsksWhetherToGoOn && r.AskedAt != Circumstances(r));
     }
 
     private void ReachTarget(Replica r)
@@ -113,13 +126,14 @@ internal sealed partial class NaiveTrial
         {
             StartBarrier(r);
         }
-        else if (CopyingIsFaster(r))
+        else if (GivesWayToCopy(r))
         {
+            Note(_p.Paces && !r.AskedAt.CopyCanStart, "replay given up once a copy can start");
             Abort(r, Cause.CopyingFaster);
         }
         else
         {
-            r.AskedAt = (_volume.Admitted, RateOf(r));
+            GoOn(r);
         }
     }
 

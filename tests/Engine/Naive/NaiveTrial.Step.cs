@@ -16,6 +16,7 @@ internal sealed partial class NaiveTrial
             _rates[index] = RateOf(_replicas[index]);
         }
 
+        CheckPace();
         AddTimes();
         _now++;
         _volume.Step(_now);

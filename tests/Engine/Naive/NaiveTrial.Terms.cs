@@ -84,6 +84,7 @@ internal sealed partial class NaiveTrial
             r.NextRecovery = new Recovery();
         }
 
+        Note(_p.ReservesFromTheBreak && r.HasPin, "promotion ends a reservation");
         r.HasPin = false;
         r.PinExpires = Grid.Never;
     }
@@ -98,6 +99,7 @@ internal sealed partial class NaiveTrial
         }
 
         _measures.Words.Add("resumed");
+        Note(_p.ReservesFromTheBreak && _replicas.Any(r => r.HasPin), "reservation outlasts a restart in place");
         Acknowledge(CurrentTerm, _volume.Committed);
         var start = _primary.Content!.Last;
         BeginTerm(CurrentTerm.Epoch + (_p.ResumesInNewEpoch ? 1 : 0), Math.Min(_volume.Tail, start), Math.Min(_volume.Committed, start));
@@ -307,6 +309,11 @@ internal sealed partial class NaiveTrial
             }
 
             PinWhatTheStreamHeld(r);
+            if (_p.ReservesFromTheBreak)
+            {
+                // Unlike V1.5's pin, a reservation counts for the best recovery.
+                r.Recovery!.Tail = _volume.Tail;
+            }
         }
 
         ComeBack(r);

@@ -3,8 +3,8 @@ namespace WalSweep.Tests.Engine.Naive;
 /// <summary>Pins, the tail, the device and the rates that follow from them (docs/model.md §6, §7).</summary>
 internal sealed partial class NaiveTrial
 {
-    /// <summary>Entries per tick at which the head would move if the device were not full.</summary>
-    private double UnthrottledRate => _volume.Blocked ? 0 : _slowed ? Math.Min(_volume.Offered, _p.WalSlowRate) : _volume.Offered;
+    /// <summary>Entries per tick at which the head would move if the device were not full and nobody paced it.</summary>
+    private double Unpaced => _volume.Blocked ? 0 : _slowed ? Math.Min(_volume.Offered, _p.WalSlowRate) : _volume.Offered;
 
     private void UpdateRates()
     {
@@ -13,7 +13,7 @@ internal sealed partial class NaiveTrial
         var tailBefore = _volume.Tail;
         _volume.Tail = Math.Max(_volume.Tail, LowestKept());
         UpdateFull(jumped: _volume.Tail > tailBefore);
-        _volume.Admitted = _volume.Full ? Math.Min(UnthrottledRate, RateOf(_volume.FullBecauseOf!)) : UnthrottledRate;
+        _volume.Admitted = _volume.Full ? Math.Min(PacedRate, RateOf(_volume.FullBecauseOf!)) : PacedRate;
         _course.Note(_now, _volume.Head, _volume.Admitted);
     }
 
@@ -62,7 +62,7 @@ internal sealed partial class NaiveTrial
         }
 
         var holder = TailHolder();
-        if (holder is null || jumped || TailRate(holder) > UnthrottledRate)
+        if (holder is null || jumped || TailRate(holder) > PacedRate)
         {
             _volume.Full = false;
             _volume.FullBecauseOf = null;
@@ -92,7 +92,7 @@ internal sealed partial class NaiveTrial
         return _volume.Full
             ? holder != _volume.FullBecauseOf
                 && (PinOf(holder) < PinOf(_volume.FullBecauseOf!) || RateOf(holder) < RateOf(_volume.FullBecauseOf!))
-            : UnthrottledRate > TailRate(holder);
+            : PacedRate > TailRate(holder);
     }
 
     private void FillDevice()
@@ -135,6 +135,11 @@ internal sealed partial class NaiveTrial
         if (r.Rebuilds)
         {
             return _p.Reserves ? behind - _p.RebuildReservationEntries : _p.RebuildTailRolls ? behind - _p.Keep : double.NegativeInfinity;
+        }
+
+        if (_p.ReservesFromTheBreak && !HasSession(r))
+        {
+            return behind - r.Reserved;
         }
 
         return _p.Reserves ? behind - _p.AlwaysKept - _p.ReservationEntries : behind - _p.Keep;

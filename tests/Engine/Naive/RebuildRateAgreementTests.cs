@@ -13,12 +13,12 @@ public sealed class RebuildRateAgreementTests
     public void They_agree_to_the_last_bit(string name)
     {
         var version = ProtocolVersion.Find(name)!;
-        var isGeneration = ProtocolVersion.Generations.Contains(version) || name == "v2_1";
+        var isGeneration = ProtocolVersion.Generations.Contains(version) || name is "v2_1" or "v2_2";
         var wanted = (LongTier.IsOn ? 10 : 1) * (isGeneration ? 1_500 : 300);
         var words = new List<string>();
         for (var (seed, compared) = (0UL, 0); compared < wanted; seed++)
         {
-            var scenario = Draw(seed);
+            var scenario = Draw(seed, version);
             if (scenario.RunNaively(version) is not { Outcome: { } naive } result)
             {
                 continue;
@@ -39,16 +39,16 @@ public sealed class RebuildRateAgreementTests
         {
             "v1" or "v1_5" => [.. ofAll, "shared copies change rate"],
             "v2" => [.. ofAll, .. ofRefusals, "shared copies change rate"],
-            "v2_1" => [.. ofAll, .. ofRefusals, "rebuild rate changes during a replay"],
+            "v2_1" or "v2_2" => [.. ofAll, .. ofRefusals, "rebuild rate changes during a replay"],
             _ => ofAll,
         };
         Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= _leastCount, $"too few compared scenarios: {word}"));
     }
 
     /// <summary>The scenario of a seed, with up to four changes, each some time after another fault.</summary>
-    internal static GridScenario Draw(ulong seed)
+    internal static GridScenario Draw(ulong seed, ProtocolVersion? version = null)
     {
-        var (scenario, random) = (GridScenarios.Draw(seed), new GridRandom(seed ^ 0xA54FF53A5F1D36F1));
+        var (scenario, random) = (GridScenarios.Draw(seed, version ?? ProtocolVersion.V2), new GridRandom(seed ^ 0xA54FF53A5F1D36F1));
         List<Fault> timeline = [.. scenario.Timeline];
         for (var count = random.Between(1, 4); count > 0; count--)
         {

@@ -18,6 +18,9 @@ internal sealed class Replica(Node node)
     /// <summary>Whether every restart since its address was last known was too quick for the control plane to notice.</summary>
     public bool RestartUnnoticed { get; set; }
 
+    /// <summary>Whether it has restarted at a new address since it was last known.</summary>
+    public bool Moved { get; set; }
+
     /// <summary>When link and process were last both up again.</summary>
     public long UpSince { get; set; } = -Grid.Never;
 
@@ -92,8 +95,11 @@ internal sealed class Replica(Node node)
 
     public double RoundsWithoutProgress { get; set; }
 
-    /// <summary>The admitted rate and the replay rate when it was last asked whether to go on.</summary>
-    public (double Admitted, double Replay) AskedAt { get; set; }
+    /// <summary>What held when it was last asked whether to go on.</summary>
+    public (double Unpaced, double Replay, bool CopyCanStart) AskedAt { get; set; }
+
+    /// <summary>The write limit of its copy or replay, in entries per tick.</summary>
+    public double WriteLimit { get; set; } = double.PositiveInfinity;
 
     /// <summary>How long writes have been at least as fast as this replay.</summary>
     public long FruitlessTicks { get; set; }
@@ -126,6 +132,12 @@ internal sealed class Replica(Node node)
 
     /// <summary>Where its pin lies while it is live: what it had made durable when it last synced.</summary>
     public double SyncedUpTo { get; set; }
+
+    /// <summary>The size of its reservation while it has no session.</summary>
+    public double Reserved { get; set; }
+
+    /// <summary>What decided that size, for the test of what is covered.</summary>
+    public string ReservedUpTo { get; set; } = "";
 
     public long PinExpires { get; set; } = Grid.Never;
 

@@ -1,0 +1,47 @@
+namespace WalSweep.Tests.Engine.Naive;
+
+/// <summary>V2.2 reserves WAL for a replica that has no session (docs/model.md §19).</summary>
+internal sealed partial class NaiveTrial
+{
+    /// <summary>The part of wal_slow_bytes that may be reserved.</summary>
+    private const double _partOfWalSlow = 7.0 / 8;
+
+    private static bool HasSession(Replica r) => r.State == ReplicaState.CatchingUp || r.Rebuilds;
+
+    private void ReserveWithoutSession(Replica r, string when)
+    {
+        if (!_p.ReservesFromTheBreak)
+        {
+            return;
+        }
+
+        var breakEven = BreakEven(r);
+        r.Reserved = Math.Min(breakEven, Math.Min(_partOfWalSlow * _p.WalSlow, _p.Capacity));
+        if (r.Reserved <= _p.AlwaysKept || r.Reserved <= _volume.Head - r.Position)
+        {
+            _measures.Words.Add(r.Reserved <= _p.AlwaysKept ? "no reservation within what is always kept" : "too far behind to reserve");
+            return;
+        }
+
+        _measures.Words.Add($"reserved when {when}");
+        Note(r.Position < Math.Floor(_volume.Tail), "tail moves back to a reservation");
+        r.ReservedUpTo = r.Reserved == breakEven ? (_p.StreamsBesideCopies ? "break-even of a streamed copy" : "break-even")
+            : r.Reserved == _p.Capacity ? "the device"
+            : "wal_slow_bytes";
+        StartPin(r);
+    }
+
+    /// <summary>The gap from which on a copy of the whole volume is faster than a replay, at the usual write rate.</summary>
+    private double BreakEven(Replica r)
+    {
+        var (rate, usual) = (ReplayRate(r), _p.WriteRate);
+        if (Outruns(usual, rate) && ReplayLimit(rate, usual) is var limit and not _noLimit)
+        {
+            _measures.Words.Add("break-even counts on pacing");
+            rate += usual - limit;
+        }
+
+        var ticks = _p.PlanDelay + Grid.Divide(_p.VolumeBytes, _rebuildRate, "the time of a copy");
+        return _p.StreamsBesideCopies ? (rate - usual) * ticks : _p.SnapshotLag + (rate * ticks);
+    }
+}
