@@ -13,8 +13,11 @@ internal static class RecoveryLimitShares
 
     /// <summary>The row of the opening table.</summary>
     internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> Rows(SweepFindings findings) =>
-        findings.Limit is not { } limit ? []
-        : [(new("behind_limit", _heading), line => TableCells.Share(limit.BehindOf(findings.IndexOf(line.Protocol)), limit.WithLimit))];
+        findings.Limit is not { } limit ? [] :
+        [
+            (new("behind_limit", $"{_heading}, after one outage"),
+                line => TableCells.Share(limit.BehindOf(findings.IndexOf(line.Protocol)), limit.WithLimit)),
+        ];
 
     internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Limit is not { } limit ? [] :
     [
