@@ -51,13 +51,16 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 98_304 / Math.Max(1, protocolCount));
 
     /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
-    public static SweepAccumulator CountsOf(SweepConfig config) =>
-        new(new MapPlan(config).Maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]))
+    public static SweepAccumulator CountsOf(SweepConfig config)
+    {
+        var (maps, version) = (new MapPlan(config).Maps, VersionOf(config));
+        return new(maps, config.Protocols.Count, ProtocolPair.Of([.. config.Protocols]))
         {
-            Added = VersionOf(config) < 10 ? [] : AddedIn(10, config),
-            Appended = [.. Enumerable.Range(11, Math.Max(0, VersionOf(config) - 10)).SelectMany(version => AddedIn(version, config))],
+            Added = version < 10 ? [] : AddedIn(10, config, maps),
+            Appended = [.. Enumerable.Range(11, Math.Max(0, version - 10)).SelectMany(later => AddedIn(later, config, maps))],
             IsOfEarlierRelease = config.HasEarlierCounts,
         };
+    }
 
     ITally IVersionedTally.CountedAs(string storedFormat) => new SweepTally(_config.CountedAs(storedFormat));
 
@@ -109,7 +112,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     }
 
     /// <summary>The counts that a version added, in saved order. The list of a released version must not change.</summary>
-    private static IAddedCounts[] AddedIn(int version, SweepConfig config) => version switch
+    private static IAddedCounts[] AddedIn(int version, SweepConfig config, IReadOnlyList<SweepMap> maps) => version switch
     {
         10 =>
         [
@@ -118,7 +121,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
             new FineMaps(config),
             .. CanLoseDisk(config) ? [new RebuildRiskCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
         ],
-        11 => [new RecoveryLimitCounts(config)],
+        11 => [new RecoveryLimitCounts(config), new TimingCounts(config, maps)],
         _ => [],
     };
 

@@ -63,7 +63,7 @@ public sealed class BatchPlaces
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public ReadOnlySpan<int> CellsOf(SweepMap map, CellNumbers numbers)
     {
-        ReadOnlySpan<int> x = _places[Array.IndexOf(_quantities, map.X)], y = _places[Array.IndexOf(_quantities, map.Y)];
+        ReadOnlySpan<int> x = PlacesOn(map.X), y = PlacesOn(map.Y);
         var cells = _cells.AsSpan(0, _batch.TrialCount);
         var protocols = _batch.ProtocolCount;
         var (isXOfTrial, isYOfTrial) = (map.X.IsOfTrial, map.Y.IsOfTrial);
@@ -83,6 +83,9 @@ public sealed class BatchPlaces
 
         return cells;
     }
+
+    /// <summary>The cells on one axis, by scenario or by trial as the quantity says; −1 if outside.</summary>
+    internal ReadOnlySpan<int> PlacesOn(MapQuantity quantity) => _places[Array.IndexOf(_quantities, quantity)];
 
     /// <summary>For maps on which all trials of a scenario are at the same place.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]

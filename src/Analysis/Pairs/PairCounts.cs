@@ -148,13 +148,22 @@ public readonly record struct ProtocolPair(int First, int Second)
     }
 
     /// <summary>
-    /// The pairs of a sweep, in the order of its protocols: one for each protocol except that of <see cref="ReferenceOf"/>.
+    /// The pairs of a sweep, in the order of its protocols: one for each protocol except that of <see cref="ReferenceOf"/>. Then
+    /// come V2.2 against V1.5 and against V2.1, because it is meant to replace either.
     /// </summary>
     /// <remarks>Saved counts use this order, so it must not change for existing versions.</remarks>
     public static ImmutableArray<ProtocolPair> Of(IReadOnlyList<ProtocolVersion> protocols)
     {
         var reference = ReferenceOf(protocols);
-        return [.. Enumerable.Range(0, protocols.Count).Where(index => index != reference).Select(PairOf)];
+        var indexes = Enumerable.Range(0, protocols.Count);
+        List<ProtocolPair> pairs = [.. indexes.Where(index => index != reference).Select(PairOf)];
+        var rivals = from newest in indexes
+                     where protocols[newest] == ProtocolVersion.V22
+                     from rival in indexes
+                     where protocols[rival] == ProtocolVersion.V15 || protocols[rival] == ProtocolVersion.V21
+                     where !pairs.Contains(new(rival, newest)) && !pairs.Contains(new(newest, rival))
+                     select new ProtocolPair(rival, newest);
+        return [.. pairs, .. rivals];
 
         ProtocolPair PairOf(int index) =>
             protocols[index].ComparedWith is { } partner && protocols[reference].ComparedWith is null

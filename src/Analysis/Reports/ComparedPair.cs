@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -8,6 +9,9 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Two versions compared on the same scenarios. Differences are <c>Second</c> minus <c>First</c>.</summary>
 internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVersion Second, PairCounts Counts)
 {
+    /// <summary>How often <c>Second</c> recovers clearly sooner and clearly later; null if the folder's counts lack that.</summary>
+    internal (long Sooner, long Later)? Clearly { get; init; }
+
     /// <summary>Both names, in the form that the page's version switches need.</summary>
     internal string Versions => $"{First.Name} {Second.Name}";
 
@@ -18,12 +22,20 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
 
     internal static List<ComparedPair> Ablations(SweepFindings findings) => All(findings).FindAll(pair => pair.IsAblation);
 
-    internal static List<ComparedPair> All(SweepFindings findings) =>
+    internal static List<ComparedPair> All(SweepFindings findings)
+    {
+        var (versions, timings) = (findings.Config.Protocols, findings.Counts.Find<TimingCounts>());
+        return
         [
-            .. findings.Counts.Pairs
-                .Select((pair, index) => new ComparedPair(
-                    index, findings.Config.Protocols[pair.First], findings.Config.Protocols[pair.Second], findings.Counts.CountsOf(index))),
+            .. findings.Counts.Pairs.Select((pair, index) =>
+                new ComparedPair(index, versions[pair.First], versions[pair.Second], findings.Counts.CountsOf(index))
+                {
+                    Clearly = timings is null
+                        ? null
+                        : (timings.CountOf(index, Timing.ClearlySooner), timings.CountOf(index, Timing.ClearlyLater)),
+                }),
         ];
+    }
 }
 
 /// <summary>A yes-or-no question about a scenario under each version.</summary>

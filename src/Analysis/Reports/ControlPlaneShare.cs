@@ -35,8 +35,9 @@ internal static class ControlPlaneShare
             return null;
         }
 
-        return $"{DisplayText.Capital(name)} recovers sooner than {older.Label} in {lead.SoonerShare} of the scenarios, "
-            + $"{(2 * ofRules.Sooner < lead.Sooner ? "but in only" : "and in")} {ofRules.SoonerShare} with {older.Label}'s control plane.";
+        return $"{DisplayText.Capital(name)} recovers {lead.SoonerLabel} than {older.Label} in {lead.SoonerShare} of the scenarios"
+            + $"{lead.ByAnyAmount}, {(2 * ofRules.Shown.Sooner < lead.Shown.Sooner ? "but in only" : "and in")} "
+            + $"{ofRules.SoonerShare} with {older.Label}'s control plane.";
     }
 
     /// <summary>A finding on V2's times with the older control plane, if the sweep compares them.</summary>

@@ -12,12 +12,27 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="MeanS">The mean difference in seconds, where both recover; negative if the version is sooner.</param>
 /// <param name="IntervalS">Its interval.</param>
 /// <param name="Count">Scenarios that recover under both.</param>
-/// <param name="Sooner">Scenarios in which the version recovers sooner, or the other one never does.</param>
+/// <param name="Sooner">Scenarios in which it recovers sooner by any amount, or the other one never does.</param>
 /// <param name="Later">The reverse.</param>
 /// <param name="Scenarios">All scenarios.</param>
 internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Count, long Sooner, long Later, long Scenarios)
 {
+    /// <summary>Scenarios in which it recovers clearly sooner and clearly later; null for counts 9 and 10, which lack them.</summary>
+    internal (long Sooner, long Later)? Clearly { get; init; }
+
+    /// <summary>The counts that people are shown: the clear ones if there are any. The shares and labels below are of these.</summary>
+    internal (long Sooner, long Later) Shown => Clearly ?? (Sooner, Later);
+
+    internal bool CountsClearly => Clearly is not null;
+
     internal bool IsAlwaysEqual => Sooner + Later == 0;
+
+    internal string SoonerLabel => CountsClearly ? "clearly sooner" : "sooner";
+
+    internal string LaterLabel => CountsClearly ? "clearly later" : "later";
+
+    /// <summary>The qualification that shares from earlier counts need; otherwise empty.</summary>
+    internal string ByAnyAmount => CountsClearly ? "" : ", by any amount";
 
     /// <summary>Whether the mean differs significantly from zero.</summary>
     internal bool IsClear => !IntervalS.Contains(0);
@@ -28,9 +43,11 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     /// <summary>The mean in words, such as "23.7 s sooner".</summary>
     internal string Words => MeanS == 0 ? "equal" : $"{NumberText.CountedDuration(Math.Abs(MeanS))} {(MeanS < 0 ? "sooner" : "later")}";
 
-    internal string SoonerShare => NumberText.Percent((double)Sooner / Scenarios);
+    internal string SoonerShare => NumberText.Percent((double)Shown.Sooner / Scenarios);
 
-    internal string LaterShare => NumberText.Percent((double)Later / Scenarios);
+    internal string LaterShare => NumberText.Percent((double)Shown.Later / Scenarios);
+
+    internal string SameShare => NumberText.Percent((double)(Scenarios - Shown.Sooner - Shown.Later) / Scenarios);
 
     internal long LeftOut => Scenarios - Count;
 
@@ -60,16 +77,19 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
         var sooner = times.Below + pair.Counts.HavingOf(PairedTime.Recovery, first: false, second: true);
         var later = times.Above + pair.Counts.HavingOf(PairedTime.Recovery, first: true, second: false);
         return pair.Second == version
-            ? new TimeDifference(meanS, intervalS, times.Count, sooner, later, findings.Scenarios)
-            : new TimeDifference(-meanS, new Interval(-intervalS.High, -intervalS.Low), times.Count, later, sooner, findings.Scenarios);
+            ? new TimeDifference(meanS, intervalS, times.Count, sooner, later, findings.Scenarios) { Clearly = pair.Clearly }
+            : new TimeDifference(-meanS, new Interval(-intervalS.High, -intervalS.Low), times.Count, later, sooner, findings.Scenarios)
+            {
+                Clearly = pair.Clearly is { } clearly ? (clearly.Later, clearly.Sooner) : null,
+            };
     }
 
     /// <summary>A sentence on how often each version is faster. <paramref name="version"/> is its subject, such as "it".</summary>
-    internal string HowOften(string version, ProtocolVersion other) => IsAlwaysEqual
-        ? $"{DisplayText.Capital(version)} recovers as fast as {other.Label}."
-        : MayBeChance ? $"{DisplayText.Capital(version)} recovers neither clearly sooner nor clearly later than {other.Label}."
-        : $"{DisplayText.Capital(version)} recovers sooner than {other.Label} in {SoonerShare} of the scenarios, "
-            + $"and later in {LaterShare}.";
+    internal string HowOften(string version, ProtocolVersion other) => $"{DisplayText.Capital(version)} recovers " + (
+        IsAlwaysEqual ? $"as fast as {other.Label}."
+        : Shown == (0, 0) ? $"about as fast as {other.Label} in every scenario."
+        : MayBeChance && !CountsClearly ? $"sooner than {other.Label} about as often as later."
+        : $"{SoonerLabel} than {other.Label} in {SoonerShare} of the scenarios, and {LaterLabel} in {LaterShare}{ByAnyAmount}.");
 
     /// <summary>The same, followed by the mean.</summary>
     internal string InFull(string version, ProtocolVersion other) =>

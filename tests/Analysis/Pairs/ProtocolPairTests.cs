@@ -23,6 +23,13 @@ public sealed class ProtocolPairTests
     public void A_version_is_compared_with_the_one_it_names_or_the_next(string versions, string pairs) =>
         Assert.Equal(pairs, PairsOf(versions));
 
+    [Theory]
+    [InlineData("v1 v1_5 v2 v2_1 v2_2", "v1>v2 v1_5>v2 v2>v2_1 v2>v2_2 v1_5>v2_2 v2_1>v2_2")]
+    [InlineData("v1 v2 v2_2", "v1>v2 v2>v2_2")]
+    [InlineData("v1_5 v2_2", "v1_5>v2_2")]
+    [InlineData("v2_2 v2_1", "v2_2>v2_1")]
+    public void V2_2_is_also_compared_once_with_V1_5_and_V2_1(string versions, string pairs) => Assert.Equal(pairs, PairsOf(versions));
+
     private static string PairsOf(string names)
     {
         ProtocolVersion[] versions = [.. names.Split(' ').Select(name => ProtocolVersion.Find(name)!)];

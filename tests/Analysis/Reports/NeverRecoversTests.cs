@@ -71,13 +71,16 @@ public sealed class NeverRecoversTests
         var difference = TimeDifference.Of(Findings, ProtocolVersion.V2, ProtocolVersion.V15)!;
         Assert.Equal(pairs.Count(pair => pair.First < pair.Second - 1e-6), difference.Sooner);
         Assert.Equal(pairs.Count(pair => pair.First - 1e-6 > pair.Second), difference.Later);
+        Assert.Equal(
+            (pairs.Count(pair => pair.Second > (1.1 * pair.First) + 2), pairs.Count(pair => pair.First > (1.1 * pair.Second) + 2)),
+            difference.Shown);
         Assert.Equal(pairs.Count(pair => double.IsInfinity(pair.First + pair.Second)), difference.LeftOut);
 
         // The table of the opening, the table of times and the figure's remark have the same digits.
         var mean = NumberText.Duration(Math.Abs(difference.MeanS));
         var numbers = VersionsOpening.Of(Findings).Numbers!;
         Assert.Equal($"{mean} later", Shown(numbers, "recovery against V2, on average")[1]);
-        Assert.Equal(difference.LaterShare, Shown(numbers, "· sooner in")[1]);
+        Assert.Equal(NumberText.Percent((double)difference.Later / pairs.Count), Shown(numbers, "· sooner in")[1]);
         var times = PairTables.Times(ComparedPair.Others(Findings), "times", "");
         Assert.Contains(Shown(times, "difference, mean"), text => text.StartsWith($"−{mean} ", StringComparison.Ordinal));
         Assert.Contains(

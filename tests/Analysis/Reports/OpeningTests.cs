@@ -26,8 +26,10 @@ public sealed partial class OpeningTests
     }
 
     [Theory]
-    [InlineData(5, 29.4, " It recovers sooner than V1.5 in 100\u00a0% of the scenarios, and later in 0\u00a0%.", "24.4\u00a0s later")]
-    [InlineData(29.4, 5, " It recovers sooner than V1.5 in 0\u00a0% of the scenarios, and later in 100\u00a0%.", "24.4\u00a0s sooner")]
+    [InlineData(5, 29.4, " It recovers clearly sooner than V1.5 in 100\u00a0% of the scenarios, and clearly later in 0\u00a0%.",
+        "24.4\u00a0s later")]
+    [InlineData(29.4, 5, " It recovers clearly sooner than V1.5 in 0\u00a0% of the scenarios, and clearly later in 100\u00a0%.",
+        "24.4\u00a0s sooner")]
     [InlineData(5, 5, " It recovers as fast as V1.5.", "equal")]
     public void The_heading_compares_recovery_with_the_version_before(double newestS, double otherS, string words, string cell)
     {
@@ -44,7 +46,7 @@ public sealed partial class OpeningTests
     /// version.
     /// </summary>
     [Theory]
-    [InlineData(27.9, "and in 100", "1.1\u00a0s later", "1.1\u00a0s sooner")]
+    [InlineData(27.9, "but in only 0", "1.1\u00a0s later", "1.1\u00a0s sooner")]
     [InlineData(15, "and in 100", "14\u00a0s later", "14\u00a0s sooner")]
     [InlineData(30, "but in only 0", "1\u00a0s sooner", "1\u00a0s later")]
     [InlineData(29, "but in only 0", "equal", null)]
@@ -55,7 +57,8 @@ public sealed partial class OpeningTests
             Opening.Of(Findings(["v1", "v1_5", "v2", "v2_shared_control"],
                 Enumerable.Range(0, 200).SelectMany(_ => times.Select(timeS => _caughtUp with { RecoveryS = timeS }))));
         Assert.Equal(
-            $"V2 always catches up. It recovers sooner than V1.5 in 100\u00a0% of the scenarios, {words}\u00a0% with V1.5's control plane.",
+            $"V2 always catches up. It recovers clearly sooner than V1.5 in 100\u00a0% of the scenarios, "
+                + $"{words}\u00a0% with V1.5's control plane.",
             opening.Heading);
         Assert.Equal(["V1", "V1.5", "V2"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
         Assert.Equal(("55\u00a0s later", "24\u00a0s later", ""), Texts(opening, "later_s"));
@@ -85,11 +88,12 @@ public sealed partial class OpeningTests
         Assert.Equal("V2 never rebuilds by accident.", opening.Heading);
         Assert.Contains(
             "V2.1 copies the volume only where that looks faster, or where the WAL is gone. "
-                + "It recovers sooner than V2 in 100\u00a0% of the scenarios, and later in 0\u00a0%. On average it is 30\u00a0s sooner.",
+                + "It recovers clearly sooner than V2 in 100\u00a0% of the scenarios, and clearly later in 0\u00a0%. "
+                + "On average it is 30\u00a0s sooner.",
             opening.Findings);
         Assert.Equal("30\u00a0s sooner", Cell(opening, "v2_1", "later_s").Text);
         Assert.Equal(
-            "V2.1 always catches up. It recovers sooner than V1.5 in 100\u00a0% of the scenarios, and later in 0\u00a0%.",
+            "V2.1 always catches up. It recovers clearly sooner than V1.5 in 100\u00a0% of the scenarios, and clearly later in 0\u00a0%.",
             Opening.Of(Findings(["v1_5", "v2_1"], rows)).Heading);
     }
 
@@ -101,7 +105,8 @@ public sealed partial class OpeningTests
     {
         var rows = Enumerable.Range(0, 200).SelectMany(index =>
             (RegionRow[])[_caughtUp with { RecoveryS = 500 }, _caughtUp with { RecoveryS = index % 2 == 0 ? 5 : 1_000 }]);
-        Assert.Equal("V2 always catches up. It recovers neither clearly sooner nor clearly later than V1.5.",
+        Assert.Equal(
+            "V2 always catches up. It recovers clearly sooner than V1.5 in 50\u00a0% of the scenarios, and clearly later in 50\u00a0%.",
             Opening.Of(Findings(["v1_5", "v2"], rows)).Heading);
     }
 
@@ -116,7 +121,7 @@ public sealed partial class OpeningTests
         var opening = Opening.Of(Findings(["v1_5", "v2"], rows));
         Assert.Equal(
             "V2 does not recover in 50\u00a0% of the scenarios. "
-                + "It recovers sooner than V1.5 in 50\u00a0% of the scenarios, and later in 50\u00a0%.",
+                + "It recovers clearly sooner than V1.5 in 50\u00a0% of the scenarios, and clearly later in 50\u00a0%.",
             opening.Heading);
         Assert.Equal(
             ("24\u00a0s later", "50\u00a0%"), (Cell(opening, "v1_5", "later_s").Text, Cell(opening, "v1_5", "later_left_out").Text));

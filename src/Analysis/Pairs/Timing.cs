@@ -1,0 +1,31 @@
+using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Pairs;
+
+/// <summary>When the first recovery ends under the second version of a pair, compared with the first.</summary>
+internal enum Timing : byte
+{
+    AboutTheSame = 0,
+    ClearlySooner = 1,
+    ClearlyLater = 2,
+}
+
+/// <summary>Compares two recoveries by the rule of <see cref="Clearly"/>.</summary>
+internal static class Timings
+{
+    /// <summary>Compares two trials of a batch.</summary>
+    internal static Timing Of(TrialBatch batch, int firstRow, int secondRow) => Of(TimeOf(batch, firstRow), TimeOf(batch, secondRow));
+
+    /// <summary>Compares two times from <see cref="TimeOf"/>, without a branch.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static Timing Of(double firstS, double secondS) =>
+        (Timing)((Clearly.IsLonger(firstS, secondS) ? 1 : 0) + (2 * (Clearly.IsLonger(secondS, firstS) ? 1 : 0)));
+
+    /// <summary>The time of a trial's first recovery: +∞ if it never ended, and 0 if the trial needed none.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static double TimeOf(TrialBatch batch, int row) =>
+        !double.IsNaN(batch.RecoveryS[row]) ? batch.RecoveryS[row]
+        : TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered ? double.PositiveInfinity
+        : 0;
+}

@@ -1,0 +1,102 @@
+using System.Text.Json;
+using WalSweep.Tests.Sweep.Parquet;
+using WalSweep.Tests.Sweep.Replay;
+using WalSweep.Tests.Sweep.Running;
+using Xunit.Abstractions;
+
+namespace WalSweep.Tests.Analysis.Pairs;
+
+/// <summary>DuckDB counts the clear differences of the overnight sweep again, by the definition in docs/statistics.md.</summary>
+[Heavy]
+public sealed class TimingRecountTests(ITestOutputHelper output)
+{
+    private const string Differing = """
+        with outcomes as (
+          select *, case when ended <> 'completed' or path = 'none' then 'not_recovered'
+                         when path in ('no_gap', 'catchup') then 'caught_up'
+                         when explicit then 'rebuilt_by_decision' else 'rebuilt_by_accident' end as outcome
+          from 'rows/*/*.parquet'),
+        trials as (select *, coalesce(recovery_s, if(outcome = 'not_recovered', 'inf'::double, 0)) as time_s from outcomes),
+        pairs(other, version) as (
+          values ('v1', 'v2'), ('v1_5', 'v2'), ('v2', 'v2_1'), ('v2', 'v2_2'), ('v1_5', 'v2_2'), ('v2_1', 'v2_2')),
+        differing as (
+          select b.*, concat_ws(' ', other, version, if(b.time_s < a.time_s, 'ClearlySooner', 'ClearlyLater'), a.outcome, b.outcome) as kind
+          from pairs join trials a on a.protocol = other join trials b on b.protocol = version and b.scenario = a.scenario
+          where greatest(a.time_s, b.time_s) > 1.1::double * least(a.time_s, b.time_s) + 2)
+        """;
+
+    private const string Totals = Differing + " select concat_ws(' ', kind, count(*)) from differing group by kind";
+
+    /// <summary>On the plane, each version of a scenario can be in another cell.</summary>
+    private const string OnPlane = Differing + """
+         select concat_ws(' ', x_cell, y_cell, kind, count(*)) from differing join 'cells/plane.parquet' cells
+          on cells.protocol = 'v2'
+          and backlog_entries * 4096 / retention_bytes >= from_backlog_share and backlog_entries * 4096 / retention_bytes < to_backlog_share
+          and write_rate_per_s / catchup_rate_per_s >= from_load and write_rate_per_s / catchup_rate_per_s < to_load
+        group by x_cell, y_cell, kind
+        """;
+
+    private const string OnFirstMap = Differing + """
+         select concat_ws(' ', x_cell, y_cell, kind, count(*)) from differing join 'cells/outage-write-rate.parquet' cells
+          on cells.protocol = 'v2' and outage_s >= from_outage_s and outage_s < to_outage_s
+          and write_rate_per_s >= from_write_rate_per_s and write_rate_per_s < to_write_rate_per_s
+        group by x_cell, y_cell, kind
+        """;
+
+    private static readonly (Timing Timing, Fate First, Fate Second)[] _kinds =
+    [
+        .. from timing in new[] { Timing.ClearlySooner, Timing.ClearlyLater }
+           from first in Fates.All
+           from second in Fates.All
+           select (timing, first, second),
+    ];
+
+    [NodeFact]
+    public void The_receipts_have_the_clear_differences_of_the_rows_in_total_and_in_every_cell()
+    {
+        Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
+        using var folder = new TemporaryFolder();
+        var (exitCode, _, errors) = Replays.Run(
+            "run", Golden.PathOf("configs/overnight.json"), "--count", "70000", "--set", "rows=all",
+            "--set", """protocols=["v1","v1_5","v2","v2_1","v2_2"]""", "--out", folder["out"], "--no-slides");
+        Assert.True(exitCode == ExitCode.Done, errors);
+        var layout = new ResultsLayout(folder["out"]);
+        var config = ConfigReader.Load(layout.ConfigLockPath);
+        var counted = new ReceiptCounts(config, layout);
+        SmallSweep.Audit(layout.Root, config, counted.Add);
+        var timings = counted.Counts.Find<TimingCounts>()!;
+
+        IEnumerable<string> Lines(string place, Func<int, Func<Timing, Fate, Fate, long>> countsOf) =>
+            from pair in counted.Counts.Pairs.Index()
+            let countOf = countsOf(pair.Index)
+            from kind in _kinds
+            let count = countOf(kind.Timing, kind.First, kind.Second)
+            where count > 0
+            select $"{place}{config.Protocols[pair.Item.First].Name} {config.Protocols[pair.Item.Second].Name} {kind.Timing} "
+                + $"{Fates.Column(kind.First)} {Fates.Column(kind.Second)} {count}";
+
+        IEnumerable<string> Cells(string name) =>
+            from map in counted.Counts.Maps.Select(counts => counts.Map).Where(map => map.Name == name)
+            from x in Enumerable.Range(0, map.X.Axis.CellCount)
+            from y in Enumerable.Range(0, map.Y.Axis.CellCount)
+            from line in Lines($"{x} {y} ", pair => timings.CellOf(map, pair, x, y))
+            select line;
+
+        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Totals, OnPlane, OnFirstMap }));
+        Node.Install(output);
+        var (queried, said) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
+        Assert.True(queried == 0, said);
+        var answers = JsonSerializer.Deserialize<string[][][]>(said)!;
+
+        IEnumerable<string>[] stored =
+        [
+            Lines("", pair => (timing, first, second) => timings.CountOf(pair, timing, first, second)),
+            Cells(MapPlan.Plane), Cells(MapPlan.OutageByWriteRate),
+        ];
+        foreach (var (answer, lines) in answers.Zip(stored))
+        {
+            Assert.True(answer.Length > 50);
+            Assert.Equal(answer.Skip(1).Select(row => row[0]).Order(StringComparer.Ordinal), lines.Order(StringComparer.Ordinal));
+        }
+    }
+}
