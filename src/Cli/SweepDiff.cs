@@ -45,7 +45,10 @@ internal static class SweepDiff
         {
             var difference = pairs is null
                 ? new SweepDifference(TotalsOf(countedOne, one.Config, version), TotalsOf(countedOther, other.Config, version), null)
-                : new SweepDifference(pairs.TotalsOf(index, isSecond: false), pairs.TotalsOf(index, isSecond: true), pairs.CountsOf(index));
+                : new SweepDifference(pairs.TotalsOf(index, isSecond: false), pairs.TotalsOf(index, isSecond: true), pairs.CountsOf(index))
+                {
+                    Clearly = pairs.ClearlyOf(index),
+                };
             streams.Give("");
             streams.Give(streams.Fit(difference.Table(version, first, second)));
         }

@@ -10,8 +10,8 @@ public sealed class ReportVerbTests
     [
         "answers.csv", "boundaries-outage-write-rate.csv", "boundary-rows-outage-write-rate.csv", "causes.csv", "costs.csv",
         "differences-narrow.svg", "differences.svg", "fates.csv", "index.html",
-        "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pairs.csv",
-        "recovery-ccdf.csv", "recovery-narrow.svg", "recovery.svg", "regions-detail-narrow.svg", "regions-detail.svg",
+        "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pair-timing.csv", "pairs.csv",
+        "recovery-ccdf.csv", "recovery-limit.csv", "recovery-narrow.svg", "recovery.svg", "regions-detail-narrow.svg", "regions-detail.svg",
         "regions-narrow.svg", "regions.svg", "slide-boundary-retention.png", "slide-recovery.png", "slide-regions.png", "summary.csv",
         "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
     ];
@@ -29,7 +29,8 @@ public sealed class ReportVerbTests
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
         Assert.StartsWith(
-            "Drawing the report\nV2 never rebuilds by accident. It recovers clearly sooner than V1.5 in ", errors, StringComparison.Ordinal);
+            "Drawing the report\nV2 never rebuilds by accident. It recovers clearly sooner than V1.5 in ", errors,
+            StringComparison.Ordinal);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.BytesOf(ReportOf(folder["a"]));

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
@@ -13,6 +14,9 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
 
     /// <summary>Each scenario's first recovery time, or NaN.</summary>
     private readonly double[] _recoveryS = new double[scenarios];
+
+    /// <summary>The same times as <see cref="Timings"/> compares them.</summary>
+    private readonly double[] _comparedS = new double[scenarios];
     private int _copied;
     private int _notRecovered;
     private int _neverBack;
@@ -39,8 +43,11 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
     /// <summary>99th percentile including unrecovered scenarios; ∞ means never.</summary>
     internal double LongOrNeverS { get; private set; }
 
-    /// <summary>Shares of scenarios that recover sooner and later than the baseline.</summary>
+    /// <summary>Shares of scenarios that recover sooner and later than the baseline, by any amount.</summary>
     internal (double Sooner, double Later) HowOften { get; private set; }
+
+    /// <summary>Shares of scenarios that recover clearly sooner and clearly later than the baseline.</summary>
+    internal (double Sooner, double Later) HowOftenClearly { get; private set; }
 
     /// <summary>Mean extra recovery time over the baseline, on the same scenarios.</summary>
     internal double SlowerS { get; private set; }
@@ -79,6 +86,7 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
             ref readonly var outcome = ref Simulation.Run(version, new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state);
             _recoveryS[index] = outcome.RecoveryS;
+            _comparedS[index] = Timings.TimeOf(outcome.RecoveryS, Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit));
             Add(in outcome, in parameters);
         }
 
@@ -97,6 +105,8 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
         HowOften = (
             (double)pairs.Count(pair => IsSooner(pair.First, pair.Second)) / scenarios,
             (double)pairs.Count(pair => IsSooner(pair.Second, pair.First)) / scenarios);
+        double ShareOf(Timing timing) => (double)first._comparedS.Zip(_comparedS, Timings.Of).Count(found => found == timing) / scenarios;
+        HowOftenClearly = (ShareOf(Timing.ClearlySooner), ShareOf(Timing.ClearlyLater));
     }
 
     private void Add(in Outcome outcome, in ScenarioParameters parameters)

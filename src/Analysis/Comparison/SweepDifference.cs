@@ -15,6 +15,9 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
     private const int _median = 500;
     private const int _p99 = 990;
 
+    /// <summary>How often the second sweep recovers clearly sooner and clearly later, if they are paired.</summary>
+    public (long Sooner, long Later) Clearly { get; init; }
+
     public ReportTable Table(ProtocolVersion version, string firstName, string secondName) => new(
         version.Name.Replace('_', '-'),
         version.Label,
@@ -52,10 +55,8 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
                     ? "equal"
                     : WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference),
             ];
-            var (onlyFirst, onlySecond) =
-                (pairs.HavingOf(PairedTime.Recovery, true, false), pairs.HavingOf(PairedTime.Recovery, false, true));
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
-            yield return ["recovers sooner in", Percent(recovery.Above + onlyFirst), Percent(recovery.Below + onlySecond), ""];
+            yield return ["clearly sooner in", Percent(Clearly.Later), Percent(Clearly.Sooner), ""];
             if (recovery.Count < first.TrialCount)
             {
                 yield return ["left out of that mean", "", "", Percent(first.TrialCount - recovery.Count)];

@@ -14,14 +14,18 @@ internal sealed class SweepPairs : CountGroup
     private readonly ProtocolTotals[] _totals;
     private readonly PairCounts[] _pairs;
 
+    /// <summary>By version and <see cref="Timing"/>.</summary>
+    private readonly long[][] _timings;
+
     private SweepPairs(int versionCount)
     {
         _totals = [.. Enumerable.Range(0, 2 * versionCount).Select(_ => new ProtocolTotals())];
         _pairs = [.. Enumerable.Range(0, versionCount).Select(_ => new PairCounts())];
+        _timings = [.. Enumerable.Range(0, versionCount).Select(_ => new long[Enum.GetValues<Timing>().Length])];
     }
 
     /// <inheritdoc/>
-    protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs];
+    protected override IReadOnlyList<ICounts> Parts => [.. _totals, .. _pairs, .. _timings.Select(Counters)];
 
     /// <inheritdoc/>
     internal override IEnumerable<ICounts> LaterParts => _totals.SelectMany(totals => totals.LaterParts);
@@ -40,6 +44,10 @@ internal sealed class SweepPairs : CountGroup
 
     /// <summary>The second sweep compared with the first, under one version.</summary>
     public PairCounts CountsOf(int version) => _pairs[version];
+
+    /// <summary>How often the second sweep recovers clearly sooner and clearly later than the first, under one version.</summary>
+    public (long Sooner, long Later) ClearlyOf(int version) =>
+        (_timings[version][(int)Timing.ClearlySooner], _timings[version][(int)Timing.ClearlyLater]);
 
     /// <summary>Compares two paired sweeps, on the scenarios that both have.</summary>
     public static SweepPairs Count(
@@ -79,6 +87,10 @@ internal sealed class SweepPairs : CountGroup
                 _pairs[version].Add(batch, pair);
                 _totals[pair.First].Add(batch, pair.First);
                 _totals[pair.Second].Add(batch, pair.Second);
+                for (var row = 0; row < batch.TrialCount; row += batch.ProtocolCount)
+                {
+                    _timings[version][(int)Timings.Of(batch, row + pair.First, row + pair.Second)]++;
+                }
             }
         }
     }

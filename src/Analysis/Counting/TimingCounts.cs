@@ -48,17 +48,11 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
 
     protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), Counters(_totals), .. _maps.Select(map => map.Counts)];
 
-    /// <summary>Scenarios in which a pair's second version recovers clearly sooner, or clearly later.</summary>
-    internal long CountOf(int pairIndex, Timing timing) =>
-        Fates.All.Sum(first => Fates.All.Sum(second => CountOf(pairIndex, timing, first, second)));
+    /// <summary>The scenarios in which a pair's second version recovers clearly sooner, or clearly later, by the two outcomes.</summary>
+    internal Func<Timing, Fate, Fate, long> TotalOf(int pairIndex) =>
+        (timing, first, second) => _totals[IndexOf(pairIndex, timing, first, second)];
 
-    /// <summary>Those of them with certain outcomes.</summary>
-    internal long CountOf(int pairIndex, Timing timing, Fate first, Fate second) => _totals[IndexOf(pairIndex, timing, first, second)];
-
-    /// <summary>Whether a map's cells are counted.</summary>
-    internal bool Has(SweepMap map) => _maps.Any(counted => counted.Map.Name == map.Name);
-
-    /// <summary>The same for a cell, which is that of <see cref="MapCounts.PairAt"/>.</summary>
+    /// <summary>The same for a cell of <see cref="MapCounts.PairAt"/>. The map must not be of settings.</summary>
     internal Func<Timing, Fate, Fate, long> CellOf(SweepMap map, int pairIndex, int xIndex, int yIndex)
     {
         var (_, cells, counts) = _maps.First(counted => counted.Map.Name == map.Name);

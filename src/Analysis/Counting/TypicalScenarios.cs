@@ -70,8 +70,8 @@ internal sealed class TypicalScenarios
         /// <summary>By protocol, cell and outcome: the scenario's index plus 1, or 0 for none.</summary>
         private readonly int[] _scenarios;
 
-        /// <summary>The same by pair, cell and change.</summary>
-        private readonly int[] _changed;
+        /// <summary>The same by pair, cell and change: of outcome, and of time.</summary>
+        private readonly int[] _changed, _timed;
         private readonly IReadOnlyList<ProtocolPair> _pairs;
         private readonly bool[] _known;
 
@@ -80,15 +80,16 @@ internal sealed class TypicalScenarios
             (_map, _cells, _pairs, _known) = (map, new CellNumbers(map.X.Axis, map.Y.Axis), pairs, known);
             _scenarios = new int[known.Length * _cells.PerProtocol * Fates.Count];
             _changed = new int[pairs.Count * _cells.PerProtocol * FateChanges.Count];
+            _timed = new int[_changed.Length];
         }
 
         /// <summary>A scenario of a cell with a certain outcome under a protocol; null if none was found.</summary>
         internal long? ScenarioOf(int protocolIndex, int xIndex, int yIndex, Fate fate) =>
             ScenarioAt(_scenarios[(_cells.Of(protocolIndex, xIndex, yIndex) * Fates.Count) + (int)fate]);
 
-        /// <summary>A scenario with a given change in a cell of <see cref="MapCounts.PairAt"/>; null if none was found.</summary>
-        internal long? ScenarioOf(int pairIndex, int xIndex, int yIndex, FateChange change) =>
-            ScenarioAt(_changed[(_cells.Of(pairIndex, xIndex, yIndex) * FateChanges.Count) + (int)change]);
+        /// <summary>A scenario with the typical change of a cell of <see cref="MapCounts.PairAt"/>; null if none was found.</summary>
+        internal long? ScenarioOf(int pairIndex, int xIndex, int yIndex, Changes cell) =>
+            ScenarioAt((cell.AreOfTimes ? _timed : _changed)[(_cells.Of(pairIndex, xIndex, yIndex) * FateChanges.Count) + cell.Typical]);
 
         /// <summary>Records the first scenario for each cell and outcome, or change.</summary>
         internal void Note(int firstScenario, TrialBatch batch, BatchPlaces places)
@@ -117,6 +118,8 @@ internal sealed class TypicalScenarios
                     var (first, second) = (row + _pairs[pairIndex].First, row + _pairs[pairIndex].Second);
                     var cell = cells[second] + _cells.FromProtocolToPair(_pairs[pairIndex].Second, pairIndex);
                     NoteFirst(ref _changed[(cell * FateChanges.Count) + (int)FateChanges.Of(FateAt(first), FateAt(second))], numbered);
+                    var timed = Changes.TimeChangeOf(Timings.Of(batch, first, second), FateAt(first), FateAt(second));
+                    NoteFirst(ref _timed[(cell * FateChanges.Count) + (int)timed], numbered);
                 }
             }
 

@@ -41,7 +41,7 @@ public static class FateChanges
     [
         "catches up instead",
         "recovers better: by a rule, or at all",
-        "rebuilds instead",
+        "rebuilds instead, which may be faster",
         "recovers worse: by accident, or never",
         "the same outcome",
     ];
@@ -76,52 +76,40 @@ public sealed class ChangeCounts
     /// <summary>Better and worse differ significantly below this p-value.</summary>
     public const double Significance = 0.05;
 
-    private readonly long[] _counts = new long[FateChanges.Count];
-
     /// <summary>Makes the counts from a table of outcome by outcome.</summary>
     /// <param name="countOf">Scenarios with one outcome under the first version and another under the second.</param>
     public ChangeCounts(Func<Fate, Fate, long> countOf)
     {
-        foreach (var first in Fates.All)
-        {
-            foreach (var second in Fates.All)
-            {
-                _counts[(int)FateChanges.Of(first, second)] += countOf(first, second);
-            }
-        }
-
+        Changes = Changes.Of(countOf, timingsOf: null);
         PValue = McNemar.PValue(Worse, Better);
     }
 
     /// <summary>Scenarios with a certain change.</summary>
-    public long this[FateChange change] => _counts[(int)change];
+    public long this[FateChange change] => Changes.Counts[(int)change];
 
     /// <summary>All scenarios.</summary>
-    public long Total => Better + Worse + this[FateChange.Unchanged];
+    public long Total => Changes.Total;
 
     /// <summary>Scenarios with a better outcome under the second version.</summary>
-    public long Better => this[FateChange.CatchesUp] + this[FateChange.RebuildsBetter];
+    public long Better => Changes.Gains;
 
     /// <summary>Scenarios with a worse outcome under the second version.</summary>
-    public long Worse => this[FateChange.RebuildsInstead] + this[FateChange.FaresWorse];
+    public long Worse => Changes.Losses;
 
     /// <summary>McNemar's exact p-value of "neither version is better more often".</summary>
     public double PValue { get; }
 
     /// <summary>
     /// The change that a cell shows: the most frequent one in the prevailing direction, or <see cref="FateChange.Unchanged"/> if
-    /// neither direction prevails significantly.
+    /// neither direction prevails significantly and by a tenth of the scenarios.
     /// </summary>
-    public FateChange Leading => PValue >= Significance ? FateChange.Unchanged
-        : Better > Worse ? MoreFrequent(FateChange.CatchesUp, FateChange.RebuildsBetter)
-        : MoreFrequent(FateChange.RebuildsInstead, FateChange.FaresWorse);
+    public FateChange Leading => (FateChange)Changes.Shown.Kind;
 
     /// <summary>The change of a typical scenario: <see cref="Leading"/> if the cell shows a change, else the most frequent one.</summary>
-    public FateChange Typical =>
-        Leading == FateChange.Unchanged ? MoreFrequent(FateChanges.Changes.Aggregate(MoreFrequent), FateChange.Unchanged) : Leading;
+    public FateChange Typical => (FateChange)Changes.Typical;
 
     /// <summary>Scenarios that change in the direction of <see cref="Leading"/>; 0 if it shows no change.</summary>
     public long InDirection => Leading == FateChange.Unchanged ? 0 : Math.Max(Better, Worse);
 
-    private FateChange MoreFrequent(FateChange one, FateChange other) => this[one] >= this[other] ? one : other;
+    internal Changes Changes { get; }
 }

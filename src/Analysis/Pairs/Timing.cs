@@ -17,15 +17,16 @@ internal static class Timings
     /// <summary>Compares two trials of a batch.</summary>
     internal static Timing Of(TrialBatch batch, int firstRow, int secondRow) => Of(TimeOf(batch, firstRow), TimeOf(batch, secondRow));
 
-    /// <summary>Compares two times from <see cref="TimeOf"/>, without a branch.</summary>
+    /// <summary>Compares two times from <see cref="TimeOf(double, Fate)"/>, without a branch.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static Timing Of(double firstS, double secondS) =>
         (Timing)((Clearly.IsLonger(firstS, secondS) ? 1 : 0) + (2 * (Clearly.IsLonger(secondS, firstS) ? 1 : 0)));
 
-    /// <summary>The time of a trial's first recovery: +∞ if it never ended, and 0 if the trial needed none.</summary>
+    /// <summary>The time of a first recovery: +∞ if it never ended, and 0 if the trial needed none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static double TimeOf(TrialBatch batch, int row) =>
-        !double.IsNaN(batch.RecoveryS[row]) ? batch.RecoveryS[row]
-        : TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered ? double.PositiveInfinity
-        : 0;
+    internal static double TimeOf(double recoveryS, Fate fate) =>
+        !double.IsNaN(recoveryS) ? recoveryS : fate == Fate.NotRecovered ? double.PositiveInfinity : 0;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static double TimeOf(TrialBatch batch, int row) => TimeOf(batch.RecoveryS[row], TrialKind.FateOf(batch.Kinds[row]));
 }

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Pairs;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -21,8 +20,8 @@ internal static class AblationSection
             return section with { Missing = new MissingData("What is each rule of V2 worth?", "configs/ablations.json") };
         }
 
-        // A version that changes no scenario's outcome would have an empty map.
-        var mapped = pairs.Where(pair => new ChangeCounts(pair.Counts.FatesOf) is { Better: > 0 } or { Worse: > 0 }).ToList();
+        // A version that changes no scenario would have an empty map.
+        var mapped = pairs.FindAll(pair => pair.Changes.Gains + pair.Changes.Losses > 0);
         var map = mapped.Count == 0
             ? null
             : _maps.Select(findings.MapOf).FirstOrDefault(map => map is not null && MapFigures.HasTrials(map, findings.Summary));
@@ -53,6 +52,7 @@ internal static class AblationSection
                 PairTables.Questions(findings, pairs, "ablations", "Outcomes with and without each rule"),
                 PairTables.Times(pairs, "ablation-times", "Times with and without each rule: V2 minus V2 without it"),
                 PairTables.Answers(pairs, "ablation-answers"),
+                .. PairTables.Timing(pairs, "ablation-timing").Select(table => table with { IsFolded = true }),
             ],
         };
     }

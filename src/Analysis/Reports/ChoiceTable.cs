@@ -30,11 +30,19 @@ internal static class ChoiceTable
             { "recovery_s_p99", null, result => TableCells.Time(result.LongRecoveryS) },
             { "copied", "copied", result => TableCells.Percent(result.CopiedShare) },
             { "blocked_s_mean", "writes blocked, mean", result => TableCells.Time(result.BlockedS) },
-            { new ReportColumn("sooner", "sooner in") { ShownAfter = "slower_s" }, result => Share(result, result.HowOften.Sooner) },
-            { new ReportColumn("later", "later in") { ShownAfter = "slower_s" }, result => Share(result, result.HowOften.Later) },
+            { "sooner", null, result => Share(result, result.HowOften.Sooner) },
+            { "later", null, result => Share(result, result.HowOften.Later) },
             {
                 new ReportColumn("recovery_or_never_s_p99", "99 % take at most") { ShownAfter = "recovery_s_p99" },
                 result => TableCells.TimeOrNever(result.LongOrNeverS)
+            },
+            {
+                new ReportColumn("clearly_sooner", "clearly sooner") { ShownAfter = "slower_s" },
+                result => Share(result, result.HowOftenClearly.Sooner)
+            },
+            {
+                new ReportColumn("clearly_later", "clearly later") { ShownAfter = "slower_s" },
+                result => Share(result, result.HowOftenClearly.Later)
             },
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }

@@ -9,8 +9,11 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Two versions compared on the same scenarios. Differences are <c>Second</c> minus <c>First</c>.</summary>
 internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVersion Second, PairCounts Counts)
 {
+    /// <summary>What its maps count: changes of time, or of outcome if the folder's counts lack those.</summary>
+    internal required Changes Changes { get; init; }
+
     /// <summary>How often <c>Second</c> recovers clearly sooner and clearly later; null if the folder's counts lack that.</summary>
-    internal (long Sooner, long Later)? Clearly { get; init; }
+    internal (long Sooner, long Later)? Clearly => Changes.AreOfTimes ? (Changes.Gains, Changes.Losses) : null;
 
     /// <summary>Both names, in the form that the page's version switches need.</summary>
     internal string Versions => $"{First.Name} {Second.Name}";
@@ -30,9 +33,7 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
             .. findings.Counts.Pairs.Select((pair, index) =>
                 new ComparedPair(index, versions[pair.First], versions[pair.Second], findings.Counts.CountsOf(index))
                 {
-                    Clearly = timings is null
-                        ? null
-                        : (timings.CountOf(index, Timing.ClearlySooner), timings.CountOf(index, Timing.ClearlyLater)),
+                    Changes = Changes.Of(findings.Counts.CountsOf(index).FatesOf, timings?.TotalOf(index)),
                 }),
         ];
     }

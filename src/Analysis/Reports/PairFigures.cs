@@ -42,16 +42,12 @@ internal static class PairFigures
     /// <summary>The maps of what changes, one for each pair.</summary>
     internal static ReportFigure Maps(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, MapCounts map, string name)
     {
-        // Each cell offers a command that shows where the two versions diverge in a typical scenario.
-        string Typical(int panel, int x, int y)
-        {
-            var cell = new ChangeCounts((first, second) => map.PairAt(pairs[panel].Index, x, y, first, second));
-            return findings.Typical.Of(map.Map).ScenarioOf(pairs[panel].Index, x, y, cell.Typical) is { } scenario ? $"{scenario}" : "";
-        }
+        var content = ContentOf(findings, pairs, map, name);
 
-        var content = new DifferenceFigureContent(
-            name, "", MapFigures.Subtitle(findings), map,
-            [.. pairs.Select(pair => new DifferencePair(pair.First, pair.Second, new ChangeCounts(pair.Counts.FatesOf), pair.Index))])
+        // Each cell offers a command that shows where the two versions diverge in a typical scenario.
+        string Typical(int panel, int x, int y) =>
+            $"{findings.Typical.Of(map.Map).ScenarioOf(pairs[panel].Index, x, y, content.ChangesAt(pairs[panel].Index, x, y))}";
+        var noted = content with
         {
             Notes = new CellNotes(
                 panel => [new(
@@ -59,8 +55,26 @@ internal static class PairFigures
                     TypicalScenarios.Has(pairs[panel].First) && TypicalScenarios.Has(pairs[panel].Second) ? TypicalScenarios.None : "")],
                 (panel, x, y) => [Typical(panel, x, y)]),
         };
-        return ReportFigure.Of(shape => new DifferenceFigure(content, shape));
+        return ReportFigure.Of(shape => new DifferenceFigure(noted, shape));
     }
+
+    /// <summary>Whether any cell under any pair would have a colour.</summary>
+    internal static bool HasColour(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, MapCounts map)
+    {
+        var content = ContentOf(findings, pairs, map, "");
+        return pairs.Any(pair => new PlotArea(default, map.Kinds.X, map.Kinds.Y).Cells
+            .Any(cell => content.ChangesAt(pair.Index, cell.X, cell.Y).Shown.Kind != Changes.None));
+    }
+
+    private static DifferenceFigureContent ContentOf(SweepFindings findings, IEnumerable<ComparedPair> pairs, MapCounts map, string name) =>
+        new(name, "", MapFigures.Subtitle(findings), map,
+            [
+                .. pairs.Select(pair => new DifferencePair(pair.First, pair.Second, new ChangeCounts(pair.Counts.FatesOf), pair.Index)
+                {
+                    OfTimes = pair.Changes.AreOfTimes ? pair.Changes : null,
+                }),
+            ])
+        { Timings = findings.Counts.Find<TimingCounts>() };
 
     private static ReportFigure[] Of(ForestFigureContent content) =>
         content.HasDifferences ? [ReportFigure.Of(shape => new ForestFigure(content, shape))] : [];

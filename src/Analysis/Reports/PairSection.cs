@@ -1,7 +1,7 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Pairs;
-using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -28,7 +28,10 @@ internal static class PairSection
         }
 
         // Each figure is about one version, starting with V2 if the sweep has it.
-        List<List<ComparedPair>> groups = [.. pairs.GroupBy(pair => pair.Second).Select(group => group.ToList())];
+        List<List<ComparedPair>> groups =
+        [
+            .. pairs.GroupBy(pair => pair.Second).Select(group => group.OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList()),
+        ];
         var (main, maps) = (groups[0], Maps(findings));
         List<ReportFigure> figures =
         [
@@ -48,15 +51,18 @@ internal static class PairSection
             Guide =
             [
                 "All versions ran the same scenarios, so differences come from the protocol, not from luck.",
-                $"A cell has a colour where the difference is significant (McNemar, p < {NumberText.Plain(ChangeCounts.Significance)}). "
-                    + "A single coloured cell may be due to chance; a region is not.",
-                "Times: means over the scenarios that recover under both versions, with 95 % intervals. p: sign test.",
-                "pp: percentage points.",
+                .. pairs[0].Changes.AreOfTimes
+                    ? [$"Clearly sooner: the other version takes {Clearly.Margin} longer, or never recovers. The rest are about the same."]
+                    : Array.Empty<string>(),
+                $"A cell has a colour if gains and losses differ by at least {Changes.LeastNetPercent}\u00a0% of its scenarios, "
+                    + "and by more than chance.",
+                "Means are over the scenarios that recover under both versions, with 95 % intervals. p: sign test. pp: percentage points.",
                 .. ControlPlaneShare.Explained(findings),
             ],
             Figures = figures,
             Tables =
             [
+                .. PairTables.Timing(pairs, "pair-timing"),
                 PairTables.Questions(findings, pairs, "pairs", "Outcomes compared"),
                 PairTables.Times(pairs, "pair-times", "Times compared: the version minus the one it is compared with"),
                 PairTables.Outcomes(pairs, "fates"),
@@ -69,7 +75,7 @@ internal static class PairSection
     private static IEnumerable<ReportFigure> FiguresOf(
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
     [
-        .. maps.Where(map => HasColour(map.Counts, pairs))
+        .. maps.Where(map => PairFigures.HasColour(findings, pairs, map.Counts))
             .Select((map, index) => PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = index > 0 }),
         .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
     ];
@@ -78,14 +84,14 @@ internal static class PairSection
     private static IEnumerable<ReportFigure> OtherFiguresOf(
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps, ProtocolVersion main)
     {
-        var version = pairs[0].Second;
+        var (version, isSuccessor) = (pairs[0].Second, pairs.Exists(pair => pair.First == main));
 
         // Names like "retention" or "patient_narrow" would otherwise give two figures one file.
         var suffix = ProtocolVersion.All.Contains(version) ? version.Name.Replace('_', '-') : $"own-{version.Name}";
         return
         [
-            .. maps.Where(map => HasColour(map.Counts, pairs)).Take(1).Select(map =>
-                PairFigures.Maps(findings, pairs, map.Counts, $"differences-{suffix}") with { IsFolded = pairs[0].First != main }),
+            .. maps.Where(map => PairFigures.HasColour(findings, pairs, map.Counts)).Take(1).Select(map =>
+                PairFigures.Maps(findings, pairs, map.Counts, $"differences-{suffix}") with { IsFolded = !isSuccessor }),
             .. PairFigures.Times(findings, pairs, $"pair-times-{suffix}", TimeTitle(pairs))
                 .Select(figure => figure with { IsFolded = true }),
         ];
@@ -102,11 +108,4 @@ internal static class PairSection
                     select (Counts: counts, figure.Name)).ToList();
         return maps.Count <= 3 ? maps : [.. maps.Where(map => map.Counts.Map.Name != MapPlan.OutageByLoad)];
     }
-
-    /// <summary>Whether any cell under any pair would have a colour.</summary>
-    private static bool HasColour(MapCounts map, IReadOnlyList<ComparedPair> pairs) =>
-        pairs.Any(pair => Enumerable.Range(0, map.Cells.PerProtocol - 1).Any(cell =>
-            new ChangeCounts((first, second) =>
-                map.PairAt(pair.Index, cell % map.Kinds.X.CellCount, cell / map.Kinds.X.CellCount, first, second))
-            is { Total: > 0, Leading: not FateChange.Unchanged }));
 }

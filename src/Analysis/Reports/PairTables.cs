@@ -8,6 +8,24 @@ namespace WalSweep.Analysis.Reports;
 
 internal static class PairTables
 {
+    /// <summary>How often each version recovers clearly sooner or later. There is no table if the counts lack that.</summary>
+    internal static ReportTable[] Timing(IReadOnlyList<ComparedPair> pairs, string name)
+    {
+        static ReportCell Share(ComparedPair pair, long count) =>
+            TableCells.Share(count, pair.Changes.Total) with { Value = TableCells.Count(count).Value };
+        var columns = new TableColumns<ComparedPair>
+        {
+            Versions<ComparedPair>(pair => pair),
+            { "scenarios", null, pair => TableCells.Count(pair.Changes.Total) },
+            { "clearly_sooner", "clearly sooner", pair => Share(pair, pair.Changes.Gains) },
+            { "about_the_same", "about the same", pair => Share(pair, pair.Changes.Counts[Changes.None]) },
+            { "clearly_later", "clearly later", pair => Share(pair, pair.Changes.Losses) },
+        };
+        return pairs[0].Changes.AreOfTimes
+            ? [columns.Of(name, "When each version recovers, as a share of the scenarios", pairs, pair => pair.Versions)]
+            : [];
+    }
+
     /// <summary>
     /// For each question: the discordant scenarios, the difference of shares with Tango's interval, and McNemar's exact test.
     /// </summary>
@@ -59,9 +77,9 @@ internal static class PairTables
                 new ReportColumn("difference_s", "difference, mean", BeginsGroup: true),
                 line => (line.Differences.MeanS, line.Differences.MeanIntervalS()), (_, timeS) => NumberText.DurationDifference(timeS)
             },
-            { new ReportColumn("shorter", "shorter", BeginsGroup: true), line => TableCells.Count(line.Differences.Below) },
+            { new ReportColumn("shorter", "shorter at all", BeginsGroup: true), line => TableCells.Count(line.Differences.Below) },
             { "equal", "equal", line => TableCells.Count(line.Differences.Equal) },
-            { "longer", "longer", line => TableCells.Count(line.Differences.Above) },
+            { "longer", "longer at all", line => TableCells.Count(line.Differences.Above) },
             { "p", "p", line => TableCells.Probability(line.Differences.LogSignTestPValue)[0] },
             { "log10_p", null, line => TableCells.Probability(line.Differences.LogSignTestPValue)[1] },
         }.Of(name, caption, pairs.SelectMany(pair => PairedTimes.All.Select(time => (pair, time, pair.Counts.DifferencesOf(time)))),

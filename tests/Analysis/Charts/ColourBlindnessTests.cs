@@ -39,7 +39,7 @@ public sealed class ColourBlindnessTests(ITestOutputHelper output)
     {
         var fates = Fates.All.SelectMany(fate => Shades(fate, shade => Theme.FateStyle(fate, shade), Theme.PageRules(isDark))).ToList();
         var changes = FateChanges.Changes.SelectMany(change =>
-            Shades(change, shade => DifferenceTheme.StyleOf(change, shade), DifferenceTheme.Rules(isDark))).ToList();
+            Shades(change, shade => DifferenceTheme.StyleOf((int)change, shade), DifferenceTheme.Rules(isDark))).ToList();
         Assert.Equal((16, 16), (fates.Count, changes.Count));
         Assert.Equal(ofFates, Least(fates, (one, other) => one != other), 2);
         Assert.Equal(ofChanges, Least(changes, (one, other) => one != other), 2);

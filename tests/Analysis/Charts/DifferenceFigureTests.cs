@@ -48,7 +48,9 @@ public sealed class DifferenceFigureTests
     [InlineData(0, 0, 1, 8, 0, FateChange.FaresWorse, 9)]
     [InlineData(40, 40, 60, 0, 5, FateChange.Unchanged, 0)]
     [InlineData(40, 45, 50, 0, 5, FateChange.RebuildsBetter, 85)]
-    public void A_cell_shows_the_leading_change_of_the_direction_that_leads_significantly(
+    [InlineData(0, 0, 99_999, 0, 900_001, FateChange.Unchanged, 0)]
+    [InlineData(0, 0, 100_000, 0, 900_000, FateChange.RebuildsInstead, 100_000)]
+    public void A_cell_shows_the_leading_change_of_the_direction_that_leads_significantly_and_by_a_tenth(
         long up, long decided, long instead, long worse, long same, FateChange leading, long inDirection)
     {
         var cell = new ChangeCounts((first, second) => (first, second) switch
@@ -65,12 +67,13 @@ public sealed class DifferenceFigureTests
 
     [Theory]
     [InlineData(1, 100, 0)]
-    [InlineData(5, 100, 1)]
-    [InlineData(24, 100, 1)]
-    [InlineData(1, 4, 2)]
+    [InlineData(24, 100, 0)]
+    [InlineData(1, 4, 1)]
+    [InlineData(1, 2, 2)]
     [InlineData(74, 100, 2)]
     [InlineData(3, 4, 3)]
-    public void Shades_begin_at_5_25_and_75_percent(long count, long total, int shade) =>
+    [InlineData(4, 4, 3)]
+    public void Shades_begin_at_25_50_and_75_percent(long count, long total, int shade) =>
         Assert.Equal(shade, DifferenceTheme.ShadeOf(count, total));
 
     [Fact]
@@ -118,8 +121,9 @@ public sealed class DifferenceFigureTests
                     Assert.Equal(cells.TryGetValue((x, y), out var pairs), values is not null);
                     Assert.True(values is null || values.Count == grids[first].Fields.Count);
                     Assert.True(values is null || values[0] == $"{pairs!.Count}");
-                    Assert.True(values is null || values[1].Split(' ')[0] == $"{pairs!.Count(IsBetter)}");
-                    Assert.True(values is null || values[2].Split(' ')[0] == $"{pairs!.Count(IsWorse)}");
+                    Assert.True(values is null || values.Skip(1).SequenceEqual(Enum.GetValues<FateChange>().Select(ShareOf)));
+                    string ShareOf(FateChange change) =>
+                        NumberText.Percent((double)pairs!.Count(pair => FateChanges.Of(pair.First, pair.Second) == change) / pairs!.Count);
                 }
             }
         }
@@ -169,7 +173,7 @@ public sealed class DifferenceFigureTests
         Assert.Contains("recovers better", names);
         Assert.All(
             names,
-            name => Assert.Contains((string[])[.. FateChanges.Changes.Select(FateChanges.Label), "no clear difference"], label =>
+            name => Assert.Contains((string[])[.. FateChanges.Changes.Select(FateChanges.Label), "little net change"], label =>
                 label.Contains(name, StringComparison.Ordinal)));
     }
 
@@ -265,7 +269,7 @@ public sealed class DifferenceFigureTests
     private static string StyleOf(List<(Fate First, Fate Second)> pairs)
     {
         int better = pairs.Count(IsBetter), worse = pairs.Count(IsWorse);
-        if (McNemar.PValue(better, worse) >= 0.05)
+        if (McNemar.PValue(better, worse) >= 0.05 || 10 * Math.Abs(better - worse) < pairs.Count)
         {
             return "dn";
         }
@@ -273,8 +277,8 @@ public sealed class DifferenceFigureTests
         int up = pairs.Count(pair => pair.First != Fate.CaughtUp && pair.Second == Fate.CaughtUp);
         int instead = pairs.Count(pair => pair.First == Fate.CaughtUp && (pair.Second is Fate.RebuiltByDecision or Fate.RebuiltByAccident));
         int change = better > worse ? (up >= better - up ? 0 : 1) : instead >= worse - instead ? 2 : 3;
-        double share = (double)Math.Max(better, worse) / pairs.Count;
-        return $"d{change}{(share < 0.05 ? 0 : share < 0.25 ? 1 : share < 0.75 ? 2 : 3)}";
+        double share = (double)Math.Abs(better - worse) / pairs.Count;
+        return $"d{change}{(share < 0.25 ? 0 : share < 0.5 ? 1 : share < 0.75 ? 2 : 3)}";
     }
 
     private static string ColourOf(string rules, string style) =>

@@ -20,6 +20,17 @@ public sealed class QuestionTests
     }
 
     [Fact]
+    public void Kept_wal_makes_small_volumes_recover_sooner_more_often_than_clearly_sooner()
+    {
+        var study = Ask("retention");
+        var small = Of(study, RecoveryParameters.VolumeBytes, 1 * _gib, VolumeParameters.RetentionBytes, _gib);
+        var large = Of(study, RecoveryParameters.VolumeBytes, 100 * _gib, VolumeParameters.RetentionBytes, _gib);
+        Assert.True(small.HowOftenClearly.Sooner < small.HowOften.Sooner - 0.05, $"{small.HowOftenClearly} of {small.HowOften}");
+        Assert.InRange(large.HowOftenClearly.Sooner, 0.1, large.HowOften.Sooner);
+        Assert.Equal(0, large.HowOftenClearly.Later);
+    }
+
+    [Fact]
     public void A_pin_is_safe_until_writes_are_slowed_down()
     {
         var study = Ask("pin");

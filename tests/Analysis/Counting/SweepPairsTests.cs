@@ -35,7 +35,14 @@ public sealed class SweepPairsTests
             Assert.Equal(differences.Length, pairs.CountsOf(version).DifferencesOf(PairedTime.Recovery).Count);
             Assert.Equal(differences.Average(), pairs.CountsOf(version).DifferencesOf(PairedTime.Recovery).MeanS, 5);
             Assert.NotEqual(0, differences.Average());
+
+            var times = before.Zip(after, (one, other) => (Before: OrNever(one), After: OrNever(other))).ToList();
+            var sooner = times.Count(time => time.Before > (1.1 * time.After) + 2);
+            Assert.Equal((sooner, times.Count(time => time.After > (1.1 * time.Before) + 2)), pairs.ClearlyOf(version));
+            Assert.NotEqual(0, sooner);
         }
+
+        static double OrNever(double timeS) => double.IsNaN(timeS) ? double.PositiveInfinity : timeS;
     }
 
     [Theory]

@@ -60,19 +60,17 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
         string ValueOf(string field) => lines[Array.IndexOf(lines, field) + 1];
         var isOfDifferences = figure.StartsWith("differences", StringComparison.Ordinal);
         string[] kinds = [.. isOfDifferences
-            ? FateChanges.Changes.Append(FateChange.Unchanged).Select(FateChanges.Label)
+            ? ["clearly sooner", "recovers instead", "clearly later", "does not recover", "about the same"]
             : Fates.All.Select(Fates.Label)];
         Assert.Contains(kinds, values.ContainsKey);
-        Assert.All(
-            kinds, kind => Assert.Equal(values.GetValueOrDefault(kind, "0"), lines.Contains(kind) ? ValueOf(kind).Split(' ')[0] : "0"));
+        double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
+        Assert.All(kinds, kind => Assert.Equal(
+            isOfDifferences ? NumberText.Percent(CountOf(kind) / CountOf("scenarios")) : values.GetValueOrDefault(kind, "0"),
+            lines.Contains(kind) ? ValueOf(kind).Split(' ')[0] : "0"));
         var command = isOfDifferences
             ? $"^walsweep diff results/maps --scenario \\d+ v1_5 v2$"
             : $"^walsweep replay results/maps --scenario \\d+ --protocol {(name == "V2" ? "v2" : "v1_5")}$";
         Assert.Matches(command, ValueOf("typical"));
-        if (isOfDifferences)
-        {
-            Assert.Equal((values["better minus worse"], values["p"]), (ValueOf("better minus worse"), ValueOf("p")));
-        }
     }
 
     /// <summary>A small sweep that has maps over the load, the plane, and differences on all of them.</summary>

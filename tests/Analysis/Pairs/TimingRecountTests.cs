@@ -90,7 +90,7 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
 
         IEnumerable<string>[] stored =
         [
-            Lines("", pair => (timing, first, second) => timings.CountOf(pair, timing, first, second)),
+            Lines("", timings.TotalOf),
             Cells(MapPlan.Plane), Cells(MapPlan.OutageByWriteRate),
         ];
         foreach (var (answer, lines) in answers.Zip(stored))

@@ -123,7 +123,7 @@ public sealed class PairSectionTests
         var source = _all.CreateSource();
         var varied = new double[source.VariedCount];
         var writeRate = _all.Specs.Varied.Index().Single(parameter => parameter.Item == VolumeParameters.WriteRate).Index;
-        HashSet<FateChange> seen = [];
+        HashSet<string> seen = [];
         Assert.InRange(grids.Count, 1, versions.Length);
         foreach (var (index, grid) in grids.Index())
         {
@@ -141,13 +141,55 @@ public sealed class PairSectionTests
                 var scenario = int.Parse(values[^1], CultureInfo.InvariantCulture);
                 source.Draw(scenario, out _, new Fault[ScenarioSource.TimelineCapacity], varied, out var weather);
                 Assert.Equal((x, y), (grid.X.CellOf(weather.FirstOutageS), grid.Y.CellOf(varied[writeRate])));
-                var change = FateChanges.Of(FateOf(_trials[scenario][IndexOf(first)]), FateOf(_trials[scenario][IndexOf("v2")]));
-                Assert.NotEqual("", values[grid.Fields.Index().Single(field => field.Item.Label == FateChanges.Label(change)).Index]);
+                var change = ChangeOf(_trials[scenario][IndexOf(first)], _trials[scenario][IndexOf("v2")]);
+                Assert.NotEqual("0\u00a0%", values[grid.Fields.Index().Single(field => field.Item.Label == change).Index]);
                 seen.Add(change);
             }
         }
 
         Assert.True(seen.Count >= 2, string.Join(", ", seen));
+    }
+
+    [Theory]
+    [InlineData("pairs", "pair-timing")]
+    [InlineData("ablations", "ablation-timing")]
+    public void Each_pair_has_its_scenarios_that_are_clearly_sooner_about_the_same_and_clearly_later(string section, string name)
+    {
+        var rows = RowsOf(section, name);
+        Assert.Equal(2, rows.Count);
+        foreach (var row in rows)
+        {
+            var changes = _trials.Select(trials => ChangeOf(trials[IndexOf(row["first"])], trials[IndexOf(row["second"])])).ToList();
+            Assert.Equal(changes.Count(change => change is "clearly sooner" or "recovers instead"), Number(row["clearly_sooner"]));
+            Assert.Equal(changes.Count(change => change is "about the same"), Number(row["about_the_same"]));
+            Assert.Equal(changes.Count(change => change is "clearly later" or "does not recover"), Number(row["clearly_later"]));
+        }
+
+        Assert.Contains(rows, row => Number(row["clearly_sooner"]) > 20);
+    }
+
+    [Fact]
+    public void Counts_10_are_mapped_by_outcome_and_never_called_clear()
+    {
+        var findings = Sweep(_all.CountedAs(SweepTally.FormatOf(_all).Replace("counts 11", "counts 10", StringComparison.Ordinal)), []);
+        var section = PairSection.Build(findings);
+        var sentence = TimeDifference.Of(findings, ProtocolVersion.V2, ProtocolVersion.V15)!.HowOften("V2", ProtocolVersion.V15);
+
+        Assert.DoesNotContain(section.Tables, table => table.Name == "pair-timing");
+        Assert.Contains(GridsOf(section.Figures[0])[0].Fields, field => field.Label == "catches up instead");
+        Assert.EndsWith(", by any amount.", sentence, StringComparison.Ordinal);
+        Assert.All(
+            [sentence, .. section.Guide, .. section.Figures.Select(figure => figure.Wide.Description)],
+            (string text) => Assert.DoesNotContain("clearly", text, StringComparison.OrdinalIgnoreCase));
+    }
+
+    private static string ChangeOf(Outcome first, Outcome second)
+    {
+        static bool IsLost(Outcome trial) => FateOf(trial) == Fate.NotRecovered;
+        static double TimeS(Outcome trial) => double.IsNaN(trial.RecoveryS) ? IsLost(trial) ? double.PositiveInfinity : 0 : trial.RecoveryS;
+        return TimeS(first) > (1.1 * TimeS(second)) + 2 ? IsLost(first) && !IsLost(second) ? "recovers instead" : "clearly sooner"
+            : TimeS(second) > (1.1 * TimeS(first)) + 2 ? IsLost(second) && !IsLost(first) ? "does not recover" : "clearly later"
+            : "about the same";
     }
 
     private static List<CellGrid> GridsOf(ReportFigure figure)

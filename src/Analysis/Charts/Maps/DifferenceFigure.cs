@@ -1,30 +1,30 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// A map for each pair of versions. A cell is coloured if significantly more scenarios get better than worse, or the reverse. It takes
-/// the colour of the most frequent change in that direction, shaded by the share of such changes.
+/// A map for each pair of versions. A cell takes the colour of the change that it shows, if any, shaded by the net share of its scenarios.
+/// The changes are those of recovery time where the counts have them, and otherwise those of outcome.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DifferenceFigure : Figure
 {
-    private const string _neutral = "no clear difference";
+    private const string _neutral = "little net change";
 
     /// <summary>Headings of a map, from the longest to the shortest.</summary>
     private static readonly Func<DifferencePair, string>[] _headings =
     [
-        pair => $"{NameOf(pair)}: {Verdict(pair.Totals)}",
-        pair => $"against {pair.First.Label}: {Verdict(pair.Totals)}",
-        pair => $"vs {pair.First.Label}: {Verdict(pair.Totals)}",
-        pair => $"vs {pair.First.Label}: {Share(pair.Totals.Better, pair.Totals.Total)} better",
+        pair => $"{NameOf(pair)}: {Verdict(pair.Changes, "clearly ")}",
+        pair => $"against {pair.First.Label}: {Verdict(pair.Changes, "clearly ")}",
+        pair => $"vs {pair.First.Label}: {Verdict(pair.Changes, "")}",
+        pair => $"vs {pair.First.Label}: {Gains(pair.Changes, "")}",
     ];
 
-    /// <summary>All changes and "unchanged", in the order of legends.</summary>
-    private static readonly FateChange[] _changes = [.. FateChanges.Changes, FateChange.Unchanged];
+    /// <summary>All kinds of change, and none, in the order of legends.</summary>
+    private static readonly int[] _kinds = [.. Enumerable.Range(0, Changes.None + 1)];
 
     private readonly DifferenceFigureContent _content;
 
@@ -61,37 +61,47 @@ public sealed class DifferenceFigure : Figure
 
     private static string NameOf(DifferencePair pair) => $"{pair.Second.Label} against {pair.First.Label}";
 
-    private static string Verdict(ChangeCounts totals) =>
-        $"{Share(totals.Better, totals.Total)} better{(totals.Worse > 0 ? $", {Share(totals.Worse, totals.Total)} worse" : "")}";
+    private static string Gains(Changes totals, string clearly) =>
+        $"{Share(totals.Gains, totals.Total)} {(totals.AreOfTimes ? $"{clearly}sooner" : "better")}";
+
+    /// <summary>Outcomes do not tell whether a rebuild in place of a catch-up is worse, so it is left out.</summary>
+    private static string Verdict(Changes totals, string clearly)
+    {
+        var (losses, word) = totals.AreOfTimes ? (totals.Losses, "later") : (totals.Counts[(int)FateChange.FaresWorse], "worse");
+        return Gains(totals, clearly) + (losses > 0 ? $", {Share(losses, totals.Total)} {word}" : "");
+    }
 
     private static MapCaption CaptionOf(DifferencePair pair, string heading) => new(
         heading,
-        [.. _changes.Select(change =>
-            (DifferenceTheme.StyleOf(change, Theme.ShadeCount - 1), FateChanges.Label(change), pair.Totals[change]))], pair.Totals.Total);
+        [.. _kinds.Select(kind =>
+            (DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]))],
+        pair.Changes.Total);
 
     private Panel PanelOf(int index, PanelRows rows, MapCaption caption)
     {
-        var (map, pair) = (_content.Map, _content.Pairs[index]);
-        var cells = new ChangeCounts[map.Kinds.X.CellCount, map.Kinds.Y.CellCount];
-        foreach (var (x, y) in new PlotArea(default, map.Kinds.X, map.Kinds.Y).Cells)
+        var (kinds, pair) = (_content.Map.Kinds, _content.Pairs[index]);
+        var cells = new Changes[kinds.X.CellCount, kinds.Y.CellCount];
+        var shown = new (int Kind, long Net)[kinds.X.CellCount, kinds.Y.CellCount];
+        foreach (var (x, y) in new PlotArea(default, kinds.X, kinds.Y).Cells)
         {
-            cells[x, y] = new ChangeCounts((first, second) => map.PairAt(pair.PairIndex, x, y, first, second));
+            cells[x, y] = _content.ChangesAt(pair.PairIndex, x, y);
+            shown[x, y] = cells[x, y].Shown;
         }
 
         RegionNames? names = null;
         return MapPanels.Of(
             rows, index, $"{pair.First.Name} {pair.Second.Name}", caption, Texts(index, cells),
             (x, y) => cells[x, y] is { Total: > 0 } cell
-                ? DifferenceTheme.StyleOf(cell.Leading, DifferenceTheme.ShadeOf(cell.InDirection, cell.Total))
+                ? DifferenceTheme.StyleOf(shown[x, y].Kind, DifferenceTheme.ShadeOf(shown[x, y].Net, cell.Total))
                 : null,
             [Crosses, Names]);
 
         void Crosses(ICanvas canvas, PlotArea area)
         {
             canvas.BeginGroup("crosses");
-            foreach (var (x, y) in area.Cells.Where(cell => cells[cell.X, cell.Y].Total > 0))
+            foreach (var (x, y) in area.Cells)
             {
-                DifferenceTheme.CrossOut(canvas, cells[x, y].Leading, area.CellBox(x, y));
+                DifferenceTheme.CrossOut(canvas, shown[x, y].Kind, area.CellBox(x, y));
             }
 
             canvas.EndGroup();
@@ -99,48 +109,34 @@ public sealed class DifferenceFigure : Figure
 
         void Names(ICanvas canvas, PlotArea area)
         {
-            static string LabelOf(FateChange change) => change == FateChange.Unchanged ? _neutral : FateChanges.Label(change);
-            names ??= new RegionNames((x, y) => cells[x, y] is { Total: > 0 } cell ? LabelOf(cell.Leading) : null, area,
-                new MapCurves([], area, [], [])).Place(_changes.Select(LabelOf));
+            string LabelOf(int kind) => kind == Changes.None ? _neutral : pair.Changes.Label(kind);
+            string? NameAt(int x, int y) => cells[x, y].Total > 0 ? LabelOf(shown[x, y].Kind) : null;
+            names ??= new RegionNames(NameAt, area, new MapCurves([], area, [], [])).Place(_kinds.Select(LabelOf));
             names.Draw(canvas);
         }
     }
 
-    private CellGrid Texts(int index, ChangeCounts[,] cells)
+    private CellGrid Texts(int index, Changes[,] cells)
     {
         CellField[] fields =
         [
             new("scenarios"),
-            new("better"),
-            new("worse"),
-            .. _changes.Select(change => new CellField(FateChanges.Label(change))),
-            new("better minus worse"),
-            new("p"),
+            .. _kinds.Select(kind => new CellField(_content.Pairs[index].Changes.Label(kind))),
             .. _content.Notes?.Fields(index) ?? [],
         ];
         return new CellGrid(
             NameOf(_content.Pairs[index]), _content.Map.Kinds.X, _content.Map.Kinds.Y, fields,
             (x, y) => cells[x, y] is { Total: > 0 } cell
-                ? [.. Values(cell, isBrief: false), .. _content.Notes?.ValuesAt(index, x, y) ?? []]
+                ? [
+                    NumberText.Count(cell.Total), .. cell.Counts.Select(count => Share(count, cell.Total)),
+                    .. _content.Notes?.ValuesAt(index, x, y) ?? [],
+                ]
                 : null,
             RegionWords.NothingHere)
         {
-            BriefAt = (x, y) => cells[x, y] is { Total: > 0 } cell ? [.. Values(cell, isBrief: true)] : null,
+            BriefAt = (x, y) =>
+                cells[x, y] is { Total: > 0 } cell ? [NumberText.Count(cell.Total), .. cell.Counts.Select(NumberText.Count)] : null,
         };
-    }
-
-    private static IEnumerable<string> Values(ChangeCounts cell, bool isBrief)
-    {
-        string CountAndShare(long count) => isBrief ? "" : count == 0 ? "0" : $"{NumberText.Count(count)} ({Share(count, cell.Total)})";
-        var interval = McNemar.Difference(cell.Better, cell.Worse, cell.Total);
-        return
-        [
-            NumberText.Count(cell.Total), CountAndShare(cell.Better), CountAndShare(cell.Worse),
-            .. _changes.Select(change => cell[change] == 0 ? "" : NumberText.Count(cell[change])),
-            $"{NumberText.Difference((double)(cell.Better - cell.Worse) / cell.Total)}, 95 %: "
-                + $"{NumberText.Difference(interval.Low)} – {NumberText.Difference(interval.High)}",
-            NumberText.Probability(cell.PValue),
-        ];
     }
 
     private static string Share(long count, long total) => NumberText.Percent((double)count / total);
@@ -152,14 +148,14 @@ public sealed class DifferenceFigure : Figure
         return
         [
             [
-                .. FateChanges.Changes.Select(change => LegendItem.OfAreas(
-                    FateChanges.Meaning(change), [.. Theme.Shades.Select(shade => DifferenceTheme.StyleOf(change, shade))],
-                    mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, change, sample))),
+                .. _kinds[..^1].Select(kind => LegendItem.OfAreas(
+                    _content.Pairs[0].Changes.Meaning(kind), [.. Theme.Shades.Select(shade => DifferenceTheme.StyleOf(kind, shade))],
+                    mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, kind, sample))),
             ],
             [
-                LegendItem.OfArea(_neutral, DifferenceTheme.NeutralStyle),
+                LegendItem.OfArea($"{_neutral}: under {Changes.LeastNetPercent}\u00a0%, or chance", DifferenceTheme.NeutralStyle),
                 .. hasEmptyCells ? [LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle)] : (LegendItem[])[],
-                LegendItem.Note("stronger colour: more scenarios change"),
+                LegendItem.Note("stronger colour: larger net change"),
             ],
         ];
     }
@@ -176,6 +172,12 @@ public sealed record DifferenceFigureContent(string Name, string Title, string S
 {
     /// <summary>More lines about cells, by the index of their pair; null if none.</summary>
     public CellNotes? Notes { get; init; }
+
+    /// <summary>The clear differences of the same sweep; null if its counts lack them.</summary>
+    internal TimingCounts? Timings { get; init; }
+
+    internal Changes ChangesAt(int pairIndex, int x, int y) =>
+        Changes.Of((first, second) => Map.PairAt(pairIndex, x, y, first, second), Timings?.CellOf(Map.Map, pairIndex, x, y));
 }
 
 /// <summary>A pair of versions in a difference figure.</summary>
@@ -184,4 +186,10 @@ public sealed record DifferenceFigureContent(string Name, string Title, string S
 /// <param name="Totals">The changes of all scenarios.</param>
 /// <param name="PairIndex">The index of the pair in the counts.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record DifferencePair(ProtocolVersion First, ProtocolVersion Second, ChangeCounts Totals, int PairIndex);
+public sealed record DifferencePair(ProtocolVersion First, ProtocolVersion Second, ChangeCounts Totals, int PairIndex)
+{
+    /// <summary>The changes of all scenarios by time; null if the counts lack them.</summary>
+    internal Changes? OfTimes { get; init; }
+
+    internal Changes Changes => OfTimes ?? Totals.Changes;
+}

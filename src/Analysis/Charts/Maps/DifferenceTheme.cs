@@ -3,42 +3,39 @@ using WalSweep.Analysis.Pairs;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// Colours of difference maps: the four of the palette that outcomes do not use. Better is green or sky blue; worse is orange or
+/// Colours of difference maps: the four of the palette that outcomes do not use. A gain is green or sky blue; a loss is orange or
 /// purple, and crossed out. Colour-blind readers need the strokes in the faintest shades, whose CIELAB distance falls to 5.3 on white
 /// and 4.8 on dark (ColourBlindnessTests).
 /// </summary>
 internal static class DifferenceTheme
 {
-    /// <summary>The style of a cell without a clear difference.</summary>
+    /// <summary>The style of a cell with little net change.</summary>
     internal const string NeutralStyle = "dn";
 
     private const string _crossStyle = "dx";
     private const double _crossPx = 6;
+    private const int _lesserLoss = (int)TimeChange.Later, _greaterLoss = (int)TimeChange.DoesNotRecover;
 
     private static readonly string[] _colours = [Palette.BluishGreen, Palette.SkyBlue, Palette.Orange, Palette.ReddishPurple];
 
-    /// <summary>
-    /// The shade of a share; it changes at 5 %, 25 % and 75 %. Calculated in integers, so it is exact.
-    /// </summary>
-    internal static int ShadeOf(long count, long total) =>
-        4 * (Int128)count >= 3 * (Int128)total ? 3 : 4 * (Int128)count >= total ? 2 : 20 * (Int128)count >= total ? 1 : 0;
+    /// <summary>The shade of a share; it changes at 25 %, 50 % and 75 %. Calculated in integers, so it is exact.</summary>
+    internal static int ShadeOf(long count, long total) => (int)Math.Min(Theme.ShadeCount - 1, Theme.ShadeCount * count / total);
 
-    internal static string StyleOf(FateChange change, int shade) =>
-        change == FateChange.Unchanged ? NeutralStyle : string.Create(CultureInfo.InvariantCulture, $"d{(int)change}{shade}");
+    /// <summary>The style of one of the kinds of <see cref="Changes"/>.</summary>
+    internal static string StyleOf(int kind, int shade) =>
+        kind == Changes.None ? NeutralStyle : string.Create(CultureInfo.InvariantCulture, $"d{kind}{shade}");
 
-    /// <summary>
-    /// Crosses out a change for the worse: one stroke for a rebuild in place of a catch-up, two for anything worse.
-    /// </summary>
-    internal static void CrossOut(ICanvas canvas, FateChange change, BoxPx box)
+    /// <summary>Crosses out a loss: one stroke for the lesser kind, two for the greater.</summary>
+    internal static void CrossOut(ICanvas canvas, int kind, BoxPx box)
     {
         var half = Math.Min(_crossPx, Math.Min(box.Width, box.Height) - 2) / 2;
         var (x, y) = (box.X + (box.Width / 2), box.Y + (box.Height / 2));
-        if (FateChanges.IsWorse(change))
+        if (kind is _lesserLoss or _greaterLoss)
         {
             canvas.Line([new PointPx(x - half, y + half), new PointPx(x + half, y - half)], _crossStyle);
         }
 
-        if (change == FateChange.FaresWorse)
+        if (kind == _greaterLoss)
         {
             canvas.Line([new PointPx(x - half, y - half), new PointPx(x + half, y + half)], _crossStyle);
         }
@@ -47,12 +44,12 @@ internal static class DifferenceTheme
     internal static string Rules(bool isDark)
     {
         var css = new StringBuilder();
-        foreach (FateChange change in FateChanges.Changes)
+        for (int kind = 0; kind < Changes.None; kind++)
         {
             for (int shade = 0; shade < Theme.ShadeCount; shade++)
             {
                 css.Append(CultureInfo.InvariantCulture,
-                    $".ws .{StyleOf(change, shade)}{{fill:{Theme.OnGround(_colours[(int)change], Theme.StrengthOf(shade), isDark)}}}\n");
+                    $".ws .{StyleOf(kind, shade)}{{fill:{Theme.OnGround(_colours[kind], Theme.StrengthOf(shade), isDark)}}}\n");
             }
         }
 

@@ -1,0 +1,115 @@
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Pairs;
+
+/// <summary>How a scenario's first recovery changes from the first version of a pair to the second, in legend order.</summary>
+internal enum TimeChange : byte
+{
+    /// <summary>Clearly sooner, by catching up or by a rebuild.</summary>
+    Sooner = 0,
+
+    /// <summary>Clearly sooner, and only the second version ends recovered.</summary>
+    RecoversInstead = 1,
+
+    /// <summary>Clearly later.</summary>
+    Later = 2,
+
+    /// <summary>Clearly later, and only the first version ends recovered.</summary>
+    DoesNotRecover = 3,
+
+    AboutTheSame = 4,
+}
+
+/// <summary>
+/// A set of scenarios, counted by what changes from the first version of a pair to the second. There are five kinds: two gains, two
+/// losses, and no change. They are those of <see cref="TimeChange"/> if <paramref name="AreOfTimes"/>, else those of
+/// <see cref="FateChange"/>.
+/// </summary>
+internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
+{
+    /// <summary>The kind without a change. It is the last.</summary>
+    internal const int None = 4;
+
+    /// <summary>A cell shows a change only if gains and losses differ by this share of its scenarios, in percent.</summary>
+    internal const int LeastNetPercent = 10;
+
+    private static readonly (string Label, string Meaning)[] _ofTimes =
+    [
+        ("clearly sooner", "clearly sooner"),
+        ("recovers instead", "recovers, unlike the other"),
+        ("clearly later", "clearly later"),
+        ("does not recover", "does not recover, unlike the other"),
+        ("about the same", "about the same"),
+    ];
+
+    internal long Gains => Counts[0] + Counts[1];
+
+    internal long Losses => Counts[2] + Counts[3];
+
+    internal long Total => Gains + Losses + Counts[None];
+
+    /// <summary>
+    /// The kind that a cell shows, and by how many scenarios its direction leads. Whether replicas recover at all comes first, so that
+    /// faster recoveries do not hide lost replicas.
+    /// </summary>
+    internal (int Kind, long Net) Shown
+    {
+        get
+        {
+            var (recovered, lost) = (Counts[(int)TimeChange.RecoversInstead], Counts[(int)TimeChange.DoesNotRecover]);
+            return AreOfTimes && Differ(recovered, lost)
+                ? ((int)(recovered > lost ? TimeChange.RecoversInstead : TimeChange.DoesNotRecover), Math.Abs(recovered - lost))
+                : !Differ(Gains, Losses) ? (None, 0)
+                : (Gains > Losses ? MoreFrequent(0, 1) : MoreFrequent(2, 3), Math.Abs(Gains - Losses));
+        }
+    }
+
+    /// <summary>The kind of a typical scenario: <see cref="Shown"/> if the cell shows a change, else the most frequent one.</summary>
+    internal int Typical => Shown.Kind is var shown and not None ? shown : Enumerable.Range(0, None + 1).Aggregate(MoreFrequent);
+
+    internal static TimeChange TimeChangeOf(Timing timing, Fate first, Fate second) => timing switch
+    {
+        Timing.ClearlySooner => first == Fate.NotRecovered && second != first ? TimeChange.RecoversInstead : TimeChange.Sooner,
+        Timing.ClearlyLater => second == Fate.NotRecovered && second != first ? TimeChange.DoesNotRecover : TimeChange.Later,
+        _ => TimeChange.AboutTheSame,
+    };
+
+    /// <summary>Counts by time if <paramref name="timingsOf"/> has the clear differences, else by outcome.</summary>
+    /// <param name="fatesOf">Scenarios with one outcome under the first version and another under the second.</param>
+    /// <param name="timingsOf">Those of them that are clearly sooner, or clearly later.</param>
+    internal static Changes Of(Func<Fate, Fate, long> fatesOf, Func<Timing, Fate, Fate, long>? timingsOf)
+    {
+        var counts = new long[None + 1];
+        foreach (var first in Fates.All)
+        {
+            foreach (var second in Fates.All)
+            {
+                if (timingsOf is null)
+                {
+                    counts[(int)FateChanges.Of(first, second)] += fatesOf(first, second);
+                    continue;
+                }
+
+                var (sooner, later) = (timingsOf(Timing.ClearlySooner, first, second), timingsOf(Timing.ClearlyLater, first, second));
+                counts[(int)TimeChangeOf(Timing.ClearlySooner, first, second)] += sooner;
+                counts[(int)TimeChangeOf(Timing.ClearlyLater, first, second)] += later;
+                counts[None] += fatesOf(first, second) - sooner - later;
+            }
+        }
+
+        return new Changes(counts, timingsOf is not null);
+    }
+
+    /// <summary>A kind's name in figures.</summary>
+    internal string Label(int kind) => AreOfTimes ? _ofTimes[kind].Label : FateChanges.Label((FateChange)kind);
+
+    /// <summary>A longer label, for legends.</summary>
+    internal string Meaning(int kind) => AreOfTimes ? _ofTimes[kind].Meaning : FateChanges.Meaning((FateChange)kind);
+
+    /// <summary>Whether a lead is both sizeable and significant. In a large sweep, every lead is significant.</summary>
+    private bool Differ(long gains, long losses) =>
+        100 * Math.Abs(gains - losses) >= LeastNetPercent * Total && McNemar.PValue(losses, gains) < ChangeCounts.Significance;
+
+    private int MoreFrequent(int one, int other) => Counts[one] >= Counts[other] ? one : other;
+}
