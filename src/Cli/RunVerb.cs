@@ -146,9 +146,9 @@ internal sealed class RunVerb : Verb
         int exitCode;
         try
         {
-            if (request.Report.Report)
+            if (written.Page?.Numbers is { } numbers)
             {
-                SummaryTable.Write(written.Report.PrintedTotals(), streams);
+                SummaryTable.Write(numbers, streams);
             }
         }
         finally

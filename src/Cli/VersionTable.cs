@@ -59,7 +59,7 @@ internal static class VersionTable
 
 internal sealed record VersionLine(string Name, IReadOnlyList<string> Values, Color Colour, bool BeginsGroup);
 
-/// <summary>The table that <c>run</c> prints: the report's summary, with a column for each version.</summary>
+/// <summary>The table that <c>run</c> prints: the one on the report's first screen.</summary>
 internal static class SummaryTable
 {
     // Charts use black for the last outcome. The terminal's default colour is readable on any background.

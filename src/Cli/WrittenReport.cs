@@ -1,4 +1,5 @@
 using WalSweep.Analysis.CellTables;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Results;
@@ -7,10 +8,9 @@ namespace WalSweep.Cli;
 
 /// <summary>The result of writing a sweep's cells and report.</summary>
 /// <param name="Sweep">The sweep, finished or not.</param>
-/// <param name="Report">The results of its finished parts.</param>
 /// <param name="Files">The files of the report; null if only cells were written.</param>
-/// <param name="Answer">The report's heading and its first finding; empty if only cells were written.</param>
-internal sealed record WrittenReport(StoredSweep Sweep, SweepReport Report, ReportFiles? Files, IReadOnlyList<string> Answer)
+/// <param name="Page">The report's page; null if only cells were written.</param>
+internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, ReportPage? Page)
 {
     /// <summary>Writes the cells, and the report if requested. Waits if another process is writing them.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
@@ -48,16 +48,15 @@ internal sealed record WrittenReport(StoredSweep Sweep, SweepReport Report, Repo
             PngPictures.WriteFigures(files, streams, stop);
         }
 
-        return new WrittenReport(sweep, report, files,
-            written is null ? [] : [.. written.Finding is { } finding ? [finding] : Array.Empty<string>(), .. written.Opening.Take(1)]);
+        return new WrittenReport(sweep, files, written);
     }
 
     /// <summary>Prints the main finding and the report's path, and returns the exit code.</summary>
     public int Conclude(Streams streams)
     {
-        if (Files is not null)
+        if (Files is not null && Page is not null)
         {
-            foreach (string sentence in Answer)
+            foreach (string sentence in Page.Cautions.Prepend(Page.Finding ?? Page.Title))
             {
                 streams.Say(sentence);
             }

@@ -8,7 +8,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 
-/// <summary>One of V2's boundaries: two charts, and below them the gain, the cost and the setting.</summary>
+/// <summary>One of V2's boundaries: two charts, and below them what happens there and what moves it.</summary>
 internal static class BoundarySlide
 {
     private const float _yAxisPx = 150;
@@ -16,7 +16,6 @@ internal static class BoundarySlide
     private const float _headingPx = 60;
     private const float _linePx = 1.35f * SlideTheme.TextSizePx;
     private const float _mainCurvePx = 2 * SlideTheme.CurvePx;
-    private const float _labelPx = 150;
 
     private static readonly SlideText _bold = SlideTheme.Text with { IsBold = true };
 
@@ -31,18 +30,13 @@ internal static class BoundarySlide
         }
 
         var charts = new BoundaryRow(verdict).Charts;
-        List<(string Label, string Sentence)> lines =
-        [
-            .. verdict.Gains.Take(1).Select(gain => ("Better", gain)),
-            .. verdict.Costs.Take(1).Select(cost => ("Worse", cost)),
-            ("Setting", $"{verdict.Setting.Split(". ")[0].TrimEnd('.')}."),
-        ];
         return Slide.Draw(verdict.Title, MapFigures.Subtitle(findings), (canvas, box) =>
         {
+            var lines = SlideTheme.Text.Wrap(DisplayText.Clean($"{verdict.Effect} {verdict.Remedy}", 600), box.Width, 4);
             CurveName[] names =
             [
                 .. verdict.Versions.Select((version, place) =>
-                    new CurveName(findings.Config.Protocols[version].Label, "", version, place)
+                    new CurveName(findings.Config.Protocols[version].Label, "", verdict.StyleOf(version), place)
                     {
                         IsSolid = version == verdict.Boundary.Main,
                     }),
@@ -58,12 +52,9 @@ internal static class BoundarySlide
             }
 
             CurveNames.Draw(canvas, area, names);
-            foreach (var (index, (label, sentence)) in lines.Index())
+            foreach (var (index, line) in lines.Index())
             {
-                var baseline = bottom + (index * _linePx) + SlideTheme.TextSizePx;
-                _bold.Draw(canvas, label, box.Left, baseline);
-                var text = SlideTheme.Text.Fitting(DisplayText.Clean(sentence), box.Width - _labelPx);
-                SlideTheme.Text.Draw(canvas, text, box.Left + _labelPx, baseline);
+                SlideTheme.Text.Draw(canvas, line, box.Left, bottom + (index * _linePx) + SlideTheme.TextSizePx);
             }
         });
     }
@@ -75,17 +66,17 @@ internal static class BoundarySlide
         var ticks = chart.YTicks(area.Height, 1.6 * SlideTheme.TextSizePx);
         SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
         plot.Line([new(chart.X.FractionOf(1), 0), new(chart.X.FractionOf(1), 1)], SlideTheme.Ink, 4, LinePattern.Solid);
-        foreach (var (version, isMain, points) in chart.Curves)
+        foreach (var (_, style, isMain, points) in chart.Curves)
         {
             var band = plot.Plot.Add.Polygon(
             [
                 .. points.Select(point => plot.At(point.Ratio, point.Found.Interval.Low)),
                 .. points.Reverse().Select(point => plot.At(point.Ratio, point.Found.Interval.High)),
             ]);
-            (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(version).WithAlpha(0.2), 0);
+            (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(style).WithAlpha(0.2), 0);
             var line = points.Select(point => plot.At(point.Ratio, point.Found.Value));
-            var (widthPx, dashes) = isMain ? (_mainCurvePx, LinePattern.Solid) : (SlideTheme.CurvePx, SlideTheme.DashesOf(version));
-            plot.Line(line, SlideTheme.ColourOf(version), widthPx, dashes);
+            var (widthPx, dashes) = isMain ? (_mainCurvePx, LinePattern.Solid) : (SlideTheme.CurvePx, SlideTheme.DashesOf(style));
+            plot.Line(line, SlideTheme.ColourOf(style), widthPx, dashes);
         }
 
         plot.Draw(canvas);

@@ -28,9 +28,7 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.StartsWith(
-            "Drawing the report\nV2 never rebuilds by accident. It recovers clearly sooner than V1.5 in ", errors,
-            StringComparison.Ordinal);
+        Assert.Matches("^Drawing the report\n(Build V|No clear winner).*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.BytesOf(ReportOf(folder["a"]));

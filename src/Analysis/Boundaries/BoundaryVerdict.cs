@@ -39,17 +39,52 @@ internal sealed class BoundaryVerdict
         _ => $"{Name} stops recovering when the WAL written during a copy fills {Share}the device",
     };
 
-    /// <summary>Where the boundary lies, and how much changes there.</summary>
-    internal string Where
+    /// <summary>What happens to V2 past the boundary, compared with V1.5 or with the scenarios just inside.</summary>
+    internal string Effect
     {
         get
         {
-            var measure = BoundaryMeasure.ShownAt(Boundary)[0];
-            var inside = Zones()[0];
-            string ValueIn(Zone zone) => measure.Text(measure.Of(Boundary.SampleOf(Boundary.Main, zone.Ranges)).Value);
-            var place = Boundary.Limit is { } limit ? $"At a ratio of {LimitText(limit)}." : "Nowhere in this sweep.";
-            var others = Zones().Skip(1).Select(zone => $" {zone.Words}: {ValueIn(zone)}.");
-            return $"{place} {inside.Words}, {Name} {measure.Clause(ValueIn(inside))}.{string.Concat(others)}";
+            var zones = Zones();
+            var zone = Boundary.Kind == BoundaryKind.ReplayRate ? zones[1] : zones[^1];
+            var (measure, own) = (Decisive, ValueOf(Decisive, Boundary.Main, zone));
+            var start = $"{zone.Words}, {Name} {measure.Clause(measure.Text(own.Value))}";
+            if (Drawn(ProtocolVersion.V15) is { } older && ValueOf(measure, older, zone) is var other
+                && (measure.IsClearlyBetter(own, other) || measure.IsClearlyBetter(other, own)))
+            {
+                var price = zone == zones[^1] && Blocking(older, zone) is { } time ? $", but it blocks writes for {time}" : "";
+                return $"{start} (V1.5: {measure.Text(other.Value)}{price}).";
+            }
+
+            return $"{start}, against {measure.Text(ValueOf(measure, Boundary.Main, zones[0]).Value)} just inside the boundary.";
+        }
+    }
+
+    /// <summary>What V2's successor gains and pays by moving the boundary. If it gains nothing, the setting that moves it.</summary>
+    internal string Remedy
+    {
+        get
+        {
+            var (zone, measure) = (Zones()[^1], Decisive);
+            if ((Drawn(ProtocolVersion.V22) ?? Drawn(ProtocolVersion.V21)) is not { } next
+                || !measure.IsClearlyBetter(ValueOf(measure, next, zone), ValueOf(measure, Boundary.Main, zone)))
+            {
+                return Setting;
+            }
+
+            var how = (_config.Protocols[next] == ProtocolVersion.V22, Boundary.Kind) switch
+            {
+                (true, BoundaryKind.Retention) => "reserves WAL when a replica drops out",
+                (true, BoundaryKind.ReplayRate) => "slows writes during the replay",
+                (true, BoundaryKind.WalDevice) => "slows writes during the copy",
+                _ => "picks the faster of replay and copy up front",
+            };
+            var (value, where) = (ValueOf(measure, next, zone).Value, Boundary.Kind == BoundaryKind.ReplayRate ? " even above 1" : "");
+            var result = measure == BoundaryMeasure.CaughtUp ? $"still catches up in {measure.Text(value)}"
+                : measure == BoundaryMeasure.Recovery ? $"needs only {measure.Text(value)}"
+                : value == 0 ? "recovers"
+                : $"fails in {measure.Text(value)}";
+            var price = Blocking(next, zone) is { } time ? $", at the cost of {time} of blocked writes" : "";
+            return $"{_config.Protocols[next].Label} {how} and {result}{where}{price}.";
         }
     }
 
@@ -59,26 +94,26 @@ internal sealed class BoundaryVerdict
     /// <summary>Where it does worse.</summary>
     internal IReadOnlyList<string> Costs { get; }
 
-    /// <summary>The settings that move it.</summary>
+    /// <summary>The settings that move it, in one sentence.</summary>
     internal string Setting => Boundary.Kind switch
     {
         BoundaryKind.WalDevice when Boundary.IsStreamed => "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
-        _ when Boundary.Limit is null => $"None, because {Name} has no boundary here.",
-        BoundaryKind.Retention => $"{Key(VolumeParameters.RetentionBytes)}. Twice the retention covers outages twice as long.",
+        _ when Boundary.Limit is null => "There is no boundary to move.",
+        BoundaryKind.Retention => $"To cover longer outages, raise {Key(VolumeParameters.RetentionBytes)}.",
         BoundaryKind.ReplayRate when MainVersion.CatchesUpInRounds && Boundary.Limit is { Value: < 1 }
             && double.IsFinite(_config.Specs.Support(RecoveryParameters.MaxRounds).Min) =>
-            $"{Key(RecoveryParameters.MaxRounds)}{(Boundary.IsStreamed ? "" : ", which also ends the replay after a copy")}. "
-            + $"More rounds move the boundary towards 1. Above 1, it takes a higher catchup_rate{OrStreaming}.",
-        BoundaryKind.ReplayRate => $"A higher catchup_rate{OrStreaming}.{OrPacing}",
-        BoundaryKind.ReservationTime =>
-            $"{Key(RecoveryParameters.ReservationTtl)}. A replay that outlasts it is thrown away, and the copy only begins then.",
-        _ => $"{Key(RoomForACopy)}, or a higher rebuild_rate. With rebuild_tail set to streamed, this boundary is gone.{OrPacing}",
+            $"Raise {Key(RecoveryParameters.MaxRounds)} to move the boundary towards 1; beyond that, raise catchup_rate{OrStreaming}.",
+        BoundaryKind.ReplayRate => $"To move the boundary, raise catchup_rate{OrPacing}{OrStreaming}.",
+        BoundaryKind.ReservationTime => $"Raise {Key(RecoveryParameters.ReservationTtl)}, or the replay is thrown away and a copy follows.",
+        _ => $"To move the boundary, raise {Key(RoomForACopy)} or rebuild_rate{OrPacing}{OrStreaming}.",
     };
 
-    private string OrPacing =>
-        MainVersion == ProtocolVersion.V22 ? $" A lower {Key(RecoveryParameters.MinWriteShare)} moves it too, at the cost of writes." : "";
+    /// <summary>The measure that shows what crossing the boundary costs.</summary>
+    private BoundaryMeasure Decisive => BoundaryMeasure.ShownAt(Boundary)[Boundary.Kind == BoundaryKind.ReservationTime ? 1 : 0];
 
-    private string OrStreaming => Boundary.IsStreamed ? "" : ", or rebuild_tail set to streamed";
+    private string OrPacing => MainVersion == ProtocolVersion.V22 ? $", or lower {Key(RecoveryParameters.MinWriteShare)}" : "";
+
+    private string OrStreaming => Boundary.IsStreamed ? "" : ", or set rebuild_tail to streamed";
 
     private ParameterDefinition RoomForACopy => Boundary.Limit is { Value: < 1 }
         && _config.Specs[RecoveryParameters.RebuildReservationBytes] is not AutoSpec
@@ -93,6 +128,10 @@ internal sealed class BoundaryVerdict
     private string Share => Boundary.Limit is { Value: not 1 } limit
         ? string.Create(CultureInfo.InvariantCulture, $"{100 * NumberText.TwoDigits(limit.Value):0.#}\u00a0% of ")
         : "";
+
+    /// <summary>The index of a version's colour and dashes. V2 on the older control plane is rarely drawn, and then takes none.</summary>
+    internal int StyleOf(int version) => version - _config.Protocols.Index()
+        .Count(other => other.Index < version && other.Item == ProtocolVersion.V2SharedControl && !Versions.Contains(other.Index));
 
     /// <summary>The ratio of a boundary in words.</summary>
     internal static string RatioOf(BoundaryKind kind) => kind switch
@@ -114,12 +153,6 @@ internal sealed class BoundaryVerdict
 
     internal static string RatioText(double ratio) => NumberText.Plain(NumberText.TwoDigits(ratio));
 
-    private static string LimitText(Measured limit) => double.IsNaN(limit.Interval.HalfWidth)
-        ? $"about {RatioText(limit.Value)}"
-        : $"{RatioText(limit.Value)} (between {EndText(limit.Interval.Low)} and {EndText(limit.Interval.High)})";
-
-    private static string EndText(double ratio) => ratio.ToString(ratio < 0.1 ? "0.###" : "0.##", CultureInfo.InvariantCulture);
-
     /// <summary>V2 with its predecessor and newest successor. V1 never catches up, so it is drawn only if there are no others.</summary>
     private static int[] VersionsOf(SweepConfig config, int main)
     {
@@ -129,6 +162,19 @@ internal sealed class BoundaryVerdict
             version == ProtocolVersion.V15 || version == successor || !ProtocolVersion.All.Contains(version);
         var shown = others.Exists(version => IsRival(version.Item)) ? others.FindAll(version => IsRival(version.Item)) : others;
         return [.. shown.Select(version => version.Index).TakeLast(_mostVersions - 1).Append(main).Order()];
+    }
+
+    /// <summary>The index of another version on the chart; null if it is not there.</summary>
+    private int? Drawn(ProtocolVersion version) =>
+        Versions.Where(index => index != Boundary.Main && _config.Protocols[index] == version).Cast<int?>().FirstOrDefault();
+
+    private Measured ValueOf(BoundaryMeasure measure, int version, Zone zone) => measure.Of(Boundary.SampleOf(version, zone.Ranges));
+
+    /// <summary>The mean time for which another version blocks writes; null unless that is clearly longer than under V2.</summary>
+    private string? Blocking(int version, Zone zone)
+    {
+        var (measure, blocked) = (BoundaryMeasure.Blocked, ValueOf(BoundaryMeasure.Blocked, version, zone));
+        return measure.IsClearlyBetter(ValueOf(measure, Boundary.Main, zone), blocked) ? measure.Text(blocked.Value) : null;
     }
 
     private string Key(ParameterDefinition parameter) => _config.Specs[parameter] is ConstantSpec constant
@@ -141,9 +187,21 @@ internal sealed class BoundaryVerdict
         var crossed = Boundary.FirstCrossed;
         var (first, last) = (Math.Min(crossed, BoundaryCounts.FirstBeyond), Math.Max(crossed, BoundaryCounts.FirstBeyond));
         var inside = Boundary.Points.Where(point => point.Ranges.End.Value <= first).ToList();
-        var beyond = new Zone(last..Boundary.Points[^1].Ranges.End);
+        var words = last > BoundaryCounts.FirstBeyond ? $"Above {Edge(last)}" : Boundary.Kind switch
+        {
+            BoundaryKind.Retention => "Beyond the retention",
+            BoundaryKind.ReplayRate => "Once writes outpace replay",
+            BoundaryKind.ReservationTime => "If the replay outlasts the reservation",
+            _ => "When that WAL does not fit",
+        };
         var near = inside.FirstOrDefault(point => point.At >= BoundaryCounts.StartOf(first) / 2, inside[^1]);
-        return [new(near.Ranges.Start.Value..first), .. first < last ? [new Zone(first..last)] : Array.Empty<Zone>(), beyond];
+        return
+        [
+            new(near.Ranges.Start.Value..first, "Just inside the boundary"),
+            .. first < last ? [new Zone(first..last, $"Between {Edge(first)} and {Edge(last)}")] : Array.Empty<Zone>(),
+            new(last..Boundary.Points[^1].Ranges.End, words),
+        ];
+        static string Edge(int range) => NumberText.Plain(BoundaryCounts.StartOf(range));
     }
 
     /// <summary>A sentence for each measure in which V2 clearly differs from another version.</summary>
@@ -186,12 +244,5 @@ internal sealed class BoundaryVerdict
         ];
     }
 
-    private readonly record struct Zone(Range Ranges)
-    {
-        internal string Words => Ranges.End.Value == BoundaryCounts.RangeCount
-            ? $"At ratios above {Edge(Ranges.Start)}"
-            : $"At ratios {Edge(Ranges.Start)}–{Edge(Ranges.End)}";
-
-        private static string Edge(Index range) => NumberText.Plain(BoundaryCounts.StartOf(range.Value));
-    }
+    private readonly record struct Zone(Range Ranges, string Words);
 }

@@ -26,6 +26,7 @@ internal sealed class BoundaryChart
         [
             .. verdict.Versions.OrderBy(version => version != boundary.Main).Select(version => new BoundaryCurve(
                 version,
+                verdict.StyleOf(version),
                 version == boundary.Main,
                 [.. boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))])),
         ];
@@ -86,5 +87,5 @@ internal sealed class BoundaryChart
     }
 }
 
-/// <summary>One version's curve. <c>Version</c> is its index in the sweep.</summary>
-internal sealed record BoundaryCurve(int Version, bool IsMain, IReadOnlyList<(double Ratio, Measured Found)> Points);
+/// <summary>One version's curve. <c>Version</c> is its index in the sweep, and <c>Style</c> that of its colour.</summary>
+internal sealed record BoundaryCurve(int Version, int Style, bool IsMain, IReadOnlyList<(double Ratio, Measured Found)> Points);

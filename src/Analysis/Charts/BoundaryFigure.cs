@@ -12,6 +12,7 @@ internal sealed class BoundaryFigure : Figure
 
     private readonly IReadOnlyList<BoundaryRow> _rows;
     private readonly IReadOnlyList<ProtocolVersion> _protocols;
+    private readonly HashSet<int> _named = [];
 
     internal BoundaryFigure(
         string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, IReadOnlyList<ProtocolVersion> protocols,
@@ -23,7 +24,8 @@ internal sealed class BoundaryFigure : Figure
         var topPx = TopPx;
         foreach (var row in rows)
         {
-            var lines = DisplayText.Wrap(DisplayText.Clean(row.Verdict.Title), InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 3);
+            var finding = row.Verdict.Title == title ? "" : DisplayText.Clean(row.Verdict.Title);
+            var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 3);
             var firstLinePx = topPx + _findingStepPx;
             parts.Add(canvas =>
             {
@@ -33,8 +35,8 @@ internal sealed class BoundaryFigure : Figure
             var place = new PanelRows(row.Charts.Count, IsNarrow ? 1 : 2, topPx + (lines.Count * _findingStepPx), WidthPx)
             {
                 GapPx = 72,
-                AbovePx = 32,
-                PlotHeightPx = 170,
+                AbovePx = finding.Length == 0 ? 22 : 32,
+                PlotHeightPx = 150,
                 RightPx = 22,
             };
             parts.AddRange(row.Charts.Select((chart, index) => (Action<ICanvas>)PanelOf(chart, place[index]).Draw));
@@ -45,18 +47,20 @@ internal sealed class BoundaryFigure : Figure
         [
             .. from curve in rows[0].Charts[0].Curves
                orderby curve.Version
-               select LegendItem.OfVersion(protocols[curve.Version].Label, protocols[curve.Version], curve.Version, StyleOf(curve)),
+               select LegendItem.OfVersion(protocols[curve.Version].Label, protocols[curve.Version], curve.Style, StyleOf(curve)),
         ];
-        Show(parts, topPx, [legend], "Shaded: 95 % interval. The upright line marks a ratio of 1.");
+
+        // A legend would only repeat the names on the curves.
+        Show(parts, topPx, rows.Count == 1 && _named.Count == legend.Length ? [] : [legend]);
     }
 
-    public override string Description => string.Join(' ', _rows.Select(row => $"{row.Verdict.Title}. {row.Verdict.Where}"));
+    public override string Description => string.Join(' ', _rows.Select(row => $"{row.Verdict.Title}. {row.Verdict.Effect}"));
 
     public override string StyleRules(bool isDark) =>
         $"{VersionTheme.Rules(isDark)}.ws path.{_mainStyle}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
 
     /// <summary>V2 is drawn first, wide and solid, so that it stays visible under an identical curve.</summary>
-    private static string StyleOf(BoundaryCurve curve) => VersionTheme.StyleOf(curve.Version) + (curve.IsMain ? $" {_mainStyle}" : "");
+    private static string StyleOf(BoundaryCurve curve) => VersionTheme.StyleOf(curve.Style) + (curve.IsMain ? $" {_mainStyle}" : "");
 
     private Panel PanelOf(BoundaryChart chart, BoxPx box)
     {
@@ -67,6 +71,7 @@ internal sealed class BoundaryFigure : Figure
             [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
         var labels = new CurveLabels(box, lines);
         var labelPlaces = chart.Curves.Select((curve, index) => labels.Place(index, _protocols[curve.Version].Label)).ToList();
+        _named.UnionWith(chart.Curves.Where((_, index) => labelPlaces[index] is not null).Select(curve => curve.Version));
         void Draw(ICanvas canvas, PlotArea _)
         {
             canvas.Line([new(area.XOf(1), box.Y), new(area.XOf(1), box.Bottom)], Theme.BandStyle);
@@ -74,11 +79,11 @@ internal sealed class BoundaryFigure : Figure
             {
                 canvas.BeginGroup("version", _protocols[curve.Version].Name);
                 var (lows, highs) = (Line(curve, estimate => estimate.Interval.Low), Line(curve, estimate => estimate.Interval.High));
-                canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(curve.Version));
+                canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(curve.Style));
                 canvas.Line([.. lines[index][0]], StyleOf(curve));
                 if (labelPlaces[index] is { } at)
                 {
-                    canvas.Text(at, _protocols[curve.Version].Label, VersionTheme.LabelOf(curve.Version));
+                    canvas.Text(at, _protocols[curve.Version].Label, VersionTheme.LabelOf(curve.Style));
                 }
 
                 canvas.EndGroup();

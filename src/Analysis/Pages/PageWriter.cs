@@ -27,7 +27,11 @@ public static class PageWriter
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        List<IFigure> figures = [.. page.Sections.SelectMany(section => section.Figures).SelectMany(one => one.Shapes.Union(one.InPage))];
+        List<IFigure> figures =
+        [
+            .. page.Sections.SelectMany(section => section.Figures.Concat(section.Verdicts.Select(verdict => verdict.Chart)))
+                .SelectMany(one => one.Shapes.Union(one.InPage)),
+        ];
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
         RequireDistinct("figures", figures.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
@@ -39,11 +43,12 @@ public static class PageWriter
                 Html.Of("a", "To the content", ("class", "skip"), ("href", "#main")),
                 Html.Of(
                     "header",
-                    page.Finding is null ? null : Html.Of("p", page.Title, ("class", "question"), ("dir", "auto")),
+                    page.Finding is null ? null : Html.Of("p", page.Question ?? page.Title, ("class", "question"), ("dir", "auto")),
                     Html.Of("h1", page.Finding ?? page.Title, ("dir", "auto")),
-                    Html.Of("p", page.Origin, ("class", "origin")),
                     page.Warning is null ? null : Html.Of("p", page.Warning, ("class", "warning"))),
-                Html.Of("main", ("id", "main"), Opening(page), Controls(page.Versions), Sections(page.Sections)),
+                Html.Of(
+                    "main", ("id", "main"), Opening(page), Contents(page.Sections), Controls(page.Versions),
+                    InParallel.Map(page.Sections, SectionWriter.Write)),
                 Html.Of("div", ("id", "tip"), ("role", "tooltip"), ("hidden", "")),
                 Html.Of("div", ("id", "said"), ("role", "status"), ("class", "unseen")),
                 Html.Own("script", _script))));
@@ -98,21 +103,29 @@ public static class PageWriter
             Html.Own("style", dark, ("id", "dark"), ("media", "screen and (prefers-color-scheme:dark)")));
     }
 
-    private static XElement Opening(ReportPage page) => Html.Of(
-        "div", ("class", "opening"),
-        page.Numbers is null ? null : TableWriter.Write(page.Numbers),
-        page.Opening.Count == 0 ? null : Html.Of("ul", page.Opening.Select(sentence => Html.Of("li", sentence))),
-        page.Note.Split('\n').Where(line => line.Trim().Length > 0).Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))));
-
-    /// <summary>The sections, with a table of contents after the first, which continues the opening.</summary>
-    private static XElement[] Sections(IReadOnlyList<ReportSection> sections)
+    /// <summary>The first screen below the heading. A tall figure follows the table, or it would push that off the screen.</summary>
+    private static XElement Opening(ReportPage page)
     {
-        var contents = Html.Of(
-            "nav", ("aria-label", "More on this page"),
-            Html.Of("ol", sections.Skip(1).Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
-        var written = InParallel.Map(sections, SectionWriter.Write);
-        return written.Length > 1 ? [written[0], contents, .. written.Skip(1)] : written;
+        const double TallPx = 480;
+        var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
+        var figure = lead is null ? null : SectionWriter.Lead(lead, page.Definition);
+        var isTall = lead?.Wide.HeightPx > TallPx;
+        string[] remarks = [.. page.Definition is { } definition && lead is null ? [definition] : Array.Empty<string>(), .. page.Opening];
+        return Html.Of(
+            "div", ("class", "opening"),
+            isTall ? null : figure,
+            page.Numbers is null ? null : TableWriter.Write(page.Numbers),
+            remarks.Length == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
+            isTall ? figure : null,
+            (page.Question ?? page.Title) == page.Title ? null : Html.Of("p", page.Title, ("class", "title"), ("dir", "auto")),
+            page.Note.Split('\n').Where(line => line.Trim().Length > 0)
+                .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
+            Html.Of("p", page.Origin, ("class", "origin")));
     }
+
+    private static XElement? Contents(IReadOnlyList<ReportSection> sections) => sections.Count < 2 ? null : Html.Of(
+        "nav", ("aria-label", "Contents"),
+        Html.Of("ol", sections.Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
 
     /// <summary>The switches. They need the script, so they stay hidden until it runs.</summary>
     private static XElement Controls(IReadOnlyList<ProtocolVersion> versions) => Html.Of(

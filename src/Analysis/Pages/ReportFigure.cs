@@ -11,6 +11,12 @@ public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
     /// <summary>Whether the page folds it away under "More".</summary>
     public bool IsFolded { get; init; }
 
+    /// <summary>Whether the page shows it on the first screen instead of in its section.</summary>
+    internal bool IsLead { get; init; }
+
+    /// <summary>Whether the page only links to its file.</summary>
+    internal bool IsFileOnly { get; init; }
+
     /// <summary>A figure of the same section whose hover texts this one shares; null if it has its own.</summary>
     internal IFigure? NotesFrom { get; init; }
 
@@ -20,7 +26,8 @@ public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
     internal string StepsLabel { get; init; } = "";
 
     /// <summary>The layouts in the page. A folded figure has only the wide one, which scrolls on a phone.</summary>
-    internal IEnumerable<IFigure> InPage => [.. IsFolded ? [Wide] : Shapes, .. Steps.SelectMany(step => step.Figure.Shapes)];
+    internal IEnumerable<IFigure> InPage =>
+        IsFileOnly ? [] : [.. IsFolded ? [Wide] : Shapes, .. Steps.SelectMany(step => step.Figure.Shapes)];
 
     /// <summary>A figure in both its shapes.</summary>
     /// <param name="inShape">Lays it out.</param>

@@ -4,7 +4,7 @@ namespace WalSweep.Analysis.Pages;
 /// <param name="Title">The question that the sweep asks, and the title of the browser's tab.</param>
 /// <param name="Note">What the sweep's author adds; each line is a paragraph; may be empty.</param>
 /// <param name="Origin">One line on the data: scenarios, versions, seed.</param>
-/// <param name="Opening">The findings beside <see cref="Finding"/>, a sentence each.</param>
+/// <param name="Opening">Remarks on <see cref="Finding"/> and its numbers, a sentence each.</param>
 /// <param name="Versions">The versions that the reader can switch on and off.</param>
 /// <param name="Sections">What follows, in order.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -19,7 +19,16 @@ public sealed record ReportPage(
     /// <summary>The answer in a sentence or two, which is the page's heading; null to use the title instead.</summary>
     public string? Finding { get; init; }
 
-    /// <summary>The key numbers, shown right below the heading; null if none. This table has no file.</summary>
+    /// <summary>The question that <see cref="Finding"/> answers; null if that is the title.</summary>
+    internal string? Question { get; init; }
+
+    /// <summary>The part of <see cref="Opening"/> that a terminal prints with the answer.</summary>
+    internal IReadOnlyList<string> Cautions { get; init; } = [];
+
+    /// <summary>Explains a term of the first figure's legend, right below it; null if none needs it.</summary>
+    internal string? Definition { get; init; }
+
+    /// <summary>The key numbers, shown on the first screen; null if none. This table has no file.</summary>
     public ReportTable? Numbers { get; init; }
 
     /// <summary>A warning at the top, such as that the sweep is unfinished; null if none.</summary>

@@ -26,8 +26,11 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>Tables.</summary>
     public IReadOnlyList<ReportTable> Tables { get; init; } = [];
 
-    /// <summary>What the figures show, in words below them.</summary>
+    /// <summary>Charts with their findings below them. These charts have no files.</summary>
     internal IReadOnlyList<ReportVerdict> Verdicts { get; init; } = [];
+
+    /// <summary>Whether the page shows only its heading until the reader opens it.</summary>
+    internal bool IsFolded { get; init; }
 
     /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
@@ -46,8 +49,8 @@ public sealed record MissingData(string Lack, string Config)
     public string Sentence => $"{Question} A sweep of {Config} has it: walsweep run {Config}";
 }
 
-/// <summary>A finding, with labelled groups of sentences.</summary>
-internal sealed record ReportVerdict(string Heading, IReadOnlyList<(string Label, IReadOnlyList<string> Sentences)> Lines);
+/// <summary>A chart, and what to see in it.</summary>
+internal sealed record ReportVerdict(ReportFigure Chart, string Text);
 
 /// <summary>A command that can be typed.</summary>
 /// <param name="Purpose">What it is good for, in a few words.</param>

@@ -7,42 +7,60 @@ internal static class SectionWriter
 {
     internal static XElement Write(ReportSection section)
     {
-        IFigure[] shapes = [.. section.Figures.SelectMany(figure => figure.InPage)];
-        var drawn = shapes.Zip(InParallel.Map(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
+        ReportFigure[] figures = [.. section.Figures.Where(figure => !figure.IsLead)];
+        var drawn = Draw([.. figures, .. section.Verdicts.Select(verdict => verdict.Chart)]);
 
         XElement[] Data(bool isFolded) =>
         [
-            .. section.Figures.Where(figure => figure.IsFolded == isFolded).Select(figure => FigureOf(figure, drawn)),
+            .. figures.Where(figure => figure.IsFolded == isFolded).Select(figure => figure.IsFileOnly
+                ? Html.Of("p", ("class", "files"), Html.Of("span", $"{figure.Wide.Title}:"), Link(figure))
+                : FigureOf(figure, drawn, Html.Of("figcaption", ("class", "files"), Link(figure)))),
             .. section.Tables.Where(table => table.IsFolded == isFolded).Select(TableWriter.Write),
         ];
-        var folded = Data(isFolded: true);
-        var more = !section.Figures.Any(figure => figure.IsFolded) ? "Tables"
+        var (shown, folded) = (Data(isFolded: false), Data(isFolded: true));
+        var more = !figures.Any(figure => figure.IsFolded && !figure.IsFileOnly) ? "Tables"
             : section.Tables.Any(table => table.IsFolded) ? "More figures and tables" : "More figures";
-        return Html.Of(
-            "section", ("id", section.Id), ("aria-labelledby", $"{section.Id}-heading"),
-            Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading")),
-            section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
+        var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"));
+
+        // A folded section that has nothing else to show needs no second fold.
+        var isAllFolded = section.IsFolded && shown.Length == 0;
+        XElement?[] content =
+        [
+            .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             section.Missing is null ? null : Html.Of("p", section.Missing.Sentence, ("class", "missing")),
-            Data(isFolded: false),
-            section.Verdicts.Select(VerdictOf),
+            .. isAllFolded ? folded : shown,
+            .. section.Verdicts.Select(verdict =>
+                FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")))),
             section.Guide.Count == 0
                 ? null
                 : Html.Of("details", Html.Of("summary", "How to read this"),
                     Html.Of("ul", section.Guide.Select(sentence => Html.Of("li", sentence)))),
-            folded.Length == 0 ? null : Html.Of("details", Html.Of("summary", more), folded),
+            folded.Length == 0 || isAllFolded ? null : Html.Of("details", Html.Of("summary", more), folded),
             section.Commands.Count == 0
                 ? null
                 : Html.Of(
                     "dl",
                     section.Commands.SelectMany(command =>
-                        new[] { Html.Of("dt", command.Purpose), Html.Of("dd", Html.Of("code", command.Line)) })));
+                        new[] { Html.Of("dt", command.Purpose), Html.Of("dd", Html.Of("code", command.Line)) })),
+        ];
+        return Html.Of(
+            "section", ("id", section.Id), ("aria-labelledby", $"{section.Id}-heading"),
+            section.IsFolded ? Html.Of("details", ("class", "section"), Html.Of("summary", heading), content) : heading,
+            section.IsFolded ? null : content);
     }
 
-    private static XElement VerdictOf(ReportVerdict verdict) => Html.Of(
-        "div", ("class", "verdict"),
-        Html.Of("h3", verdict.Heading),
-        Html.Of("dl", verdict.Lines.SelectMany(line =>
-            line.Sentences.Select(sentence => Html.Of("dd", sentence)).Prepend(Html.Of("dt", line.Label)))));
+    /// <summary>The figure of the first screen, with a definition below its legend.</summary>
+    internal static XElement Lead(ReportFigure figure, string? definition) => FigureOf(
+        figure, Draw([figure]), Html.Of("figcaption", definition is null ? null : Html.Of("span", definition), Link(figure)));
+
+    private static XElement Link(ReportFigure figure) =>
+        Html.Of("a", figure.Wide.Name + SvgWriter.Extension, ("href", figure.Wide.Name + SvgWriter.Extension));
+
+    private static Dictionary<IFigure, Drawing> Draw(ReportFigure[] figures)
+    {
+        IFigure[] shapes = [.. figures.SelectMany(figure => figure.InPage)];
+        return shapes.Zip(InParallel.Map(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
+    }
 
     private static Drawing Draw(IFigure figure)
     {
@@ -51,7 +69,7 @@ internal static class SectionWriter
         return new Drawing(Encoding.UTF8.GetString(buffer.ToArray()), grids);
     }
 
-    private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn)
+    private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn, XElement caption)
     {
         var grids = drawn[figure.Wide].Grids;
         if (figure is { Narrow: not null, IsFolded: false } && drawn[figure.Narrow].Grids.Count != grids.Count)
@@ -71,12 +89,11 @@ internal static class SectionWriter
             Html.Of("div", ("data-step", "all"), Layouts(figure)),
             .. figure.Steps.Select(step => Html.Of("div", ("data-step", step.Figure.Wide.Name), ("hidden", ""), Layouts(step.Figure))),
         ];
-        var file = figure.Wide.Name + SvgWriter.Extension;
         return Html.Of(
             "figure", ("data-notes", figure.NotesFrom is { } other ? SvgWriter.PageIdOf(other) : null),
             figure.Steps.Count == 0 ? Layouts(figure) : Stepped(),
             grids.Count == 0 || figure.NotesFrom is not null ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json)),
-            Html.Of("figcaption", ("class", "files"), Html.Of("a", file, ("href", file))));
+            caption);
     }
 
     /// <summary>A figure's SVG and hover texts.</summary>

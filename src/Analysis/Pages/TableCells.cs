@@ -49,7 +49,7 @@ internal static class TableCells
         ? new ReportCell("–", "")
         : new ReportCell(NumberText.Percent((double)count / trials), "")
         {
-            Detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}, 95 % interval "
-                + $"{NumberText.Percents(Proportion.Of(count, trials))}",
+            Detail = $"{NumberText.Count(count)} of {NumberText.Count(trials)}"
+                + (NumberText.Between(Proportion.Of(count, trials), NumberText.Percent) is { } ends ? $", 95 % interval {ends}" : ""),
         };
 }

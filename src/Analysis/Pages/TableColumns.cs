@@ -1,5 +1,6 @@
 using System.Collections;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Pages;
 
@@ -27,7 +28,7 @@ internal sealed class TableColumns<TRow> : IEnumerable
             var estimate = text(row, value);
             return TableCells.Number(value, estimate.Length == 0 || double.IsNaN(interval.HalfWidth)
                 ? estimate
-                : $"{estimate} ({text(row, interval.Low)} – {text(row, interval.High)})");
+                : NumberText.WithInterval(value, interval, number => text(row, number)));
         });
         Add($"{column.Name}_low", null, row => TableCells.Number(of(row).Interval.Low, ""));
         Add($"{column.Name}_high", null, row => TableCells.Number(of(row).Interval.High, ""));

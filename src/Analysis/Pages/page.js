@@ -265,6 +265,10 @@
       hide();
     }
   });
+  // A link to a folded section opens it.
+  const unfold = address => document.getElementById(address.slice(1))?.querySelector(":scope>details.section")?.setAttribute("open", "");
+  document.querySelectorAll("nav a").forEach(link => link.addEventListener("click", () => unfold(link.hash)));
+  unfold(location.hash);
   document.querySelector(".controls").hidden = false;
   document.documentElement.classList.add("live");
 })();

@@ -20,7 +20,7 @@ internal static class BoundarySection
     internal static ReportSection Build(SweepFindings findings)
     {
         var main = findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)];
-        var section = new ReportSection(Id, $"{main.Label}'s boundaries");
+        var section = new ReportSection(Id, $"Where should {main.Label} stop catching up?");
         var verdicts = findings.Verdicts;
         if (verdicts.Count == 0)
         {
@@ -29,40 +29,38 @@ internal static class BoundarySection
 
         BoundaryRow[] rows = [.. verdicts.Select(verdict => new BoundaryRow(verdict))];
         var (title, subtitle) = ($"This sweep crosses {_counts[rows.Length]} of {main.Label}", MapFigures.Subtitle(findings));
+        ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
+            ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
         return section with
         {
-            Paragraphs = main == ProtocolVersion.V2 && findings.Config.Protocols.Contains(ProtocolVersion.V15)
-                ? ["V2 is simulated with a faster control plane than V1.5, and some of its gains rest on that."]
-                : [],
-            Figures = [ReportFigure.Of(shape => new BoundaryFigure(Id, title, subtitle, rows, findings.Config.Protocols, shape))],
-            Verdicts = [.. verdicts.Select(verdict => new ReportVerdict(verdict.Title, [.. Lines(verdict, main)]))],
+            Paragraphs =
+            [
+                "Each boundary is a ratio, so it holds for a cluster of any size. "
+                    + (rows.All(row => row.Verdict.Boundary.IsStrict)
+                        ? "A chart counts only scenarios with one outage that are well inside the other boundaries."
+                        : "A chart counts only scenarios that are inside the other boundaries."),
+            ],
+            Figures = [Draw(Id, title, subtitle, rows) with { IsFileOnly = true, IsFolded = true }],
+            Verdicts =
+            [
+                .. rows.Select(row => new ReportVerdict(
+                    Draw($"boundary-{BoundaryVerdict.NameOf(row.Verdict.Boundary.Kind).Replace('_', '-')}", row.Verdict.Title, "", [row]),
+                    $"{row.Verdict.Effect} {row.Verdict.Remedy}")),
+            ],
             Guide =
             [
-                "Each boundary is a ratio, so it holds for a cluster of any size. Divide your own numbers to see where you are.",
-                "A chart takes the scenarios with one outage in which the other ratios are below 0.5. Bursts and new addresses stay in.",
+                "Divide your own numbers to see where you are. The upright line marks a ratio of 1, and shading the 95 % interval.",
+                "Well inside means that the other ratios are below 0.5. Bursts and new addresses stay in.",
+                .. verdicts.Where(verdict => !verdict.Boundary.IsStrict).Select(verdict =>
+                    $"Too few scenarios have one outage and are well inside, so the chart of "
+                    + $"{BoundaryVerdict.RatioOf(verdict.Boundary.Kind)} includes every scenario whose other ratios are below 1."),
                 "The chart of the WAL device takes only scenarios that need a copy, because the missed WAL is gone.",
                 "The replay rate is the catch-up rate (catchup_rate), and the reservation time is reservation_ttl.",
                 "A boundary lies where V2 has lost half of the catch-ups, or of the recoveries, that it achieves far inside.",
-                "A verdict names only significant differences of at least 5 percentage points, or 25 % for times.",
                 .. NotCrossed(verdicts),
             ],
             Tables = [Limits(verdicts), Ranges(findings)],
         };
-    }
-
-    private static IEnumerable<(string Label, IReadOnlyList<string> Sentences)> Lines(BoundaryVerdict verdict, ProtocolVersion main)
-    {
-        const string Mixed =
-            "Too few scenarios have one outage and lie well inside the other boundaries, "
-            + "so this chart includes every scenario whose other ratios are below 1.";
-        yield return ("Where it lies", verdict.Boundary.IsStrict ? [verdict.Where] : [verdict.Where, Mixed]);
-        if (verdict.Versions.Count > 1)
-        {
-            yield return ($"What {main.Label} gains", [.. verdict.Gains.DefaultIfEmpty("No significant difference.")]);
-            yield return ($"Where {main.Label} is worse", [.. verdict.Costs.DefaultIfEmpty("No significant difference.")]);
-        }
-
-        yield return ("What moves it", [verdict.Setting]);
     }
 
     private static IEnumerable<string> NotCrossed(IReadOnlyList<BoundaryVerdict> verdicts)
@@ -92,7 +90,7 @@ internal static class BoundarySection
             { new ReportColumn("finding", null, IsNumber: false), verdict => Words([verdict.Title]) },
             { new ReportColumn("gains", null, IsNumber: false), verdict => Words(verdict.Gains) },
             { new ReportColumn("costs", null, IsNumber: false), verdict => Words(verdict.Costs) },
-            { new ReportColumn("setting", null, IsNumber: false), verdict => Words([verdict.Setting]) },
+            { new ReportColumn("setting", "what moves it", IsNumber: false), verdict => Words([verdict.Setting]) },
         }.Of("v2-boundary-verdicts", "Where the boundaries lie", verdicts) with
         { IsFolded = true };
     }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -5,52 +6,52 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// How a report begins: the answer as a heading, a few key numbers, and two or three one-sentence findings. The question depends on the
-/// sweep: which setting to choose, which rule of V2 matters most, or how versions compare. <c>NextSection</c> continues the opening, so
-/// it comes first.
+/// The first screen of a report: a question, its answer in one sentence, a short table and a few remarks. The question depends on the
+/// sweep: which version to build, which setting to choose, or which rule of V2 matters most. <c>NextSection</c> backs the answer up, so
+/// it comes first and is not folded.
 /// </summary>
-internal sealed record Opening(string Heading, ReportTable? Numbers, IReadOnlyList<string> Findings, string NextSection = "regions")
+internal sealed record Opening(string Question, string Heading, ReportTable? Numbers, IReadOnlyList<string> Findings, string NextSection)
 {
     /// <summary>The name of the key numbers' table, which has no file.</summary>
     internal const string TableName = "opening";
+
+    internal const int MostRows = 8;
+
+    /// <summary>The name of the figure that shows the answer; null for the first map.</summary>
+    internal string? Picture { get; init; }
+
+    /// <summary>What must be said wherever the answer is.</summary>
+    internal IReadOnlyList<string> Cautions { get; init; } = [];
 
     internal static Opening Of(SweepFindings findings)
     {
         if (findings.Scenarios == 0)
         {
-            return new Opening("No results yet", null, []);
+            return new Opening(findings.Config.Title, "No results yet", null, [], "");
         }
 
-        var opening = OfBoundaries(findings) ?? WithFailures(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings))
+        var opening = (IsOfVersions(findings) ? null : WithSafety(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
             ?? RulesOpening.Of(findings) ?? VersionsOpening.Of(findings);
         return findings.Scenarios >= Sample.Least ? opening
             : opening with
             {
-                Findings =
+                Cautions =
                 [
-                    $"{NumberText.Counted(findings.Scenarios, "scenario")} can mislead. Run at least {Sample.Least}.", .. opening.Findings,
+                    $"{NumberText.Counted(findings.Scenarios, "scenario")} can mislead. Run at least {Sample.Least}.", .. opening.Cautions,
                 ],
             };
     }
 
     /// <summary>
-    /// A sweep of several versions that crosses most of V2's boundaries opens with those, even if it also varies a setting.
+    /// Whether a sweep is about its versions even if it varies a setting: it crosses most of V2's boundaries, or tries a successor
+    /// of V2 at many write rates.
     /// </summary>
-    private static Opening? OfBoundaries(SweepFindings findings) =>
-        findings.Verdicts.Count >= 3 && findings.Config.Protocols.Count > 1 && !findings.Summary.TellsSafety
-            && RulesOpening.Of(findings) is null && VersionsOpening.Of(findings) is var opening
-            ? opening with { NextSection = BoundarySection.Id, Findings = [.. opening.Findings.Take(3)] }
-            : null;
+    private static bool IsOfVersions(SweepFindings findings) => findings.Config.Protocols.Count > 1 && RulesOpening.Of(findings) is null
+        && (findings.Verdicts.Count >= 3 || (findings.MapOf(MapPlan.OutageByWriteRate) is not null
+            && findings.Config.Protocols.Any(version => version.ComparedWith == ProtocolVersion.V2)));
 
-    /// <summary>Adds lost writes and the causes of "not recovered" to an opening about settings.</summary>
-    private static Opening? WithFailures(SweepFindings findings, Opening? opening) => opening is null ? null : opening with
-    {
-        Findings =
-        [
-            .. findings.Summary.TellsSafety ? [VersionsOpening.Safety(findings)] : Array.Empty<string>(),
-            .. opening.Findings.Take(1),
-            .. FailureColumns.Sentence(findings, findings.Summary.Protocols[findings.Knobs!.Main]),
-            .. opening.Findings.Skip(1),
-        ],
-    };
+    /// <summary>Adds lost writes to an opening about settings, whose table has none.</summary>
+    private static Opening? WithSafety(SweepFindings findings, Opening? opening) => opening is not null && findings.Summary.TellsSafety
+        ? opening with { Cautions = [VersionsOpening.Safety(findings, findings.Knobs!.Version)] }
+        : opening;
 }

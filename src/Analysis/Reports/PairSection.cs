@@ -39,15 +39,9 @@ internal static class PairSection
             .. groups.Skip(1).SelectMany(group => OtherFiguresOf(findings, group, maps, main[0].Second)),
         ];
 
-        // V2's lead over the previous version, which an opening about settings does not mention.
-        var lead = main[0].Second == ProtocolVersion.V2 && findings.Knobs is not null
-            ? TimeDifference.Of(findings, ProtocolVersion.V2, main[^1].First)
-            : null;
         return new ReportSection("pairs", groups.Count == 1 ? $"What {pairs[0].Second.Label} changes" : "What each version changes")
         {
-            Paragraphs = figures.Count == 0
-                ? ["No clear difference between the versions: there is nothing to draw."]
-                : [.. ControlPlaneShare.Caveat(findings, lead)],
+            Paragraphs = figures.Count == 0 ? ["No clear difference between the versions: there is nothing to draw."] : [],
             Guide =
             [
                 "All versions ran the same scenarios, so differences come from the protocol, not from luck.",

@@ -10,7 +10,7 @@ internal static class PlaneSection
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var section = new ReportSection("plane", "The same map for a volume of any size");
+        var section = new ReportSection("plane", "The map for any volume size");
         if (findings.MapOf(MapPlan.Plane) is not { } plane)
         {
             return section with { Missing = new MissingData(_noMap, "configs/quickstart.json") };

@@ -34,10 +34,10 @@ internal static class RebuildRisk
 
         int IndexOf(ProtocolSummary line) => findings.IndexOf(line.Protocol);
         yield return (
-            new("losses_with_rebuild", "synchronous writes lost with a rebuild"),
+            new("losses_with_rebuild", "· in scenarios with a rebuild"),
             line => Cell(counts.AfterRebuild(IndexOf(line))));
         yield return (
-            new("losses_with_catchup", "synchronous writes lost with a catch-up"),
+            new("losses_with_catchup", "· in scenarios with a catch-up"),
             line => Cell(counts.AfterCatchup(IndexOf(line))));
     }
 

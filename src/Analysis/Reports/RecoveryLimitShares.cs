@@ -15,7 +15,7 @@ internal static class RecoveryLimitShares
     internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> Rows(SweepFindings findings) =>
         findings.Limit is not { } limit ? [] :
         [
-            (new("behind_limit", $"{_heading}, after one outage"),
+            (new("behind_limit", "clearly behind the limit (one outage)"),
                 line => TableCells.Share(limit.BehindOf(findings.IndexOf(line.Protocol)), limit.WithLimit)),
         ];
 

@@ -1,15 +1,18 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>The distribution of first recovery times under each version, especially its tail.</summary>
 internal static class RecoverySection
 {
+    internal const string Id = "recovery-times";
+
     internal static ReportSection Build(SweepFindings findings)
     {
-        var section = new ReportSection("recovery-times", "How long recovery takes");
+        var section = new ReportSection(Id, "How long does recovery take?");
         RecoveryCurve[] curves = [.. findings.Config.Protocols.Select(version => RecoveryCurve.Of(version, findings.TotalsOf(version)))];
         if (curves.All(curve => curve.RecoveryS.Count == 0))
         {
@@ -28,8 +31,8 @@ internal static class RecoverySection
             };
         }
 
-        var content = new RecoveryFigureContent("recovery", "How many replicas are still recovering, by time",
-            MapFigures.Subtitle(findings), [.. curves.Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol))]);
+        RecoveryCurve[] drawn = [.. curves.Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol))];
+        var content = new RecoveryFigureContent("recovery", Title(findings, drawn), MapFigures.Subtitle(findings), drawn);
         var columns = new TableColumns<(ProtocolVersion Version, SurvivalPoint Point, SurvivalPoint OfAll)>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
@@ -44,9 +47,44 @@ internal static class RecoverySection
         var points = curves.SelectMany(curve => curve.Times.Points.Zip(curve.Points, (point, ofAll) => (curve.Protocol, point, ofAll)));
         return section with
         {
+            Paragraphs = [.. Compared(findings)],
             Guide = ["The curves count every replica that fell behind. One that never recovers is slower than any that does."],
             Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))],
-            Tables = [columns.Of("recovery-ccdf", "The curves in numbers", points, line => line.Version.Name) with { IsFileOnly = true }],
+            Tables =
+            [
+                columns.Of("recovery-ccdf", "The curves in numbers", points, line => line.Version.Name) with
+                {
+                    IsFileOnly = true,
+                    IsFolded = true,
+                },
+            ],
         };
+    }
+
+    /// <summary>The lowest median, and the highest if it differs.</summary>
+    private static string Title(SweepFindings findings, RecoveryCurve[] curves)
+    {
+        var medians = curves.Select(curve => (curve.Protocol.Label, TimeS: findings.TotalsOf(curve.Protocol).RecoveryOrNeverS(500)))
+            .Where(median => double.IsFinite(median.TimeS)).OrderBy(median => median.TimeS)
+            .Select(median => (median.Label, Time: NumberText.Duration(median.TimeS))).ToList();
+        return medians.Count == 0 ? "Most replicas never recover"
+            : medians.Count == curves.Length && medians[0].Time == medians[^1].Time
+                ? $"Half of the replicas recover within {medians[0].Time}"
+            : $"Half of the replicas recover within {medians[0].Time} under {medians[0].Label}"
+                + (medians.Count > 1 ? $", and {medians[^1].Time} under {medians[^1].Label}" : "");
+    }
+
+    /// <summary>How often the last version is clearly sooner or later than its baseline, and V2 than its own.</summary>
+    private static IEnumerable<string> Compared(SweepFindings findings)
+    {
+        var (versions, discussed) = (VersionsOpening.Columns(findings), VersionsOpening.VersionsInHeading(findings));
+        var last = versions[^1].Protocol;
+        string[] sentences =
+        [
+            VersionsOpening.Sooner(findings, discussed, discussed[0].Protocol.Label),
+            last != discussed[0].Protocol && last.ComparedWith is { } baseline
+                && TimeDifference.Of(findings, last, baseline) is { CountsClearly: true } times ? times.HowOften(last.Label, baseline) : "",
+        ];
+        return string.Join(' ', sentences).Trim() is { Length: > 0 } text ? [text] : [];
     }
 }

@@ -10,6 +10,8 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class RegionSection
 {
+    internal const string Id = "regions";
+
     /// <summary>With more versions than this, only the first map is drawn.</summary>
     private const int _fewVersions = 4;
 
@@ -21,7 +23,7 @@ internal static class RegionSection
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var section = new ReportSection("regions", "Catch up or rebuild?");
+        var section = new ReportSection(Id, "The map in detail");
         if (!Maps(findings).Any())
         {
             return section with
@@ -38,17 +40,16 @@ internal static class RegionSection
         }
 
         var first = findings.BoundaryOf(maps[0].Counts);
+        var byRetention = OverviewMaps.ByRetention(findings);
         var drawn = MapFigures.VersionsShown(findings).Count <= _fewVersions ? maps : maps.Take(1);
         return section with
         {
-            Heading = first?.Limits.Any(limit => limit.Number == 0 && limit.IsOn(first.Map.Map)) == true
-                ? "Left of \"backlog = retention\" the WAL is still there"
-                : section.Heading,
+            Heading = byRetention is null ? section.Heading : "What does more retention buy?",
             Guide = [.. MapReadingGuide.OfOverviewMaps, .. MapReadingGuide.Of(maps[0].Counts, first)],
             Figures =
             [
                 .. MapFigures.OverviewAndDetailed(findings, maps[0].Counts, maps[0].Name),
-                .. OverviewMaps.ByRetention(findings) is { } byRetention ? [OverviewMaps.FigureOf(byRetention)] : (ReportFigure[])[],
+                .. byRetention is null ? [] : new[] { OverviewMaps.FigureOf(byRetention) },
                 .. drawn.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name)),
             ],
             Tables = BoundaryTables.Of(findings, maps.Select(map => map.Counts)),

@@ -14,8 +14,8 @@ internal static class ReportSections
 {
     internal static IReadOnlyList<Func<SweepFindings, ReportSection>> All { get; } =
     [
-        RegionSection.Build, BoundarySection.Build, SafetySection.Build, SettingSection.Build, AblationSection.Build, PairSection.Build,
-        PlaneSection.Build, RecoverySection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build,
+        BoundarySection.Build, RegionSection.Build, RecoverySection.Build, SafetySection.Build, SettingSection.Build, AblationSection.Build,
+        PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build,
     ];
 
     /// <summary>
@@ -38,6 +38,27 @@ internal static class ReportSections
             .. missing.Count == 0 ? Array.Empty<ReportSection>() : [Others(missing)],
             Reproduce(findings),
         ];
+    }
+
+    /// <summary>
+    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own, the boundaries, the maps by
+    /// retention and the recovery times. Folded sections come last.
+    /// </summary>
+    internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening)
+    {
+        var map = sections.Where(section => section.Id == RegionSection.Id).SelectMany(section => section.Figures).FirstOrDefault();
+        var lead = sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.Wide.Name == opening.Picture) ?? map;
+        ReportSection Placed(ReportSection section) => section with
+        {
+            Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
+            IsFolded = sections.Count > 1 && section.Id != opening.NextSection && section.Id switch
+            {
+                BoundarySection.Id or RecoverySection.Id => false,
+                RegionSection.Id => section.Figures.All(figure => figure.IsFolded || ReferenceEquals(figure, lead)),
+                _ => true,
+            },
+        };
+        return [.. sections.Select(Placed).OrderBy(section => section.IsFolded)];
     }
 
     private static ReportSection Others(IReadOnlyList<MissingData> missing) => new("others", "What other sweeps answer")

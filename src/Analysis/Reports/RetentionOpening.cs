@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
@@ -35,36 +34,37 @@ internal static class RetentionOpening
         // Finds the retention beyond which more WAL does not help.
         double NotCaughtUp(int setting) => SettingCost.NotCaughtUp.Of(retention.Costs[found.Main][setting]);
         var enough = comparable.First(setting => setting > from && NotCaughtUp(setting) <= NotCaughtUp(comparable[^1]));
+        var (name, before, after) = (found.Version.Label, ShareAt(found.Main, from).Text, ShareAt(found.Main, enough).Text);
+        var heading = !IntervalOf(retention.Costs[found.Main][from]).IsBelow(IntervalOf(retention.Costs[found.Main][enough]))
+            ? $"More WAL does not clearly help: {name} catches up in {before} of the scenarios with {Range(from)}, and in {after} with "
+                + $"{Range(enough)}."
+            : $"Keep {Range(enough)} of WAL{(enough == comparable[^1] && NotCaughtUp(enough) > 0 ? ", the most that was tried" : "")}: "
+                + $"{name} then catches up in {after} of the scenarios, against {before} with {Range(from)}.";
+
+        // The table keeps the two retentions of the heading, and as many others as fit, evenly spaced.
+        List<int> others = [.. comparable.Except([from, enough])];
+        var room = Math.Min(others.Count, Opening.MostRows - 2);
+        List<int> shown = [.. Enumerable.Range(0, room).Select(index => others[index * others.Count / room]), from, enough];
+        var columns = new TableColumns<int>
+        {
+            { new ReportColumn("protocol", "", IsNumber: false), version => TableCells.Version(findings.Config.Protocols[version]) },
+        };
+        foreach (var setting in shown.Order())
+        {
+            columns.Add(
+                new ReportColumn($"setting_{setting}", $"caught up with {Range(setting)}") { Fate = Fate.CaughtUp },
+                version => ShareAt(version, setting));
+        }
+
+        var numbers = columns.Of(
+            Opening.TableName, "Replicas that catch up, by how much WAL is kept", Enumerable.Range(0, findings.Config.Protocols.Count),
+            version => findings.Config.Protocols[version].Name);
         return new Opening(
-            $"With {Range(from)} of WAL kept, {ShareAt(found.Main, from).Text} of the replicas catch up under {found.Version.Label}; "
-                + $"with {Range(enough)}, {ShareAt(found.Main, enough).Text}.",
-            new ReportTable(
-                Opening.TableName, "Replicas that catch up, by how much WAL is kept",
-                [
-                    new("protocol", "", IsNumber: false),
-                    .. comparable.Select(setting =>
-                        new ReportColumn($"setting_{setting}", $"catch up with {Range(setting)}") { Fate = Fate.CaughtUp }),
-                    .. NotRecovered(findings)
-                        ? [new ReportColumn("not_recovered", Fates.Label(Fate.NotRecovered)) { Fate = Fate.NotRecovered }]
-                        : Array.Empty<ReportColumn>(),
-                ],
-                [
-                    .. findings.Summary.Protocols.Index().Select(line => new ReportRow(
-                        [
-                            TableCells.Version(line.Item.Protocol), .. comparable.Select(setting => ShareAt(line.Index, setting)),
-                            .. NotRecovered(findings) ? [NotRecoveredCell(line.Item)] : Array.Empty<ReportCell>(),
-                        ],
-                        line.Item.Protocol.Name)),
-                ])
-            { IsTurned = true, IsOfPageOnly = true },
-            [
-                .. Failures(findings, found.Main),
-                .. BetterOthers(findings, retention, found.Main, comparable[^1]),
-                .. VersionsOpening.Reasons(findings, findings.Summary.Protocols[found.Main], isNewest: true),
-            ]);
+            "How much WAL should we keep?", heading, numbers with { IsTurned = true, IsOfPageOnly = true },
+            [.. Failures(findings, found.Main), .. BetterOthers(findings, retention, found.Main, comparable[^1])], SettingSection.Id);
     }
 
-    private static bool NotRecovered(SweepFindings findings) => findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
+    private static Interval IntervalOf(SettingCosts costs) => Proportion.Of(costs.CaughtUp, costs.Trials);
 
     private static IEnumerable<string> Failures(SweepFindings findings, int main)
     {
@@ -79,15 +79,11 @@ internal static class RetentionOpening
     /// <summary>Versions that do significantly better at the largest retention.</summary>
     private static IEnumerable<string> BetterOthers(SweepFindings findings, KnobSettings retention, int main, int most)
     {
-        static Interval IntervalOf(SettingCosts costs) => Proportion.Of(costs.CaughtUp, costs.Trials);
         return from version in findings.Config.Protocols.Index()
                where IntervalOf(retention.Costs[main][most]).IsBelow(IntervalOf(retention.Costs[version.Index][most]))
                select $"With the most WAL, {version.Item.Label} catches up more often than {findings.Config.Protocols[main].Label}: "
                    + $"{ShareOf(retention.Costs[version.Index][most]).Text} against {ShareOf(retention.Costs[main][most]).Text}.";
     }
-
-    private static ReportCell NotRecoveredCell(ProtocolSummary line) =>
-        TableCells.Share(line.Fates.NotRecovered, line.TrialCount) with { Bar = line.ShareOf(Fate.NotRecovered) };
 
     private static ReportCell ShareOf(SettingCosts costs) =>
         TableCells.Share(costs.CaughtUp, costs.Trials) with { Bar = (double)costs.CaughtUp / costs.Trials };

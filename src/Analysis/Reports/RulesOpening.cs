@@ -22,7 +22,11 @@ internal static class RulesOpening
             .. pairs.Select(pair =>
                 new Rule(pair.First, new ChangeCounts(pair.Counts.FatesOf), pair.Counts.SafeOf(first: false, second: true))),
         ];
-        return new Opening(Heading(findings, rules), Numbers(findings, rules), [.. Unsafe(findings, rules)], AblationSection.Id);
+        var question = rules.Count == 1 ? "What is this rule of V2 worth?" : "Which rule of V2 matters most?";
+        return new Opening(question, Heading(findings, rules), Numbers(findings, rules), [.. Unsafe(findings, rules)], AblationSection.Id)
+        {
+            Picture = "ablation-questions",
+        };
     }
 
     private static string Heading(SweepFindings findings, List<Rule> rules)
@@ -83,7 +87,8 @@ internal static class RulesOpening
         return new ReportTable(
             Opening.TableName, "The answer in numbers",
             [
-                new("protocol", "", IsNumber: false), new("worse", "ends worse than under V2"), new("better", "ends better than under V2"),
+                new("protocol", "", IsNumber: false), new("worse", "scenarios that end worse than under V2"),
+                new("better", "scenarios that end better"),
                 new("unsafe", findings.Summary.TellsSafety ? "loses writes that V2 keeps, or brings discarded ones back" : null),
             ],
             [

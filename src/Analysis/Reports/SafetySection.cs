@@ -8,9 +8,11 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Lost and leaked writes by durability mode, with an upper confidence limit even where none was seen.</summary>
 internal static class SafetySection
 {
+    internal const string Id = "safety";
+
     internal static ReportSection Build(SweepFindings findings)
     {
-        var section = new ReportSection("safety", "What is lost with a primary");
+        var section = new ReportSection(Id, "What is lost with a primary");
         if (!findings.Summary.TellsSafety)
         {
             return section with { Missing = new MissingData("What is lost when a primary fails?", "configs/failover.json") };
@@ -66,39 +68,6 @@ internal static class SafetySection
                 .. RebuildRisk.Tables(findings),
             ],
         };
-    }
-
-    /// <summary>The mean time without a primary under each durability mode, as rows of the opening table.</summary>
-    internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> UnavailableRows(SweepFindings findings)
-    {
-        if (findings.Counts.Find<UnavailableCounts>() is not { } unavailable)
-        {
-            yield break;
-        }
-
-        foreach (var mode in findings.Config.Durability.Modes)
-        {
-            var column = new ReportColumn($"unavailable_s_{Spelling.Of(mode)}", $"time without a primary under {Spelling.Of(mode)}, mean");
-            yield return (column, line => TableCells.Time(unavailable.Of(findings.IndexOf(line.Protocol), mode).Mean));
-        }
-    }
-
-    /// <summary>A finding on the mode in which the newest version is unavailable for much longer than the previous one.</summary>
-    internal static IEnumerable<string> Unavailable(SweepFindings findings, IReadOnlyList<ProtocolSummary> newestFirst)
-    {
-        if (findings.Counts.Find<UnavailableCounts>() is not { } unavailable || newestFirst.Count < 2)
-        {
-            return [];
-        }
-
-        var (newest, other) = (newestFirst[0].Protocol, newestFirst[1].Protocol);
-        return (from mode in findings.Config.Durability.Modes
-                let own = unavailable.Of(findings.IndexOf(newest), mode)
-                let others = unavailable.Of(findings.IndexOf(other), mode)
-                where others.MeanInterval().IsBelow(own.MeanInterval())
-                orderby own.Mean - others.Mean descending
-                select $"{newest.Label} is without a primary for longer: {NumberText.Duration(own.Mean)} on average "
-                    + $"under {Spelling.Of(mode)}, against {NumberText.Duration(others.Mean)} for {other.Label}.").Take(1);
     }
 
     internal static ReportCell Share(long count, long trials) => trials == 0 ? new("–", "") : Rare((double)count / trials);

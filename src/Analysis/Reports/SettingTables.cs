@@ -35,7 +35,7 @@ internal static class SettingTables
     internal static ReportTable Efficient(SweepConfig config, IReadOnlyList<MapCounts> maps) =>
         new TableColumns<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>
         {
-            Names<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>(line => line.Pair),
+            Names<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>(line => line.Pair, hasSecond: true),
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             Ranges<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>("", isShown: true, line => (line.Pair, line.Setting)),
             { new ReportColumn("has_defaults", "defaults", IsNumber: false), line => Mark(line.Pair.Defaults?.Setting == line.Setting) },
@@ -54,7 +54,7 @@ internal static class SettingTables
     /// <summary>For each pair of settings: whether the defaults are efficient, and the nearest alternative.</summary>
     internal static ReportTable Defaults(ProtocolVersion version, IReadOnlyList<KnobPair> pairs) => new TableColumns<KnobPair>
     {
-        Names<KnobPair>(pair => pair),
+        Names<KnobPair>(pair => pair, pairs.Any(pair => pair.Knobs.Count > 1)),
         { new ReportColumn("efficient", "efficient", IsNumber: false), pair => Verdict(pair.Defaults!) },
         Costs<KnobPair>(SettingCost.All, pair => pair.At(pair.Defaults!.Setting), beginsGroup: true),
         {
@@ -79,10 +79,11 @@ internal static class SettingTables
     private static ReportCell Mark(bool isDefault) => new(isDefault ? "◀" : "", isDefault ? "true" : "false");
 
     /// <summary>The names of both settings; a setting that varies alone leaves the second empty.</summary>
-    private static IEnumerable<(ReportColumn Column, Func<TRow, ReportCell> Of)> Names<TRow>(Func<TRow, KnobPair> pairOf) =>
+    private static IEnumerable<(ReportColumn Column, Func<TRow, ReportCell> Of)> Names<TRow>(Func<TRow, KnobPair> pairOf, bool hasSecond) =>
     [
         (new("x_knob", "setting", IsNumber: false), row => NameOf(pairOf(row).Knobs[0])),
-        (new("y_knob", "and setting", IsNumber: false), row => pairOf(row).Knobs is [_, var second] ? NameOf(second) : new("", "")),
+        (new("y_knob", hasSecond ? "and setting" : null, IsNumber: false),
+            row => pairOf(row).Knobs is [_, var second] ? NameOf(second) : new("", "")),
     ];
 
     /// <summary>Where the ranges of a choice begin and end. Empty where there is no choice, or no second setting.</summary>

@@ -19,33 +19,36 @@ internal static class SettingsOpening
         }
 
         var names = SettingWords.Names(pair);
+        Opening Answer(string heading, ReportTable numbers, string[] remarks) =>
+            new($"Which settings should {found.Version.Label} run with?", heading, numbers, remarks, SettingSection.Id)
+            {
+                Picture = "frontier",
+            };
         if (defaults is { IsEfficient: false, Instead: { } instead })
         {
-            return new Opening(
-                $"Better than the defaults: {SettingWords.Setting(pair, instead.Setting)}.",
+            return Answer(
+                $"Use {SettingWords.Setting(pair, instead.Setting)}: that beats the defaults.",
                 Numbers(pair, [("defaults", defaults.Setting), ("better", instead.Setting)]),
                 [
                     $"Clearly lower than with the defaults: {DisplayText.Listed(instead.ClearlyLess)}. "
                         + "Everything else is about the same or lower.",
                     .. Others(found),
-                ],
-                SettingSection.Id);
+                ]);
         }
 
         if (defaults.IsUndecided)
         {
-            return new Opening(
+            return Answer(
                 $"This sweep is too small to name better settings than the defaults of {names}.",
                 Numbers(pair, [("defaults", defaults.Setting)]),
                 [
                     $"{defaults.UndecidedCount} of {NumberText.Counted(pair.Compared.Count - 1, "other choice")} may be better. "
                         + "Run the sweep again with a larger count.",
                     .. Others(found),
-                ],
-                SettingSection.Id);
+                ]);
         }
 
-        return new Opening(
+        return Answer(
             $"Keep the defaults of {names}: no other setting is clearly better.",
             Numbers(
                 pair,
@@ -53,8 +56,7 @@ internal static class SettingsOpening
                     ("defaults", defaults.Setting),
                     .. defaults.Instead is { } other ? [("alternative", other.Setting)] : Array.Empty<(string, (int, int))>(),
                 ]),
-            [.. Others(found)],
-            SettingSection.Id);
+            [.. Others(found)]);
     }
 
     /// <summary>The costs of the defaults and their alternative, side by side.</summary>

@@ -18,7 +18,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     /// <summary>The table of totals: a row for each protocol.</summary>
     public ReportTable Totals() => SummarySection.Table(Summarize(), counts.Find<BoundaryCounts>()?.Failures);
 
-    /// <summary>The totals for a terminal. Omits V2 on the older control plane if the report's opening covers it.</summary>
+    /// <summary>The totals. Omits V2 on the older control plane if the report's opening covers it.</summary>
     public ReportTable PrintedTotals()
     {
         var findings = Findings();
@@ -38,16 +38,23 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var findings = Findings();
         var typical = Task.Run(findings.PrepareTypical);
         var opening = Opening.Of(findings);
-        var sections = ReportSections.Build(findings, opening.NextSection);
+        var sections = ReportSections.Arrange(ReportSections.Build(findings, opening.NextSection), opening);
         typical.GetAwaiter().GetResult();
         string each = config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version";
         string origin = $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, {each} · seed {config.Seed} · config "
             + $"{ConfigLock.ShortDigest(config)}";
-        return new ReportPage(config.Title, config.Note, origin, opening.Findings, config.Protocols, sections)
+        var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
+        string[] remarks = [.. opening.Cautions, .. opening.Findings, .. hasFailures ? UnworkableClusters.Warnings(config) : []];
+        return new ReportPage(config.Title, config.Note, origin, remarks, config.Protocols, sections)
         {
+            Question = opening.Question,
+            Cautions = opening.Cautions,
+            Definition = opening.Picture is null && findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
+                ? "By accident: no rule chose the rebuild. WAL or time ran out, or the primary never checked the replica's backlog."
+                : null,
             Finding = opening.Heading,
             Numbers = opening.Numbers,
-            Warning = string.Join(' ', Warnings(findings)) is { Length: > 0 } warnings ? warnings : null,
+            Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };
     }
 
@@ -60,18 +67,12 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
 
     internal SweepFindings Findings() => new(config, scenarios, Summarize(), counts);
 
-    private IEnumerable<string> Warnings(SweepFindings findings)
+    private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {
         if (!findings.IsComplete)
         {
             yield return $"This sweep is not finished. The report covers {NumberText.Count(scenarios)} of "
                 + $"{NumberText.Counted(config.Count, "scenario")}. Run the same command again to resume.";
-        }
-
-        var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
-        foreach (var warning in hasFailures ? UnworkableClusters.Warnings(config) : [])
-        {
-            yield return warning;
         }
 
         if (counts.IsOfEarlierRelease)
@@ -85,8 +86,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         }
         else if (scenarios > 0 && counts.Find<BoundaryCounts>() is not null && counts.Find<RecoveryLimitCounts>() is null)
         {
-            yield return "An earlier release counted this sweep, so the report lacks the recovery limit. "
-                + "To get it, run the sweep again with another --out.";
+            yield return "An earlier release counted this sweep, so the report lacks the recovery limit and the counts of "
+                + "clearly faster recoveries.";
         }
     }
 }

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -50,13 +49,6 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     internal string SameShare => NumberText.Percent((double)(Scenarios - Shown.Sooner - Shown.Later) / Scenarios);
 
     internal long LeftOut => Scenarios - Count;
-
-    /// <summary>The mean for a table, with its interval on hover.</summary>
-    internal ReportCell Cell => new(Words, "")
-    {
-        Detail = $"95 % interval {NumberText.DurationDifference(IntervalS.Low)} – {NumberText.DurationDifference(IntervalS.High)}, "
-            + $"{NumberText.Count(Count)} scenarios that recover under both",
-    };
 
     /// <summary>The mean as a sentence, with what it leaves out.</summary>
     internal string Mean => LeftOut == 0

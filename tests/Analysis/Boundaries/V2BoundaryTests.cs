@@ -19,10 +19,11 @@ public sealed class V2BoundaryTests
     {
         var verdict = Assert.Single(Sweep(""" "retention_bytes": "64MiB" """, LongOutages).Verdicts);
         Assert.Equal(BoundaryKind.Retention, verdict.Boundary.Kind);
-        Assert.True(verdict.Boundary.Limit?.Interval.Contains(15.5 / 16.384), verdict.Where);
+        Assert.True(verdict.Boundary.Limit?.Interval.Contains(15.5 / 16.384), verdict.Effect);
         Assert.Matches("^V2 catches up until the missed WAL reaches 9[25].% of the retention$", verdict.Title);
         Assert.All(verdict.Versions, version => Assert.Equal(0, Beyond(verdict, version).Outcomes.CaughtUp));
-        Assert.StartsWith("retention_bytes (64\u00a0MiB here).", verdict.Setting, StringComparison.Ordinal);
+        Assert.Matches(@"^Beyond the retention, V2 catches up in 0.% of the scenarios, against \d+.% just inside", verdict.Effect);
+        Assert.Equal("To cover longer outages, raise retention_bytes (64\u00a0MiB here).", verdict.Remedy);
     }
 
     /// <summary>
@@ -39,8 +40,8 @@ public sealed class V2BoundaryTests
         var verdict = Assert.Single(Sweep($"{AnyLoad}, \"max_rounds\": {rounds}", """ "outage": "6s" """).Verdicts);
         Assert.Equal(BoundaryKind.ReplayRate, verdict.Boundary.Kind);
         Assert.Equal(Math.Pow(64.0 / 6500, 1.0 / rounds), verdict.Boundary.Limit!.Value.Value, tolerance: 0.025);
-        Assert.Matches(@"^At ratios 0\.\d+–1, V2 fails to recover in \S+.% of the scenarios \(V1\.5: [^,]*, V2\.1: ", verdict.Costs[0]);
-        Assert.Matches(@"^At ratios 1–\S+, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
+        Assert.Matches(@"^Between 0\.\d+ and 1, V2 fails to recover in \S+.% of the scenarios \(V1\.5: [^,]*, V2\.1: ", verdict.Costs[0]);
+        Assert.Matches(@"^Once writes outpace replay, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
     }
 
     [Fact]
@@ -50,7 +51,7 @@ public sealed class V2BoundaryTests
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.ReservationTime, 1), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
         Assert.Equal(0, Beyond(verdict, verdict.Boundary.Main).Outcomes.CaughtUp);
-        Assert.Matches(@"^At ratios 1–\S+, V2 has a median recovery time of .*V2\.1: ", verdict.Costs[0]);
+        Assert.Matches(@"^If the replay outlasts the reservation, V2 has a median recovery time of .*V2\.1: ", verdict.Costs[0]);
     }
 
     /// <summary>V2 refuses a copy whose WAL exceeds the rebuild reservation, which is the device unless a config says otherwise.</summary>
@@ -62,10 +63,10 @@ public sealed class V2BoundaryTests
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "1min" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
-        Assert.StartsWith(setting, verdict.Setting, StringComparison.Ordinal);
+        Assert.StartsWith($"To move the boundary, raise {setting}", verdict.Setting, StringComparison.Ordinal);
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
-        Assert.Matches(@"^At ratios 1–\S+, V2 fails to recover in 100.% of the scenarios \(V1\.5: 0.%\)\.$", verdict.Costs[0]);
-        Assert.Matches(@"^At ratios 1–\S+, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
+        Assert.Matches(@"^When that WAL does not fit, V2 fails to recover in 100.% of the scenarios \(V1\.5: 0.%\)\.$", verdict.Costs[0]);
+        Assert.Matches(@"^When that WAL does not fit, V2 blocks writes for 0.s on average \(V1\.5: ", verdict.Gains[0]);
         Assert.Equal(
             findings.TotalsOf(ProtocolVersion.V2).CountOf(Fate.NotRecovered), findings.Failures!.CountOf(1, FailureCause.CopyTooLong));
     }
@@ -76,7 +77,7 @@ public sealed class V2BoundaryTests
         var verdict = Assert.Single(Sweep($"{AnyVolume}, \"rebuild_tail\": \"streamed\"", """ "outage": "1min" """).Verdicts);
         Assert.Null(verdict.Boundary.Limit);
         Assert.Equal(0, Beyond(verdict, verdict.Boundary.Main).Outcomes.NotRecovered);
-        Assert.StartsWith("Nowhere in this sweep.", verdict.Where, StringComparison.Ordinal);
+        Assert.StartsWith("V2 has no sharp boundary", verdict.Title, StringComparison.Ordinal);
         Assert.StartsWith("rebuild_tail is streamed here", verdict.Setting, StringComparison.Ordinal);
     }
 
@@ -105,6 +106,15 @@ public sealed class V2BoundaryTests
     }
 
     [Fact]
+    public void The_second_sentence_says_what_V22_gains_and_pays_beyond_the_boundary()
+    {
+        var verdict = Assert.Single(Sweep(AnyLoad, """ "outage": "6s" """, """ "v1_5", "v2", "v2_2" """).Verdicts);
+        Assert.Matches(@"^Between 0\.\d+ and 1, V2 fails to recover in \S+.% of the scenarios \(V1\.5: [^,]+\)\.$", verdict.Effect);
+        Assert.Matches(
+            @"^V2\.2 slows writes during the replay and recovers even above 1, at the cost of .+ blocked writes", verdict.Remedy);
+    }
+
+    [Fact]
     public void Warnings_about_slow_replay_mention_pacing_only_where_it_helps()
     {
         static string OfConfig(string version) => Assert.Single(UnworkableClusters.Warnings(
@@ -126,7 +136,7 @@ public sealed class V2BoundaryTests
     {
         var findings = Sweep(ShortReservation, LongOutages, $"\"{version}\"");
         Assert.Null(Assert.Single(findings.Verdicts).Boundary.Limit);
-        Assert.StartsWith("None, because ", findings.Verdicts[0].Setting, StringComparison.Ordinal);
+        Assert.Equal("There is no boundary to move.", findings.Verdicts[0].Setting);
     }
 
     /// <summary>No scenario of these sweeps has one outage and lies well inside the other boundaries, yet a ratio crosses 1.</summary>
@@ -137,8 +147,9 @@ public sealed class V2BoundaryTests
     {
         var findings = Sweep(parameters, weather);
         Assert.False(Assert.Single(findings.Verdicts).Boundary.IsStrict);
-        var where = BoundarySection.Build(findings).Verdicts[0].Lines[0].Sentences;
-        Assert.Contains(where, sentence => sentence.StartsWith("Too few scenarios have one outage", StringComparison.Ordinal));
+        var section = BoundarySection.Build(findings);
+        Assert.DoesNotContain("one outage", section.Paragraphs[0], StringComparison.Ordinal);
+        Assert.Contains(section.Guide, sentence => sentence.StartsWith("Too few scenarios have one outage", StringComparison.Ordinal));
     }
 
     /// <summary>With few rounds, half of the scenarios end in a copy at any ratio. That does not move the boundary.</summary>

@@ -201,7 +201,7 @@ public sealed class KnobFigureTests
         var grid = Assert.Single(grids);
         Assert.Equal(
             [
-                "1,600", "192\u00a0MiB·s (192\u00a0MiB·s – 192\u00a0MiB·s)", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
+                "1,600", "192\u00a0MiB·s", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
                 "13\u00a0% (11\u00a0% – 14\u00a0%)", "20\u00a0% (18\u00a0% – 22\u00a0%)", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
                 "22\u00a0s (20\u00a0s – 24\u00a0s)", "efficient",
             ], grid.ValuesAt(1, 2)!);
@@ -250,13 +250,13 @@ public sealed class KnobFigureTests
     }
 
     [Fact]
-    public void One_knob_alone_has_both_figures()
+    public void A_single_setting_gets_no_map_of_efficient_choices()
     {
         var pair = KnobPair.Of(SyntheticKnobs.Single(), 1);
         var svg = Parse(Drawn.Alone(new FrontierFigure(Efficient(pair), FigureShape.Wide)));
         Assert.DoesNotContain(svg.Descendants(), element => element.Value.Contains("everything else", StringComparison.Ordinal));
-        Assert.Equal(4, svg.Descendants(_svg + "g").First(group => (string?)group.Attribute("class") == "cells").Elements(_svg + "rect")
-            .Count(rect => IsOf(rect, "knob-efficient")));
+        Assert.Equal(3, svg.Descendants(_svg + "g").Count(group => (string?)group.Attribute("class") == "panel"));
+        Assert.Empty(SvgWriter.WriteForPage(new FrontierFigure(Efficient(pair), FigureShape.Wide), Stream.Null));
         Assert.Contains(
             "4 of 4 choices are efficient", new FrontierFigure(Efficient(pair), FigureShape.Wide).Description, StringComparison.Ordinal);
         Assert.Equal(3, Parse(Drawn.Alone(new FrontierFigure(Efficient(KnobPair.Of(SyntheticKnobs.Pair(1), 1)), FigureShape.Wide)))

@@ -87,7 +87,8 @@ public sealed class ChoiceAxisTests
         var findings = new SimulatedFindings(config, 4000).Findings;
         var opening = Opening.Of(findings);
         Assert.Equal(
-            "With 64\u00a0MiB of WAL kept, 0\u00a0% of the replicas catch up under V2; with 800\u00a0MiB, 100\u00a0%.", opening.Heading);
+            "Keep 800\u00a0MiB of WAL: V2 then catches up in 100\u00a0% of the scenarios, against 0\u00a0% with 64\u00a0MiB.",
+            opening.Heading);
         Assert.Equal(["V2", "0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.Numbers!.Rows[0].Cells.Select(cell => cell.Text));
         var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));

@@ -20,7 +20,7 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
     {
         await using var opened = await browser.OpenAsync(report.Path);
         Assert.Equal(SweptPage.Title, await opened.Page.TitleAsync());
-        Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync(".question"));
+        Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync(".note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
         Assert.Equal(["Versions", "Theme"], await opened.Page.Locator("legend").AllInnerTextsAsync());
@@ -65,7 +65,7 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
     {
         await using var opened = await browser.OpenAsync(report.Path);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync("input[name=theme]:checked");
+        await opened.Page.FocusAsync(".skip");
         await keys.PressAsync("Tab");
         Assert.StartsWith("V1\n", await opened.ToldAsync(), StringComparison.Ordinal);
         await keys.PressAsync("Tab");
@@ -163,7 +163,7 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                ((string[])["regions", "v2-boundaries", "differences", "pair-times", "recovery"])
+                ((string[])["regions", "boundary-retention", "recovery"])
                     .Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 

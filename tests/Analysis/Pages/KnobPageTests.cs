@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 public sealed class KnobPageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
-    public async Task TheFiguresOfAKnobFitDeskAndPhoneAndTheirMapTellsOfSettings()
+    public async Task The_figures_of_one_setting_fit_desk_and_phone_and_have_no_map()
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Write(folder, """
@@ -29,17 +29,12 @@ public sealed class KnobPageTests(Browser browser) : IClassFixture<Browser>
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal([$"knobs{suffix}-figure", $"frontier{suffix}-figure"],
                 await opened.Page.Locator("#knobs svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
-
-            // Everything else than the knob is taken together, and its row of the map is not told of.
-            var map = opened.Page.Locator("#knobs .grid:visible");
-            await map.HoverAsync(new LocatorHoverOptions { Position = new Position { X = 3, Y = 30 } });
-            string[] lines =
-                (await opened.ToldAsync())!.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-            Assert.Equal(["V2", "retention bytes 1\u00a0MiB – 2\u00a0MiB", "scenarios"], lines[..3]);
-            Assert.Contains("needless rebuilds", lines);
-            Assert.Contains(lines, line => line.StartsWith("walsweep replay results/knob --scenario ", StringComparison.Ordinal)
-                && line.EndsWith(" --protocol v2", StringComparison.Ordinal));
-            await opened.Page.Mouse.MoveAsync(2, 2);
+            Assert.Equal(0, await opened.Page.Locator("#knobs .grid").CountAsync());
+            Assert.Contains(
+                "walsweep replay results/knob --scenario ",
+                await opened.Page.Locator($"#frontier{suffix}-figure .knob-efficient title").First.TextContentAsync(),
+                StringComparison.Ordinal);
+            Assert.DoesNotContain("and setting", await opened.Page.Locator("#knobs th").AllTextContentsAsync());
         }
 
         // With a version go its lines and their sample.
@@ -57,14 +52,17 @@ public sealed class KnobPageTests(Browser browser) : IClassFixture<Browser>
         string config = ConfigFiles.Write(folder, """
             {
               "name": "choice", "count": 1000, "protocols": ["v2"],
-              "parameters": { "write_rate": "5k/s", "retention_bytes": { "choice": ["512MiB", "800MiB"] } }, "weather": { "outage": "40s" }
+              "parameters": {
+                "write_rate": "5k/s", "retention_bytes": { "choice": ["512MiB", "800MiB"] }, "max_rounds": { "choice": [16, 32] }
+              },
+              "weather": { "outage": "40s" }
             }
             """);
         Assert.Equal(ExitCode.Done, CommandLine.Run(
             ["run", "--no-slides", config, "--out", folder["out"]], new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
         await using var opened = await browser.OpenAsync(Path.Combine(folder["out"], "report", "index.html"));
-        await opened.Page.Locator("#knobs .grid:visible").HoverAsync(new LocatorHoverOptions { Position = new Position { X = 3, Y = 30 } });
+        await opened.Page.Locator("#frontier-figure .grid").HoverAsync(new LocatorHoverOptions { Position = new Position { X = 3, Y = 30 } });
         string[] lines = (await opened.ToldAsync())!.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        Assert.Equal(["V2", "retention bytes 512\u00a0MiB", "scenarios"], lines[..3]);
+        Assert.Contains(lines, line => line.Contains("retention bytes 512\u00a0MiB", StringComparison.Ordinal) && !line.Contains('–'));
     }
 }

@@ -70,7 +70,7 @@ public sealed class PageWriterTests
         Assert.Equal("en", (string?)_page.Attribute("lang"));
         Assert.Equal(["h1", "h2", "h2", "h2"], _page.Descendants().Where(element => element.Name.LocalName is ['h', >= '1' and <= '6'])
             .Select(heading => heading.Name.LocalName));
-        Assert.Equal(["Numbers", "Lacking"], _page.Named("nav").Single().Named("a").Select(link => link.Value));
+        Assert.Equal(["Maps", "Numbers", "Lacking"], _page.Named("nav").Single().Named("a").Select(link => link.Value));
     }
 
     /// <summary>The question, the answer as the heading, its numbers, the findings, and what the author of the sweep adds.</summary>
@@ -78,10 +78,10 @@ public sealed class PageWriterTests
     public void The_page_opens_with_the_finding()
     {
         Assert.Equal("What was found.", _page.Named("h1").Single().Value);
-        Assert.Equal(["Title", "of a synthetic sweep"], _page.Named("header").Single().Named("p").Select(paragraph => paragraph.Value));
+        Assert.Equal(["Title"], _page.Named("header").Single().Named("p").Select(paragraph => paragraph.Value));
         XElement opening = _page.Named("div").Single(div => (string?)div.Attribute("class") == "opening");
-        Assert.Equal(["One.", "Two.", "Three."], opening.Named("li").Select(finding => finding.Value));
-        Assert.Equal(["First line.", "Second line."], opening.Named("p").Select(paragraph => paragraph.Value));
+        Assert.Equal(
+            ["One. Two. Three.", "First line.", "Second line.", "of a synthetic sweep"], opening.Named("p").Select(paragraph => paragraph.Value));
         XElement cell = Table("Few").Named("tbody").Single().Named("td").Single();
         Assert.Equal(("24 %", "24 of 100", "24"),
             (cell.Value.Trim(), (string?)cell.Attribute("title"), (string?)cell.Named("rect").Single().Attribute("width")));
@@ -93,7 +93,7 @@ public sealed class PageWriterTests
     {
         XElement page = SamplePages.Parse(PageWriter.Write(SamplePages.Page() with { Finding = null, Numbers = null }));
         Assert.Equal("Title", page.Named("h1").Single().Value);
-        Assert.Equal("of a synthetic sweep", page.Named("header").Single().Named("p").Single().Value);
+        Assert.Empty(page.Named("header").Single().Named("p"));
     }
 
     /// <summary>What one needs once, and what is there for whoever looks further, is folded; everything else is not.</summary>

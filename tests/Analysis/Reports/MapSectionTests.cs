@@ -73,13 +73,9 @@ public sealed class MapSectionTests
         bool Draws(string style) =>
             drawn.Exists(element => ((string?)element.Attribute("class") ?? "").StartsWith(style, StringComparison.Ordinal));
         Assert.Equal((hasBoundary, hasLimits), (Draws("boundary"), Draws("curve")));
-        Assert.Equal(hasLimits ? "Left of \"backlog = retention\" the WAL is still there" : "Catch up or rebuild?", section.Heading);
         Assert.Equal(hasBoundary ? ["boundaries-outage-write-rate", "boundary-rows-outage-write-rate"] : [],
             section.Tables.Select(table => table.Name));
-
-        // The opening has the limit, unless the chart of V2's boundary shows it.
-        var hasRow = Opening.Of(findings).Numbers!.Columns.Any(column => column.Name == "boundary");
-        Assert.Equal((hasBoundary && !hasLimits, hasLimits), (hasRow, findings.Verdicts.Count > 0));
+        Assert.Equal(hasLimits, findings.Verdicts.Count > 0);
     }
 
     private static SweepFindings Swept(SweepConfig config)

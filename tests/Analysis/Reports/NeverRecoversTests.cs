@@ -36,7 +36,7 @@ public sealed class NeverRecoversTests
 
         string[] expected = [NumberText.Duration(medianS), "never"];
         Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary), "recovery, median")[1..]);
-        Assert.Equal(expected, Shown(VersionsOpening.Of(Findings).Numbers!, "recovery, median")[1..]);
+        Assert.Equal(expected, Shown(VersionsOpening.Of(Findings).Numbers!, "recovery time, median")[1..]);
         Assert.Equal(expected, Shown(CostSection.Build(Findings).Tables[0], "median")[1..3].Select(text => text.Split(" (")[0]));
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }
@@ -76,15 +76,10 @@ public sealed class NeverRecoversTests
             difference.Shown);
         Assert.Equal(pairs.Count(pair => double.IsInfinity(pair.First + pair.Second)), difference.LeftOut);
 
-        // The table of the opening, the table of times and the figure's remark have the same digits.
+        // The table of times has the same mean.
         var mean = NumberText.Duration(Math.Abs(difference.MeanS));
-        var numbers = VersionsOpening.Of(Findings).Numbers!;
-        Assert.Equal($"{mean} later", Shown(numbers, "recovery against V2, on average")[1]);
-        Assert.Equal(NumberText.Percent((double)difference.Later / pairs.Count), Shown(numbers, "· sooner in")[1]);
         var times = PairTables.Times(ComparedPair.Others(Findings), "times", "");
         Assert.Contains(Shown(times, "difference, mean"), text => text.StartsWith($"−{mean} ", StringComparison.Ordinal));
-        Assert.Contains(
-            $"On average it is {mean} sooner, leaving out the ", difference.InFull("V2", ProtocolVersion.V15), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -99,7 +94,8 @@ public sealed class NeverRecoversTests
         }
 
         Assert.Contains(
-            Opening.Of(Findings).Findings, sentence => sentence.StartsWith("Why V2 does not recover: ", StringComparison.Ordinal));
+            CauseSection.Build(Findings).Paragraphs,
+            sentence => sentence.StartsWith("Why V2 does not recover: ", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -144,8 +140,13 @@ public sealed class NeverRecoversTests
         }
 
         var opening = Opening.Of(simulated.Findings);
-        Assert.EndsWith("This assumes that no disk is lost.", opening.Heading, StringComparison.Ordinal);
-        Assert.Matches("^V2 is without a primary for longer: .* under sync_quorum, against .* for V1.5.$", opening.Findings[0]);
+        Assert.Contains("No disk is lost in this sweep.", opening.Findings);
+        Assert.Matches(
+            @"^Build V2: it loses no acknowledged write \(V1.5 .*, but goes longer without a primary than V1.5", opening.Heading);
+        var promisedS = simulated.Trials.Where(trial => trial.Mode != Durability.BestEffort && trial.Version == ProtocolVersion.V2)
+            .Average(trial => trial.Outcome.UnavailableS);
+        Assert.Equal(
+            1, VersionMeasure.Unavailable.Of(simulated.Findings, ProtocolVersion.V2).Value / promisedS, LogHistogram.RelativeError);
     }
 
     private static double TimeOrNever(Outcome trial) => double.IsNaN(trial.RecoveryS) ? double.PositiveInfinity : trial.RecoveryS;

@@ -51,17 +51,16 @@ public sealed partial class OpeningTests
 
         var opening = Opening.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
         Assert.Equal(
-            "With 64\u00a0MiB – 128\u00a0MiB of WAL kept, 50\u00a0% of the replicas catch up under V2; "
-                + "with 1\u00a0GiB – 2\u00a0GiB, 100\u00a0%.", opening.Heading);
+            "Keep 1\u00a0GiB – 2\u00a0GiB of WAL: V2 then catches up in 100\u00a0% of the scenarios, "
+                + "against 50\u00a0% with 64\u00a0MiB – 128\u00a0MiB.", opening.Heading);
         Assert.Equal(["V1", .. Enumerable.Repeat("0\u00a0%", 8)], opening.Numbers!.Rows[0].Cells.Select(cell => cell.Text));
-        Assert.Equal("regions", opening.NextSection);
-        Assert.DoesNotContain(opening.Findings, finding => finding.Contains("acknowledged", StringComparison.Ordinal));
+        Assert.Equal("knobs", opening.NextSection);
+        Assert.Empty(opening.Cautions);
 
         // The table is about the retention, so what is lost with a primary is said below it.
         var withFailover = Opening.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: true), counts));
         Assert.Equal(opening.Heading, withFailover.Heading);
-        const string Safe = "V2 loses no acknowledged write. V1 loses no acknowledged write. This assumes that no disk is lost.";
-        Assert.Equal([Safe, .. opening.Findings], withFailover.Findings);
+        Assert.Equal(["V2 loses no acknowledged write, as long as no disk is lost."], withFailover.Cautions);
     }
 
     [Fact]

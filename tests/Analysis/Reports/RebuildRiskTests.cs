@@ -42,7 +42,7 @@ public sealed class RebuildRiskTests
     {
         var findings = Sweep(weather, 200).Findings;
         static bool Claims(string text) => text.Contains("no disk is lost", StringComparison.Ordinal);
-        Assert.Equal(claims, Claims(VersionsOpening.Safety(findings)));
+        Assert.Equal(claims, Claims(VersionsOpening.Safety(findings, ProtocolVersion.V2)));
         Assert.Equal(claims, SafetySection.Build(findings).Paragraphs.Any(Claims));
     }
 

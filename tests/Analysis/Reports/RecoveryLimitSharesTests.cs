@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Analysis.Reports;
 
 public sealed class RecoveryLimitSharesTests
 {
-    private const string Lack = "so the report lacks the recovery limit.";
+    private const string Lack = "so the report lacks the recovery limit and the counts of clearly faster recoveries.";
 
     [Fact]
     public void The_counts_and_tables_match_the_sampled_trials()

@@ -43,7 +43,7 @@ public sealed class ReproduceSectionTests
         Run(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 500), "--out", folder["out"], "--no-report");
         var (output, errors) = Run(ExitCode.Usage, "report", folder["out"], "--figure", "region");
         Assert.Equal("", output);
-        Assert.Contains("--figure: expected one of regions, regions-narrow, ", errors, StringComparison.Ordinal);
+        Assert.Matches("--figure: expected one of .*regions, .*regions-narrow, ", errors);
         Assert.Contains(", found \"region\"", errors, StringComparison.Ordinal);
         Assert.Contains("not with --figure", Run(ExitCode.Usage, "report", folder["out"], "--figure", "regions", "--png").Errors,
             StringComparison.Ordinal);

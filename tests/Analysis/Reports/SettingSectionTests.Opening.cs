@@ -13,7 +13,7 @@ public sealed partial class SettingSectionTests
     [Theory]
     [InlineData(
         _tooFew, "This sweep is too small to name better settings than the defaults of retention bytes and max rounds.", "undecided")]
-    [InlineData(_tooFewRounds, "Better than the defaults: max rounds 128 and promotion hold 1\u00a0s.", "no")]
+    [InlineData(_tooFewRounds, "Use max rounds 128 and promotion hold 1\u00a0s: that beats the defaults.", "no")]
     [InlineData(_good, "Keep the defaults of max rounds and promotion hold: no other setting is clearly better.", "yes")]
     public void The_opening_says_which_setting_to_choose(string space, string heading, string efficient)
     {
@@ -62,7 +62,8 @@ public sealed partial class SettingSectionTests
     [InlineData(150, 0.6, "This sweep is too small to name better settings than the defaults of retention bytes and promotion hold.")]
     [InlineData(150, 0.5, "This sweep is too small to name better settings than the defaults of retention bytes and promotion hold.")]
     [InlineData(50_000, 0.6, "Keep the defaults of retention bytes and promotion hold: no other setting is clearly better.")]
-    [InlineData(50_000, 0.5, "Better than the defaults: retention bytes 32\u00a0MiB – 64\u00a0MiB and promotion hold 1\u00a0s – 2\u00a0s.")]
+    [InlineData(
+        50_000, 0.5, "Use retention bytes 32\u00a0MiB – 64\u00a0MiB and promotion hold 1\u00a0s – 2\u00a0s: that beats the defaults.")]
     public void What_is_not_shown_to_be_worse_is_not_better_for_that(int count, double rebuiltWithLess, string heading)
     {
         var config = Configs.Parse($$"""

@@ -139,10 +139,11 @@ public sealed partial class SettingSectionTests
                 foreach (var estimate in names.Where(estimate => row[estimate].Length > 0))
                 {
                     Assert.InRange(Number(row[estimate]), Number(row[$"{estimate}_low"]), Number(row[$"{estimate}_high"]));
-                    Assert.Contains(row[$"{estimate}_low"] == "inf"
-                        ? "never"
-                        : " – ", text.Cells[table.Columns.Index().Single(column => column.Item.Name == estimate).Index].Text,
-                        StringComparison.Ordinal);
+                    var cost = SettingCost.All.Single(cost => estimate.EndsWith(cost.Column, StringComparison.Ordinal));
+                    string Shown(string suffix) => SettingWords.Text(cost, Number(row[estimate + suffix]));
+                    Assert.Equal(
+                        Shown("_low") == Shown("_high") ? Shown("") : $"{Shown("")} ({Shown("_low")} – {Shown("_high")})",
+                        text.Cells[table.Columns.Index().Single(column => column.Item.Name == estimate).Index].Text);
                 }
             }
         }

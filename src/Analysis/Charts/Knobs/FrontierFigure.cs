@@ -22,12 +22,15 @@ public sealed class FrontierFigure : Figure
         : base(content.Name, content.Title, content.Subtitle, shape)
     {
         (_settings, _pair, _texts) = (content.Panel, content.Panel.Pair, SettingsMap.Texts(content.Panel));
-        var rows = new PanelRows(1 + _costs.Length, IsNarrow ? 1 : 2, TopPx, WidthPx) { LeftPx = 68, GapPx = 84 };
-        var map = SettingsMap.Of(
+
+        // A map of one setting would be a single bar, so its points carry their own numbers instead.
+        var maps = HasMap ? 1 : 0;
+        var rows = new PanelRows(maps + _costs.Length, IsNarrow ? 1 : HasMap ? 2 : 3, TopPx, WidthPx) { LeftPx = 68, GapPx = 84 };
+        Panel Map() => SettingsMap.Of(
             _settings, rows[0], setting => _pair.IsEfficient(setting) ? SettingTheme.Efficient : SettingTheme.Beaten,
             (canvas, area) => SettingsMap.OutlineDefaults(canvas, _pair, area, hasInstead: true));
         Show(
-            [map, .. _costs.Select((cost, index) => PanelOf(cost, rows[1 + index]))],
+            [.. HasMap ? [Map()] : Array.Empty<Panel>(), .. _costs.Select((cost, index) => PanelOf(cost, rows[maps + index]))],
             rows.BottomPx + 10,
             [
                 [
@@ -52,6 +55,8 @@ public sealed class FrontierFigure : Figure
                 + $"{DisplayText.Capital(SettingWords.DefaultsOf(_pair))}, {standing}.{instead}";
         }
     }
+
+    private bool HasMap => _pair.Knobs.Count > 1;
 
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => SettingTheme.Rules(isDark);
@@ -102,7 +107,7 @@ public sealed class FrontierFigure : Figure
         {
             var (style, size) = _pair.IsEfficient(setting) ? (SettingTheme.Efficient, _efficientPx) : (SettingTheme.Beaten, _beatenPx);
             canvas.Rectangle(BoxPx.Around(At(setting), size), style,
-                canvas.TellsOfGrids ? SettingWords.Setting(_pair, setting) : _texts.Text(setting.X, setting.Y));
+                canvas.TellsOfGrids && HasMap ? SettingWords.Setting(_pair, setting) : _texts.Text(setting.X, setting.Y));
         }
 
         if (_pair.Defaults is { } defaults && drawn.Contains(defaults.Setting))

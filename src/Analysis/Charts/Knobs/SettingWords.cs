@@ -61,8 +61,6 @@ internal static class SettingWords
     internal static string Text(SettingCost cost, SettingCosts costs)
     {
         var (value, band) = (cost.Of(costs), cost.BandOf(costs));
-        return double.IsNaN(value) || double.IsNaN(band.Low) || double.IsNaN(band.High) || double.IsPositiveInfinity(band.Low)
-            ? Text(cost, value)
-            : $"{Text(cost, value)} ({Text(cost, band.Low)} – {Text(cost, band.High)})";
+        return double.IsNaN(value) ? Text(cost, value) : NumberText.WithInterval(value, band, number => Text(cost, number));
     }
 }

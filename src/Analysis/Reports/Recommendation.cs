@@ -1,0 +1,87 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// Picks the version to build. It goes through the measures in order of importance, and drops each version that is clearly worse than
+/// another. The gain is the first measure in which the winner is clearly better, and the price is what another version does better.
+/// </summary>
+internal sealed class Recommendation
+{
+    internal const string Rule = "Versions are ranked by lost writes, then by unrecovered replicas, then by time.";
+
+    private static readonly VersionMeasure[] _ranking =
+    [
+        VersionMeasure.Lost, VersionMeasure.Leaked, VersionMeasure.NotRecovered, VersionMeasure.Median, VersionMeasure.Tail,
+        VersionMeasure.Blocked,
+    ];
+
+    private static readonly VersionMeasure[] _prices =
+    [
+        VersionMeasure.Lost, VersionMeasure.Leaked, VersionMeasure.NotRecovered, VersionMeasure.Unavailable, VersionMeasure.Median,
+        VersionMeasure.Blocked, VersionMeasure.Tail, VersionMeasure.Rebuilt,
+    ];
+
+    private readonly SweepFindings _findings;
+    private readonly List<ProtocolVersion> _versions;
+    private readonly Dictionary<(VersionMeasure, ProtocolVersion), Measured> _values = [];
+
+    internal Recommendation(SweepFindings findings, IEnumerable<ProtocolVersion> versions)
+    {
+        (_findings, _versions) = (findings, [.. versions]);
+        Best = BestOf(_versions);
+    }
+
+    /// <summary>The winner, or all versions that tie.</summary>
+    internal IReadOnlyList<ProtocolVersion> Best { get; }
+
+    /// <summary>The answer in one sentence. <paramref name="verdict"/> words its start for the winner, such as "Build V2".</summary>
+    internal string Sentence(Func<ProtocolVersion, string> verdict)
+    {
+        if (Best is not [var winner])
+        {
+            return $"No clear winner: this sweep cannot separate {DisplayText.Listed(Best.Select(version => version.Label))} "
+                + "by lost writes, unrecovered replicas or time.";
+        }
+
+        var gain = Array.Find(_ranking, measure => Worse(measure, winner).Count > 0);
+        return gain is null
+            ? $"{verdict(winner)}: it wins narrowly{Price(winner)}."
+            : $"{verdict(winner)}: it {Compared(gain, gain.Less, winner, BestOf(Worse(gain, winner))[^1])}{Price(winner)}.";
+    }
+
+    /// <summary>The most important measure in which another version is better. A small price is named if there is no large one.</summary>
+    private string Price(ProtocolVersion winner)
+    {
+        var prices = from measure in _prices
+                     let own = ValueOf(measure, winner)
+                     let better = _versions.FindAll(version => measure.IsLower(ValueOf(measure, version), own))
+                     where better.Count > 0
+                     orderby better.Exists(version => measure.IsClearlyLower(ValueOf(measure, version), own)) descending
+                     let lowest = better.FindAll(one =>
+                         !better.Exists(other => measure.IsLower(ValueOf(measure, other), ValueOf(measure, one))))
+                     select $", but {Compared(measure, measure.More, winner, BestOf(lowest)[^1])}";
+        return prices.FirstOrDefault(", and this sweep shows no downside");
+    }
+
+    private string Compared(VersionMeasure measure, string verb, ProtocolVersion version, ProtocolVersion other)
+    {
+        var (own, others) = (ValueOf(measure, version).Value, measure.Text(ValueOf(measure, other).Value));
+        return measure == VersionMeasure.Lost && own == 0
+            ? $"loses no acknowledged write ({other.Label} does in {others} of the scenarios)"
+            : $"{verb} than {other.Label} ({(measure.Statistic is { } statistic ? $"{statistic} " : "")}{measure.Text(own)} vs {others})";
+    }
+
+    private List<ProtocolVersion> BestOf(List<ProtocolVersion> versions) => _ranking.Aggregate(versions, Keep);
+
+    private List<ProtocolVersion> Keep(List<ProtocolVersion> versions, VersionMeasure measure) =>
+        versions.FindAll(one => !versions.Exists(other => measure.IsClearlyLower(ValueOf(measure, other), ValueOf(measure, one))));
+
+    private List<ProtocolVersion> Worse(VersionMeasure measure, ProtocolVersion than) =>
+        _versions.FindAll(version => measure.IsClearlyLower(ValueOf(measure, than), ValueOf(measure, version)));
+
+    private Measured ValueOf(VersionMeasure measure, ProtocolVersion version) => _values.TryGetValue((measure, version), out var known)
+        ? known
+        : _values[(measure, version)] = measure.Of(_findings, version);
+}
