@@ -46,8 +46,6 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
 
     internal string LaterShare => NumberText.Percent((double)Shown.Later / Scenarios);
 
-    internal string SameShare => NumberText.Percent((double)(Scenarios - Shown.Sooner - Shown.Later) / Scenarios);
-
     internal long LeftOut => Scenarios - Count;
 
     /// <summary>The mean as a sentence, with what it leaves out.</summary>
