@@ -101,16 +101,8 @@ internal static class SettingSlide
         SlideTheme.Text.Draw(canvas, SettingWords.Default, at.X + 82, at.Y + 32);
     }
 
-    private static string Title(SweepFindings findings, SettingFindings found)
-    {
-        if (found.Knobs is [var single])
-        {
-            return RetentionOpening.Of(findings)?.Heading ?? $"What {single.Knob.Axis.Label} changes";
-        }
-
-        var strongest = found.Knobs.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(2);
-        return $"Of {found.Knobs.Count} settings, {DisplayText.Listed(strongest.Select(settings => settings.Knob.Axis.Label))} matter most";
-    }
+    private static string Title(SweepFindings findings, SettingFindings found) =>
+        RetentionOpening.Of(findings)?.Heading ?? SettingSection.Title(found);
 
     private readonly record struct Panel(string Name, KnobSettings Settings, int Version)
     {

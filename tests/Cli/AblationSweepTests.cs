@@ -21,10 +21,8 @@ public sealed class AblationSweepTests
         var (exitCode, table) = Run("run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // The opening compares this one in words.
-        string heads = string.Join(@" +", ProtocolVersion.All.Where(version => version != ProtocolVersion.V2SharedControl)
-            .Select(version => Regex.Escape(version.Label)));
-        Assert.Matches($@"(^|\n) +{heads}\n", table);
+        // The first screen has the candidates. Ablations have their own section, and summary.csv has every version.
+        Assert.Matches(@"^ +V1 +V1\.5 +V2 +V2 in turn +V2\.1 +V2\.2\n", table);
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);
 

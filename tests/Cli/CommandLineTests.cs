@@ -31,7 +31,7 @@ public sealed class CommandLineTests
         Assert.Equal("Drawing the report", lines[3]);
         Assert.All(lines[4..^1], finding => Assert.Contains("V2", finding, StringComparison.Ordinal));
         Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);
-        Assert.Equal(7, lines.Length);
+        Assert.Equal(6, lines.Length);
     }
 
     /// <summary>Does something before each line.</summary>
@@ -63,7 +63,7 @@ public sealed class CommandLineTests
         string config = ConfigFiles.Stormy(folder, 3000);
         var first = Run("run", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
-        Assert.Matches(@"^ +V1 +V1\.5 +V2\nscenarios +3,000 +3,000 +3,000\n", first.Output);
+        Assert.Matches(@"^ +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
         Assert.Contains("<svg", File.ReadAllText(Path.Combine(folder["out"], "report", "regions.svg")), StringComparison.Ordinal);
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs")));
@@ -172,7 +172,7 @@ public sealed class CommandLineTests
         using var full = new FullWriter();
         var streams = new Streams(output, full, false, false, 80, true);
         Assert.Equal(ExitCode.Done, CommandLine.Run(["run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"]], streams));
-        Assert.Contains("scenarios", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("caught up", output.ToString(), StringComparison.Ordinal);
         Assert.Equal(ExitCode.Usage, CommandLine.Run(["rum"], streams));
     }
 

@@ -131,9 +131,7 @@ internal sealed class ChoiceFigure : Figure
     private string TextOf(Measure measure, ChoiceResult result)
     {
         string Text(double value) => measure.IsShare ? NumberText.Percent(value) : NumberText.Duration(value);
-        var interval = measure.IntervalOf(result);
-        return $"{_setting.Text(result.Values[0])}: "
-            + $"{Text(measure.Of(result))}{(double.IsNaN(interval.Low) ? "" : $" ({Text(interval.Low)} – {Text(interval.High)})")}";
+        return $"{_setting.Text(result.Values[0])}: {NumberText.WithInterval(measure.Of(result), measure.IntervalOf(result), Text)}";
     }
 
     /// <summary>What a panel plots: seconds or a share, with an interval (unbounded if there is none).</summary>

@@ -53,7 +53,7 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
                 "",
                 recovery.Equal == recovery.Count
                     ? "equal"
-                    : WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference),
+                    : NumberText.WithInterval(recovery.MeanS, recovery.MeanIntervalS(), NumberText.DurationDifference),
             ];
             string Percent(long count) => NumberText.Percent((double)count / first.TrialCount);
             yield return ["clearly sooner in", Percent(Clearly.Later), Percent(Clearly.Sooner), ""];
@@ -79,7 +79,7 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
             name,
             NumberText.Percent(share),
             NumberText.Percent(otherShare),
-            WithInterval(otherShare - share, interval, NumberText.Difference),
+            NumberText.WithInterval(otherShare - share, interval, NumberText.Difference),
         ];
     }
 
@@ -89,7 +89,7 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         Interval IntervalOf(ProtocolTotals totals) => totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS);
         var (time, otherTime) = (first.RecoveryOrNeverS(perMille), second.RecoveryOrNeverS(perMille));
         var difference = pairs is not null || !double.IsFinite(time + otherTime) ? ""
-            : WithInterval(
+            : NumberText.WithInterval(
                 otherTime - time, UnpairedInterval(time, IntervalOf(first), otherTime, IntervalOf(second)), NumberText.DurationDifference);
         return [name, NumberText.DurationOrNever(time), NumberText.DurationOrNever(otherTime), difference];
     }
@@ -101,7 +101,4 @@ internal sealed class SweepDifference(ProtocolTotals first, ProtocolTotals secon
         return new(
             other - one - Length(ofOne.High - one, other - ofOther.Low), other - one + Length(one - ofOne.Low, ofOther.High - other));
     }
-
-    private static string WithInterval(double difference, Interval interval, Func<double, string> text) =>
-        $"{text(difference)} ({text(interval.Low)} – {text(interval.High)})";
 }

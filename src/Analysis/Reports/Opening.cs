@@ -30,7 +30,7 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
             return new Opening(findings.Config.Title, "No results yet", null, [], "");
         }
 
-        var opening = (IsOfVersions(findings) ? null : WithSafety(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
+        var opening = (IsOfVersions(findings) ? null : Qualified(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
             ?? RulesOpening.Of(findings) ?? VersionsOpening.Of(findings);
         return findings.Scenarios >= Sample.Least ? opening
             : opening with
@@ -50,8 +50,10 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
         && (findings.Verdicts.Count >= 3 || (findings.MapOf(MapPlan.OutageByWriteRate) is not null
             && findings.Config.Protocols.Any(version => version.ComparedWith == ProtocolVersion.V2)));
 
-    /// <summary>Adds lost writes to an opening about settings, whose table has none.</summary>
-    private static Opening? WithSafety(SweepFindings findings, Opening? opening) => opening is not null && findings.Summary.TellsSafety
-        ? opening with { Cautions = [VersionsOpening.Safety(findings, findings.Knobs!.Version)] }
-        : opening;
+    /// <summary>Adds what an opening about settings would leave out: lost writes, and V2's faster control plane.</summary>
+    private static Opening? Qualified(SweepFindings findings, Opening? opening) => opening is null ? null : opening with
+    {
+        Cautions = findings.Summary.TellsSafety ? [VersionsOpening.Safety(findings, findings.Knobs!.Version)] : [],
+        Findings = [.. opening.Findings, .. VersionsOpening.ControlPlane(findings)],
+    };
 }

@@ -41,18 +41,22 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own, the boundaries, the maps by
-    /// retention and the recovery times. Folded sections come last.
+    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own. A sweep of versions also shows
+    /// the boundaries, the maps by retention and the recovery times. Folded sections come last.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening)
     {
         var map = sections.Where(section => section.Id == RegionSection.Id).SelectMany(section => section.Figures).FirstOrDefault();
         var lead = sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.Wide.Name == opening.Picture) ?? map;
+        var isOfVersions = opening.NextSection is BoundarySection.Id or SafetySection.Id;
         ReportSection Placed(ReportSection section) => section with
         {
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
+            Tables = [.. section.Tables.Select(table =>
+                !isOfVersions && section.Id == opening.NextSection && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
             IsFolded = sections.Count > 1 && section.Id != opening.NextSection && section.Id switch
             {
+                _ when !isOfVersions => true,
                 BoundarySection.Id or RecoverySection.Id => false,
                 RegionSection.Id => section.Figures.All(figure => figure.IsFolded || ReferenceEquals(figure, lead)),
                 _ => true,

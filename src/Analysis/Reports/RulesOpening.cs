@@ -87,8 +87,7 @@ internal static class RulesOpening
         return new ReportTable(
             Opening.TableName, "The answer in numbers",
             [
-                new("protocol", "", IsNumber: false), new("worse", "scenarios that end worse than under V2"),
-                new("better", "scenarios that end better"),
+                new("protocol", "", IsNumber: false), new("worse", "ends worse than under V2"), new("better", "ends better than under V2"),
                 new("unsafe", findings.Summary.TellsSafety ? "loses writes that V2 keeps, or brings discarded ones back" : null),
             ],
             [

@@ -41,7 +41,7 @@ internal static class SafetySection
                     : (double.NaN, Interval.Unbounded),
                 (_, timeS) => NumberText.Duration(timeS)
             },
-            { "unavailable_s_median", Heading("median"), line => Quantile(line.Version, line.Mode, 500) },
+            { "unavailable_s_median", null, line => Quantile(line.Version, line.Mode, 500) },
             { "unavailable_s_p99", Heading("p99"), line => Quantile(line.Version, line.Mode, 990) },
         };
         var lines = from mode in findings.Config.Durability.Modes

@@ -63,7 +63,17 @@ internal static class SettingSection
         var (beaten, undecided) = (reached.Count(defaults => !defaults.IsEfficient), reached.Count(defaults => defaults.IsUndecided));
         var open =
             undecided == 0 ? "" : $" For {(undecided == reached.Length ? "all" : undecided)} of them, more scenarios are needed to tell.";
-        return $"Another choice beats the defaults in {(beaten == 0 ? "none" : beaten)} of {reached.Length} pairs of settings.{open}";
+        return beaten == 0 ? $"Nothing beats the defaults in any of the {reached.Length} pairs of settings.{open}"
+            : $"Another choice beats the defaults in {beaten} of {reached.Length} pairs of settings.{open}";
+    }
+
+    /// <summary>Names the settings that change the costs most.</summary>
+    internal static string Title(SettingFindings found)
+    {
+        var strongest = found.Knobs.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(found.Knobs.Count > 2 ? 2 : 1)
+            .Select(settings => settings.Knob.Axis.Label).ToList();
+        return found.Knobs.Count == 1 ? $"What {strongest[0]} changes"
+            : $"Of {found.Knobs.Count} settings, {DisplayText.Listed(strongest)} matter{(strongest.Count == 1 ? "s" : "")} most";
     }
 
     private static IEnumerable<string> Missing(SettingFindings found, bool isDrawn)
@@ -97,7 +107,7 @@ internal static class SettingSection
     {
         var origin = MapFigures.Subtitle(findings);
         var settings = new KnobFigureContent(
-            "knobs", $"What each setting of {found.Version.Label} costs", origin, findings.Config.Protocols, found.Main, found.Knobs);
+            "knobs", Title(found), origin, findings.Config.Protocols, found.Main, found.Knobs);
         yield return ReportFigure.Of(shape => new KnobFigure(settings, shape));
         if (found.MostTelling is not { } pair)
         {

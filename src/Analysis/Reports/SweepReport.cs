@@ -49,8 +49,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         {
             Question = opening.Question,
             Cautions = opening.Cautions,
-            Definition = opening.Picture is null && findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
-                ? "By accident: no rule chose the rebuild. WAL or time ran out, or the primary never checked the replica's backlog."
+            Definition = findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
+                ? "By accident: no rule chose the rebuild. WAL or time ran out, or nobody checked the backlog."
                 : null,
             Finding = opening.Heading,
             Numbers = opening.Numbers,

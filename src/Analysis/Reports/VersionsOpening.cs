@@ -34,8 +34,8 @@ internal static class VersionsOpening
     }
 
     /// <summary>
-    /// The versions that the report discusses, newest first, starting at V2 if the sweep has it. A single protocol from another program comes first,
-    /// because the sweep is about it.
+    /// The versions that the report discusses, newest first, starting at V2 if the sweep has it. A single protocol from another program
+    /// comes first, because the sweep is about it.
     /// </summary>
     internal static List<ProtocolSummary> VersionsInHeading(SweepFindings findings)
     {
@@ -75,7 +75,9 @@ internal static class VersionsOpening
             return (
                 $"Is {first.Label} better than {other.Label}?",
                 new Recommendation(findings, [other, first]).Sentence(winner => winner == first ? "Yes" : $"No, keep {other.Label}"),
-                [Recommendation.Rule]);
+                TimeDifference.Of(findings, first, other) is { CountsClearly: true } times
+                    ? [times.HowOften(first.Label, other), Recommendation.Rule]
+                    : [Recommendation.Rule]);
         }
 
         if (RebuildRisk.Heading(findings, first) is { } risk)
@@ -83,7 +85,8 @@ internal static class VersionsOpening
             return ("What does a rebuild in place risk against a catch-up?", risk, lines.Count > 1 ? [Build(), Recommendation.Rule] : []);
         }
 
-        return lines.Count > 1 ? ("Which version should we build?", Build(), [Recommendation.Rule])
+        var question = $"Which version should we build{(findings.Summary.HasFailover ? ", given that primaries fail" : "")}?";
+        return lines.Count > 1 ? (question, Build(), [Recommendation.Rule])
             : findings.Summary.TellsSafety ? ($"What does {first.Label} lose when the primary fails?", Safety(findings, first), [])
             : ($"How do replicas recover under {first.Label}?", Outcomes(findings, lines[0]), []);
     }
@@ -123,8 +126,8 @@ internal static class VersionsOpening
         }
     }
 
-    /// <summary>What rests on V2's faster control plane. The report says it here and nowhere else.</summary>
-    private static IEnumerable<string> ControlPlane(SweepFindings findings)
+    /// <summary>What rests on V2's faster control plane. Only the first screen says it.</summary>
+    internal static IEnumerable<string> ControlPlane(SweepFindings findings)
     {
         var (versions, shared) = (findings.Config.Protocols, ControlPlaneShare.Shared);
         ProtocolVersion[] faster = [.. versions.Intersect([ProtocolVersion.V2, ProtocolVersion.V21, ProtocolVersion.V22])];

@@ -121,8 +121,8 @@ public sealed class WeakSpot
             ? $"{Question.Text} in 0 of {all} scenarios of {_configName}. The true share is under {Percent(interval.High)} "
                 + "(95 % confidence)."
             : interval.High > 0.9995 ? $"{Question.Text} in {NumberText.Count(_cases)} of {all} scenarios of {_configName}."
-            : $"{Question.Text} in {Percent(Share)} of the scenarios of {_configName} "
-                + $"({Percent(interval.Low)} – {Percent(interval.High)}).";
+            : $"{Question.Text} in {Percent(Share)} of the scenarios of {_configName}"
+                + (NumberText.Between(interval, Percent) is { } ends ? $" ({ends})." : ".");
     }
 
     private IEnumerable<string> RuleLines() => _cases == Survey.Scenarios ? ["  Everywhere."]
@@ -134,7 +134,7 @@ public sealed class WeakSpot
     {
         var named = Effects.Take(_namedEffects).Where(effect => effect.Total >= _leastEffect).ToList();
         var width = named.Select(effect => effect.Name.Length).DefaultIfEmpty().Max();
-        return named.Count == 0 ? ["  Nothing that the config varies."] : named.Select(effect => FormattableString.Invariant(
-            $"  {effect.Name.PadRight(width)}  {effect.Total:0.00} ({effect.Interval.Low:0.00} – {effect.Interval.High:0.00})"));
+        return named.Count == 0 ? ["  Nothing that the config varies."] : named.Select(effect => $"  {effect.Name.PadRight(width)}  "
+            + NumberText.WithInterval(effect.Total, effect.Interval, value => value.ToString("0.00", CultureInfo.InvariantCulture)));
     }
 }

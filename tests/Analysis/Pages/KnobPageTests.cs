@@ -61,7 +61,8 @@ public sealed class KnobPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(ExitCode.Done, CommandLine.Run(
             ["run", "--no-slides", config, "--out", folder["out"]], new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
         await using var opened = await browser.OpenAsync(Path.Combine(folder["out"], "report", "index.html"));
-        await opened.Page.Locator("#frontier-figure .grid").HoverAsync(new LocatorHoverOptions { Position = new Position { X = 3, Y = 30 } });
+        await opened.Page.Locator("#frontier-figure .grid")
+            .HoverAsync(new LocatorHoverOptions { Position = new Position { X = 3, Y = 30 } });
         string[] lines = (await opened.ToldAsync())!.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         Assert.Contains(lines, line => line.Contains("retention bytes 512\u00a0MiB", StringComparison.Ordinal) && !line.Contains('–'));
     }

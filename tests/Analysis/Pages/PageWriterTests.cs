@@ -81,7 +81,8 @@ public sealed class PageWriterTests
         Assert.Equal(["Title"], _page.Named("header").Single().Named("p").Select(paragraph => paragraph.Value));
         XElement opening = _page.Named("div").Single(div => (string?)div.Attribute("class") == "opening");
         Assert.Equal(
-            ["One. Two. Three.", "First line.", "Second line.", "of a synthetic sweep"], opening.Named("p").Select(paragraph => paragraph.Value));
+            ["One. Two. Three.", "First line.", "Second line.", "of a synthetic sweep"],
+            opening.Named("p").Select(paragraph => paragraph.Value));
         XElement cell = Table("Few").Named("tbody").Single().Named("td").Single();
         Assert.Equal(("24 %", "24 of 100", "24"),
             (cell.Value.Trim(), (string?)cell.Attribute("title"), (string?)cell.Named("rect").Single().Attribute("width")));

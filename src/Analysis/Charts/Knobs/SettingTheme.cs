@@ -25,7 +25,7 @@ internal static class SettingTheme
             .Select(shade => $".ws .{CaughtUpShades.StyleOf(shade)}{{fill:{FillOf(shade)}}}\n");
         return VersionTheme.Rules(isDark) + string.Concat(shades) + string.Create(CultureInfo.InvariantCulture, $$"""
             .ws .{{MainLine}}{stroke-width:3.4px}
-            .ws .{{Efficient}}{fill:{{efficient}};stroke:{{ground}};stroke-width:0.8px}
+            .ws .{{Efficient}}{fill:{{efficient}};stroke:{{ground}};stroke-width:0.8px;vector-effect:non-scaling-stroke}
             .ws .{{Beaten}}{fill:{{Theme.OnGround(Palette.Grey, 45, isDark)}}}
             .ws .{{Dot}}{fill:{{ink}};stroke:{{ground}};stroke-width:1.2px}
             .ws .{{Gap}}{fill:none;stroke:{{ground}};stroke-width:1.4px}
