@@ -1,4 +1,6 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
@@ -10,6 +12,8 @@ namespace WalSweep.Analysis.Reports;
 internal sealed class Recommendation
 {
     internal const string Rule = "Versions are ranked by lost writes, then by unrecovered replicas, then by time.";
+
+    private const double _leastNetShare = 0.05;
 
     private static readonly VersionMeasure[] _ranking =
     [
@@ -34,15 +38,16 @@ internal sealed class Recommendation
     }
 
     /// <summary>The winner, or all versions that tie.</summary>
-    internal IReadOnlyList<ProtocolVersion> Best { get; }
+    private List<ProtocolVersion> Best { get; }
 
     /// <summary>The answer in one sentence. <paramref name="verdict"/> words its start for the winner, such as "Build V2".</summary>
     internal string Sentence(Func<ProtocolVersion, string> verdict)
     {
         if (Best is not [var winner])
         {
-            return $"No clear winner: this sweep cannot separate {DisplayText.Listed(Best.Select(version => version.Label))} "
-                + "by lost writes, unrecovered replicas or time.";
+            return (Best is [var one, var other] ? ByScenario(one, other, verdict) ?? ByScenario(other, one, verdict) : null)
+                ?? $"No clear winner: this sweep cannot separate {DisplayText.Listed(Best.Select(version => version.Label))} "
+                    + "by lost writes, unrecovered replicas or time.";
         }
 
         var gain = Array.Find(_ranking, measure => Worse(measure, winner).Count > 0);
@@ -51,8 +56,16 @@ internal sealed class Recommendation
             : $"{verdict(winner)}: it {Compared(gain, gain.Less, winner, BestOf(Worse(gain, winner))[^1])}{Price(winner)}.";
     }
 
+    /// <summary>Breaks a tie scenario by scenario, because quantiles hide a gain in a minority. Null unless the first one wins.</summary>
+    private string? ByScenario(ProtocolVersion version, ProtocolVersion other, Func<ProtocolVersion, string> verdict) =>
+        TimeDifference.Of(_findings, version, other) is { Clearly: var (sooner, later) } times
+        && sooner - later >= _leastNetShare * times.Scenarios && McNemar.PValue(sooner, later) < ChangeCounts.Significance
+            ? $"{verdict(version)}: it recovers clearly sooner than {other.Label} in {times.SoonerShare} of the scenarios "
+                + $"(clearly later in {times.LaterShare}){(later > 0 ? Price(version, otherwise: "") : Price(version))}."
+            : null;
+
     /// <summary>The most important measure in which another version is better. A small price is named if there is no large one.</summary>
-    private string Price(ProtocolVersion winner)
+    private string Price(ProtocolVersion winner, string otherwise = ", and this sweep shows no downside")
     {
         var prices = from measure in _prices
                      let own = ValueOf(measure, winner)
@@ -62,7 +75,7 @@ internal sealed class Recommendation
                      let lowest = better.FindAll(one =>
                          !better.Exists(other => measure.IsLower(ValueOf(measure, other), ValueOf(measure, one))))
                      select $", but {Compared(measure, measure.More, winner, BestOf(lowest)[^1])}";
-        return prices.FirstOrDefault(", and this sweep shows no downside");
+        return prices.FirstOrDefault(otherwise);
     }
 
     private string Compared(VersionMeasure measure, string verb, ProtocolVersion version, ProtocolVersion other)

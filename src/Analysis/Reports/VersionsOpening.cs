@@ -75,9 +75,7 @@ internal static class VersionsOpening
             return (
                 $"Is {first.Label} better than {other.Label}?",
                 new Recommendation(findings, [other, first]).Sentence(winner => winner == first ? "Yes" : $"No, keep {other.Label}"),
-                TimeDifference.Of(findings, first, other) is { CountsClearly: true } times
-                    ? [times.HowOften(first.Label, other), Recommendation.Rule]
-                    : [Recommendation.Rule]);
+                [Recommendation.Rule]);
         }
 
         if (RebuildRisk.Heading(findings, first) is { } risk)

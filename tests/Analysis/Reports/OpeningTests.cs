@@ -53,6 +53,20 @@ public sealed partial class OpeningTests
         Answer(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]),
         StringComparison.Ordinal);
 
+    /// <summary>PromotionHold costs 20 s, which the median and the p99 of these long recoveries hide.</summary>
+    [Fact]
+    public void A_tie_is_broken_scenario_by_scenario()
+    {
+        var config = Configs.Parse("""
+            { "name": "tie", "count": 1000, "protocols": ["v1_5", "v2"],
+              "parameters": { "promotion_hold": "20s", "volume_bytes": { "choice": ["1GiB", "200GiB", "300GiB", "400GiB"] } },
+              "weather": { "outage": "1min", "restart_probability": 0 } }
+            """);
+        Assert.Matches(
+            @"^Build V1\.5: it recovers clearly sooner than V2 in \d+.% of the scenarios \(clearly later in ",
+            Opening.Of(new SimulatedFindings(config, 1000).Findings).Heading);
+    }
+
     [Fact]
     public void V2_on_the_older_control_plane_is_a_remark_and_no_candidate()
     {
