@@ -41,8 +41,8 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own. A sweep of versions also shows
-    /// the boundaries, the maps by retention and the recovery times. Folded sections come last.
+    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own and the maps by retention. A sweep
+    /// of versions also shows the boundaries and the recovery times. Folded sections come last.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening)
     {
@@ -56,8 +56,7 @@ internal static class ReportSections
                 !isOfVersions && section.Id == opening.NextSection && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
             IsFolded = sections.Count > 1 && section.Id != opening.NextSection && section.Id switch
             {
-                _ when !isOfVersions => true,
-                BoundarySection.Id or RecoverySection.Id => false,
+                BoundarySection.Id or RecoverySection.Id => !isOfVersions,
                 RegionSection.Id => section.Figures.All(figure => figure.IsFolded || ReferenceEquals(figure, lead)),
                 _ => true,
             },

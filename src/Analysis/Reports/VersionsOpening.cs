@@ -74,7 +74,8 @@ internal static class VersionsOpening
             var other = lines.Exists(line => line.Protocol == first.ComparedWith) ? first.ComparedWith! : discussed[1].Protocol;
             return (
                 $"Is {first.Label} better than {other.Label}?",
-                new Recommendation(findings, [other, first]).Sentence(winner => winner == first ? "Yes" : $"No, keep {other.Label}"),
+                new Recommendation(findings, [other, first])
+                    .Sentence(winner => winner == first ? $"Yes, take {first.Label}" : $"No, keep {other.Label}"),
                 [Recommendation.Rule]);
         }
 
