@@ -1,6 +1,5 @@
 using ScottPlot;
 using SkiaSharp;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 
@@ -16,20 +15,20 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double lineA
     private const int _columnsOfBar = 4;
 
     /// <summary>The bars as map cells, for placing names clear of the line.</summary>
-    internal OutcomeLook?[,] Looks
+    internal Fate?[,] Looks
     {
         get
         {
             var columns = counts.Count * _columnsOfBar;
-            var looks = new OutcomeLook?[columns, _rows];
+            var looks = new Fate?[columns, _rows];
             foreach (var column in Enumerable.Range(0, columns)
                 .Where(column => counts[column / _columnsOfBar].Total > 0 && !(Math.Abs(column + 0.5 - (lineAt * columns)) < 1)))
             {
                 var bar = counts[column / _columnsOfBar];
                 for (var row = 0; row < _rows; row++)
                 {
-                    var found = Fates.All.First(outcome => ShareUpTo(bar, outcome) > (row + 0.5) / _rows || outcome == Fate.NotRecovered);
-                    looks[column, row] = new OutcomeLook(found, null);
+                    looks[column, row] =
+                        Fates.All.First(outcome => ShareUpTo(bar, outcome) > (row + 0.5) / _rows || outcome == Fate.NotRecovered);
                 }
             }
 
@@ -57,7 +56,7 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double lineA
                 path.AddRect(new SKRect(MathF.Round(from.X), MathF.Round(from.Y), MathF.Round(to.X), MathF.Round(to.Y)));
             }
 
-            new OutcomeLook(outcome, null).Fill(rp.Canvas, path);
+            outcome.Fill(rp.Canvas, path);
         }
     }
 

@@ -1,10 +1,11 @@
 using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Slides;
 
-/// <summary>The regions of a map.</summary>
+/// <summary>The regions and dots of a map.</summary>
 internal sealed class OutcomeCells(MapRegions regions) : IPlottable
 {
     public bool IsVisible { get; set; } = true;
@@ -30,6 +31,16 @@ internal sealed class OutcomeCells(MapRegions regions) : IPlottable
             }
 
             look.Key.Fill(rp.Canvas, path);
+        }
+
+        var box = rp.DataRect;
+        var dots = new MapDots(regions, new BoxPx(box.Left, box.Top, box.Width, box.Height));
+        SKPoint At((int Column, int Row) dot) => new(
+            MathF.Round(box.Left + ((dot.Column + 0.5f) * box.Width / dots.Columns)),
+            MathF.Round(box.Bottom - ((dot.Row + 0.5f) * box.Height / dots.Rows)));
+        foreach (var outcome in Fates.All)
+        {
+            outcome.Scatter(rp.Canvas, [.. dots[outcome].Select(At)], (float)MapDots.Diameter * box.Width / dots.Columns);
         }
     }
 

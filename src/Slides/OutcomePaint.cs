@@ -7,23 +7,17 @@ namespace WalSweep.Slides;
 
 internal static class OutcomePaint
 {
-    private const float _stripePx = 14;
-
-    /// <summary>Fills a shape. Two outcomes become stripes that continue across cells.</summary>
-    internal static void Fill(this OutcomeLook look, SKCanvas canvas, SKPath shape)
+    internal static void Fill(this Fate outcome, SKCanvas canvas, SKPath shape)
     {
-        using var paint = new SKPaint { Color = ColourOf(look.First) };
+        using var paint = new SKPaint { Color = ColourOf(outcome) };
         canvas.DrawPath(shape, paint);
-        if (look.Second is { } second)
-        {
-            var stripes = SKMatrix.CreateRotationDegrees(-45).PreConcat(SKMatrix.CreateScale(2 * _stripePx, 2 * _stripePx));
-            using var effect = SKPathEffect.Create2DLine(_stripePx, stripes);
-            using var striped = new SKPaint { Color = ColourOf(second), PathEffect = effect, IsAntialias = true };
-            canvas.Save();
-            canvas.ClipPath(shape);
-            canvas.DrawRect(SKRect.Inflate(shape.Bounds, 4 * _stripePx, 4 * _stripePx), striped);
-            canvas.Restore();
-        }
+    }
+
+    /// <summary>Without antialiasing, dots add no colours to a slide, which keeps its file small.</summary>
+    internal static void Scatter(this Fate outcome, SKCanvas canvas, SKPoint[] dots, float diameterPx)
+    {
+        using var paint = new SKPaint { Color = ColourOf(outcome), StrokeWidth = diameterPx, StrokeCap = SKStrokeCap.Round };
+        canvas.DrawPoints(SKPointMode.Points, dots, paint);
     }
 
     /// <summary>The same colour as on the page's maps.</summary>
@@ -37,16 +31,19 @@ internal static class OutcomeNames
 
     private static readonly SlideText _text = new(SlideTheme.TextSizePx, true, SlideTheme.Skia(SlideTheme.Ink)) { HaloPx = 8 };
 
-    internal static void Draw(SKCanvas canvas, PixelRect area, OutcomeLook?[,] looks)
+    /// <summary>With <paramref name="wanted"/>, draws only those names, and removes from it each that has room.</summary>
+    internal static void Draw(SKCanvas canvas, PixelRect area, Fate?[,] looks, List<string>? wanted = null)
     {
         var names = new RegionNames(
-            (x, y) => looks[x, y]?.Name, looks.GetLength(0), looks.GetLength(1), new BoxPx(area.Left, area.Top, area.Width, area.Height),
+            (x, y) => looks[x, y] is { } outcome ? Fates.Label(outcome) : null, looks.GetLength(0), looks.GetLength(1),
+            new BoxPx(area.Left, area.Top, area.Width, area.Height),
             lines => (lines.Max(_text.WidthPx) + 24, (lines.Length * _stepPx) + 12))
         {
             PrefersMiddle = true,
         };
-        foreach (var (lines, box) in names.Place(OutcomeLook.Names).Labels)
+        foreach (var (lines, box) in names.Place(wanted ?? Fates.All.Select(Fates.Label)).Labels)
         {
+            wanted?.Remove(string.Join(' ', lines));
             foreach (var (index, line) in lines.Index())
             {
                 var baseline = (float)box.Y + 6 + (index * _stepPx) + (0.84f * SlideTheme.TextSizePx);
@@ -62,17 +59,17 @@ internal static class OutcomeLegend
     private const float _gapPx = 44;
 
     /// <summary>Draws one row from its upper left corner, and returns where the next item goes.</summary>
-    internal static SKPoint Draw(SKCanvas canvas, SKPoint at, IReadOnlyCollection<OutcomeLook> looks)
+    internal static SKPoint Draw(SKCanvas canvas, SKPoint at, IReadOnlyCollection<Fate> outcomes)
     {
         var (left, top) = (at.X, at.Y);
-        foreach (var look in looks)
+        foreach (var outcome in outcomes)
         {
             using var swatch = new SKPath();
             swatch.AddRect(SKRect.Create(left, top, _swatchPx, _swatchPx));
-            look.Fill(canvas, swatch);
+            outcome.Fill(canvas, swatch);
             left += _swatchPx + 14;
-            SlideTheme.Text.Draw(canvas, look.Name, left, top + (0.8f * _swatchPx));
-            left += SlideTheme.Text.WidthPx(look.Name) + _gapPx;
+            SlideTheme.Text.Draw(canvas, Fates.Label(outcome), left, top + (0.8f * _swatchPx));
+            left += SlideTheme.Text.WidthPx(Fates.Label(outcome)) + _gapPx;
         }
 
         return new SKPoint(left, top);

@@ -9,7 +9,7 @@ namespace WalSweep.Slides;
 /// <summary>The share of replicas still recovering over time, for each version.</summary>
 internal static class RecoverySlide
 {
-    private const int _mostVersions = 4;
+    private const int _mostVersions = 5;
     private const float _yAxisPx = 160;
     private const float _xAxisPx = 120;
 
@@ -18,7 +18,7 @@ internal static class RecoverySlide
     {
         List<(RecoveryCurve Curve, int Version)> drawn =
         [
-            .. from version in VersionsOf(findings).Take(_mostVersions).Order()
+            .. from version in OverviewMaps.VersionsOf(findings).Take(_mostVersions)
                let curve = RecoveryCurve.Of(findings.Config.Protocols[version], findings.Counts.TotalsOf(version))
                where curve.Times.Points.Count > 0
                select (curve, version),
@@ -65,11 +65,6 @@ internal static class RecoverySlide
             ? $"Under {newest.Protocol.Label} half of the recoveries end within {newest.TimeOf(500)}, 99 % within {newest.TimeOf(990)}"
             : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";
     }
-
-    /// <summary>The maps' versions, and the newest versions if there is room.</summary>
-    private static IEnumerable<int> VersionsOf(SweepFindings findings) =>
-        MapFigures.VersionsShown(findings).Union([findings.IndexOf(ProtocolVersion.V22), findings.IndexOf(ProtocolVersion.V21)])
-            .Where(version => version >= 0);
 
     private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
 

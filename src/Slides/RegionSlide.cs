@@ -2,19 +2,23 @@ using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Slides;
 
 /// <summary>The page's maps of catch-up and rebuild, drawn for a projector.</summary>
 internal static class RegionSlide
 {
-    private const int _mostVersions = 3;
+    private const int _mostVersions = 5;
+
+    /// <summary>More maps have headings of two lines, and share the title of their horizontal axis.</summary>
+    private const int _fewMaps = 3;
+    private const string _dotsNote = "dots: other outcomes";
     private const float _linePx = 6;
 
     private static readonly LinePattern _dashes = new([16, 10], 0, "retention");
 
-    /// <summary>The first map, for up to three versions; null if the sweep has none.</summary>
+    /// <summary>The first map, for up to five versions; null if the sweep has none.</summary>
     internal static byte[]? Draw(SweepFindings findings)
     {
         if (RegionSection.FirstMap(findings) is not { } map)
@@ -27,36 +31,46 @@ internal static class RegionSlide
     }
 
     /// <summary>The main version's map for a few retentions; null if the sweep has none.</summary>
-    internal static byte[]? DrawByRetention(SweepFindings findings) => OverviewMaps.ByRetention(findings) is { } content
-        ? Draw(content with
-        {
-            Maps = [.. content.Maps.Take(content.Columns).Select(map => map with { Name = OverviewMaps.RetentionOf(map) })],
-        })
-        : null;
+    internal static byte[]? DrawByRetention(SweepFindings findings) =>
+        OverviewMaps.ByRetention(findings) is { } content ? Draw(OverviewMaps.MainOf(content)) : null;
 
     private static byte[] Draw(OverviewContent content) => Slide.Draw(content.Title, content.Subtitle, (canvas, box) =>
     {
-        var row = new PanelRow(box, content.Maps.Count);
-
-        // A heading with a retention range has no room for a share.
-        var hasShares = content.Columns == 0 || !content.Maps.Any(map => map.Name.Contains('–', StringComparison.Ordinal));
+        var (above, isCrowded) = (new PanelRow(box, content.Maps.Count), content.Maps.Count > _fewMaps);
+        var row = isCrowded ? new PanelRow(new PixelRect(box.Left, box.Right, box.Bottom, box.Top + 40), content.Maps.Count) : above;
+        List<string> unnamed = [.. Fates.All.Select(Fates.Label)];
         foreach (var (panel, map) in content.Maps.Index())
         {
             var area = row.AreaOf(panel);
-            row.DrawHeading(canvas, panel, map.Name, hasShares ? [map.Detail, NumberText.Percent(map.CaughtUp)] : []);
+            if (isCrowded)
+            {
+                above.DrawHeading(canvas, panel, map.Name);
+                SlideTheme.Text.Draw(canvas, map.Detail, area.Left, area.Top - 16);
+            }
+            else
+            {
+                row.DrawHeading(canvas, panel, map.Name, map.Detail);
+            }
+
             var plot = new SlidePlot(map.Regions.X, map.Regions.Y, area, hasYLabels: panel == 0);
-            if (content.Maps.Count > _mostVersions)
+            if (isCrowded)
             {
                 plot.Plot.Axes.Bottom.Label.Text = panel == content.Maps.Count / 2 ? plot.Plot.Axes.Bottom.Label.Text : "";
             }
 
             plot.Plot.Add.Plottable(new OutcomeCells(map.Regions));
             plot.Draw(canvas);
-            OutcomeNames.Draw(canvas, area, DrawLine(canvas, area, map));
+            OutcomeNames.Draw(canvas, area, DrawLine(canvas, area, map), unnamed);
         }
 
-        var legend = OutcomeLegend.Draw(canvas, row.Legend with { X = box.Left }, [.. content.LegendLooks]);
-        if (content.LineLegend is { } name)
+        var legend = OutcomeLegend.Draw(canvas, row.Legend with { X = box.Left }, [.. content.Outcomes]);
+        if (content.HasDots)
+        {
+            SlideTheme.Text.Draw(canvas, _dotsNote, legend.X, legend.Y + 32);
+            legend.X += SlideTheme.Text.WidthPx(_dotsNote) + 44;
+        }
+
+        if (content.LineName is { } name)
         {
             // If the legend's row is full, this goes below it, on the right.
             var widthPx = 82 + SlideTheme.Text.WidthPx(name);
@@ -67,9 +81,9 @@ internal static class RegionSlide
     });
 
     /// <summary>Draws a map's line, and returns the cells that remain free for names.</summary>
-    private static OutcomeLook?[,] DrawLine(SKCanvas canvas, PixelRect box, OverviewMap map)
+    private static Fate?[,] DrawLine(SKCanvas canvas, PixelRect box, OverviewMap map)
     {
-        var (x, y, free) = (map.Regions.X, map.Regions.Y, (OutcomeLook?[,])map.Regions.Looks.Clone());
+        var (x, y, free) = (map.Regions.X, map.Regions.Y, (Fate?[,])map.Regions.Looks.Clone());
         foreach (var part in new PlotArea(new BoxPx(box.Left, box.Top, box.Width, box.Height), x, y).Clip(map.Line?.Points ?? []))
         {
             DrawDashes(canvas, [.. part.Select(point => new SKPoint((float)point.X, (float)point.Y))]);

@@ -73,8 +73,7 @@ internal static class SettingSlide
             var legend = OutcomeLegend.Draw(
                 canvas, row.Legend,
                 [
-                    .. Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0)))
-                        .Select(outcome => new OutcomeLook(outcome, null)),
+                    .. Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0))),
                 ]);
             if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
             {

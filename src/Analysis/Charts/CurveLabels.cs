@@ -91,7 +91,7 @@ internal sealed class CurveLabels(BoxPx plot, List<List<PointPx>>[] curves)
             }
         }
 
-        return plot.Contains(box, 0) && !_taken.Exists(box.Overlaps);
+        return plot.Contains(box, 0) && !_taken.Exists((box with { X = box.X - _gapPx, Width = box.Width + (2 * _gapPx) }).Overlaps);
     }
 
     /// <summary>The points within a horizontal range. Curves run from left to right.</summary>

@@ -28,7 +28,10 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
            select new SurvivalPoint(point.At, beyond, (double)beyond / All.Count, Proportion.Of(beyond, All.Count)),
     ];
 
-    /// <summary>The line of the legend: how long recoveries take, and how many never end.</summary>
+    /// <summary>The item of the legend, of which three fit on a line.</summary>
+    internal string Brief => $"{Protocol.Label}: median {TimeOf(500)}{(All.NotRecovered > 0 ? $", {NeverShare} never" : "")}";
+
+    /// <summary>The curve in words: how long recoveries take, and how many never end.</summary>
     internal string Entry
     {
         get

@@ -19,9 +19,9 @@ public sealed class RecoveryFigure : Figure
         : base(content.Name, content.Title, content.Subtitle, shape)
     {
         _content = content;
-        var place = new PanelRows(1, 1, TopPx, WidthPx) { PlotHeightPx = IsNarrow ? 300 : 340, RightPx = 22 };
+        var place = new PanelRows(1, 1, TopPx, WidthPx) { PlotHeightPx = 204, RightPx = 22, BelowPx = 48 };
         Panel[] panels = RecoveryCurve.AxesOf(content.Curves) is var (x, y) ? [PanelOf(new PlotArea(place[0], x, y))] : [];
-        Show(panels, place.BottomPx, [.. content.Curves.Select(ItemOf)],
+        Show(panels, place.BottomPx, [[.. content.Curves.Select(ItemOf)]],
             "Shaded: 95 % interval. A curve levels off at the share that never recovers.");
     }
 
@@ -32,12 +32,9 @@ public sealed class RecoveryFigure : Figure
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
 
-    private static LegendItem[] ItemOf(RecoveryCurve curve, int index) =>
-    [
-        curve.Points.Count > 0
-            ? LegendItem.OfVersion(curve.Entry, curve.Protocol, index)
-            : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name },
-    ];
+    private static LegendItem ItemOf(RecoveryCurve curve, int index) => curve.Points.Count > 0
+        ? LegendItem.OfVersion(curve.Brief, curve.Protocol, index)
+        : LegendItem.Note(curve.Entry) with { Version = curve.Protocol.Name };
 
     private Panel PanelOf(PlotArea area)
     {

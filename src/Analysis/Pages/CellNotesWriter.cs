@@ -92,6 +92,7 @@ internal sealed class CellNotesWriter
             json.WriteString("before", field.Before);
             json.WriteString("after", field.After);
             json.WriteBoolean("typed", field.IsCommand);
+            json.WriteBoolean("joins", field.JoinsLine);
             json.WriteString("otherwise", field.Otherwise);
             json.WriteEndObject();
         }

@@ -37,19 +37,26 @@
     return { name: grid.name, where, fields, none: values ? "" : grid.none };
   }
 
+  // The heading, the place, and the fields, of which some share a line. A line wraps only between its parts.
   function fill(lines) {
-    const name = element("p", "");
-    name.append(element("strong", lines.name));
-    const list = element("dl", "");
+    const line = (...parts) => {
+      const made = element("p", "");
+      made.append(...parts);
+      return made;
+    };
+    const card = [line(element("strong", lines.name)), line(...lines.where.map(text => element("span", text, "where")))];
+    let last = card[0];
     for (const field of lines.fields) {
-      list.append(element("dt", field.label, field.typed ? "typed" : ""));
-      const value = element("dd", field.typed ? "" : field.value, field.typed ? "typed" : "");
-      if (field.typed) {
-        value.append(element("code", field.value));
+      const part = element(field.typed ? "code" : "span", field.typed ? field.value : "");
+      if (!field.typed) {
+        part.append(element("span", field.label, "label"), " ", element("b", field.value));
       }
-      list.append(value);
+      if (!field.joins) {
+        card.push(last = line());
+      }
+      last.append(part);
     }
-    tip.replaceChildren(name, ...lines.where.map(text => element("p", text, "where")), lines.none ? element("p", lines.none) : list);
+    tip.replaceChildren(...card, ...lines.none ? [line(element("span", lines.none))] : []);
   }
 
   function boxOf(rect, grid, column, row) {
@@ -236,7 +243,10 @@
     const data = JSON.parse(owner.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
     const grids = data.grids.map(grid => ({ ...grid, texts: data.texts }));
     if (grids.length > 0) {
-      figure.querySelectorAll(".grid").forEach(rect => follow(rect, grids[Number(rect.dataset.grid)]));
+      // The figure that owns the texts may show more versions.
+      const inOwner = rect => owner === figure ? rect
+        : owner.querySelector(`.panel[data-versions="${rect.closest(".panel").dataset.versions}"] .grid`);
+      figure.querySelectorAll(".grid").forEach(rect => follow(rect, grids[Number(inOwner(rect).dataset.grid)]));
       // A picture has no parts that could be reached; a group has.
       figure.querySelectorAll("svg").forEach(svg => svg.setAttribute("role", "group"));
     }

@@ -16,8 +16,10 @@ internal static class MapFigures
     internal static ReportFigure[] OverviewAndDetailed(SweepFindings findings, MapCounts map, string name)
     {
         var (overview, content) = (OverviewMaps.Of(findings, map, name), ContentOf(findings, map, $"{name}-detail"));
-        overview =
-            overview with { Maps = [.. overview.Maps.Select((one, panel) => one with { Texts = RegionWords.Texts(content, panel) })] };
+        var versions = OverviewMaps.VersionsOf(findings);
+        var notes = Notes(findings, map, versions);
+        CellGrid TextsOf(OverviewMap one, int panel) => RegionWords.Texts(one.Name, map.Kinds, versions[panel], notes, panel);
+        overview = overview with { Maps = [.. overview.Maps.Select((one, panel) => one with { Texts = TextsOf(one, panel) })] };
         var first = ReportFigure.Of(shape => new OverviewFigure(overview, shape));
         return [first, ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true, NotesFrom = first.Wide }];
     }
@@ -43,7 +45,7 @@ internal static class MapFigures
         };
     }
 
-    /// <summary>The indexes of the versions that maps of outcomes show.</summary>
+    /// <summary>The indexes of the versions that detailed maps of outcomes show.</summary>
     internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => FineMaps.VersionsShown(findings.Config.Protocols);
 
     /// <summary>Whether a map has enough scenarios to be drawn.</summary>
@@ -80,25 +82,13 @@ internal static class MapFigures
     }
 
     private static CellNotes Notes(SweepFindings findings, MapCounts map, IReadOnlyList<int> shown) => new(
-        panelIndex =>
-        [
-            new("recovery, median"),
-            new(SummarySection.Needless),
-            findings.ReplayField(shown[panelIndex]),
-        ],
+        panelIndex => [new("median recovery"), findings.ReplayField(shown[panelIndex])],
         (panelIndex, xIndex, yIndex) =>
         {
             var protocolIndex = shown[panelIndex];
             var typical = findings.Typical.Of(map.Map).ScenarioOf(
                 protocolIndex, xIndex, yIndex, map.Kinds.CellAt(protocolIndex, xIndex, yIndex).Dominant);
-            return
-            [
-                Recovery(map, protocolIndex, xIndex, yIndex),
-                map.Kinds.NeedlessRebuildsAt(protocolIndex, xIndex, yIndex) is var needless && needless == 0
-                    ? ""
-                    : NumberText.Count(needless),
-                typical is { } scenario ? $"{scenario}" : "",
-            ];
+            return [Recovery(map, protocolIndex, xIndex, yIndex), typical is { } scenario ? $"{scenario}" : ""];
         });
 
     /// <summary>The median recovery time of a cell. A replica that never recovers is slower than any that does.</summary>

@@ -21,29 +21,36 @@ internal static class OverviewMaps
     {
         var fine = findings.Counts.Find<FineMaps>() is { } counted && counted.Map?.Name == map.Map.Name ? counted.First : null;
         var limit = findings.BoundaryOf(map)?.Limits.FirstOrDefault(limit => limit.Number == 0 && limit.IsOn(map.Map));
+        var regions = (fine?.Versions ?? []).ToDictionary(index => index, index => MapRegions.Of(fine!, 0, index, findings.Scenarios));
         List<OverviewMap> maps =
         [
-            .. from index in MapFigures.VersionsShown(findings)
+            .. from index in VersionsOf(findings)
                let version = findings.Summary.Protocols[index]
-               let isFine = fine is not null && fine.Versions.Contains(index)
-               let regions = isFine ? MapRegions.Of(fine!, 0, index, findings.Scenarios) : MapRegions.Of(map.Kinds, index)
-               let line = LineOf(limit, version.Protocol, map.Map)
-               select new OverviewMap(version.Protocol, version.Protocol.Label, version.ShareOf(Fate.CaughtUp), regions, line),
+               select new OverviewMap(
+                   version.Protocol, version.Protocol.Label, version.ShareOf(Fate.CaughtUp),
+                   regions.GetValueOrDefault(index) ?? MapRegions.Of(map.Kinds, index, like: regions.Values.FirstOrDefault()),
+                   LineOf(limit, version.Protocol, map.Map)),
         ];
 
         // If exactly one protocol comes from another program, the sweep is about that one.
         var main = maps.FindAll(one => !ProtocolVersion.All.Contains(one.Version)) is [var own] ? own
             : maps.First(one => one.Version == findings.Config.Protocols[FineMaps.MainVersion(findings.Config.Protocols)]);
         var retention = findings.Config.Specs.Support(VolumeParameters.RetentionBytes);
-        var hidesRetention = retention.Min < retention.Max && map.Map.Name is MapPlan.OutageByWriteRate or MapPlan.OutageByLoad;
         return new OverviewContent(name, TitleOf(main, map.Map), MapFigures.Subtitle(findings), maps)
         {
-            LineRemark = limit is not { IsExact: false } ? "" : hidesRetention ? ", at its median" : ", at median values",
+            HidesRetention = retention.Min < retention.Max && map.Map.Name is MapPlan.OutageByWriteRate or MapPlan.OutageByLoad,
         };
     }
 
+    /// <summary>The indexes of the versions on overview maps: those of the detailed maps, and the successors of V2.</summary>
+    internal static IReadOnlyList<int> VersionsOf(SweepFindings findings) =>
+    [
+        .. MapFigures.VersionsShown(findings).Union([findings.IndexOf(ProtocolVersion.V21), findings.IndexOf(ProtocolVersion.V22)])
+            .Where(index => index >= 0).Order(),
+    ];
+
     /// <summary>
-    /// The map over outage and write rate for a few retentions: a row for the main version, and one for V1.5. Null unless
+    /// The map over outage and write rate for a few retentions: first under the main version, then under V1.5. Null unless
     /// all three vary, and for folders of earlier releases.
     /// </summary>
     internal static OverviewContent? ByRetention(SweepFindings findings)
@@ -79,7 +86,7 @@ internal static class OverviewMaps
         return new OverviewContent(ByRetentionName, title, MapFigures.Subtitle(findings), maps) { Columns = layers.Count };
     }
 
-    /// <summary>The figure of <see cref="ByRetention"/>, with a larger one for each retention to step through.</summary>
+    /// <summary>The main version's maps of <see cref="ByRetention"/>, and all versions' for each retention to step through.</summary>
     internal static ReportFigure FigureOf(OverviewContent all)
     {
         ReportStep StepOf(int column)
@@ -92,12 +99,16 @@ internal static class OverviewMaps
             return new ReportStep(kept, ReportFigure.Of(shape => new OverviewFigure(content, shape)));
         }
 
-        return ReportFigure.Of(shape => new OverviewFigure(all, shape)) with
+        return ReportFigure.Of(shape => new OverviewFigure(MainOf(all), shape)) with
         {
             StepsLabel = "Retention",
             Steps = [.. Enumerable.Range(0, all.Columns).Select(StepOf)],
         };
     }
+
+    /// <summary>The main version's maps of <see cref="ByRetention"/>, each named after its retention.</summary>
+    internal static OverviewContent MainOf(OverviewContent all) =>
+        all with { Maps = [.. all.Maps.Take(all.Columns).Select(map => map with { Name = RetentionOf(map) })] };
 
     /// <summary>The retention of a map of <see cref="ByRetention"/>, in words.</summary>
     internal static string RetentionOf(OverviewMap map) => map.Name[(map.Version.Label.Length + ", ".Length)..];
@@ -115,23 +126,32 @@ internal static class OverviewMaps
             ? ReferenceCurve.ForInverse(limit.Label, limit.Meaning, map.Y.Axis, limit.XOf)
             : null;
 
-    /// <summary>Names the most frequent outcome at the left and at the right of a map.</summary>
+    /// <summary>Names the most frequent outcome at the left and at the right of a map, or else a band that never recovers.</summary>
     private static string TitleOf(OverviewMap main, SweepMap map)
     {
         var (isPlane, label) = (map.Name == MapPlan.Plane, map.X.Axis.Label);
         var part = isPlane ? 0.5 : 0.25;
-        var (left, right) = (main.Regions.Between(0, part), main.Regions.Between(1 - part, 1));
+        var (left, right) = (main.Regions.Within(0, part, 0, 1), main.Regions.Within(1 - part, 1, 0, 1));
         var start = $"{main.Name} typically";
         if (left.Total == 0 || right.Total == 0 || left.Dominant == right.Dominant)
         {
-            var leading = main.Regions.Between(0, 1).Dominant;
+            var leading = main.Regions.Within(0, 1, 0, 1).Dominant;
             return $"{start} {_verbs[(int)leading]} on this map of {label} and {map.Y.Axis.Label}";
         }
 
         var (low, high) = isPlane ? ("within the retention", "beyond it")
             : map.X.IsFirstOutage ? ("after short outages", "after long ones")
             : ($"at low {label}", $"at high {label}");
-        var then = (left.Dominant, right.Dominant) == (Fate.CaughtUp, Fate.RebuiltByDecision) ? "rebuilds" : _verbs[(int)right.Dominant];
-        return $"{start} {_verbs[(int)left.Dominant]} {low}, and {then} {high}";
+        var rebuilds = (left.Dominant, right.Dominant) == (Fate.CaughtUp, Fate.RebuiltByDecision);
+        return rebuilds && map.Name == MapPlan.OutageByWriteRate && FailsAtTop(main.Regions)
+            ? $"{main.Name} rebuilds after long outages, and may never recover at high write rates"
+            : $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
+    }
+
+    /// <summary>Whether at least 10 % never recover in the top quarter of a map, and twice as many as in its lower half.</summary>
+    private static bool FailsAtTop(MapRegions regions)
+    {
+        static double Share(FateCounts counts) => (double)counts.NotRecovered / counts.Total;
+        return Share(regions.Within(0, 1, 0.75, 1)) >= Math.Max(0.1, 2 * Share(regions.Within(0, 1, 0, 0.5)));
     }
 }

@@ -200,11 +200,14 @@ public sealed class KnobFigureTests
         var grids = SvgWriter.WriteForPage(new FrontierFigure(Efficient(), FigureShape.Narrow), output);
         var grid = Assert.Single(grids);
         Assert.Equal(
+            ["1,600", "efficient", "192\u00a0MiB·s", "0\u00a0%", "13\u00a0%", "20\u00a0%", "0\u00a0%", "22\u00a0s"],
+            grid.ValuesAt(1, 2)!);
+        Assert.Equal(
             [
-                "1,600", "192\u00a0MiB·s", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
+                "1,600", "efficient", "192\u00a0MiB·s", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
                 "13\u00a0% (11\u00a0% – 14\u00a0%)", "20\u00a0% (18\u00a0% – 22\u00a0%)", "0\u00a0% (0\u00a0% – 0.2\u00a0%)",
-                "22\u00a0s (20\u00a0s – 24\u00a0s)", "efficient",
-            ], grid.ValuesAt(1, 2)!);
+                "22\u00a0s (20\u00a0s – 24\u00a0s)",
+            ], grid.TooltipAt!(1, 2)!);
         var svg = Encoding.UTF8.GetString(output.ToArray());
         Assert.Contains("<title>retention bytes 64\u00a0MiB – 256\u00a0MiB and max rounds 32 – 64</title>", svg, StringComparison.Ordinal);
     }

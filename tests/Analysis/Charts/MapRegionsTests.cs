@@ -1,25 +1,26 @@
 namespace WalSweep.Tests.Analysis.Charts;
 
-/// <summary>The regions of overview maps, from counts that are easy to see through.</summary>
+/// <summary>The regions and dots of overview maps, from counts that are easy to see through.</summary>
 public sealed class MapRegionsTests
 {
+    private static readonly BoxPx _square = new(0, 0, 200, 200);
+
     [Fact]
     public void A_cell_looks_like_most_of_its_neighbourhood()
     {
         // A single cell with other outcomes, in the middle of five times five.
         var looks = LooksOf((x, y) => (x, y) == (2, 2) ? (0, 30) : (20, 0));
-        Assert.All(looks.Cast<OutcomeLook?>(), look => Assert.Equal(new OutcomeLook(Fate.CaughtUp, null), look));
+        Assert.All(looks.Cast<Fate?>(), look => Assert.Equal(Fate.CaughtUp, look));
 
         // Two halves: the border stays where it is.
         looks = LooksOf((x, _) => x < 3 ? (20, 0) : (0, 20));
         Assert.Equal([Fate.CaughtUp, Fate.CaughtUp, Fate.CaughtUp, Fate.RebuiltByDecision, Fate.RebuiltByDecision],
-            Enumerable.Range(0, 5).Select(x => looks[x, 2]!.Value.First));
+            Enumerable.Range(0, 5).Select(x => looks[x, 2]!.Value));
     }
 
     [Fact]
-    public void Outcomes_that_are_about_equally_frequent_share_a_cell_and_empty_regions_stay_empty()
+    public void Empty_regions_stay_empty()
     {
-        Assert.Equal(new OutcomeLook(Fate.CaughtUp, Fate.RebuiltByDecision), LooksOf((_, _) => (10, 11))[2, 2]);
         var looks = LooksOf((x, _) => x < 2 ? (20, 0) : (0, 0));
         Assert.NotNull(looks[1, 2]);
         Assert.Null(looks[2, 2]);
@@ -27,25 +28,50 @@ public sealed class MapRegionsTests
     }
 
     [Fact]
-    public void A_seam_and_a_speck_are_no_regions()
+    public void A_speck_is_no_region_but_has_dots()
     {
-        // The shares change slowly, and are equal in column 8.
-        var looks = LooksOf((x, _) => (20 * (16 - x), 20 * x), 16);
-        Assert.All(looks.Cast<OutcomeLook?>(), look => Assert.Null(look!.Value.Second));
-        Assert.Equal((Fate.CaughtUp, Fate.RebuiltByDecision), (looks[7, 0]!.Value.First, looks[9, 0]!.Value.First));
+        var regions = MapRegions.Of(KindsOf((x, y) => x is > 4 and < 8 && y is > 4 and < 8 ? (0, 20) : (20, 0), 16), 0);
+        Assert.All(regions.Looks.Cast<Fate?>(), look => Assert.Equal(Fate.CaughtUp, look));
+        var dots = new MapDots(regions, _square);
+        Assert.Equal(9.0 / 256, (double)dots[Fate.RebuiltByDecision].Count / (dots.Columns * dots.Rows), 0.006);
+    }
 
-        looks = LooksOf((x, y) => x is > 4 and < 8 && y is > 4 and < 8 ? (0, 20) : (20, 0), 16);
-        Assert.All(looks.Cast<OutcomeLook?>(), look => Assert.Equal(new OutcomeLook(Fate.CaughtUp, null), look));
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(7)]
+    [InlineData(40)]
+    public void Dots_have_the_share_of_their_outcome_in_every_part_of_a_map(int percent)
+    {
+        // Only in the upper half.
+        var dots = new MapDots(MapRegions.Of(KindsOf((_, y) => y < 2 ? (100, 0) : (100 - percent, percent), 4), 0), _square);
+        var rebuilt = dots[Fate.RebuiltByDecision];
+        Assert.Empty(dots[Fate.CaughtUp]);
+        Assert.All(rebuilt, dot => Assert.InRange(dot.Row, dots.Rows / 2, dots.Rows - 1));
+        foreach (var quarter in Enumerable.Range(0, 4))
+        {
+            var count = rebuilt.Count(dot => 4 * dot.Column / dots.Columns == quarter);
+            Assert.Equal(percent, 100.0 * count / (dots.Columns * dots.Rows / 8), 0.5 + (0.1 * percent));
+        }
     }
 
     [Fact]
-    public void A_large_sweep_does_not_turn_a_narrow_lead_into_a_region()
+    public void An_interpolated_edge_lies_within_a_large_cell_where_the_shares_say()
     {
-        Assert.Equal(new OutcomeLook(Fate.CaughtUp, Fate.RebuiltByDecision), LooksOf((_, _) => (4800, 5200))[2, 2]);
-        Assert.Equal(new OutcomeLook(Fate.RebuiltByDecision, null), LooksOf((_, _) => (4000, 6000))[2, 2]);
+        var small = MapRegions.Of(KindsOf((_, _) => (1, 0), 16), 0);
+        int BlueColumns(int caughtUp)
+        {
+            var looks =
+                MapRegions.Of(KindsOf((x, _) => x < 2 ? (100, 0) : x == 2 ? (caughtUp, 100 - caughtUp) : (0, 100), 4), 0, small).Looks;
+            return Enumerable.Range(0, 16).Count(x => looks[x, 8] == Fate.CaughtUp);
+        }
+
+        Assert.Equal([8, 9, 10, 11, 12], ((int[])[0, 30, 50, 70, 100]).Select(BlueColumns));
     }
 
-    private static OutcomeLook?[,] LooksOf(Func<int, int, (int CaughtUp, int Rebuilt)> countsOf, int size = 5)
+    private static Fate?[,] LooksOf(Func<int, int, (int CaughtUp, int Rebuilt)> countsOf) => MapRegions.Of(KindsOf(countsOf, 5), 0).Looks;
+
+    private static CellKinds KindsOf(Func<int, int, (int CaughtUp, int Rebuilt)> countsOf, int size)
     {
         var axis = new Axis("a", "a", AxisUnit.None, AxisScale.Linear, 0, size, size);
         var kinds = new CellKinds(axis, axis, 1);
@@ -59,6 +85,6 @@ public sealed class MapRegionsTests
             }
         }
 
-        return MapRegions.Of(kinds, 0).Looks;
+        return kinds;
     }
 }

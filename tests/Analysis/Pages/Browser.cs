@@ -100,10 +100,16 @@ public sealed class OpenPage : IAsyncDisposable
     public string Address { get; }
 
     /// <summary>
-    /// What is told of a cell; null if nothing is. Movements of a pointer come with the next picture, so that is waited for.
+    /// The card of a cell, a part on each line: name, ranges, labels and values, command. Null if there is none. It waits for the next
+    /// frame, which brings the pointer's movements.
     /// </summary>
-    public async Task<string?> ToldAsync() => await Page.EvaluateAsync<string?>(
-        "() => new Promise(tell => requestAnimationFrame(() => requestAnimationFrame(() => tell(tip.hidden ? null : tip.innerText))))");
+    public async Task<string?> ToldAsync() => await Page.EvaluateAsync<string?>("""
+        async () => {
+          await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+          const parts = ["strong", ".where", ".label, b, code"].flatMap(kind => [...tip.querySelectorAll(kind)]);
+          return tip.hidden ? null : parts.map(part => part.innerText).join("\n");
+        }
+        """);
 
     /// <summary>Shows the guides and the figures and tables that are folded away at first.</summary>
     public async Task UnfoldAsync() =>

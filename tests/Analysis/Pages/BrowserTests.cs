@@ -213,10 +213,10 @@ public sealed partial class BrowserTests(Browser browser, SweptPage report) : IC
         Assert.Equal([version, .. ranges, "scenarios", values["scenarios"]], lines[..5]);
         var fates = Fates.All.Select(Fates.Label).ToArray();
         Assert.Equal(fates, fates.Intersect(lines));
-        Assert.All(fates, fate => Assert.Equal(values.GetValueOrDefault(fate, "0"), lines[Array.IndexOf(lines, fate) + 1].Split(' ')[0]));
-        int typical = Array.IndexOf(lines, "typical");
-        Assert.True(typical > 0, "no typical scenario is named");
-        Assert.Matches(@"^walsweep replay results/\S+ --scenario \d+ --protocol v2$", lines[typical + 1]);
+        double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
+        Assert.All(fates, fate =>
+            Assert.Equal(NumberText.Percent(CountOf(fate) / CountOf("scenarios")), lines[Array.IndexOf(lines, fate) + 1]));
+        Assert.Matches(@"^walsweep replay results/\S+ --scenario \d+ --protocol v2$", lines[^1]);
     }
 
     private static async Task<string[]> Shown(OpenPage opened, string parts) => await opened.Page.EvaluateAsync<string[]>(

@@ -10,11 +10,11 @@ public sealed partial class CellsOfPageTests(CountedPage page)
     /// <summary>Numbers are told with three digits.</summary>
     private const double _rounding = 0.005;
 
-    /// <summary>Every recovery time and needless rebuild of a cell, under every version that has maps, on every map of fates.</summary>
+    /// <summary>Every recovery time and outcome of a cell, under every version that has maps, on every map of fates.</summary>
     [Fact]
-    public void Medians_and_needless_rebuilds_of_cells_are_those_of_the_rows()
+    public void Shares_and_medians_of_cells_are_those_of_the_rows()
     {
-        var (medians, apart, needless) = (0, 0, 0);
+        var (medians, apart) = (0, 0);
         foreach (var map in CountedPage.Maps.Select(map => page.MapOf(map.Map)))
         {
             foreach (var (protocolIndex, version) in page.Mapped)
@@ -29,17 +29,15 @@ public sealed partial class CellsOfPageTests(CountedPage page)
                     }
 
                     Assert.Equal(cells[cell].Count(), CountIn(told["scenarios"]));
-                    var rebuilds = cells[cell].Count(trial => trial.IsNeedlessRebuild);
-                    Assert.Equal(rebuilds, told["rebuilt although catching up was faster"].Length == 0
-                        ? 0
-                        : CountIn(told["rebuilt although catching up was faster"]));
-                    needless += rebuilds;
+                    Assert.All(Fates.All, fate => Assert.Equal(
+                        NumberText.Percent((double)cells[cell].Count(trial => trial.Fate == fate) / cells[cell].Count()),
+                        told[Fates.Label(fate)]));
                     var timesS = cells[cell].Select(trial => trial.Fate == Fate.NotRecovered ? double.PositiveInfinity : trial.RecoveryS);
                     double[] times = [.. timesS.Where(timeS => !double.IsNaN(timeS)).Order()];
-                    Assert.Equal(times.Length > 0, told["recovery, median"].Length > 0);
+                    Assert.Equal(times.Length > 0, told["median recovery"].Length > 0);
                     if (times.Length > 0)
                     {
-                        RequireTime(Quantile(times, 0.5), told["recovery, median"]);
+                        RequireTime(Quantile(times, 0.5), told["median recovery"]);
                         medians++;
                         apart += Quantile(times, 0.9) > 1.5 * Quantile(times, 0.5) ? 1 : 0;
                     }
@@ -48,8 +46,7 @@ public sealed partial class CellsOfPageTests(CountedPage page)
         }
 
         // Enough cells have them, and cells in which another quantile would have been another number.
-        Assert.True(medians > 2000 && apart > 500 && needless > 1000,
-            $"{medians} medians, {apart} of them far from the 90th percentile, {needless} needless rebuilds");
+        Assert.True(medians > 2000 && apart > 500, $"{medians} medians, {apart} of them far from the 90th percentile");
     }
 
     /// <summary>Every cell of every difference map: its shares in the page, and its counts in the picture's file.</summary>

@@ -72,9 +72,9 @@ public sealed partial class FiguresOfPageTests : IDisposable
                     place, (map.Y.Axis.CellOf(parameters.WriteRatePerS) * map.X.Axis.CellCount) + map.X.Axis.CellOf(weather.FirstOutageS));
                 var outcome =
                     Simulation.Run(config.Protocols[protocolIndex], new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state);
-                var counts = Fates.All.Select((_, index) =>
-                    long.Parse(cell[1 + index].GetString()!.Split(' ')[0], NumberStyles.Any, CultureInfo.InvariantCulture)).ToList();
-                Assert.Equal(counts.Max(), counts[Fates.All.ToList().IndexOf(Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit))]);
+                var shares = Fates.All.Select((_, index) =>
+                    double.Parse(cell[1 + index].GetString()!.Trim('<', '>', '%', '\u00a0'), CultureInfo.InvariantCulture)).ToList();
+                Assert.Equal(shares.Max(), shares[Fates.All.ToList().IndexOf(Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit))]);
                 told++;
             }
         }

@@ -64,13 +64,11 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
             : Fates.All.Select(Fates.Label)];
         Assert.Contains(kinds, values.ContainsKey);
         double CountOf(string field) => double.Parse(values.GetValueOrDefault(field, "0"), CultureInfo.InvariantCulture);
-        Assert.All(kinds, kind => Assert.Equal(
-            isOfDifferences ? NumberText.Percent(CountOf(kind) / CountOf("scenarios")) : values.GetValueOrDefault(kind, "0"),
-            lines.Contains(kind) ? ValueOf(kind).Split(' ')[0] : "0"));
+        Assert.All(kinds, kind => Assert.Equal(NumberText.Percent(CountOf(kind) / CountOf("scenarios")), ValueOf(kind)));
         var command = isOfDifferences
             ? $"^walsweep diff results/maps --scenario \\d+ v1_5 v2$"
             : $"^walsweep replay results/maps --scenario \\d+ --protocol {(name == "V2" ? "v2" : "v1_5")}$";
-        Assert.Matches(command, ValueOf("typical"));
+        Assert.Matches(command, lines[^1]);
     }
 
     /// <summary>A small sweep that has maps over the load, the plane, and differences on all of them.</summary>

@@ -209,7 +209,7 @@ public sealed class PageWriterTests
                 if (counts.Total > 0)
                 {
                     told++;
-                    Assert.Equal([$"{counts.Total}", .. Fates.All.Select(fate => Told(counts[fate], counts.Total)), HighestOfNone(counts)],
+                    Assert.Equal([$"{counts.Total}", .. Fates.All.Select(fate => NumberText.Percent((double)counts[fate] / counts.Total))],
                         cells[i].EnumerateArray().Select(value => value.GetString()));
                 }
             }
@@ -217,10 +217,6 @@ public sealed class PageWriterTests
 
         Assert.InRange(told, 100, 3 * 8 * 6);
     }
-
-    /// <summary>Clopper and Pearson's upper end of none, from its closed form.</summary>
-    private static string HighestOfNone(FateCounts counts) =>
-        Fates.All.All(fate => counts[fate] > 0) ? "" : NumberText.Percent(1 - Math.Pow(0.025, 1.0 / counts.Total));
 
     [Fact]
     public void Both_layouts_of_a_figure_refer_to_the_same_cells_which_stand_in_the_page_once()
@@ -254,11 +250,6 @@ public sealed class PageWriterTests
         var section = new ReportSection("maps", "Maps") { Figures = [new ReportFigure(three, other)] };
         Assert.Throws<InvalidOperationException>(() => PageWriter.Write(SamplePages.Page() with { Sections = [section] }));
     }
-
-    private static string Told(long count, long total) => count == 0
-        ? "0"
-        : $"{count} ({NumberText.Percent((double)count / total)}, 95 %: {NumberText.Percent(Proportion.Of(count, total).Low)} – "
-            + $"{NumberText.Percent(Proportion.Of(count, total).High)})";
 
     private static XElement Table(string caption) => _page.Named("table")
         .Single(table => table.Named("caption").Single() is var shown && (shown.Named("span").FirstOrDefault() ?? shown).Value == caption);

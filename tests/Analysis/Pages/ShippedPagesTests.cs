@@ -32,7 +32,7 @@ public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
             bool hasMarks = figure == "knobs-pairs";
             string[] lines = await ToldAsync(opened, figure, panel, "V2", hasMarks ? _marks : null);
             Assert.Matches(hasMarks ? "^efficient$" : "^(efficient|beaten by another)$", ValueOf(lines, "setting"));
-            Assert.Matches(@"^walsweep replay results/knobs --scenario \d+ --protocol v2$", ValueOf(lines, "typical"));
+            Assert.Matches(@"^walsweep replay results/knobs --scenario \d+ --protocol v2$", lines[^1]);
             axes.Add((LabelOf(lines[1]), LabelOf(lines[2])));
         }
 
@@ -57,8 +57,8 @@ public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
             Assert.StartsWith("V2 against V2 no ", name, StringComparison.Ordinal);
             Assert.Matches("^v2_no_[a-z_]+ v2$", pair);
             string[] lines = await ToldAsync(opened, "ablation-differences", panel, name);
-            Assert.Matches(@"^[^ ]+, 95 %: [^ ]+ – [^ ]+$", ValueOf(lines, "better minus worse"));
-            Assert.Matches($@"^walsweep diff results/ablations --scenario \d+ {pair}$", ValueOf(lines, "typical"));
+            Assert.Matches(@"^[<>]?[\d.]+\u00a0%$", lines[^2]);
+            Assert.Matches($@"^walsweep diff results/ablations --scenario \d+ {pair}$", lines[^1]);
         }
     }
 

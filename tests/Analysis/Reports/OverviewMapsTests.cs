@@ -29,6 +29,25 @@ public sealed class OverviewMapsTests
     }
 
     [Fact]
+    public void Five_versions_fit_one_low_row_and_the_title_names_the_band_that_never_recovers()
+    {
+        var config = Configs.Parse("""
+            {
+              "name": "band", "count": 2000, "protocols": ["v1", "v1_5", "v2", "v2_shared_control", "v2_1", "v2_2"],
+              "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "catchup_rate": "20k/s" },
+              "weather": { "outage": { "log_uniform": ["1s", "1d"] } }
+            }
+            """);
+        var findings = new SimulatedFindings(config, 2000).Findings;
+        var content = OverviewMaps.Of(findings, findings.Counts.Maps[0], "regions");
+        var figure = new OverviewFigure(content, FigureShape.Wide);
+        Assert.Equal(["V1", "V1.5", "V2", "V2.1", "V2.2"], content.Maps.Select(map => map.Name));
+        Assert.Equal("V2 rebuilds after long outages, and may never recover at high write rates", figure.Title);
+        Assert.InRange(figure.HeightPx, 300, 360);
+        Assert.Contains(MapDots.Legend, Drawn.Alone(figure), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Small_cells_have_the_outcomes_of_the_scenarios_in_them()
     {
         var (config, fine) = (_findings.Config, _findings.Counts.Find<FineMaps>()!);
@@ -64,7 +83,7 @@ public sealed class OverviewMapsTests
     {
         var regions = OverviewMaps.Of(_findings with { Scenarios = scenarios }, _findings.Counts.Maps[0], "x").Maps[2].Regions;
         Assert.Equal((columns, rows), (regions.X.CellCount, regions.Y.CellCount));
-        Assert.Equal(_findings.Summary.Protocols[2].Fates, regions.Between(0, 1));
+        Assert.Equal(_findings.Summary.Protocols[2].Fates, regions.Within(0, 1, 0, 1));
     }
 
     [Fact]
@@ -80,8 +99,8 @@ public sealed class OverviewMapsTests
             var (outageS, rate) = map.Line!.Points.First(point => point.Y >= 1000);
             Assert.InRange((entries / rate) - outageS, 0, 3);
             var (column, row) = (map.Regions.X.CellOf(outageS), map.Regions.Y.CellOf(rate));
-            Assert.Equal(new OutcomeLook(Fate.CaughtUp, null), map.Regions.Looks[column - 2, row]);
-            Assert.Equal(new OutcomeLook(Fate.RebuiltByDecision, null), map.Regions.Looks[column + 2, row]);
+            Assert.Equal(Fate.CaughtUp, map.Regions.Looks[column - 2, row]);
+            Assert.Equal(Fate.RebuiltByDecision, map.Regions.Looks[column + 2, row]);
         }
 
         Assert.Contains(
@@ -118,7 +137,7 @@ public sealed class OverviewMapsTests
         var findings = new SimulatedFindings(config, 300).Findings;
         Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
         var grid = SvgWriter.WriteForPage(RegionSection.Build(findings).Figures[0].Wide, Stream.Null)[0];
-        var median = grid.Fields.ToList().FindIndex(field => field.Label == "recovery, median");
+        var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
         Assert.Equal(
             ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()
                 .Distinct());

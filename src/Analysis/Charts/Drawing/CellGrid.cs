@@ -23,17 +23,16 @@ public sealed record CellGrid(
     string NothingToTell)
 {
     /// <summary>
-    /// A cell's first values, without the intervals, which are slow to calculate; null without data. Used for SVG files, which have
-    /// hundreds of tooltips.
+    /// A cell's first values for the tooltips of an SVG file, which have counts or intervals that a page omits; null without data.
     /// </summary>
-    internal Func<int, int, IReadOnlyList<string>?>? BriefAt { get; init; }
+    internal Func<int, int, IReadOnlyList<string>?>? TooltipAt { get; init; }
 
     /// <summary>A cell's text in one line, for the tooltips of an SVG file.</summary>
     internal string Text(int x, int y)
     {
         // A loop, because a report has many thousands of these.
         var text = new StringBuilder(AxisText.Ranges(X, x, Y, y));
-        var values = (BriefAt ?? ValuesAt)(x, y) ?? [];
+        var values = (TooltipAt ?? ValuesAt)(x, y) ?? [];
         var isFirst = true;
         for (var index = 0; index < values.Count; index++)
         {
@@ -57,7 +56,11 @@ public sealed record CellGrid(
 /// <param name="IsCommand">Whether it is a command, to be shown as code.</param>
 /// <param name="Otherwise">Text in place of an empty value; if empty too, the line is left out.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CellField(string Label, string Before = "", string After = "", bool IsCommand = false, string Otherwise = "");
+public sealed record CellField(string Label, string Before = "", string After = "", bool IsCommand = false, string Otherwise = "")
+{
+    /// <summary>Whether it continues the line before. The first field then continues the heading.</summary>
+    internal bool JoinsLine { get; init; }
+}
 
 /// <summary>Extra lines for the hover texts of cells.</summary>
 /// <param name="Fields">The lines of a panel.</param>

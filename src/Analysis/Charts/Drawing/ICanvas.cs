@@ -44,12 +44,16 @@ public interface ICanvas
         }
     }
 
-    /// <summary>Diagonal stripes that continue across boxes. A canvas without patterns fills half of each box.</summary>
-    internal void Stripes(IReadOnlyList<BoxPx> boxes, string style)
+    /// <summary>
+    /// Round dots in the cells of a lattice over a box, counted from the lower left. The diameter is in cells. The style strokes a
+    /// line with round ends, and each dot is such a line of no length.
+    /// </summary>
+    internal void Dots(BoxPx box, int columns, int rows, IReadOnlyList<(int Column, int Row)> dots, double diameter, string style)
     {
-        foreach (var box in boxes)
+        foreach (var (column, row) in dots)
         {
-            Area([new(box.X, box.Bottom), new(box.Right, box.Y), new(box.Right, box.Bottom)], style);
+            var at = new PointPx(box.X + ((column + 0.5) * box.Width / columns), box.Bottom - ((row + 0.5) * box.Height / rows));
+            Line([at, at], style);
         }
     }
 

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Charts;
 /// Draws into an open SVG element. Coordinates are rounded to a hundredth of a pixel, so they are the same on every machine.
 /// </summary>
 /// <remarks><paramref name="grids"/> collects a page's hover texts. It is null for a standalone file, which has tooltips.</remarks>
-internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null, string name = "figure") : ICanvas
+internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : ICanvas
 {
     /// <summary>How far a line in a page may stray from its points. This is invisible, and saves most of the points.</summary>
     private const double _pagePx = 0.1;
@@ -15,8 +15,6 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null, str
     private static readonly string[] _anchors = ["start", "middle", "end"];
     private static readonly string[] _decimals =
         [.. Enumerable.Range(0, 100).Select(hundredths => $".{hundredths / 10}{hundredths % 10}".TrimEnd('0', '.'))];
-
-    private readonly HashSet<string> _stripes = [];
 
     /// <summary>Lines not yet written. In a page, consecutive lines of one style become one path.</summary>
     private readonly StringBuilder _lines = new();
@@ -42,49 +40,30 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null, str
 
     void ICanvas.Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
     {
-        // The path's unit is a cell, which takes fewer digits than pixels.
-        var (box, invariant) = (area.Box, CultureInfo.InvariantCulture);
-        var scale = string.Create(invariant, $"{box.Width / area.X.CellCount:0.####} {-box.Height / area.Y.CellCount:0.####}");
-        Start("path");
-        xml.WriteAttributeString("class", style);
+        StartInCells(area.Box, area.X.CellCount, area.Y.CellCount, style);
         xml.WriteAttributeString("shape-rendering", "crispEdges");
-        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
         xml.WriteAttributeString("d", string.Concat(blocks.Select(block =>
-            string.Create(invariant, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
+            string.Create(CultureInfo.InvariantCulture, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
         xml.WriteEndElement();
     }
 
-    void ICanvas.Stripes(IReadOnlyList<BoxPx> boxes, string style)
+    void ICanvas.Dots(BoxPx box, int columns, int rows, IReadOnlyList<(int Column, int Row)> dots, double diameter, string style)
     {
-        var id = $"{name}-stripes-{style}";
-        Start("path");
-        xml.WriteAttributeString("fill", $"url(#{id})");
-        xml.WriteAttributeString("d", string.Concat(boxes.Select(box =>
-            $"M{Number(box.X)} {Number(box.Y)}H{Number(box.Right)}V{Number(box.Bottom)}H{Number(box.X)}z")));
-        xml.WriteEndElement();
-        _stripes.Add(style);
-    }
-
-    /// <summary>
-    /// Writes the pending lines and the stripe patterns. These come last because a pattern inside a hidden panel would fail.
-    /// </summary>
-    internal void End()
-    {
-        EndLines();
-        foreach (var style in _stripes.Order(StringComparer.Ordinal))
+        var (path, last) = (new StringBuilder("M.5 .5"), (Column: 0, Row: 0));
+        foreach (var dot in dots)
         {
-            Start("pattern");
-            xml.WriteAttributeString("id", $"{name}-stripes-{style}");
-            xml.WriteAttributeString("width", "14");
-            xml.WriteAttributeString("height", "14");
-            xml.WriteAttributeString("patternUnits", "userSpaceOnUse");
-            xml.WriteStartElement("path");
-            xml.WriteAttributeString("class", style);
-            xml.WriteAttributeString("d", "M0 0H7L0 7zM14 0V7L7 14H0z");
-            xml.WriteEndElement();
-            xml.WriteEndElement();
+            path.Append(CultureInfo.InvariantCulture, $"m{dot.Column - last.Column} {dot.Row - last.Row}h0");
+            last = dot;
         }
+
+        StartInCells(box, columns, rows, style);
+        xml.WriteAttributeString("stroke-width", Number(diameter));
+        xml.WriteAttributeString("d", path.ToString());
+        xml.WriteEndElement();
     }
+
+    /// <summary>Writes the pending lines.</summary>
+    internal void End() => EndLines();
 
     public void Rectangle(BoxPx box, string style, string? tooltip = null)
     {
@@ -201,6 +180,15 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null, str
         {
             xml.WriteElementString("title", DisplayText.Clean(tooltip));
         }
+    }
+
+    /// <summary>Starts a path whose unit is a cell, which takes fewer digits than pixels.</summary>
+    private void StartInCells(BoxPx box, int columns, int rows, string style)
+    {
+        var scale = string.Create(CultureInfo.InvariantCulture, $"{box.Width / columns:0.####} {-box.Height / rows:0.####}");
+        Start("path");
+        xml.WriteAttributeString("class", style);
+        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
     }
 
     private void StartRectangle(BoxPx box, string style)

@@ -80,7 +80,7 @@ public static class SvgWriter
         }
 
         WriteHatch(xml, hatchId);
-        var canvas = new SvgCanvas(xml, grids, figure.Name);
+        var canvas = new SvgCanvas(xml, grids);
         canvas.Rectangle(new BoxPx(0, 0, figure.WidthPx, figure.HeightPx), "ground");
         figure.Draw(canvas);
         canvas.End();

@@ -21,7 +21,9 @@ internal static class VersionTheme
     internal static string ColourOf(int protocolIndex, bool isDark)
     {
         string[] colours = [Palette.OrangeLine(isDark), Palette.PurpleLine(isDark), Palette.GreenLine(isDark), Palette.SkyBlueLine(isDark)];
-        return colours[protocolIndex % colours.Length];
+
+        // A sweep of all five versions must not give the newest the colour of the oldest.
+        return protocolIndex == colours.Length ? Palette.Ink(isDark) : colours[protocolIndex % colours.Length];
     }
 
     /// <summary>A version's <c>stroke-dasharray</c>; "none" for a solid line.</summary>

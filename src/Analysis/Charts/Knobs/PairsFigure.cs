@@ -50,7 +50,7 @@ public sealed class PairsFigure : Figure
     private static string HeadingOf(KnobPair pair) =>
         pair.Compared.Count == 0 ? SettingWords.TooFew
             : pair.Defaults is { } defaults ? $"{SettingWords.Defaults} {SettingWords.StandingOf(defaults)}"
-            : $"{SettingWords.Defaults} not in the sweep";
+            : $"{SettingWords.Defaults} not covered";
 
     private static Panel PanelOf(SettingsPanel settings, BoxPx box, CaughtUpShades shades)
     {

@@ -27,17 +27,25 @@ internal static class SettingsMap
     internal static CellGrid Texts(SettingsPanel settings)
     {
         var (pair, notes) = (settings.Pair, settings.Notes);
+        CellField[] fields =
+        [
+            new("scenarios") { JoinsLine = true },
+            new("setting") { JoinsLine = true },
+            .. SettingCost.All.Select((cost, index) => new CellField(cost.Label) { JoinsLine = index % 2 == 1 }),
+            .. notes?.Fields(0) ?? [],
+        ];
+        string[]? Values(int x, int y, Func<SettingCost, SettingCosts, string> textOf) => pair.At((x, y)) is { HasEnoughTrials: true } costs
+            ? [
+                NumberText.Count(costs.Trials), pair.IsEfficient((x, y)) ? "efficient" : "beaten by another",
+                .. SettingCost.All.Select(cost => textOf(cost, costs)), .. notes?.ValuesAt(0, x, y) ?? [],
+            ]
+            : null;
         return new CellGrid(
-            settings.Version.Label, pair.Map.Map.X.Axis, pair.Map.Map.Y.Axis,
-            [new("scenarios"), .. SettingCost.All.Select(cost => new CellField(cost.Label)), new("setting"), .. notes?.Fields(0) ?? []],
-            (x, y) => pair.At((x, y)) is { HasEnoughTrials: true } costs
-                ? [
-                    NumberText.Count(costs.Trials), .. SettingCost.All.Select(cost => SettingWords.Text(cost, costs)),
-                    pair.IsEfficient((x, y)) ? "efficient" : "beaten by another",
-                    .. notes?.ValuesAt(0, x, y) ?? [],
-                ]
-                : null,
-            SettingWords.TooFew);
+            settings.Version.Label, pair.Map.Map.X.Axis, pair.Map.Map.Y.Axis, fields,
+            (x, y) => Values(x, y, (cost, costs) => SettingWords.Text(cost, cost.Of(costs))), SettingWords.TooFew)
+        {
+            TooltipAt = (x, y) => Values(x, y, SettingWords.Text),
+        };
     }
 
     internal static void OutlineDefaults(ICanvas canvas, KnobPair pair, PlotArea area, bool hasInstead)

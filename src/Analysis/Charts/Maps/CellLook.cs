@@ -6,6 +6,14 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A cell's colour and region name. A mixed cell has the better of its two outcomes in <c>Style</c>.</summary>
 internal sealed record CellLook(string Style, string? OtherStyle, string Name)
 {
+    internal const string Mixed = "mixed";
+
+    /// <summary>With fewer scenarios, the shares are too uncertain for a shade or for "mixed".</summary>
+    internal const int FewScenarios = 10;
+
+    /// <summary>The names of all regions, in the order of legends.</summary>
+    internal static IEnumerable<string> Names => Fates.All.Select(Fates.Label).Append(Mixed);
+
     /// <summary>
     /// The look of a cell; null without scenarios. If chance may decide which of two outcomes leads, the cell has both
     /// colours, at the shade of their mean share. So neighbours that differ by chance look alike.
@@ -18,7 +26,7 @@ internal sealed record CellLook(string Style, string? OtherStyle, string Name)
         }
 
         var dominant = cell.Dominant;
-        if (cell.Total < OutcomeLook.FewScenarios)
+        if (cell.Total < FewScenarios)
         {
             return new CellLook(Theme.FateStyle(dominant, 0), null, Fates.Label(dominant));
         }
@@ -30,6 +38,6 @@ internal sealed record CellLook(string Style, string? OtherStyle, string Name)
 
         var shade = Theme.ShadeOf(cell[dominant] + cell[contender], 2 * cell.Total);
         var (first, second) = dominant < contender ? (dominant, contender) : (contender, dominant);
-        return new CellLook(Theme.FateStyle(first, shade), Theme.FateStyle(second, shade), OutcomeLook.Mixed);
+        return new CellLook(Theme.FateStyle(first, shade), Theme.FateStyle(second, shade), Mixed);
     }
 }

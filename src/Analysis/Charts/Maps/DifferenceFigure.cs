@@ -120,8 +120,8 @@ public sealed class DifferenceFigure : Figure
     {
         CellField[] fields =
         [
-            new("scenarios"),
-            .. _kinds.Select(kind => new CellField(_content.Pairs[index].Changes.Label(kind))),
+            new("scenarios") { JoinsLine = true },
+            .. _kinds.Select(kind => new CellField(_content.Pairs[index].Changes.Label(kind)) { JoinsLine = kind % 2 == 1 }),
             .. _content.Notes?.Fields(index) ?? [],
         ];
         return new CellGrid(
@@ -134,7 +134,7 @@ public sealed class DifferenceFigure : Figure
                 : null,
             RegionWords.NothingHere)
         {
-            BriefAt = (x, y) =>
+            TooltipAt = (x, y) =>
                 cells[x, y] is { Total: > 0 } cell ? [NumberText.Count(cell.Total), .. cell.Counts.Select(NumberText.Count)] : null,
         };
     }

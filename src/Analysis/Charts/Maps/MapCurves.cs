@@ -4,7 +4,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// The curves of a map and their labels. A label takes one or two lines beside its curve, as near the start as other shapes allow. A
+/// The curves of a map and their labels. A label takes up to three lines beside its curve, as near the start as other shapes allow. A
 /// label without room is left to the legend.
 /// </summary>
 internal sealed class MapCurves
@@ -46,11 +46,14 @@ internal sealed class MapCurves
             (string[] Text, BoxPx[] Avoided, double BesidePx, double ClearPx)[] tries =
                 [
                     (whole, covered, _besidePx, _clearPx), (halves, covered, _besidePx, _clearPx), (halves, covered, _nearPx, _nearPx),
+                    (Thirds(halves), covered, _nearPx, _nearPx),
                     (whole, [], _besidePx, _nearPx), (halves, [], _nearPx, _nearPx),
                 ];
             _ = Array.Exists(tries, one => TryLabel(one.Text, index, one.Avoided, one.BesidePx, one.ClearPx));
         }
     }
+
+    internal bool HasLabels => _labels.Count > 0;
 
     internal void DrawLines(ICanvas canvas)
     {
@@ -93,6 +96,9 @@ internal sealed class MapCurves
         return spaces.Length == 0 ? [label]
             : spaces.MinBy(at => Math.Abs((2 * at) - label.Length)) is var cut ? [label[..cut], label[(cut + 1)..]] : [];
     }
+
+    private static string[] Thirds(string[] halves) =>
+        halves is [var first, var second] ? first.Length > second.Length ? [.. Halves(first), second] : [first, .. Halves(second)] : halves;
 
     private static bool Crosses(List<PointPx> points, BoxPx box)
     {

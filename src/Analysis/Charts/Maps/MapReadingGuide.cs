@@ -11,8 +11,8 @@ internal static class MapReadingGuide
     /// <summary>The lines about the overview maps, which precede those about the detailed ones.</summary>
     internal static IReadOnlyList<string> OfOverviewMaps { get; } =
     [
-        "A region has the colour of its most frequent outcome. Stripes: two outcomes are about equally frequent.",
-        "Other outcomes occur there too. Point at a map to see their shares, or open the detailed maps below.",
+        "A region has the colour of its most frequent outcome. Dots show the other outcomes, in proportion to their share there.",
+        "Point at a map to see the shares, or open the detailed maps.",
     ];
 
     /// <summary>The lines that apply to a map, which may have no boundary.</summary>
@@ -24,9 +24,9 @@ internal static class MapReadingGuide
         yield return "By a rule: every step followed a rule that was checked in time. By accident: "
             + "WAL or time ran out first, or nobody looked at the backlog.";
         yield return "Colour: the most frequent outcome in a cell. Its shade changes at a share of 50 %, 75 % and 95 %.";
-        if (cells.AllCells().Any(cell => cell.Total is > 0 and < OutcomeLook.FewScenarios))
+        if (cells.AllCells().Any(cell => cell.Total is > 0 and < CellLook.FewScenarios))
         {
-            yield return $"Cells with fewer than {OutcomeLook.FewScenarios} scenarios are palest.";
+            yield return $"Cells with fewer than {CellLook.FewScenarios} scenarios are palest.";
         }
 
         if (cells.AllCells().Any(cell => CellLook.Of(cell) is { OtherStyle: not null }))

@@ -4,28 +4,9 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>How a region of an outcome map is drawn.</summary>
-/// <param name="First">The most frequent outcome, or the better of two.</param>
-/// <param name="Second">The other of two about equally frequent outcomes; null if one leads.</param>
-internal readonly record struct OutcomeLook(Fate First, Fate? Second) : IComparable<OutcomeLook>
-{
-    internal const string Mixed = "mixed";
-
-    /// <summary>With fewer scenarios, the shares are too uncertain for a shade or for "mixed".</summary>
-    internal const int FewScenarios = 10;
-
-    /// <summary>The names of all regions, in the order of legends.</summary>
-    internal static IEnumerable<string> Names => Fates.All.Select(Fates.Label).Append(Mixed);
-
-    internal string Name => Second is null ? Fates.Label(First) : Mixed;
-
-    /// <summary>Orders looks as legends do: from good to bad.</summary>
-    public int CompareTo(OutcomeLook other) => (First, Second).CompareTo((other.First, other.Second));
-}
-
 /// <summary>
-/// The regions of one version's map, shared by page and slides. A cell takes the most frequent outcome in its neighbourhood. Thin seams
-/// and specks are dropped as noise or too small to read.
+/// The regions of one version's map, shared by page and slides. A cell takes the most frequent outcome in its neighbourhood, and specks
+/// are dropped as noise. <see cref="MapDots"/> shows the other outcomes.
 /// </summary>
 internal sealed class MapRegions
 {
@@ -35,25 +16,16 @@ internal sealed class MapRegions
     /// <summary>The largest region, in cells, that counts as a speck.</summary>
     private const int _speckCells = 8;
 
-    /// <summary>A mixed region must extend at least 1/16 of each axis on both sides of its middle.</summary>
-    private const int _seamParts = 16;
+    /// <summary>How far a neighbourhood grows, in cells, while no outcome clearly leads in it.</summary>
+    private const int _mostReach = 3;
 
     private readonly FateCounts[,] _counts;
 
-    private MapRegions(Axis x, Axis y, Func<int, int, FateCounts> countsAt)
+    /// <summary>The axes may cut the cells of the counts into smaller ones. Their looks are then interpolated.</summary>
+    private MapRegions(Axis x, Axis y, FateCounts[,] counts)
     {
-        (X, Y) = (x, y);
-        _counts = Each(countsAt);
-        var sums = Each((column, row) => FateCounts.Sum(Around(column, row, 1, 1).Select(cell => _counts[cell.X, cell.Y])));
-        var looks = Each((column, row) => HasScenarios(column, row) ? LookOf(sums[column, row]) : (OutcomeLook?)null);
-
-        // Where two regions meet, their outcomes are equally frequent. That seam is not a mixed region.
-        var (wide, high) = (Math.Max(1, x.CellCount / _seamParts), Math.Max(1, y.CellCount / _seamParts));
-        var isCore = Each((column, row) => looks[column, row] is { Second: not null } look
-            && Around(column, row, wide, high).All(cell => looks[cell.X, cell.Y] == look));
-        Looks = Each((column, row) => looks[column, row] is { Second: not null }
-            && !Around(column, row, wide, high).Any(cell => isCore[cell.X, cell.Y])
-            ? new OutcomeLook(sums[column, row].Dominant, null) : looks[column, row]);
+        (X, Y, _counts) = (x, y, counts);
+        Looks = Each<Fate?>(x.CellCount, y.CellCount, counts.Length == x.CellCount * y.CellCount ? LookOf : InterpolatedLookOf);
         if (!x.HasListedValues && !y.HasListedValues)
         {
             RemoveSpecks();
@@ -64,11 +36,16 @@ internal sealed class MapRegions
 
     internal Axis Y { get; }
 
-    /// <summary>The looks by column and row; null where there are no scenarios.</summary>
-    internal OutcomeLook?[,] Looks { get; }
+    /// <summary>The outcome of each cell's region, by column and row; null where there are no scenarios.</summary>
+    internal Fate?[,] Looks { get; }
 
-    internal static MapRegions Of(CellKinds cells, int protocolIndex) =>
-        new(cells.X, cells.Y, (column, row) => cells.CellAt(protocolIndex, column, row));
+    /// <summary>The outcomes that occur on the map, from good to bad.</summary>
+    internal IEnumerable<Fate> Outcomes => Within(0, 1, 0, 1) is var all ? Fates.All.Where(fate => all[fate] > 0) : [];
+
+    /// <summary>The regions of large cells. Their edges are as smooth as those of <paramref name="like"/>, if that is given.</summary>
+    internal static MapRegions Of(CellKinds cells, int protocolIndex, MapRegions? like = null) => new(
+        like?.X ?? cells.X, like?.Y ?? cells.Y,
+        Each(cells.X.CellCount, cells.Y.CellCount, (column, row) => cells.CellAt(protocolIndex, column, row)));
 
     /// <summary>The regions of a layer, in cells as small as its number of scenarios allows.</summary>
     internal static MapRegions Of(OutcomeLayers counts, int layer, int protocolIndex, long scenarios)
@@ -81,73 +58,125 @@ internal sealed class MapRegions
         }
 
         var (wide, high) = (Merged(x, merged), Merged(y, merged));
-        return new(x.CutEvenly(x.CellCount / wide), y.CutEvenly(y.CellCount / high), (column, row) => FateCounts.Sum(
-            Enumerable.Range(0, wide * high).Select(part =>
-                counts.CellAt(layer, protocolIndex, (column * wide) + (part % wide), (row * high) + (part / wide)))));
+        var small = Each(x.CellCount, y.CellCount, (column, row) => counts.CellAt(layer, protocolIndex, column, row));
+        (x, y) = (x.CutEvenly(x.CellCount / wide), y.CutEvenly(y.CellCount / high));
+        return new(x, y, Each(
+            x.CellCount, y.CellCount, (column, row) => Sum(small, column * wide, (column + 1) * wide, row * high, (row + 1) * high)));
     }
 
-    /// <summary>The outcomes between two fractions of the horizontal axis, from at least one column.</summary>
-    internal FateCounts Between(double left, double right) => FateCounts.Sum(
-        from column in Enumerable.Range(0, X.CellCount)
-        where column + 1 > left * X.CellCount && column < right * X.CellCount
-        from row in Enumerable.Range(0, Y.CellCount)
-        select _counts[column, row]);
+    /// <summary>The outcomes counted at a place, given as fractions of the axes below 1.</summary>
+    internal FateCounts CountsAt(double x, double y) => _counts[(int)(x * _counts.GetLength(0)), (int)(y * _counts.GetLength(1))];
 
-    /// <summary>
-    /// A cell is mixed if the second outcome is at least 80 % as frequent as the first, or not significantly rarer. The test alone
-    /// would separate 49 % from 51 % in a large sweep.
-    /// </summary>
-    private static OutcomeLook LookOf(FateCounts sum)
+    /// <summary>The outcomes in all cells that a rectangle touches. Its sides are fractions of the axes.</summary>
+    internal FateCounts Within(double left, double right, double low, double high)
     {
-        var first = sum.Dominant;
-        var second = Fates.All.Where(fate => fate != first).MaxBy(fate => sum[fate]);
-        var isMixed = sum.Total >= OutcomeLook.FewScenarios
-            && (5 * (Int128)sum[second] >= 4 * (Int128)sum[first] || sum.Contender is not null);
-        return !isMixed ? new(first, null) : first < second ? new(first, second) : new(second, first);
+        var (columns, rows) = (_counts.GetLength(0), _counts.GetLength(1));
+        return Sum(_counts, (int)(left * columns), (int)Math.Ceiling(right * columns), (int)(low * rows), (int)Math.Ceiling(high * rows));
     }
 
-    /// <summary>An empty cell counts as unreachable only if most of its neighbourhood is empty.</summary>
-    private bool HasScenarios(int column, int row) =>
-        _counts[column, row].Total > 0 || Around(column, row, 1, 1).Sum(cell => _counts[cell.X, cell.Y].Total > 0 ? 1 : -1) >= 0;
+    /// <summary>Adds up a block of cells, ignoring those off the map. The upper bounds are exclusive.</summary>
+    private static FateCounts Sum(FateCounts[,] counts, int left, int right, int low, int high)
+    {
+        var sum = default(FateCounts);
+        for (var x = Math.Max(0, left); x < Math.Min(counts.GetLength(0), right); x++)
+        {
+            for (var y = Math.Max(0, low); y < Math.Min(counts.GetLength(1), high); y++)
+            {
+                sum = Plus(sum, counts[x, y], 1);
+            }
+        }
+
+        return sum;
+    }
+
+    private static FateCounts Plus(FateCounts sum, FateCounts cell, int times) => new(
+        sum.CaughtUp + (times * cell.CaughtUp), sum.RebuiltByDecision + (times * cell.RebuiltByDecision),
+        sum.RebuiltByAccident + (times * cell.RebuiltByAccident), sum.NotRecovered + (times * cell.NotRecovered));
+
+    /// <summary>The most frequent outcome, and whether its lead over the next is beyond chance (Hoeffding's bound).</summary>
+    private static (Fate Fate, bool IsClear) Leading(FateCounts sum)
+    {
+        var (first, second) = (Fate.CaughtUp, 0L);
+        for (var fate = first + 1; fate <= Fate.NotRecovered; fate++)
+        {
+            (first, second) = sum[fate] > sum[first] ? (fate, sum[first]) : (first, Math.Max(second, sum[fate]));
+        }
+
+        double lead = sum[first] - second;
+        return (first, lead * lead > 8.0 * (sum[first] + second));
+    }
+
+    private Fate? LookOf(int column, int row)
+    {
+        // An empty cell counts as unreachable only if most of its neighbourhood is empty.
+        if (_counts[column, row].Total == 0 && Around(column, row).Sum(cell => _counts[cell.X, cell.Y].Total > 0 ? 1 : -1) < 0)
+        {
+            return null;
+        }
+
+        for (var reach = 1; ; reach++)
+        {
+            var (wide, high) = (X.HasListedValues ? 0 : reach, Y.HasListedValues ? 0 : reach);
+            var (fate, isClear) = Leading(Sum(_counts, column - wide, column + wide + 1, row - high, row + high + 1));
+            if (isClear || reach == _mostReach)
+            {
+                return fate;
+            }
+        }
+    }
+
+    /// <summary>Weighs the four large cells around a small one by how near their centres are.</summary>
+    private Fate? InterpolatedLookOf(int column, int row)
+    {
+        var (wide, high) = (X.CellCount / _counts.GetLength(0), Y.CellCount / _counts.GetLength(1));
+        var (x, y) = (column / wide, row / high);
+
+        // Twice the distance from the centre of the large cell, in small cells.
+        var (offX, offY) = ((2 * (column % wide)) + 1 - wide, (2 * (row % high)) + 1 - high);
+        var (nextX, nextY) =
+            (Math.Clamp(x + Math.Sign(offX), 0, _counts.GetLength(0) - 1), Math.Clamp(y + Math.Sign(offY), 0, _counts.GetLength(1) - 1));
+        FateCounts InRow(int at) => Plus(Plus(default, _counts[x, at], (2 * wide) - Math.Abs(offX)), _counts[nextX, at], Math.Abs(offX));
+        return _counts[x, y].Total == 0
+            ? null
+            : Leading(Plus(Plus(default, InRow(y), (2 * high) - Math.Abs(offY)), InRow(nextY), Math.Abs(offY))).Fate;
+    }
 
     /// <summary>Gives each speck the look of most cells around it.</summary>
     private void RemoveSpecks()
     {
         var seen = new bool[X.CellCount, Y.CellCount];
-        foreach (var start in Around(0, 0, X.CellCount, Y.CellCount)
-            .Where(cell => !seen[cell.X, cell.Y] && Looks[cell.X, cell.Y] is not null))
+        foreach (var start in new PlotArea(default, X, Y).Cells.Where(cell => !seen[cell.X, cell.Y] && Looks[cell.X, cell.Y] is not null))
         {
             List<(int X, int Y)> region = [start];
-            List<OutcomeLook> beside = [];
+            var beside = new int[Fates.Count];
             seen[start.X, start.Y] = true;
             for (var next = 0; next < region.Count; next++)
             {
-                foreach (var (x, y) in Around(region[next].X, region[next].Y, 1, 1))
+                foreach (var (x, y) in Around(region[next].X, region[next].Y))
                 {
-                    if (Looks[x, y] != Looks[start.X, start.Y])
-                    {
-                        beside.AddRange(Looks[x, y] is { } other ? [other] : []);
-                    }
-                    else if (!seen[x, y])
+                    if (Looks[x, y] == Looks[start.X, start.Y] && !seen[x, y])
                     {
                         seen[x, y] = true;
                         region.Add((x, y));
                     }
+                    else if (Looks[x, y] is { } other && other != Looks[start.X, start.Y])
+                    {
+                        beside[(int)other]++;
+                    }
                 }
             }
 
-            if (region.Count <= _speckCells && beside.Count > 0)
+            if (region.Count <= _speckCells && beside.Max() > 0)
             {
-                var look = beside.CountBy(other => other).MaxBy(other => other.Value).Key;
-                region.ForEach(cell => Looks[cell.X, cell.Y] = look);
+                region.ForEach(cell => Looks[cell.X, cell.Y] = (Fate)Array.IndexOf(beside, beside.Max()));
             }
         }
     }
 
-    /// <summary>A cell's neighbourhood, including itself. Listed values have no neighbours.</summary>
-    private IEnumerable<(int X, int Y)> Around(int column, int row, int columns, int rows)
+    /// <summary>A cell and its neighbours. Listed values have no neighbours.</summary>
+    private IEnumerable<(int X, int Y)> Around(int column, int row)
     {
-        (columns, rows) = (X.HasListedValues ? 0 : columns, Y.HasListedValues ? 0 : rows);
+        var (columns, rows) = (X.HasListedValues ? 0 : 1, Y.HasListedValues ? 0 : 1);
         for (var x = Math.Max(0, column - columns); x <= Math.Min(X.CellCount - 1, column + columns); x++)
         {
             for (var y = Math.Max(0, row - rows); y <= Math.Min(Y.CellCount - 1, row + rows); y++)
@@ -157,12 +186,12 @@ internal sealed class MapRegions
         }
     }
 
-    private T[,] Each<T>(Func<int, int, T> valueAt)
+    private static T[,] Each<T>(int columns, int rows, Func<int, int, T> valueAt)
     {
-        var values = new T[X.CellCount, Y.CellCount];
+        var values = new T[columns, rows];
         for (var cell = 0; cell < values.Length; cell++)
         {
-            values[cell % X.CellCount, cell / X.CellCount] = valueAt(cell % X.CellCount, cell / X.CellCount);
+            values[cell % columns, cell / columns] = valueAt(cell % columns, cell / columns);
         }
 
         return values;

@@ -62,7 +62,8 @@ public sealed class RegionFigure : Figure
 
     private Panel PanelOf(int version, PanelRows rows, MapCaption caption)
     {
-        var texts = RegionWords.Texts(_content, version);
+        var texts = RegionWords.Texts(
+            _content.Summary.Protocols[version].Protocol.Label, _content.Regions, version, _content.Notes, version);
         var band = _content.Bands.ElementAtOrDefault(version);
         var compared = _content.Compared.ElementAtOrDefault(version);
 
@@ -87,7 +88,7 @@ public sealed class RegionFigure : Figure
             curves.DrawLines(canvas);
             BoundaryMarks.Draw(canvas, band, compared, area);
             curves.DrawLabels(canvas);
-            names ??= new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Place(OutcomeLook.Names);
+            names ??= new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Place(CellLook.Names);
             names.Draw(canvas);
         }
     }
@@ -120,7 +121,7 @@ public sealed class RegionFigure : Figure
         ];
         if (_looks.OfType<CellLook>().Any(look => look.OtherStyle is not null))
         {
-            colours.Add(new(OutcomeLook.Mixed, 14, (canvas, sample) =>
+            colours.Add(new(CellLook.Mixed, 14, (canvas, sample) =>
             {
                 canvas.Rectangle(sample, Theme.FateStyle(Fate.RebuiltByDecision, 1));
                 MapPanels.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));

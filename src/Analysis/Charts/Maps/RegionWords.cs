@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
@@ -22,42 +21,29 @@ internal static class RegionWords
 
     internal static string Axes(CellKinds cells) => $"{cells.X.Label} and {cells.Y.Label}";
 
-    /// <summary>A version's hover texts: scenarios, outcomes with shares and intervals, and notes.</summary>
-    internal static CellGrid Texts(RegionFigureContent content, int version)
+    /// <summary>A version's hover texts: its scenarios, the shares of the outcomes in two lines, and the notes of its panel.</summary>
+    internal static CellGrid Texts(string name, CellKinds cells, int version, CellNotes? notes, int panel)
     {
         CellField[] fields =
         [
-            new("scenarios"),
-            .. Fates.All.Select(outcome => new CellField(Fates.Label(outcome))),
-            new("outcomes with 0", "at most ", " (95 %)"),
-            .. content.Notes?.Fields(version) ?? [],
+            new("scenarios") { JoinsLine = true },
+            .. Fates.All.Select((outcome, index) => new CellField(Fates.Label(outcome)) { JoinsLine = index % 2 == 1 }),
+            .. notes?.Fields(panel) ?? [],
         ];
         return new CellGrid(
-            content.Summary.Protocols[version].Protocol.Label, content.Regions.X, content.Regions.Y, fields,
-            (x, y) => content.Regions.CellAt(version, x, y) is { Total: > 0 } cell
-                ? [.. Values(cell), .. content.Notes?.ValuesAt(version, x, y) ?? []]
+            name, cells.X, cells.Y, fields,
+            (x, y) => cells.CellAt(version, x, y) is { Total: > 0 } cell
+                ? [
+                    NumberText.Count(cell.Total), .. Fates.All.Select(outcome => NumberText.Percent((double)cell[outcome] / cell.Total)),
+                    .. notes?.ValuesAt(panel, x, y) ?? [],
+                ]
                 : null,
             NothingHere)
         {
-            BriefAt = (x, y) => content.Regions.CellAt(version, x, y) is { Total: > 0 } cell
+            TooltipAt = (x, y) => cells.CellAt(version, x, y) is { Total: > 0 } cell
                 ? [NumberText.Count(cell.Total), .. Fates.All.Select(outcome => cell[outcome] == 0 ? "" : NumberText.Count(cell[outcome]))]
                 : null,
         };
-    }
-
-    private static IEnumerable<string> Values(FateCounts cell)
-    {
-        yield return NumberText.Count(cell.Total);
-        foreach (var count in Fates.All.Select(outcome => cell[outcome]))
-        {
-            yield return count == 0
-                ? "0"
-                : $"{NumberText.Count(count)} ({NumberText.Percent((double)count / cell.Total)}, 95 %: "
-                    + $"{NumberText.Percents(Proportion.Of(count, cell.Total))})";
-        }
-
-        // The upper end of the interval is the same for all outcomes that did not occur.
-        yield return Fates.All.All(outcome => cell[outcome] > 0) ? "" : NumberText.Percent(Proportion.Of(0, cell.Total).High);
     }
 
     /// <summary>Describes the axes, the share that caught up, and the boundary.</summary>
