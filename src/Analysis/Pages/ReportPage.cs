@@ -25,6 +25,9 @@ public sealed record ReportPage(
     /// <summary>The part of <see cref="Opening"/> that a terminal prints with the answer.</summary>
     internal IReadOnlyList<string> Cautions { get; init; } = [];
 
+    /// <summary>Warnings about the config, shown below the numbers.</summary>
+    internal IReadOnlyList<string> Advice { get; init; } = [];
+
     /// <summary>Explains a term of the first figure's legend, right below it; null if none needs it.</summary>
     internal string? Definition { get; init; }
 

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -44,12 +45,14 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         string origin = $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, {each} · seed {config.Seed} · config "
             + $"{ConfigLock.ShortDigest(config)}";
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
-        string[] remarks = [.. opening.Cautions, .. opening.Findings, .. hasFailures ? UnworkableClusters.Warnings(config) : []];
-        return new ReportPage(config.Title, config.Note, origin, remarks, config.Protocols, sections)
+        var showsAccidents = findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
+            || opening.Numbers?.Columns.Any(column => column.Fate == Fate.RebuiltByAccident) == true;
+        return new ReportPage(config.Title, config.Note, origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
             Question = opening.Question,
             Cautions = opening.Cautions,
-            Definition = findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
+            Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
+            Definition = showsAccidents
                 ? "By accident: no rule chose the rebuild. WAL or time ran out, or nobody checked the backlog."
                 : null,
             Finding = opening.Heading,

@@ -145,7 +145,9 @@ internal static class VersionsOpening
 
         string CaughtUp(ProtocolVersion version) =>
             NumberText.Percent(findings.Summary.Protocols[findings.IndexOf(version)].ShareOf(Fate.CaughtUp));
-        var times = TimeDifference.Of(findings, shared, older) is { CountsClearly: true } found ? $" {found.HowOften("it", older)}" : "";
+        var times = TimeDifference.Of(findings, shared, older) is { CountsClearly: true } found
+            ? $" {found.HowOften("it then", older)}"
+            : "";
         yield return $"{assumption} With {older.Label}'s, V2 catches up in {CaughtUp(shared)} of the scenarios.{times}";
     }
 }
