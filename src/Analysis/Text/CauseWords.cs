@@ -22,7 +22,7 @@ internal static class CauseWords
         Cause.Recovered => "the replica caught up",
         Cause.NotRetained => "the WAL that the replica needs is no longer kept",
         Cause.NotConverging => "writes come as fast as the replica can replay them",
-        Cause.ReservationRefused => "recovery would need more WAL than V2 may reserve",
+        Cause.ReservationRefused => "recovery would need more WAL than may be reserved",
         Cause.ReservationExpired => "the reservation ran out of time",
         Cause.ReservationRevoked => "the reservation ran out of space",
         Cause.PayloadLost => "data that the WAL refers to is gone",

@@ -15,7 +15,7 @@ internal sealed class NeededDefaults
     private static readonly double[] _factors = [0.5, 2, 0.1, 10];
 
     private readonly List<(ParameterDefinition Parameter, double Value)> _needed;
-    private readonly bool _needsDurability;
+    private readonly SpaceSpecs _specs;
 
     public NeededDefaults(Question question, Example example, double severity, SpaceSpecs specs)
     {
@@ -32,18 +32,20 @@ internal sealed class NeededDefaults
                 .Select(parameter => (Parameter: parameter, Value: parameter.Field!.Value.Get(ref parameters)))
                 .Where(one => OtherValues(one.Parameter, one.Value).Any(other => Avoids(example.With(one.Parameter, other)))),
         ];
-        _needsDurability = example.Durability == Durability.SyncQuorum
-            && (Avoids(example with { Durability = Durability.SyncAll }) || Avoids(example with { Durability = Durability.BestEffort }));
+        _specs = specs;
     }
 
-    /// <summary>A sentence to append to the example's text; empty if no default matters.</summary>
+    /// <summary>
+    /// A sentence to append to the example's text; empty if no default matters. Most examples depend on a dozen defaults, so it names only
+    /// those that the config varies.
+    /// </summary>
     public string Text
     {
         get
         {
-            var settings = _needed.Select(one => Example.Setting(one.Parameter, one.Value))
-                .Concat(_needsDurability ? [Spelling.Of(Durability.SyncQuorum)] : []).ToList();
-            return settings.Count == 0 ? "" : $" Defaults that matter: {string.Join(", ", settings)}.";
+            var settings = _needed.Where(one => _specs.Varied.Contains(one.Parameter))
+                .Select(one => Example.Setting(one.Parameter, one.Value)).ToList();
+            return settings.Count > 0 ? $" Defaults that matter: {string.Join(", ", settings)}." : "";
         }
     }
 

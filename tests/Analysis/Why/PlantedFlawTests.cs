@@ -58,13 +58,15 @@ public sealed class PlantedFlawTests
     }
 
     [Fact]
-    public void A_default_is_named_even_if_the_config_does_not_vary_it()
+    public void A_default_that_the_config_does_not_vary_is_named_only_in_the_file()
     {
         var config = ConfigReader.Parse("""{ "name": "x", "count": 1 }"""u8, "x.json", "");
 
         var spot = WeakSpot.Find(config, ProtocolVersion.Create<FailsOnSomeCycles>("flawed", "Flawed"), "rebuilt", ProtocolVersion.V2);
 
-        AssertNamed(spot, "control_cycle");
+        Assert.NotEmpty(spot.FoundExamples);
+        Assert.All(spot.FoundExamples, example => Assert.Equal("10s", (string?)ParametersOf(example)["control_cycle"]));
+        Assert.DoesNotContain("Defaults that matter", spot.ToString(), StringComparison.Ordinal);
     }
 
     private static WeakSpot Investigate<TProtocol>(string config)

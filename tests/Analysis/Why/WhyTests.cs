@@ -150,7 +150,7 @@ public sealed class WhyTests
         var (exitCode, output, errors) = Replays.Run("why", "extremes", "v2", "not_recovered", "--than", "v1_5", "--out", folder.Path);
 
         Assert.Equal(ExitCode.Done, exitCode);
-        Assert.Matches(@"Replica 1 [a-z ]+ for 1.s[;,][^;(]*clients write \S+ for \d+.s[^;]*more WAL than V2 may reserve", output);
+        Assert.Matches(@"Replica 1 [a-z ]+ for 1.s[;,][^;(]*clients write \S+ for \d+.s[^;]*more WAL than may be reserved", output);
         Assert.Contains("4/4 shrinking examples", errors, StringComparison.Ordinal);
         Assert.Contains("belong to an earlier answer: example-9-v1.svg", errors, StringComparison.Ordinal);
         Assert.InRange(output.Split('\n').Length, 12, 24);

@@ -2,7 +2,7 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Scenarios;
 
-/// <summary>The weak spots of V2 and V2.1 end as their arithmetic says, and another setting or rule avoids each.</summary>
+/// <summary>The weak spots of V2, V2.1 and V2.2 end as their arithmetic says, and another setting or rule avoids each.</summary>
 public sealed class WeakSpotTests
 {
     private const string Folder = "configs/weak-spots";
@@ -14,7 +14,7 @@ public sealed class WeakSpotTests
     [Fact]
     public void Every_expectation_holds()
     {
-        Assert.Equal(8, _spots.Value.Keys.Count(name => !name.EndsWith(Avoided, StringComparison.Ordinal)));
+        Assert.Equal(9, _spots.Value.Keys.Count(name => !name.EndsWith(Avoided, StringComparison.Ordinal)));
         Assert.All(_spots.Value.Values, comparison =>
         {
             Assert.Empty(ComparisonSummary.Failures(comparison));
@@ -26,6 +26,7 @@ public sealed class WeakSpotTests
     [Theory]
     [InlineData("short_burst_strands_replica")]
     [InlineData("control_plane_loss_stops_writes")]
+    [InlineData("copy_too_large_to_pace")]
     public void A_twin_has_the_same_faults_and_other_settings(string name)
     {
         var (spot, twin) = (_spots.Value[name].Scenario, _spots.Value[name + Avoided].Scenario);
@@ -41,9 +42,9 @@ public sealed class WeakSpotTests
     }
 
     [Fact]
-    public void The_results_page_links_every_file()
+    public void The_page_on_V22_links_every_file()
     {
-        string page = Golden.Read("results/README.md");
+        string page = Golden.Read("docs/v2_2.md");
         Assert.All(_spots.Value.Keys, name => Assert.Contains($"](../{Folder}/{name}.json)", page, StringComparison.Ordinal));
     }
 }
