@@ -32,8 +32,10 @@ public sealed class ScenarioWarningsTests
             });
             var scenario = new Scenario(in p, timeline);
             Assert.Empty(scenario.Validate());
-            Assert.StartsWith("no replica can catch up", Assert.Single(scenario.Warnings()).Rule, StringComparison.Ordinal);
-            foreach (var version in ProtocolVersion.All)
+            var warning = Assert.Single(scenario.Warnings()).Rule;
+            Assert.StartsWith("no replica can catch up", warning, StringComparison.Ordinal);
+            var exemptsV22 = warning.EndsWith("only pacing writes (V2.2) can help", StringComparison.Ordinal);
+            foreach (var version in ProtocolVersion.All.Where(version => version != ProtocolVersion.V22 || !exemptsV22))
             {
                 Assert.NotEqual(Ending.Completed, Simulation.Run(version, in scenario).Ended);
             }

@@ -227,7 +227,7 @@ public sealed class SweepRunnerTests
     [InlineData(3, 79_000, 26_027)]
     public void RowGroupsEndWhereTheyDidInTheFirstRelease(int every, int scenarios, int storedInFirstGroup)
     {
-        var config = ConfigReader.Load(Golden.PathOf("configs/quickstart.json"));
+        var config = ConfigReader.Load(Golden.PathOf("configs/earlier/quickstart.release-3.json"));
         using var file = new MemoryStream();
         Assert.True(new PartSimulator(new SweepJob(config, new RunOptions { Origin = "", Threads = 1 }, every)).TryWrite(
             new Part(0, 0, scenarios), file, CancellationToken.None, out _));
