@@ -35,7 +35,7 @@ public struct Outcome
     /// <summary>The longest recovery of any replica, or NaN.</summary>
     public double WorstRecoveryS;
 
-    /// <summary>The fastest recovery that was possible in place of the first, or NaN.</summary>
+    /// <summary>The fastest first recovery with the WAL that this version keeps, or NaN. Another version can beat it.</summary>
     public double BestRecoveryS;
 
     /// <summary>Acknowledged entries missing at the end from the serving primary or, if none serves, from every disk.</summary>

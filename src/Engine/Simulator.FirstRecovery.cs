@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-// docs/model.md §11: episodes, the first recovery, and the best possible one.
+// docs/model.md §11: episodes, the first recovery, and the best one for the WAL that was kept.
 internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     private bool IsFirstRecovery(int node) => node == _s.FirstReplica && !_s.FirstIsOver;

@@ -52,7 +52,7 @@ public sealed class TimelineFigure : Figure
     public override string Description => $"{Subtitle}. {_content.Describe()}";
 
     /// <inheritdoc/>
-    public override string StyleRules(bool isDark) => TimelineTheme.Rules(isDark, _content.Lanes);
+    public override string StyleRules(bool isDark) => TimelineTheme.Rules(isDark);
 
     private static void DrawBreaks(ICanvas canvas, TimeScale scale, double topPx, double bottomPx)
     {

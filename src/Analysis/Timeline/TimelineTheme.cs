@@ -55,12 +55,6 @@ internal static class TimelineTheme
 
     internal static string LabelOf(string curveStyle) => curveStyle + "label";
 
-    /// <summary>Adds a lighter shade of blocked writes, if the lanes show any that are paced.</summary>
-    internal static string Rules(bool isDark, IEnumerable<TimelineLane> lanes) =>
-        Rules(isDark) + (lanes.SelectMany(lane => lane.Bands).Any(band => band.Kind == TimelineBandKind.Paced)
-            ? $".ws .{PacedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 28, isDark)}}}\n"
-            : "");
-
     internal static string Rules(bool isDark)
     {
         var css = new StringBuilder();
@@ -109,7 +103,8 @@ internal static class TimelineTheme
         css.Append(
             CultureInfo.InvariantCulture,
             $".ws .{WritesStyle}{{fill:{Theme.OnGround(ink, 22, isDark)}}}\n"
-                + $".ws .{BlockedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 60, isDark)}}}\n");
+                + $".ws .{BlockedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 60, isDark)}}}\n"
+                + $".ws .{PacedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 28, isDark)}}}\n");
         css.Append(
             CultureInfo.InvariantCulture,
             $".ws .{StaleStyle}{{fill:{Theme.OnGround(ink, 80, isDark)}}}\n.ws .ondark{{fill:{ground}}}\n"
