@@ -65,7 +65,7 @@ internal sealed class Recommendation
             : null;
 
     /// <summary>The most important measure in which another version is better. A small price is named if there is no large one.</summary>
-    private string Price(ProtocolVersion winner, string otherwise = ", and this sweep shows no downside")
+    private string Price(ProtocolVersion winner, string otherwise = ", and this sweep shows no clear downside")
     {
         var prices = from measure in _prices
                      let own = ValueOf(measure, winner)

@@ -44,7 +44,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         var answer = await page.InnerTextAsync("h1");
         Assert.Equal("Which version should we build?", await page.InnerTextAsync(".question"));
-        Assert.Matches(@"^Build V[\d.]+: it .+ than V.+\(.+ vs .+\), (but .+\)|and this sweep shows no downside)\.$", answer);
+        Assert.Matches(@"^Build V[\d.]+: it .+ than V.+\(.+ vs .+\), (but .+\)|and this sweep shows no clear downside)\.$", answer);
         Assert.StartsWith("By accident: ", await page.InnerTextAsync(".opening figcaption"), StringComparison.Ordinal);
         var rows = await page.Locator(".opening tbody th").AllInnerTextsAsync();
         Assert.Equal(

@@ -24,8 +24,8 @@ public sealed partial class OpeningTests
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "Build V2: it recovers faster than V1.5 (median 5 s vs 30 s), and this sweep shows no downside.")]
-    [InlineData(5, 30, "Build V1.5: it recovers faster than V2 (median 5 s vs 30 s), and this sweep shows no downside.")]
+    [InlineData(30, 5, "Build V2: it recovers faster than V1.5 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
+    [InlineData(5, 30, "Build V1.5: it recovers faster than V2 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
     [InlineData(6, 5, "No clear winner: this sweep cannot separate V1.5 and V2 by lost writes, unrecovered replicas or time.")]
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string answer) =>
         Assert.Equal(answer, Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
