@@ -47,8 +47,11 @@
     const card = [line(element("strong", lines.name)), line(...lines.where.map(text => element("span", text, "where")))];
     let last = card[0];
     for (const field of lines.fields) {
-      const part = element(field.typed ? "code" : "span", field.typed ? field.value : "");
-      if (!field.typed) {
+      const part = element(field.typed ? "code" : "span", "");
+      if (field.typed) {
+        // An option stays on one line with its value.
+        part.append(...field.value.split(/(?<= )(--\S+ \S+)/).map((text, index) => index % 2 ? element("span", text) : text));
+      } else {
         part.append(element("span", field.label, "label"), " ", element("b", field.value));
       }
       if (!field.joins) {

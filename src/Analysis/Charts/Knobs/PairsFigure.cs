@@ -50,7 +50,7 @@ public sealed class PairsFigure : Figure
     private static string HeadingOf(KnobPair pair) =>
         pair.Compared.Count == 0 ? SettingWords.TooFew
             : pair.Defaults is { } defaults ? $"{SettingWords.Defaults} {SettingWords.StandingOf(defaults)}"
-            : $"{SettingWords.Defaults} not covered";
+            : $"{SettingWords.Defaults} not tried";
 
     private static Panel PanelOf(SettingsPanel settings, BoxPx box, CaughtUpShades shades)
     {

@@ -52,7 +52,14 @@ internal sealed class OverviewFigure : Figure
         + $"{string.Join("; ", _content.Maps.Select(map => $"{map.Name}: {map.Detail}"))}.";
 
     public override string StyleRules(bool isDark) => ".ws .limit{font-style:italic}\n" + string.Concat(Fates.All.Select(fate =>
-        $".ws .{DotStyle(fate)}{{fill:none;stroke:{Theme.ColourOf(fate, Shade, isDark)};stroke-linecap:round}}\n"));
+        $".ws .{AreaStyle(fate)}{{fill:{ColourOf(fate, isDark)}}}\n"
+        + $".ws .{DotStyle(fate)}{{fill:none;stroke:{ColourOf(fate, isDark)};stroke-linecap:round}}\n"));
+
+    /// <summary>"Not recovered" is black on a dark background too, because white dots would vanish on yellow.</summary>
+    private static string ColourOf(Fate fate, bool isDark) =>
+        isDark && fate == Fate.NotRecovered ? Palette.Black(isDark: false) : Theme.ColourOf(fate, Shade, isDark);
+
+    private static string AreaStyle(Fate fate) => FormattableString.Invariant($"area{(int)fate}");
 
     private static string DotStyle(Fate fate) => FormattableString.Invariant($"dots{(int)fate}");
 
@@ -79,8 +86,8 @@ internal sealed class OverviewFigure : Figure
         var names = new RegionNames[areas.Length];
         foreach (var (index, looks) in _content.Maps.Select(map => map.Regions.Looks).Index())
         {
-            names[index] =
-                new RegionNames((x, y) => looks[x, y] is { } fate ? Fates.Label(fate) : null, areas[index], curves[index]).Place(left);
+            names[index] = new RegionNames((x, y) => looks[x, y] is { } fate ? Fates.Label(fate) : null, areas[index], curves[index])
+                .Place(left, mostLines: 2);
             left.RemoveAll(name => names[index].Labels.Exists(label => string.Join(' ', label.Lines) == name));
         }
 
@@ -114,7 +121,7 @@ internal sealed class OverviewFigure : Figure
 
         void Regions(ICanvas canvas, PlotArea area)
         {
-            string[] styles = [.. Fates.All.Select(fate => Theme.FateStyle(fate, Shade))];
+            string[] styles = [.. Fates.All.Select(AreaStyle)];
             canvas.BeginGroup("cells");
             canvas.Rectangle(area.Box, Theme.NoDataStyle);
             foreach (var (style, blocks) in CellBlock.Of(area, (x, y) => map.Regions.Looks[x, y] is { } fate ? styles[(int)fate] : null))
@@ -142,7 +149,7 @@ internal sealed class OverviewFigure : Figure
     {
         foreach (var fate in _content.Outcomes)
         {
-            yield return LegendItem.OfArea(Fates.Label(fate), Theme.FateStyle(fate, Shade));
+            yield return LegendItem.OfArea(Fates.Label(fate), AreaStyle(fate));
         }
 
         if (_content.Maps.Any(map => map.Regions.Looks.Cast<Fate?>().Contains(null)))

@@ -22,13 +22,13 @@ internal sealed class RegionNames(
     internal List<(string[] Lines, BoxPx Box)> Labels { get; } = [];
 
     /// <summary>Places the names, giving earlier ones priority.</summary>
-    internal RegionNames Place(IEnumerable<string> names)
+    internal RegionNames Place(IEnumerable<string> names, int mostLines = int.MaxValue)
     {
         foreach (var name in names.Where(name => _names.Contains(name)))
         {
             // Try one line, two lines, and a line for each word.
             string[][] forms = [[name], name.Split(' ', 2), name.Split(' ')];
-            _ = Array.Exists(forms, lines => TryPlace(name, lines));
+            _ = Array.Exists(forms, lines => lines.Length <= mostLines && TryPlace(name, lines));
         }
 
         return this;
