@@ -1,0 +1,76 @@
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Pages;
+
+/// <summary>Nothing overlaps, overflows or is clipped, on a desktop and on a phone.</summary>
+[Heavy]
+public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
+{
+    [BrowserFact]
+    public async Task The_page_of_every_shipped_sweep_is_laid_out_without_a_fault()
+    {
+        // The schema is no config, and walsweep server writes no page.
+        string[] configs =
+        [
+            .. Directory.GetFiles(Golden.PathOf("configs"), "*.json")
+                .Where(path => Path.GetFileName(path) is not ("walsweep.schema.json" or "server.json")),
+        ];
+        Assert.InRange(configs.Length, 10, 100);
+        List<string> faults = [];
+        foreach (var config in configs)
+        {
+            using var folder = new TemporaryFolder();
+
+            // Enough for the maps by retention.
+            var count = Path.GetFileName(config) == "overnight.json" ? "30000" : "8000";
+            Assert.Equal(ExitCode.Done, CommandLine.Run(
+                ["run", "--no-slides", config, "--count", count, "--out", folder["out"]],
+                new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
+            var found = await FaultsAsync(Path.Combine(folder["out"], "report", "index.html"));
+            faults.AddRange(found.Select(fault => $"{Path.GetFileName(config)}, {fault}"));
+        }
+
+        Assert.True(faults.Count == 0, string.Join('\n', faults));
+    }
+
+    [BrowserFact]
+    public async Task Each_kind_of_fault_is_found()
+    {
+        const string Label = "document.querySelector('#regions-figure .headline')";
+        foreach (var (fault, damage) in ((string, string)[])
+        [
+            ("overlap", $"const one = {Label}, next = one.cloneNode(true); one.after(next); "
+                + "next.setAttribute('x', one.getBBox().x + one.getBBox().width)"),
+            ("clipped", $"{Label}.setAttribute('x', 895)"),
+            ("clipped", "Object.assign(document.querySelector('h1').style, { overflow: 'hidden', height: '10px' })"),
+            ("overflow", "document.querySelector('h1').style.width = '2000px'"),
+            ("large card", "tip.style.width = '5rem'"),
+            ("card outside", "tip.style.marginLeft = '-1280px'"),
+        ])
+        {
+            await using var opened = await browser.OpenAsync(report.Path);
+            async Task<bool> IsFound() => (await PageLayout.FaultsAsync(opened)).Concat(await PageLayout.CardFaultsAsync(opened))
+                .Any(found => found.StartsWith(fault, StringComparison.Ordinal));
+            Assert.False(await IsFound(), $"{fault} before the damage");
+            await opened.Page.EvaluateAsync($"() => {{ {damage}; }}");
+            Assert.True(await IsFound(), damage);
+        }
+    }
+
+    private async Task<List<string>> FaultsAsync(string path)
+    {
+        List<string> faults = [];
+        foreach (var widthPx in (int[])[1280, 390])
+        {
+            await using var opened = await browser.OpenAsync(path);
+            await opened.Page.SetViewportSizeAsync(widthPx, 800);
+            var folded = await PageLayout.FaultsAsync(opened);
+            await opened.UnfoldAsync();
+            await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-step]').forEach(step => { step.hidden = false; })");
+            faults.AddRange(folded.Union(await PageLayout.FaultsAsync(opened)).Union(await PageLayout.CardFaultsAsync(opened))
+                .Select(fault => $"{widthPx} px, {fault}"));
+        }
+
+        return faults;
+    }
+}
