@@ -38,5 +38,5 @@ internal sealed class TimelineSlide : Figure
 
     internal static TimelineSlide Of(ReplaySource source, TrialTrace trace, TrialRow row) => new(TimelineContent.Of(source, trace, row));
 
-    public override string StyleRules(bool isDark) => TimelineTheme.Rules(isDark, _content.Lanes);
+    public override string StyleRules(bool isDark) => TimelineTheme.Rules(isDark);
 }
