@@ -78,13 +78,14 @@ internal sealed class ConfigArguments(Argument<string> path)
         return sweep;
     }
 
-    private ConfigChange[] ChangesIn(ParseResult call) =>
+    public ConfigChange[] ChangesIn(ParseResult call) =>
     [
         .. (call.GetValue(_set) ?? []).Select(word => word.Split('=', 2)).Select(parts => new ConfigChange(_setOption, parts[0], parts[1])),
         .. call.GetValue(_count) is { } count ? [new ConfigChange(_countOption, ConfigKeys.Count, count)] : Array.Empty<ConfigChange>(),
     ];
 
-    private SweepConfig Read(ParseResult call)
+    /// <summary>Like <see cref="Load"/>, but prints no warnings.</summary>
+    public SweepConfig Read(ParseResult call)
     {
         var all = ChangesIn(call);
         string file = PathIn(call);

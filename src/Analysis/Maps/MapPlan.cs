@@ -154,6 +154,10 @@ public sealed class MapPlan
             varied.Skip(index + 1).Select(y => new SweepMap($"{KnobsPrefix}{x.Name}-{y.Name}", x.Quantity, y.Quantity)));
     }
 
+    /// <summary>Any parameter as an axis; null if it does not vary.</summary>
+    internal MapQuantity? QuantityOf(ParameterDefinition definition) =>
+        definition == WeatherParameters.Outage ? Outage() : Parameter(definition, _xCellCount);
+
     private MapQuantity? Outage() =>
         _specs.Support(WeatherParameters.Outages).Max > 0 && AxisOf(WeatherParameters.Outage, _xCellCount) is { } axis
             ? MapQuantity.FirstOutage(axis)

@@ -154,7 +154,8 @@ public static class PageWriter
         }
     }
 
-    private static string Read(string name)
+    /// <summary>An embedded page, style sheet or script.</summary>
+    internal static string Read(string name)
     {
         using var stream = typeof(PageWriter).Assembly.GetManifestResourceStream(name)!;
         using var reader = new StreamReader(stream, Encoding.UTF8);

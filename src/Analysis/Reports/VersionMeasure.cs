@@ -3,6 +3,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -54,11 +55,13 @@ internal sealed record VersionMeasure(
     private bool IsOfSafety { get; init; }
 
     /// <summary>The durability modes that promise to keep acknowledged writes; best effort only if the sweep has no other.</summary>
-    internal static IReadOnlyList<Durability> ModesOf(SweepFindings findings) =>
-        findings.Config.Durability.Modes.Where(mode => mode != Durability.BestEffort && findings.Counts.TotalsOf(0).CountOf(mode) > 0)
+    internal static IReadOnlyList<Durability> ModesOf(SweepFindings findings) => ModesOf(findings.Config, findings.Counts.TotalsOf(0));
+
+    internal static IReadOnlyList<Durability> ModesOf(SweepConfig config, ProtocolTotals totals) =>
+        config.Durability.Modes.Where(mode => mode != Durability.BestEffort && totals.CountOf(mode) > 0)
             .DefaultIfEmpty(Durability.BestEffort).ToList();
 
-    /// <summary>The scenarios that lose acknowledged writes, and all scenarios, under <see cref="ModesOf"/>.</summary>
+    /// <summary>The scenarios that lose acknowledged writes, and all scenarios, under <see cref="ModesOf(SweepFindings)"/>.</summary>
     internal static (long Lost, long Trials) Losses(SweepFindings findings, ProtocolVersion version) =>
         (ModesOf(findings).Sum(findings.TotalsOf(version).LossCountOf), ModesOf(findings).Sum(findings.TotalsOf(version).CountOf));
 

@@ -1,0 +1,136 @@
+using System.Text.Json.Nodes;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Timeline;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Replay;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Explore;
+
+/// <summary>Answers the page of <c>walsweep explore</c>. It writes no files, and remembers only the latest sample.</summary>
+/// <param name="config">The sweep as the command line gave it.</param>
+/// <param name="word">How the command line named it.</param>
+/// <param name="file">Its file.</param>
+/// <param name="given">The command line's changes.</param>
+/// <param name="command">Formats a walsweep command.</param>
+internal sealed class Explorer(
+    SweepConfig config, string word, string file, IReadOnlyList<ConfigChange> given, Func<IEnumerable<string>, string> command)
+{
+    /// <summary>How long to simulate for a slider's new position, and for each denser picture after it.</summary>
+    private static readonly TimeSpan _firstTime = TimeSpan.FromMilliseconds(16), _laterTime = TimeSpan.FromMilliseconds(70);
+
+    private readonly Lock _turn = new();
+    private readonly byte[] _dots = new byte[PageRequest.MostScenarios * (4 + ProtocolVersion.All.Count)];
+    private GrowingSample? _sample;
+    private ConfigChange[]? _sampled;
+
+    internal static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> node) => new([.. items.Select(node)]);
+
+    /// <summary>The media type and content of a resource; null if there is none of this name.</summary>
+    /// <exception cref="ConfigException">The request is invalid, or its values are impossible.</exception>
+    internal (string Type, byte[] Content)? Answer(string name, PageRequest request, CancellationToken stop) => name switch
+    {
+        "" => Text("text/html", PageWriter.Read("explore.html")),
+        "explore.js" or "dots.js" => Text("text/javascript", PageWriter.Read(name)),
+        "explore.css" => Text("text/css", $"{PageWriter.Read("page.css")}{Colours(false)}{PageWriter.Read(name)}"
+            + $"@media screen and (prefers-color-scheme:dark){{{PageWriter.Read("page-dark.css")}{Colours(true)}}}"),
+        "setup" => Text("application/json", Setup().ToJsonString()),
+        "frame" => ("application/octet-stream", Frame(request, stop)),
+        "timeline" => ("image/svg+xml", Timeline(request)),
+        "config" => ("application/json", ConfigLock.Write(Load([.. request.Changes, CountOf(request.Count)]))),
+        _ => null,
+    };
+
+    private static (string, byte[]) Text(string type, string text) => ($"{type}; charset=utf-8", Encoding.UTF8.GetBytes(text));
+
+    private static string Colours(bool isDark) =>
+        string.Concat(Fates.All.Select(fate => $":root{{--{Fates.Column(fate)}:{Theme.ColourOf(fate, Theme.ShadeCount - 1, isDark)}}}"));
+
+    private static string Invariant(int number) => number.ToString(CultureInfo.InvariantCulture);
+
+    private static ConfigChange CountOf(int count) => new("--count", ConfigKeys.Count, Invariant(count));
+
+    /// <summary>The page's value replaces the command line's, and any part of it.</summary>
+    private ConfigChange[] With(ConfigChange[] changes) =>
+        [.. given.Where(own => !changes.Any(change => $"{own.Path}.".StartsWith($"{change.Path}.", StringComparison.Ordinal))), .. changes];
+
+    private SweepConfig Load(ConfigChange[] changes) => ConfigReader.LoadChanged(file, With(changes));
+
+    private JsonObject Setup()
+    {
+        var (x, y) = DotAxis.Choose(DotAxis.Of(config), null, null);
+        return new()
+        {
+            ["name"] = config.Name,
+            ["title"] = config.Title,
+            ["most"] = Math.Min(config.Count, PageRequest.MostScenarios),
+            ["fates"] = List(Fates.All, fate => new JsonArray(Fates.Column(fate), Fates.Label(fate), Fates.Meaning(fate))),
+            ["versions"] = List(config.Protocols, version => new JsonObject { ["name"] = version.Name, ["label"] = version.Label }),
+            ["controls"] = List(Controls.All(config), control => control),
+            ["first"] = List(Controls.First(config, x.Key, y.Key), key => key),
+        };
+    }
+
+    /// <summary>A line of JSON, then the dots from <see cref="PageRequest.From"/> on, as many as time allowed.</summary>
+    private byte[] Frame(PageRequest request, CancellationToken stop)
+    {
+        lock (_turn)
+        {
+            if (request.From == 0 || _sample?.Count != request.From || _sampled?.SequenceEqual(request.Changes) != true)
+            {
+                _sample = new(Load(request.Changes), _sample);
+            }
+
+            // If a trial fails, the counts are incomplete and must not be continued.
+            _sampled = null;
+            var (x, y) = DotAxis.Choose(_sample.Axes, request["x"], request["y"]);
+            _sample.Grow(request.From, TimeSpan.MaxValue, x, y, _dots, stop);
+            _sample.Grow(request.Count, request.From == 0 ? _firstTime : _laterTime, x, y, _dots, stop);
+            _sampled = request.Changes;
+            var head = Encoding.UTF8.GetBytes(Describe(_sample, request, x, y, stop).ToJsonString());
+            return [.. head, (byte)'\n', .. _dots.AsSpan((request.From * _sample.DotBytes)..(_sample.Count * _sample.DotBytes))];
+        }
+    }
+
+    private JsonObject Describe(GrowingSample sample, PageRequest request, DotAxis x, DotAxis y, CancellationToken stop)
+    {
+        var changed = sample.Config;
+        string folder = $"results/{changed.Name}-explored";
+        var sets = With(request.Changes).Where(change => change.Path != ConfigKeys.Count)
+            .SelectMany(change => new[] { "--set", $"{change.Path}={change.Value}" });
+        var frame = new JsonObject
+        {
+            ["count"] = sample.Count,
+            ["x"] = x.Describe(isVertical: false),
+            ["y"] = y.Describe(isVertical: true),
+            ["axes"] = List(sample.Axes, axis => new JsonArray(axis.Key, axis.Axis.Label)),
+            ["line"] = DotAxis.Line(changed, x, y),
+            ["numbers"] = List(changed.Protocols.Index(), at => List(sample.Numbers(at.Index), row => new JsonArray(row.Name, row.Text))),
+            ["values"] = new JsonObject(
+                from parameter in ParameterSpace.All
+                where request[parameter.Key] is not null && changed.Specs[parameter] is ConstantSpec
+                select KeyValuePair.Create(parameter.Key, (JsonNode?)Math.Min(changed.Specs.Support(parameter).Min, double.MaxValue))),
+            ["warnings"] = List(
+                changed.Warnings.Where(warning => !config.Warnings.Contains(warning)), warning => $"{warning.Path}: {warning.Message}"),
+            ["run"] = command(["run", word, .. sets, "--count", Invariant(sample.Count), "--out", folder]),
+        };
+        if (request.Scenario is { } scenario)
+        {
+            var (dot, sentence) = sample.Inspect(scenario, x, y, stop);
+            (frame["marked"], frame["sentence"]) = (List(dot, part => (int)part), sentence);
+            frame["replay"] = command(["replay", folder, "--scenario", Invariant(scenario)]);
+        }
+
+        return frame;
+    }
+
+    private byte[] Timeline(PageRequest request)
+    {
+        var replay = SweepReplay.Draw(Load(request.Changes), request.Scenario ?? throw PageRequest.Refusal("scenario", "missing"), word);
+        var version = replay.Protocols.FirstOrDefault(version => version.Name == request["protocol"])
+            ?? throw PageRequest.Refusal("protocol", $"expected one of {string.Join(", ", replay.Protocols)}");
+        return SvgWriter.ToBytes(TimelineFigure.Of(replay, replay.Record(version), replay.Row(version)));
+    }
+}

@@ -1,0 +1,58 @@
+using System.Collections.Specialized;
+using System.Text.RegularExpressions;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Explore;
+
+/// <summary>What the browser asks for. Nothing else of a request reaches the config.</summary>
+internal sealed partial class PageRequest
+{
+    /// <summary>The most scenarios on the page.</summary>
+    internal const int MostScenarios = 100_000;
+
+    private const string _origin = "--set";
+
+    private static readonly string[] _ownKeys = ["from", "count", "scenario", "protocol", "x", "y"];
+
+    private readonly NameValueCollection _query;
+
+    /// <exception cref="ConfigException">A key is unknown, or its value is not a single plain one.</exception>
+    internal PageRequest(NameValueCollection query)
+    {
+        _query = query;
+        Changes = [.. query.AllKeys.Except(_ownKeys).Order(StringComparer.Ordinal).Select(key => Change(key ?? "", query[key] ?? ""))];
+        Count = Whole("count", 1, MostScenarios) ?? MostScenarios;
+        (From, Scenario) = (Whole("from", 0, Count) ?? 0, Whole("scenario", 0, MostScenarios - 1));
+    }
+
+    internal ConfigChange[] Changes { get; }
+
+    /// <summary>The page has the scenarios before this one already.</summary>
+    internal int From { get; }
+
+    internal int Count { get; }
+
+    /// <summary>The marked scenario.</summary>
+    internal int? Scenario { get; }
+
+    internal string? this[string key] => _query[key];
+
+    internal static ConfigException Refusal(string key, string message) => new([new(new(_origin), key, message)]);
+
+    private static ConfigChange Change(string key, string value)
+    {
+        string path = key == ConfigKeys.Durability ? key : ParameterSpace.Find(key)?.Path ?? throw Refusal(key, "no such parameter");
+        return PlainValue().IsMatch(value)
+            ? new(_origin, path, value)
+            : throw Refusal(path, "expected one plain value, such as 4GiB, 30s or 0.5. Distributions and files belong in the config");
+    }
+
+    private int? Whole(string key, int least, int most) => _query[key] is not { } text ? null
+        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number >= least && number <= most ? number
+        : throw Refusal(key, string.Create(CultureInfo.InvariantCulture, $"expected a whole number from {least} to {most}"));
+
+    /// <summary>A number with a unit, or a word. Never JSON, because the distribution "empirical" reads files.</summary>
+    [GeneratedRegex(@"\A(-?[0-9]{1,20}(\.[0-9]{1,20})?([eE][+-]?[0-9]{1,3})? ?[A-Za-z]{0,10}(/s)?|[A-Za-z_]{1,20})\z")]
+    private static partial Regex PlainValue();
+}

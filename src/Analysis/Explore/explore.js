@@ -1,0 +1,202 @@
+// The address holds the state: changed parameters, the axes and the marked scenario. Text is only ever set as text.
+import { nearest, paint, picture, placeOf, pointedAt } from "./dots.js";
+
+const $ = id => document.getElementById(id), main = document.querySelector("main");
+const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+const copyOf = template => $(template).content.firstElementChild.cloneNode(true);
+const setup = await (await fetch("setup")).json();
+const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
+const dots = new Uint8Array(setup.most * step), canvases = [];
+let state, was, frame, shown, layout, isBusy, isDragging, lastChange = {};
+
+const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
+const changesOf = query => without(query, "x", "y", "scenario");
+
+/** Changes the state. One drag, or one run of key presses, is one step for Back and for "was". */
+function change(values, gesture) {
+  const isNew = !gesture || gesture !== lastChange.gesture || (!isDragging && performance.now() - lastChange.at > 600);
+  if (isNew) {
+    history.pushState(null, "");
+    if (Object.keys(values).some(key => controls.has(key))) was = frame?.numbers;
+  }
+  lastChange = { gesture, at: performance.now() };
+  for (const [key, value] of Object.entries(values)) value === "" ? state.delete(key) : state.set(key, value);
+  // Browsers limit how often the address may change.
+  if (isNew || !isDragging) remember();
+  update();
+}
+
+const remember = () => history.replaceState(was, "", `#${state}`);
+
+function restore() {
+  [state, was, lastChange] = [new URLSearchParams(location.hash.slice(1)), history.state, {}];
+  update();
+}
+
+/** Keeps one request under way, always for the newest state, until the maps are full. */
+async function update() {
+  showControls();
+  if (isBusy) return;
+  main.ariaBusy = isBusy = true;
+  for (let asked, isDone; asked !== `${state}` || !isDone;) {
+    asked = `${state}`;
+    try {
+      await fetchFrame(new URLSearchParams(asked));
+      isDone = frame.count === setup.most;
+      say(frame.warnings.join("\n"));
+    } catch (failure) {
+      isDone = true;
+      say(failure instanceof TypeError ? "walsweep explore has stopped. Start it again, and open the new address."
+        : `${failure.message}${frame ? "\nThe maps show the last values that were possible." : ""}`, true);
+    }
+  }
+  main.ariaBusy = isBusy = false;
+  if (shown) showTimelines();
+}
+
+async function fetchFrame(query) {
+  const from = shown && `${without(query, "scenario")}` === `${without(shown, "scenario")}` ? frame.count : 0;
+  const response = await fetch(`frame?${query}&from=${from}&count=${setup.most}`);
+  if (!response.ok) throw new Error(await response.text());
+  const bytes = new Uint8Array(await response.arrayBuffer()), end = bytes.indexOf(10);
+  [frame, shown] = [JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), query];
+  dots.set(bytes.subarray(end + 1), from * step);
+  showFrame();
+}
+
+function say(text, isRefusal) {
+  Object.assign($("message"), { textContent: text, hidden: !text });
+  for (const field of $("controls").querySelectorAll("[type=text]")) {
+    field.ariaInvalid = !!isRefusal && state.has(field.name) && state.get(field.name) !== shown?.get(field.name);
+  }
+}
+
+function showFrame() {
+  canvases.forEach((canvas, version) => canvas.nextElementSibling.replaceChildren(...frame.numbers[version].flatMap(([name, text], row) => {
+    const value = make("dd"), before = was?.[version]?.[row]?.[1];
+    value.append(make("b", { textContent: text }), ...before ? [" ", make("span", { textContent: `(was ${before})` })] : []);
+    return [make("dt", { textContent: name }), value];
+  })));
+  for (const axis of ["x", "y"]) {
+    if ($(axis).dataset.axes !== `${frame.axes}`) $(axis).replaceChildren(...frame.axes.map(([key, name]) => new Option(name, key)));
+    $(axis).dataset.axes = frame.axes;
+    if ($(axis).value !== frame[axis].key) $(axis).value = frame[axis].key;
+  }
+  $("line").hidden = !frame.line;
+  $("line").lastChild.textContent = frame.line?.label ?? "";
+  $("count").textContent = `${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"}.`;
+  for (const id of ["run", "replay", "sentence"]) if ($(id).textContent !== (frame[id] ?? "")) $(id).textContent = frame[id] ?? "";
+  $("sentence").hidden = $("replay").parentNode.hidden = $("timelines").hidden = !frame.marked;
+  Object.assign($("save-config"), { href: `config?${changesOf(shown)}&count=${frame.count}`, download: `${setup.name}-explored.json` });
+  showControls();
+  repaint();
+  main.dataset.shown = shown;
+}
+
+const repaint = () => { if (frame) layout = paint(canvases, setup, frame, dots); };
+
+/** Timelines cost more than maps, so they wait until nothing moves, and come one at a time. */
+async function showTimelines() {
+  const asked = shown, query = without(asked, "x", "y");
+  await new Promise(done => setTimeout(done, 150));
+  for (const [index, { name, label }] of setup.versions.entries()) {
+    if (isBusy || shown !== asked || !query.has("scenario")) return;
+    const src = `timeline?${query}&protocol=${name}`, earlier = $("timelines").children[index];
+    if (earlier?.getAttribute("src") === src) continue;
+    const image = make("img", { src, alt: `Timeline of scenario ${query.get("scenario")} under ${label}` });
+    earlier ? earlier.replaceWith(image) : $("timelines").append(image);
+    await image.decode().catch(() => say(`The timeline under ${label} could not be drawn.`));
+  }
+}
+
+function addControl(key) {
+  const control = controls.get(key), box = control.box = copyOf("control"), [label, field, choice, slider, note, reset] = box.children;
+  const input = control.words ? choice : field;
+  Object.assign(control, { input, slider, note });
+  Object.assign(label, { textContent: control.name, htmlFor: key, title: `${key}: ${control.meaning}` });
+  Object.assign(input, { id: key, name: key, onchange: () => change({ [key]: input.value.trim() }) });
+  Object.assign(reset, { ariaLabel: `Reset ${control.name}`, onclick: () => { change({ [key]: "" }); input.focus(); } });
+  if (control.words) {
+    choice.append(...control.fixed ? [] : [new Option("varies", "")], ...control.words.map(word => new Option(word)));
+    [field, slider].forEach(part => part.remove());
+  } else {
+    Object.assign(slider, { max: control.steps.length - 1, ariaLabel: control.name });
+    slider.oninput = () => change({ [key]: control.steps[slider.value][1] }, key);
+    slider.onpointerdown = () => { [isDragging, lastChange] = [true, {}]; };
+    choice.remove();
+  }
+  $("controls").append(box);
+  [...$("add").options].find(option => option.value === key).remove();
+}
+
+function showControls() {
+  for (const [key, control] of controls) {
+    if (!control.box && state.has(key)) addControl(key);
+    if (!control.box) continue;
+    const value = state.get(key), text = value ?? control.fixed ?? "";
+    control.box.className = `control ${value !== null ? "changed" : control.fixed ? "" : "varies"}`;
+    control.note.textContent = value !== null ? `instead of ${control.own}` : control.fixed ? "" : control.own;
+    // Somebody may be typing in the field.
+    if (control.text !== text || control.input.value === "" && document.activeElement !== control.input) control.input.value = text;
+    control.text = text;
+    if (control.words) continue;
+    const number = value === null ? control.middle : control.steps.find(([, name]) => name === value)?.[0] ?? frame?.values[key];
+    if (number !== undefined) control.slider.value = Math.max(0, control.steps.findLastIndex(([at]) => at <= number));
+    control.slider.ariaValueText = text || `varies: ${control.own}`;
+  }
+  $("reset").disabled = changesOf(state).size === 0;
+}
+
+function addMap({ label }) {
+  const map = copyOf("map"), [heading, canvas] = map.children;
+  const mark = (place, gesture) => layout && change({ scenario: nearest(layout, place) ?? "" }, gesture);
+  heading.textContent = label;
+  canvas.ariaLabel = `Map of ${label}. Arrow keys mark a scenario, and Escape clears the mark.`;
+  canvas.onclick = event => mark(pointedAt(event));
+  canvas.onkeydown = event => {
+    const move = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1], Enter: [0, 0], " ": [0, 0] }[event.key];
+    if (event.key === "Escape" && state.has("scenario")) change({ scenario: "" });
+    if (!move || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    const place = state.has("scenario") && placeOf(dots, state.get("scenario") * step) || [.5, .5];
+    mark(place.map((at, axis) => at + .04 * move[axis]), "scenario");
+  };
+  canvases.push(canvas);
+  $("maps").append(map);
+}
+
+function addToLegend(text, swatch, properties) {
+  $("legend").appendChild(make("li", properties)).append(make("i", swatch), make("span", { textContent: text }));
+}
+
+document.title = $("title").textContent = setup.title;
+$("add").append(...setup.controls.map(({ key, name }) => new Option(name, key)).sort((one, other) => one.text.localeCompare(other.text)));
+setup.first.forEach(addControl);
+setup.versions.forEach(addMap);
+setup.fates.forEach(([name, label, title]) => addToLegend(label, { style: `background:var(--${name})` }, { title }));
+addToLegend("", {}, { id: "line", hidden: true, title: "Beyond this line, the replica has missed more WAL than the retention keeps." });
+$("add-it").onclick = () => {
+  const key = $("add").value;
+  if (!key) return $("add").focus();
+  addControl(key);
+  showControls();
+  controls.get(key).input.focus();
+};
+$("reset").onclick = () => change(Object.fromEntries([...changesOf(state).keys()].map(key => [key, ""])));
+for (const [axis, other] of [["x", "y"], ["y", "x"]]) {
+  // Choosing the other axis's parameter swaps the two.
+  $(axis).onchange = () => change({ [axis]: $(axis).value, [other]: frame[$(axis).value === frame[other].key ? axis : other].key });
+}
+$("save-png").onclick = () =>
+  make("a", { href: picture(setup.title, $("run").textContent), download: `${setup.name}-explored.png` }).click();
+for (const button of document.querySelectorAll("[data-copy]")) {
+  button.onclick = () => navigator.clipboard.writeText($(button.dataset.copy).textContent).then(() => { button.textContent = "Copied"; });
+  button.onblur = () => { button.textContent = "Copy"; };
+}
+onpointerup = onpointercancel = () => {
+  if (isDragging) remember();
+  [isDragging, lastChange] = [false, {}];
+};
+onpopstate = restore;
+onresize = matchMedia("(prefers-color-scheme: dark)").onchange = repaint;
+restore();
