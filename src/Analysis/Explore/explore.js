@@ -7,7 +7,7 @@ const copyOf = template => $(template).content.firstElementChild.cloneNode(true)
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
 const dots = new Uint8Array(setup.most * step), canvases = [];
-let state, was, frame, shown, layout, isBusy, isDragging, lastChange = {};
+let state, was, frame, shown, layout, isBusy, isDragging, wake, lastChange = {};
 
 const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
 const changesOf = query => without(query, "x", "y", "scenario");
@@ -36,7 +36,7 @@ function restore() {
 /** Keeps one request under way, always for the newest state, until the maps are full. */
 async function update() {
   showControls();
-  if (isBusy) return;
+  if (isBusy) return wake?.();
   main.ariaBusy = isBusy = true;
   for (let asked, isDone; asked !== `${state}` || !isDone;) {
     asked = `${state}`;
@@ -44,6 +44,9 @@ async function update() {
       await fetchFrame(new URLSearchParams(asked));
       isDone = frame.count === setup.most;
       say(frame.warnings.join("\n"));
+      // A denser picture would hold up the next move, so it waits until the slider rests.
+      const restMs = isDragging && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
+      if (restMs > 0) await new Promise(done => setTimeout(wake = done, restMs));
     } catch (failure) {
       isDone = true;
       say(failure instanceof TypeError ? "walsweep explore has stopped. Start it again, and open the new address."

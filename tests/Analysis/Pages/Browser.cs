@@ -62,16 +62,22 @@ public sealed class Browser : IAsyncLifetime
         _playwright?.Dispose();
     }
 
-    /// <summary>Opens a file in a window of its own, 1280 px wide and light.</summary>
-    public async Task<OpenPage> OpenAsync(string path, bool withScript = true)
+    /// <summary>An empty window, 1280 px wide and light.</summary>
+    public Task<IPage> NewPageAsync(int height = 800, bool withScript = true)
     {
         Assert.True(_browser is not null, "no chromium is on the path, and CI=true demands that the page is opened");
-        var page = await _browser.NewPageAsync(new BrowserNewPageOptions
+        return _browser.NewPageAsync(new BrowserNewPageOptions
         {
-            ViewportSize = new ViewportSize { Width = 1280, Height = 800 },
+            ViewportSize = new ViewportSize { Width = 1280, Height = height },
             ColorScheme = ColorScheme.Light,
             JavaScriptEnabled = withScript,
         });
+    }
+
+    /// <summary>Opens a file in a window of its own.</summary>
+    public async Task<OpenPage> OpenAsync(string path, bool withScript = true)
+    {
+        var page = await NewPageAsync(withScript: withScript);
         var opened = new OpenPage(page, new Uri(path).AbsoluteUri);
         await page.GotoAsync(opened.Address);
         return opened;

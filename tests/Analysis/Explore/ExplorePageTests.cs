@@ -1,0 +1,181 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using WalSweep.Sweep.Config;
+using WalSweep.Tests.Analysis.Pages;
+using WalSweep.Tests.Sweep.Replay;
+using WalSweep.Tests.Sweep.Running;
+using Browser = WalSweep.Tests.Analysis.Pages.Browser;
+
+namespace WalSweep.Tests.Analysis.Explore;
+
+/// <summary>The page of <c>walsweep explore</c>, used in Chromium.</summary>
+[Heavy]
+public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
+{
+    [BrowserFact]
+    public Task The_maps_follow_a_drag_and_Back_undoes_it() => UseAsync(["overnight", "--set", "count=4000"], async (page, _) =>
+    {
+        var (numbers, map) = (await NumbersAsync(page), await MapAsync(page));
+        Assert.Equal("64 MiB to 16 GiB", await TextAsync(page, ".control small"));
+        var slider = (await page.Locator("[type=range]").First.BoundingBoxAsync())!;
+        await page.Mouse.MoveAsync(slider.X + (slider.Width / 2), slider.Y + 8);
+        await page.Mouse.DownAsync();
+        await page.Mouse.MoveAsync(slider.X + (slider.Width / 4), slider.Y + 8, new() { Steps = 8 });
+        await SettleAsync(page);
+        string dragged = await MapAsync(page);
+        Assert.NotEqual(map, dragged);
+        await page.Mouse.UpAsync();
+
+        Assert.EndsWith($"#retention_bytes={await page.InputValueAsync("#retention_bytes")}", await AddressAsync(page));
+        Assert.Equal("instead of 64 MiB to 16 GiB", await TextAsync(page, ".control small"));
+        string[] was = [.. numbers.Select(number => $"(was {number})")];
+        Assert.Equal(was, await page.Locator("dd span").AllTextContentsAsync());
+
+        await page.ReloadAsync();
+        await SettleAsync(page);
+        Assert.Equal(dragged, await MapAsync(page));
+        Assert.Equal(was, await page.Locator("dd span").AllTextContentsAsync());
+
+        await page.GoBackAsync();
+        await page.WaitForSelectorAsync("main[aria-busy=false][data-shown='']");
+        Assert.Equal(numbers, await NumbersAsync(page));
+        Assert.Equal((map, ""), (await MapAsync(page), await page.InputValueAsync("#retention_bytes")));
+
+        await page.Locator("canvas").First.ClickAsync();
+        await SettleAsync(page);
+        Assert.InRange(await page.EvaluateAsync<double>("keep.getBoundingClientRect().bottom"), 1, 900);
+        foreach (int width in (int[])[1280, 360])
+        {
+            await page.SetViewportSizeAsync(width, 900);
+            Assert.Equal(width, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        }
+    });
+
+    [BrowserFact]
+    public Task An_impossible_value_shows_the_configs_message_and_keeps_the_picture() =>
+        UseAsync(["--set", "count=2000"], async (page, _) =>
+    {
+        string map = await MapAsync(page);
+        await TypeAsync(page, "retention_bytes", "1TiB");
+        string message = Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(
+            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.retention_bytes", "1TiB")])).Errors[0].Message;
+        Assert.Contains(message, await page.InnerTextAsync("#message"), StringComparison.Ordinal);
+        Assert.Equal(map, await MapAsync(page));
+
+        await page.GetByLabel("Reset WAL kept (retention)").ClickAsync();
+        await SettleAsync(page);
+        Assert.True(await page.IsHiddenAsync("#message"));
+        Assert.Equal("64MiB", await page.InputValueAsync("#retention_bytes"));
+    });
+
+    [BrowserFact]
+    public Task The_numbers_and_timelines_are_those_of_the_pages_commands() =>
+        UseAsync(["failover", "--set", "count=3000", "--set", "seed=7"], async (page, explored) =>
+    {
+        using var folder = new TemporaryFolder();
+        await TypeAsync(page, "retention_bytes", "256MiB");
+        await page.Locator("canvas").Last.ClickAsync();
+        await SettleAsync(page);
+        async Task<string[]> CommandAsync(string name) =>
+        [
+            .. (await page.InnerTextAsync($"#{name}")).Split(' ').SkipWhile(word => word != name)
+                .Select(word => word.StartsWith("results/", StringComparison.Ordinal) ? folder["out"] : word),
+        ];
+        Assert.Equal(ExitCode.Done, Replays.Run([.. await CommandAsync("run"), "--no-slides"]).ExitCode);
+
+        // The first table of the report has a row for each number, and a column for each version.
+        string report = File.ReadAllText(folder["out/report/index.html"]);
+        var rows = Regex.Matches(report, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
+            .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
+        string[] names =
+            ["caught up", "rebuilt", "not recovered", "recovery time, median", "writes blocked, mean", "acknowledged writes lost"];
+        var versions = Enumerable.Range(1, await page.Locator("canvas").CountAsync()).ToList();
+        Assert.Equal(
+            versions.SelectMany(version => names.Select(name => rows.First(row => row[0] == name)[version])), await NumbersAsync(page));
+
+        string? source = await page.Locator("#timelines img[src$='protocol=v2']").GetAttributeAsync("src");
+        var replay = Replays.Run([.. await CommandAsync("replay"), "--protocol", "v2", "--svg", folder["v2.svg"]]);
+        Assert.Contains("Equal to the stored row.", replay.Output, StringComparison.Ordinal);
+        Assert.Equal(File.ReadAllBytes(folder["v2.svg"]), await explored.BytesAsync(source!));
+        await page.WaitForFunctionAsync($"[...timelines.children].filter(image => image.naturalWidth > 0).length === {versions.Count}");
+
+        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-config"))).SaveAsAsync(folder["saved.json"]);
+        Assert.Equal(File.ReadAllBytes(folder["out/config.lock.json"]), ConfigLock.Write(ConfigReader.Load(folder["saved.json"])));
+        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-png"))).SaveAsAsync(folder["saved.png"]);
+        Assert.Equal("PNG"u8.ToArray(), File.ReadAllBytes(folder["saved.png"])[1..4]);
+    });
+
+    [BrowserFact]
+    public Task Everything_works_by_keyboard() => UseAsync(["--set", "count=2000"], async (page, _) =>
+    {
+        async Task<string> PressAsync(params string[] keys)
+        {
+            foreach (string key in keys)
+            {
+                await page.Keyboard.PressAsync(key);
+            }
+
+            await SettleAsync(page);
+            return (await AddressAsync(page)).Split('#')[^1];
+        }
+
+        await page.Keyboard.PressAsync("Tab");
+        await page.Keyboard.TypeAsync("rebuild t");
+        Assert.StartsWith("rebuild_tail=", await PressAsync("Tab", "Enter", "End"), StringComparison.Ordinal);
+        Assert.Equal("", await PressAsync("Tab", "Enter"));
+        await page.FocusAsync("#retention_bytes");
+        Assert.Equal("retention_bytes=96MiB", await PressAsync("Tab", "ArrowRight", "ArrowRight"));
+        await page.FocusAsync("#x");
+        Assert.EndsWith("x=write_rate&y=outage", await PressAsync("ArrowDown"), StringComparison.Ordinal);
+
+        string plain = await MapAsync(page), first = await PressAsync("Tab", "Tab", "Enter");
+        Assert.NotEqual(plain, await MapAsync(page));
+        Assert.Matches($@"^Scenario {first.Split('=')[^1]} \(write rate .*\): V1 was .*, V1\.5 ", await TextAsync(page, "#sentence"));
+        Assert.NotEqual(first, await PressAsync("ArrowRight"));
+        Assert.DoesNotContain("scenario", await PressAsync("Escape"), StringComparison.Ordinal);
+        Assert.Equal(plain, await MapAsync(page));
+    });
+
+    [BrowserFact]
+    public Task Names_from_a_config_stay_text() => UseAsync(["--set", "count=500", "--set", "title=<b id=x>A</b> &amp;"], async (page, _) =>
+    {
+        Assert.Equal(("<b id=x>A</b> &amp;", "<b id=x>A</b> &amp;"), (await page.TitleAsync(), await page.InnerTextAsync("h1")));
+        Assert.Contains("title=<b id=x>A</b> &amp;", await page.InnerTextAsync("#run"), StringComparison.Ordinal);
+        Assert.Equal(0, await page.Locator("b#x").CountAsync());
+    });
+
+    private static Task<IElementHandle?> SettleAsync(IPage page) => page.WaitForSelectorAsync("main[aria-busy=false]");
+
+    private static Task<string> AddressAsync(IPage page) => page.EvaluateAsync<string>("location.href");
+
+    private static Task<IReadOnlyList<string>> NumbersAsync(IPage page) => page.Locator("dd b").AllTextContentsAsync();
+
+    private static Task<string> MapAsync(IPage page) => page.Locator("canvas").Nth(2).EvaluateAsync<string>("map => map.toDataURL()");
+
+    private static async Task<string> TextAsync(IPage page, string selector) =>
+        (await page.Locator(selector).First.InnerTextAsync()).Replace('\u00a0', ' ');
+
+    private static async Task TypeAsync(IPage page, string key, string value)
+    {
+        await page.FillAsync($"#{key}", value);
+        await page.Keyboard.PressAsync("Enter");
+        await SettleAsync(page);
+    }
+
+    /// <summary>Also fails if the page's script fails, or if it asks another server for anything.</summary>
+    private async Task UseAsync(string[] arguments, Func<IPage, Explored, Task> use)
+    {
+        using var explored = new Explored(arguments);
+        var page = await browser.NewPageAsync(height: 900);
+        List<string> errors = [], requests = [];
+        page.PageError += (_, error) => errors.Add(error);
+        page.Request += (_, request) => requests.Add(request.Url);
+        await page.GotoAsync(explored.Address.AbsoluteUri);
+        await SettleAsync(page);
+        await use(page, explored);
+        await page.CloseAsync();
+        Assert.Empty(errors);
+        Assert.All(requests, request => Assert.StartsWith(explored.Address.AbsoluteUri, request, StringComparison.Ordinal));
+    }
+}

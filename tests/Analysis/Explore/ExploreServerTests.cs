@@ -1,0 +1,141 @@
+using System.Collections.Specialized;
+using System.Net;
+using System.Net.Sockets;
+using System.Text.Json.Nodes;
+using System.Web;
+using WalSweep.Analysis.Explore;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Replay;
+using WalSweep.Sweep.Space;
+using WalSweep.Tests.Sweep.Replay;
+
+namespace WalSweep.Tests.Analysis.Explore;
+
+/// <summary>What <c>walsweep explore</c> answers, and what it refuses.</summary>
+public sealed class ExploreServerTests
+{
+    public static TheoryData<string> Sweeps => [.. ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server])];
+
+    [Fact]
+    [Heavy]
+    public async Task Only_the_pages_own_requests_are_answered()
+    {
+        using var explored = new Explored();
+        Assert.Matches(@"^http://127\.0\.0\.1:\d+/[0-9a-f]{32}/$", explored.Address.AbsoluteUri);
+        Assert.Contains("\"name\":\"quickstart\"", (await explored.SendAsync("setup")).Text, StringComparison.Ordinal);
+        async Task<HttpStatusCode> Status(string path, Action<HttpRequestMessage>? change = null) =>
+            (await explored.SendAsync(path, change)).Status;
+
+        Assert.Equal(HttpStatusCode.OK, await Status("setup", to => to.Headers.Add("Origin", $"http://{explored.Address.Authority}")));
+        Assert.Equal(HttpStatusCode.Forbidden, await Status("/setup"));
+        Assert.Equal(HttpStatusCode.Forbidden, await Status($"/{new string('0', 32)}/setup"));
+        Assert.Equal(HttpStatusCode.Forbidden, await Status("setup", to => to.Headers.Add("Origin", "http://other.invalid")));
+        Assert.InRange((int)await Status("setup", to => to.Headers.Host = $"other.invalid:{explored.Address.Port}"), 400, 404);
+        Assert.InRange((int)await Status("setup", to => to.Headers.Host = "127.0.0.1"), 400, 404);
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, await Status("setup", to => to.Method = HttpMethod.Delete));
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, await Status("setup", to => to.Method = HttpMethod.Post));
+        Assert.Equal(HttpStatusCode.NotFound, await Status("page.js"));
+        Assert.Equal(HttpStatusCode.BadRequest, await Status("frame?outage=logs/outages.csv"));
+        Assert.Equal(HttpStatusCode.BadRequest, await Status("frame?count=100001"));
+
+        explored.Process.Signal("TERM");
+        Assert.Equal(ExitCode.Done, explored.Process.WaitForExit());
+    }
+
+    [Theory]
+    [InlineData("outage=logs/outages.csv", "expected one plain value")]
+    [InlineData("outage=outages.csv", "expected one plain value")]
+    [InlineData("""outage={"empirical":{"file":"outages.csv"}}""", "expected one plain value")]
+    [InlineData("""outage={"uniform":["1s","2s"]}""", "expected one plain value")]
+    [InlineData("outage=1s&outage=2s", "expected one plain value")]
+    [InlineData("outage.empirical.file=outages", "no such parameter")]
+    [InlineData("seed=2", "no such parameter")]
+    [InlineData("count=100001", "expected a whole number from 1 to 100000")]
+    [InlineData("count=10&from=11", "expected a whole number from 0 to 10")]
+    [InlineData("scenario=100000", "expected a whole number from 0 to 99999")]
+    public void Paths_distributions_and_large_counts_are_refused(string query, string message) =>
+        Assert.Contains(message, Assert.Throws<ConfigException>(() => new PageRequest(Query(query))).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_port_in_use_gives_a_clear_message()
+    {
+        using var taken = new TcpListener(IPAddress.Loopback, 0);
+        taken.Start();
+        var (exitCode, output, errors) = Replays.Run("explore", "--port", $"{((IPEndPoint)taken.LocalEndpoint).Port}");
+        Assert.Equal((ExitCode.Usage, ""), (exitCode, output));
+        Assert.Matches($@"^Cannot listen on {taken.LocalEndpoint}: .*\. Choose another --port, or leave it out\.\n$", errors);
+    }
+
+    [Theory]
+    [MemberData(nameof(Sweeps))]
+    public void Every_shipped_sweep_has_maps_whose_dots_are_its_scenarios(string name)
+    {
+        var (explorer, config) = Of(name);
+        var (head, dots) = Frame(explorer, "count=200&scenario=123");
+        int step = 4 + config.Protocols.Count;
+        Assert.Equal(200 * step, dots.Length);
+        Assert.All((string[])["x", "y"], axis => Assert.InRange(head[axis]!["ticks"]!.AsArray().Count, 2, 50));
+        Assert.Equal(dots[(123 * step)..(124 * step)], head["marked"]!.AsArray().Select(part => (byte)part!));
+        var replay = SweepReplay.Draw(config, 123, name);
+        Assert.Equal(config.Protocols.Select(version => (byte)Fates.Of(replay.Row(version))), dots[((123 * step) + 4)..(124 * step)]);
+
+        // Each step of each slider is a value that the server accepts, and that means what the slider says.
+        var setup = JsonNode.Parse(explorer.Answer("setup", new([]), default)!.Value.Content)!;
+        Assert.Equal(8, setup["first"]!.AsArray().Count);
+        foreach (var parameter in ParameterSpace.All.Where(parameter => Units.Words(parameter.Unit).Length == 0))
+        {
+            var steps = setup["controls"]!.AsArray().Single(control => (string?)control!["key"] == parameter.Key)!["steps"]!.AsArray();
+            Assert.True(steps.Count > 1, parameter.Key);
+            Assert.All(steps.Where(one => (string?)one![1] != Units.None), one =>
+            {
+                string text = new PageRequest(new() { [parameter.Key] = (string)one![1]! }).Changes[0].Value;
+                Assert.Equal((true, (double)one[0]!), (Units.TryParse(text, parameter.Unit, out double value), value));
+            });
+        }
+    }
+
+    [Theory]
+    [InlineData("quickstart", "", "outage", "write_rate")]
+    [InlineData("quickstart", "x=write_rate&y=outage", "write_rate", "outage")]
+    [InlineData("retention", "", "outage", "retention_bytes")]
+    [InlineData("overnight", "y=write_rate&write_rate=1k/s", "outage", "retention_bytes")]
+    public void The_axes_are_parameters_that_vary(string name, string query, string x, string y)
+    {
+        var head = Frame(Of(name).Explorer, $"count=10&{query}").Head;
+        Assert.Equal((x, y), ((string?)head["x"]!["key"], (string?)head["y"]!["key"]));
+        Assert.NotEmpty(head["line"]!["points"]!.AsArray());
+    }
+
+    [Fact]
+    public void Dots_are_placed_on_the_axes_of_the_config()
+    {
+        var (explorer, config) = Of("quickstart");
+        byte[] dots = Frame(explorer, "count=1").Dots;
+        config.CreateSource().Draw(0, out var drawn, new Fault[ScenarioSource.TimelineCapacity], new double[32], out var weather);
+        Assert.Equal(Math.Log(weather.FirstOutageS / 0.1, 3600 / 0.1), BitConverter.ToUInt16(dots, 0) / 65535.0, 1e-4);
+        Assert.Equal(Math.Log(drawn.WriteRatePerS / 100, 50_000 / 100), BitConverter.ToUInt16(dots, 2) / 65535.0, 1e-4);
+    }
+
+    [Fact]
+    public void A_sample_is_the_same_when_another_tab_interrupts_it()
+    {
+        var explorer = Of("quickstart").Explorer;
+        Frame(explorer, "count=200&retention_bytes=1GiB");
+        byte[] Rest() => explorer.Answer("frame", new(Query("from=200&count=400&retention_bytes=1GiB")), default)!.Value.Content;
+        byte[] undisturbed = Rest();
+        Frame(explorer, "count=200&retention_bytes=4MiB");
+        Assert.Equal(undisturbed, Rest());
+    }
+
+    private static NameValueCollection Query(string text) => HttpUtility.ParseQueryString(text);
+
+    private static (JsonNode Head, byte[] Dots) Frame(Explorer explorer, string query) =>
+        Explored.Split(explorer.Answer("frame", new(Query(query)), default)!.Value.Content);
+
+    private static (Explorer Explorer, SweepConfig Config) Of(string name)
+    {
+        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
+        return (new(config, name, ShippedConfigs.PathOf(name), [], CommandText.Of), config);
+    }
+}
