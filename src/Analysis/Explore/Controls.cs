@@ -61,7 +61,7 @@ internal static class Controls
     {
         var (spec, unit, words) = (specs[parameter], parameter.Unit, Units.Words(parameter.Unit));
         var (low, high) = specs.Support(parameter);
-        string Text(double value) => words.Length > 0 ? words[(int)value] : NumberText.Value(value, MapPlan.UnitOf(unit));
+        string Text(double value) => words.Length > 0 ? words[(int)value] : Shown(value, unit);
         double[] steps = words.Length > 0 ? [] : Steps(parameter, low, high);
         double middle = spec is DrawnSpec own ? own.Distribution.Sample(0.5) : low == high ? low : Math.Sqrt(low * high);
         return new()
@@ -83,9 +83,12 @@ internal static class Controls
         };
     }
 
-    /// <summary>As in a config. Round sizes keep their binary unit, even where a smaller unit would need fewer digits.</summary>
+    private static string Shown(double value, UnitKind unit) =>
+        unit == UnitKind.ByteRate ? $"{NumberText.Bytes(value)}/s" : NumberText.Value(value, MapPlan.UnitOf(unit));
+
+    /// <summary>As in a config: in the report's unit if that is exact.</summary>
     private static string Spell(double value, UnitKind unit) =>
-        NumberText.Value(value, MapPlan.UnitOf(unit)).Replace("\u00a0", "", StringComparison.Ordinal) is var text
+        Shown(value, unit).Replace("\u00a0", "", StringComparison.Ordinal) is var text
             && Units.TryParse(text, unit, out double read) && read == value ? text : Units.Format(value, unit);
 
     private static double[] Steps(ParameterDefinition parameter, double low, double high)

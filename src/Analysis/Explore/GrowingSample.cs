@@ -77,8 +77,8 @@ internal sealed class GrowingSample
         yield return (Fates.Label(Fate.CaughtUp), Share(Fate.CaughtUp));
         yield return ("rebuilt", Share(Fate.RebuiltByDecision, Fate.RebuiltByAccident));
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
-        yield return ("median recovery", VersionMeasure.Median.Text(totals.RecoveryOrNeverS(500)));
-        yield return ("writes blocked", VersionMeasure.Blocked.Text(totals.BlockedS.Mean));
+        yield return ("recovery", VersionMeasure.Median.Text(totals.RecoveryOrNeverS(500)));
+        yield return ("blocked", VersionMeasure.Blocked.Text(totals.BlockedS.Mean));
         if (SweepTally.CanLosePrimary(Config))
         {
             var modes = VersionMeasure.ModesOf(Config, totals);

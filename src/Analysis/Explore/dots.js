@@ -104,12 +104,13 @@ function drawMarks(pen, { width, height }, line, marked, style) {
 /** The maps with their numbers, the legend and the run command, as one picture that is laid out like the page. */
 export function picture(title, command) {
   const part = document.getElementById("maps").getBoundingClientRect(), bar = document.getElementById("bar").getBoundingClientRect();
-  const [width, height] = [part.width + 40, part.bottom - bar.top + 84], canvas = document.createElement("canvas");
+  const [width, height] = [part.width + 40, part.bottom - bar.top + 102], canvas = document.createElement("canvas");
   const pen = Object.assign(canvas, { width: 2 * width, height: 2 * height }).getContext("2d");
   pen.scale(2, 2);
   Object.assign(pen, { fillStyle: colour("ground"), imageSmoothingEnabled: false, textBaseline: "middle" }).fillRect(0, 0, width, height);
   Object.assign(pen, { fillStyle: colour("ink"), font: font(20, 700) }).fillText(title, 20, 26, part.width);
   Object.assign(pen, { fillStyle: colour("muted"), font: font(12) }).fillText(command, 20, height - 18, part.width);
+  pen.fillText(document.getElementById("terms").innerText, 20, height - 36, part.width);
   pen.translate(20 - part.left, 44 - bar.top);
   for (const item of document.querySelectorAll("#maps :is(canvas, h2, dt, b, span), #legend > :not([hidden]) > *")) {
     const box = item.getBoundingClientRect(), look = getComputedStyle(item), middle = box.y + box.height / 2;

@@ -6,10 +6,11 @@ const make = (tag, properties) => Object.assign(document.createElement(tag), pro
 const copyOf = template => $(template).content.firstElementChild.cloneNode(true);
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
-const dots = new Uint8Array(setup.most * step), canvases = [];
+const dots = new Uint8Array(setup.most * step), canvases = [], fileName = `${setup.name}-explored`;
 let state, was, frame, shown, layout, isBusy, isDragging, wake, lastChange = {};
 
 const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
+const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...Object.entries(more)])}`;
 const changesOf = query => without(query, "x", "y", "scenario");
 
 /** Changes the state. One drag, or one run of key presses, is one step for Back and for "was". */
@@ -38,20 +39,21 @@ async function update() {
   showControls();
   if (isBusy) return wake?.();
   main.ariaBusy = isBusy = true;
-  for (let asked, isDone; asked !== `${state}` || !isDone;) {
-    asked = `${state}`;
+  for (let asked, isRefused, isDone; asked !== `${state}` || !isDone;) {
+    // After a refusal, the last possible picture is filled instead.
+    [isRefused, asked] = [isRefused && asked === `${state}`, `${state}`];
     try {
-      await fetchFrame(new URLSearchParams(asked));
+      await fetchFrame(isRefused ? shown : new URLSearchParams(asked));
       isDone = frame.count === setup.most;
-      say(frame.warnings.join("\n"));
-      // A denser picture would hold up the next move, so it waits until the slider rests.
-      const restMs = isDragging && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
-      if (restMs > 0) await new Promise(done => setTimeout(wake = done, restMs));
+      if (!isRefused) say(frame.warnings.join("\n"));
     } catch (failure) {
-      isDone = true;
+      [isDone, isRefused] = [isRefused || !frame || frame.count === setup.most, true];
       say(failure instanceof TypeError ? "walsweep explore has stopped. Start it again, and open the new address."
         : `${failure.message}${frame ? "\nThe maps show the last values that were possible." : ""}`, true);
     }
+    // A denser picture would hold up the next move, so it waits until the slider rests.
+    const restMs = isDragging && !isDone && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
+    if (restMs > 0) await new Promise(done => setTimeout(wake = done, restMs));
   }
   main.ariaBusy = isBusy = false;
   if (shown) showTimelines();
@@ -59,7 +61,7 @@ async function update() {
 
 async function fetchFrame(query) {
   const from = shown && `${without(query, "scenario")}` === `${without(shown, "scenario")}` ? frame.count : 0;
-  const response = await fetch(`frame?${query}&from=${from}&count=${setup.most}`);
+  const response = await fetch(link("frame", query, { from, count: setup.most }));
   if (!response.ok) throw new Error(await response.text());
   const bytes = new Uint8Array(await response.arrayBuffer()), end = bytes.indexOf(10);
   [frame, shown] = [JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), query];
@@ -90,7 +92,7 @@ function showFrame() {
   $("count").textContent = `${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"}.`;
   for (const id of ["run", "replay", "sentence"]) if ($(id).textContent !== (frame[id] ?? "")) $(id).textContent = frame[id] ?? "";
   $("sentence").hidden = $("replay").parentNode.hidden = $("timelines").hidden = !frame.marked;
-  Object.assign($("save-config"), { href: `config?${changesOf(shown)}&count=${frame.count}`, download: `${setup.name}-explored.json` });
+  Object.assign($("save-config"), { href: link("config", changesOf(shown), { count: frame.count }), download: `${fileName}.json` });
   showControls();
   repaint();
   main.dataset.shown = shown;
@@ -104,7 +106,7 @@ async function showTimelines() {
   await new Promise(done => setTimeout(done, 150));
   for (const [index, { name, label }] of setup.versions.entries()) {
     if (isBusy || shown !== asked || !query.has("scenario")) return;
-    const src = `timeline?${query}&protocol=${name}`, earlier = $("timelines").children[index];
+    const src = link("timeline", query, { protocol: name }), earlier = $("timelines").children[index];
     if (earlier?.getAttribute("src") === src) continue;
     const image = make("img", { src, alt: `Timeline of scenario ${query.get("scenario")} under ${label}` });
     earlier ? earlier.replaceWith(image) : $("timelines").append(image);
@@ -190,8 +192,7 @@ for (const [axis, other] of [["x", "y"], ["y", "x"]]) {
   // Choosing the other axis's parameter swaps the two.
   $(axis).onchange = () => change({ [axis]: $(axis).value, [other]: frame[$(axis).value === frame[other].key ? axis : other].key });
 }
-$("save-png").onclick = () =>
-  make("a", { href: picture(setup.title, $("run").textContent), download: `${setup.name}-explored.png` }).click();
+$("save-png").onclick = () => make("a", { href: picture(setup.title, $("run").textContent), download: `${fileName}.png` }).click();
 for (const button of document.querySelectorAll("[data-copy]")) {
   button.onclick = () => navigator.clipboard.writeText($(button.dataset.copy).textContent).then(() => { button.textContent = "Copied"; });
   button.onblur = () => { button.textContent = "Copy"; };

@@ -57,9 +57,9 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         UseAsync(["--set", "count=2000"], async (page, _) =>
     {
         string map = await MapAsync(page);
-        await TypeAsync(page, "retention_bytes", "1TiB");
+        await TypeAsync(page, "retention_bytes", "100TiB");
         string message = Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(
-            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.retention_bytes", "1TiB")])).Errors[0].Message;
+            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.retention_bytes", "100TiB")])).Errors[0].Message;
         Assert.Contains(message, await page.InnerTextAsync("#message"), StringComparison.Ordinal);
         Assert.Equal(map, await MapAsync(page));
 

@@ -32,7 +32,7 @@ public sealed class ExploreServerTests
         Assert.Equal(HttpStatusCode.Forbidden, await Status($"/{new string('0', 32)}/setup"));
         Assert.Equal(HttpStatusCode.Forbidden, await Status("setup", to => to.Headers.Add("Origin", "http://other.invalid")));
         Assert.InRange((int)await Status("setup", to => to.Headers.Host = $"other.invalid:{explored.Address.Port}"), 400, 404);
-        Assert.InRange((int)await Status("setup", to => to.Headers.Host = "127.0.0.1"), 400, 404);
+        Assert.Equal(HttpStatusCode.Forbidden, await Status("setup", to => to.Headers.Host = "127.0.0.1"));
         Assert.Equal(HttpStatusCode.MethodNotAllowed, await Status("setup", to => to.Method = HttpMethod.Delete));
         Assert.Equal(HttpStatusCode.MethodNotAllowed, await Status("setup", to => to.Method = HttpMethod.Post));
         Assert.Equal(HttpStatusCode.NotFound, await Status("page.js"));
@@ -102,7 +102,7 @@ public sealed class ExploreServerTests
     [InlineData("overnight", "y=write_rate&write_rate=1k/s", "outage", "retention_bytes")]
     public void The_axes_are_parameters_that_vary(string name, string query, string x, string y)
     {
-        var head = Frame(Of(name).Explorer, $"count=10&{query}").Head;
+        var head = Frame(Of(name).Explorer, $"count=10&{query}".TrimEnd('&')).Head;
         Assert.Equal((x, y), ((string?)head["x"]!["key"], (string?)head["y"]!["key"]));
         Assert.NotEmpty(head["line"]!["points"]!.AsArray());
     }

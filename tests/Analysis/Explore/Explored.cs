@@ -7,7 +7,8 @@ namespace WalSweep.Tests.Analysis.Explore;
 /// <summary>A running <c>walsweep explore</c>, and a client that talks only to it.</summary>
 internal sealed class Explored : IDisposable
 {
-    private readonly HttpClient _client = new(new HttpClientHandler { UseProxy = false });
+    // Connections are not reused: after a refusal of its own, HttpListener sends a second, empty answer.
+    private readonly HttpClient _client = new(new SocketsHttpHandler { UseProxy = false, PooledConnectionLifetime = TimeSpan.Zero });
 
     public Explored(params string[] arguments)
     {
