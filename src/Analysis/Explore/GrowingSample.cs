@@ -118,7 +118,7 @@ internal sealed class GrowingSample
         private readonly TrialBatch _trials = new(config.Protocols.Count, source.VariedCount, _chunk);
         private readonly int[] _varied = [.. Enumerable.Range(0, source.VariedCount)];
         private readonly ModeOfScenario _mode = new(config);
-        private TrialState _state = new();
+        private TrialState _state;
 
         internal TrialBatch Simulate(int first, int count, CancellationToken stop)
         {

@@ -7,7 +7,7 @@ const copyOf = template => $(template).content.firstElementChild.cloneNode(true)
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
 const dots = new Uint8Array(setup.most * step), canvases = [], fileName = `${setup.name}-explored`;
-let state, was, frame, shown, layout, isBusy, isDragging, wake, lastChange = {};
+let state, was, settled, frame, shown, layout, isBusy, isDragging, wake, lastChange = {};
 
 const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
 const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...Object.entries(more)])}`;
@@ -18,7 +18,7 @@ function change(values, gesture) {
   const isNew = !gesture || gesture !== lastChange.gesture || (!isDragging && performance.now() - lastChange.at > 600);
   if (isNew) {
     history.pushState(null, "");
-    if (Object.keys(values).some(key => controls.has(key))) was = frame?.numbers;
+    if (Object.keys(values).some(key => controls.has(key))) was = settled;
   }
   lastChange = { gesture, at: performance.now() };
   for (const [key, value] of Object.entries(values)) value === "" ? state.delete(key) : state.set(key, value);
@@ -66,6 +66,8 @@ async function fetchFrame(query) {
   const bytes = new Uint8Array(await response.arrayBuffer()), end = bytes.indexOf(10);
   [frame, shown] = [JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), query];
   dots.set(bytes.subarray(end + 1), from * step);
+  // Only a full picture's numbers become "was". Those of a few scenarios would show changes that are chance.
+  if (frame.count === setup.most) settled = frame.numbers;
   showFrame();
 }
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using WalSweep.Sweep.Config;
 using WalSweep.Tests.Analysis.Pages;
 using WalSweep.Tests.Sweep.Replay;
 using WalSweep.Tests.Sweep.Running;
@@ -56,17 +55,17 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     public Task An_impossible_value_shows_the_configs_message_and_keeps_the_picture() =>
         UseAsync(["--set", "count=2000"], async (page, _) =>
     {
-        string map = await MapAsync(page);
-        await TypeAsync(page, "retention_bytes", "100TiB");
+        var (map, own) = (await MapAsync(page), await page.InputValueAsync("#wal_capacity_bytes"));
+        await TypeAsync(page, "wal_capacity_bytes", "1MiB");
         string message = Assert.Throws<ConfigException>(() => ConfigReader.LoadChanged(
-            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.retention_bytes", "100TiB")])).Errors[0].Message;
+            ShippedConfigs.PathOf("quickstart"), [new("--set", "parameters.wal_capacity_bytes", "1MiB")])).Errors[0].Message;
         Assert.Contains(message, await page.InnerTextAsync("#message"), StringComparison.Ordinal);
         Assert.Equal(map, await MapAsync(page));
 
-        await page.GetByLabel("Reset WAL kept (retention)").ClickAsync();
+        await page.GetByLabel("Reset WAL device").ClickAsync();
         await SettleAsync(page);
         Assert.True(await page.IsHiddenAsync("#message"));
-        Assert.Equal("64MiB", await page.InputValueAsync("#retention_bytes"));
+        Assert.Equal(own, await page.InputValueAsync("#wal_capacity_bytes"));
     });
 
     [BrowserFact]

@@ -4,10 +4,6 @@ using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using System.Web;
 using WalSweep.Analysis.Explore;
-using WalSweep.Analysis.Trials;
-using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Replay;
-using WalSweep.Sweep.Space;
 using WalSweep.Tests.Sweep.Replay;
 
 namespace WalSweep.Tests.Analysis.Explore;
@@ -38,6 +34,11 @@ public sealed class ExploreServerTests
         Assert.Equal(HttpStatusCode.NotFound, await Status("page.js"));
         Assert.Equal(HttpStatusCode.BadRequest, await Status("frame?outage=logs/outages.csv"));
         Assert.Equal(HttpStatusCode.BadRequest, await Status("frame?count=100001"));
+
+        // Each of these takes long enough for the others to arrive meanwhile.
+        var many = await Task.WhenAll(Enumerable.Range(1, 20).Select(size => Status($"frame?from=50000&retention_bytes={size}GiB")));
+        Assert.Equal([HttpStatusCode.OK, HttpStatusCode.ServiceUnavailable], many.Distinct().Order());
+        Assert.Equal(HttpStatusCode.OK, await Status("setup"));
 
         explored.Process.Signal("TERM");
         Assert.Equal(ExitCode.Done, explored.Process.WaitForExit());
