@@ -32,7 +32,7 @@ public readonly struct ProtocolV22 : IVariantOfV2
             && (Outruns(view.UsualRatePerS, replayPerS) || view.RemainderEntries < _nearlyDoneS * replayPerS);
         var limitPerS = paces ? WriteLimitPerS(view.OfferedRatePerS, replayPerS, in limits) : 0;
 
-        // Writes that are held back count as if they were replayed.
+        // Pacing closes the gap as a faster replay would.
         var heldBackPerS = HeldBackPerS(view.AdmittedRatePerS, limitPerS);
         var verdict = ProtocolV21.CatchupConvergencePolicy(view with { ReplayRatePerS = replayPerS + heldBackPerS });
         var waitsInVain = verdict.Step == ReplayStep.Abort && !(view.CanCopyNow && GrantsRebuild(view.Rebuild).Granted);
@@ -51,7 +51,7 @@ public readonly struct ProtocolV22 : IVariantOfV2
     /// <summary>Hooks 2 and 3: slower writes for a while are better than a replica that never returns.</summary>
     public static bool PacesWrites => true;
 
-    /// <summary>Hook 3: if the WAL of a copy would not fit, admits as many writes as do fit. Refuses if those are too few.</summary>
+    /// <summary>Hook 3: if the WAL of a copy would not fit, admits as many writes as do fit. Refuses if those are too few, or in vain.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static RebuildVerdict GrantsRebuild(in RebuildView view)
     {
@@ -65,7 +65,7 @@ public readonly struct ProtocolV22 : IVariantOfV2
             return new(true, Cause.RebuildOrdered);
         }
 
-        return view.FittingRatePerS > view.LeastRatePerS
+        return view.FittingRatePerS > view.LeastRatePerS && !view.OutlastsReservation
             ? new(true, Cause.RebuildOrdered) { WriteLimitPerS = _headroom * view.FittingRatePerS }
             : new(false, Cause.ReservationRefused);
     }

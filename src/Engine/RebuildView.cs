@@ -17,6 +17,9 @@ public readonly record struct RebuildView(double TailEntries, double Reservation
     /// <summary>The highest write rate at which the WAL of the copy fits both its reservation and the device; +∞ if none is kept.</summary>
     public double FittingRatePerS { get; init; }
 
+    /// <summary>Whether the copy takes longer than <c>rebuild_reservation_ttl</c>, so that a reservation would expire first.</summary>
+    public bool OutlastsReservation { get; init; }
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static RebuildView Of(in ScenarioParameters p, double offeredPerS, double copyBytes, bool baseIsVersionCorrect)
     {
@@ -28,6 +31,7 @@ public readonly record struct RebuildView(double TailEntries, double Reservation
             OfferedRatePerS = offeredPerS,
             LeastRatePerS = p.MinWriteShare * offeredPerS,
             FittingRatePerS = isStreamed || (copyS == 0 && roomEntries == 0) ? double.PositiveInfinity : roomEntries / copyS,
+            OutlastsReservation = !isStreamed && copyS > p.RebuildReservationTtlS,
         };
     }
 }

@@ -20,6 +20,7 @@ internal static partial class MutantTable
         new("v2_2-does-not-watch-for-a-copy", V22File, "WatchesForCopy => true;", "WatchesForCopy => false;"),
         new("v2_2-paces-copies-that-just-fit", V22File, "view.OfferedRatePerS <= view.Fitting", "view.OfferedRatePerS < view.Fitting"),
         new("v2_2-copies-at-the-least-share", V22File, "FittingRatePerS > view.LeastRatePerS", "FittingRatePerS >= view.LeastRatePerS"),
+        new("v2_2-paces-doomed-copies", V22File, " && !view.OutlastsReservation", ""),
         new("v2_2-copies-without-headroom", V22File, "_headroom * view.FittingRatePerS", "view.FittingRatePerS"),
         new("v2_2-reserves-up-to-the-mark", V22File, "_headroom * (limits.WalSlowBytes", "(limits.WalSlowBytes"),
         new("v2_2-reserves-as-if-unpaced", V22File, "BreakEvenEntries(replayPerS + heldBackPerS,", "BreakEvenEntries(replayPerS,"),

@@ -88,7 +88,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         var time = $"{includes} The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
         if (trials.SizesDevice && outage.HeldBackS > 0)
         {
-            time += $" Writes are slowed for it, which costs as much as blocking them for {SizeText.Duration(outage.HeldBackS)}.";
+            time += $" Meanwhile writes are slowed, as much as by a full stop of {SizeText.Duration(outage.HeldBackS)}.";
         }
 
         return [settings.Count == 0 ? time : $"{time} Also set {DisplayText.Listed(settings)}."];

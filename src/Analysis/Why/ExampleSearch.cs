@@ -125,6 +125,7 @@ internal static class ExampleSearch
             "slower" when own.IsRecovered =>
                 $"needs {NumberText.Duration(amount)} where {question.Than!.Label} needs {NumberText.Duration(trials.Other.LagS)}",
             "slower" => "does not recover",
+            "blocks_writes" when own.IsPaced => $"paces writes, and blocks them for {NumberText.Duration(amount)} in all",
             "blocks_writes" or "unavailable" => $"{question.Event.Verb} for {NumberText.Duration(amount)}",
             "loses_data" => $"loses {NumberText.Count((long)amount)} acknowledged {(amount == 1 ? "entry" : "entries")}",
             _ => question.Event.Verb,

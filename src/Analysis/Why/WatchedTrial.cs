@@ -14,6 +14,9 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
     /// <summary>Why a copy was last refused; null if none was.</summary>
     private Cause? Refusal { get; init; }
 
+    /// <summary>Whether the protocol itself held writes back.</summary>
+    public bool IsPaced { get; private init; }
+
     public bool IsRecovered => Fates.Of(Outcome.Ended, Outcome.Path, Outcome.Explicit) != Fate.NotRecovered;
 
     /// <summary>Identifies the cause: why the catch-up was given up, and why the trial did not complete.</summary>
@@ -29,6 +32,7 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
         var trial = new WatchedTrial(Simulation.Run(version, in scenario, ref state, ref watch), watch.LagS, watch.GaveUp)
         {
             Refusal = watch.Refusal,
+            IsPaced = watch.IsPaced,
         };
         return trial.IsRecovered ? trial : trial with { LagS = double.PositiveInfinity };
     }
@@ -45,6 +49,8 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
 
         public Cause? Refusal { get; private set; }
 
+        public bool IsPaced { get; private set; }
+
         public void OnRebuild(in TrialState state, int node, in RebuildView view, RebuildVerdict verdict) =>
             Refusal = verdict.Granted ? Refusal : verdict.Cause;
 
@@ -57,6 +63,7 @@ internal readonly record struct WatchedTrial(Outcome Outcome, double LagS, Cause
 
         public void OnEvent(in TrialState state, in ScenarioParameters parameters, EventKind kind, int node, Fault fault)
         {
+            IsPaced |= state.IsPaced;
             if (kind != EventKind.Fault)
             {
                 return;

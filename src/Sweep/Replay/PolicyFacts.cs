@@ -51,6 +51,7 @@ internal static class PolicyFacts
         [
             Fact.Of("offered_per_s", view.OfferedRatePerS),
             Fact.Of("least_per_s", view.LeastRatePerS),
+            Fact.Of("outlasts_reservation", view.OutlastsReservation),
             Fact.Of("fitting_per_s", view.FittingRatePerS),
         ]);
 

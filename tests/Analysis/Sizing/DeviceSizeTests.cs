@@ -37,7 +37,7 @@ public sealed class DeviceSizeTests
     /// <summary>Writes are paced to 7.5 MB/s. So 820 MB take 109 s, in which 62.5 % of the writes are held back.</summary>
     [Fact]
     public void The_answer_says_what_pacing_costs() => Assert.EndsWith(
-        "costs as much as blocking them for 1m08s.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
+        "as much as by a full stop of 1m08s.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
 
     /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the replay rate.</summary>
     [Fact]

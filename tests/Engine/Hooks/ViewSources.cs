@@ -49,6 +49,7 @@ internal static class ViewSources
         (typeof(RebuildView), nameof(RebuildView.BaseIsVersionCorrect),
             "the LSN of the extents that the base is made of, beside the LSN that it claims"),
         (typeof(RebuildView), nameof(RebuildView.OfferedRatePerS), "the rate at which requests reach the primary"),
+        (typeof(RebuildView), nameof(RebuildView.OutlastsReservation), "configuration, the size of the volume, and the copy rate"),
         (typeof(RebuildView), nameof(RebuildView.LeastRatePerS), "that rate, and configuration"),
         (typeof(RebuildView), nameof(RebuildView.FittingRatePerS), "the sizes of the device and the volume, and the copy rate"),
 

@@ -108,6 +108,9 @@ internal static class GoldenPacing
         Copy("fitting above least", 100 + 513, Copying(14) with { BlockedS = 14 * (1 - (16.0 / 32)) }),
         Copy("fitting at least", 100 + 512,
             Unfinished with { Path = RecoveryPath.None, Reason = Cause.ReservationRefused, BacklogEntries = 100, Events = 2 }),
+        Copy("paced copy as long as its reservation", 100 + 513, Copying(14) with { BlockedS = 7 }, ttlS: 32),
+        Copy("paced copy longer than its reservation", 100 + 513,
+            Unfinished with { Path = RecoveryPath.None, Reason = Cause.ReservationRefused, BacklogEntries = 100, Events = 2 }, ttlS: 31),
         Copy("everything fits a streamed copy", 100, Copying(14), RebuildTail.Streamed),
     ];
 
@@ -171,9 +174,17 @@ internal static class GoldenPacing
         TransferredBytes = 20 * seconds,
     };
 
-    private static GoldenTrial Copy(string name, double reservation, Outcome expected, RebuildTail tail = RebuildTail.Held) => Trial(
+    private static GoldenTrial Copy(
+        string name, double reservation, Outcome expected, RebuildTail tail = RebuildTail.Held, double ttlS = 1000) => Trial(
         name,
-        Busy with { VolumeBytes = 640, MinWriteShare = 0.5, RebuildReservationBytes = reservation, RebuildTail = tail },
+        Busy with
+        {
+            VolumeBytes = 640,
+            MinWriteShare = 0.5,
+            RebuildReservationBytes = reservation,
+            RebuildTail = tail,
+            RebuildReservationTtlS = ttlS,
+        },
         [new(0, FaultKind.StartsNeedingRebuild, 1)],
         expected);
 

@@ -89,7 +89,7 @@ internal sealed partial class NaiveTrial
             return _noLimit;
         }
 
-        return fitting > Least ? _partOfFitting * fitting : null;
+        return fitting > Least && BytesToCopy(r) / _rebuildRate <= _p.RebuildReservationTtl ? _partOfFitting * fitting : null;
     }
 
     /// <summary>Before a step: a paced head must move by a short dyadic amount, like any other.</summary>
