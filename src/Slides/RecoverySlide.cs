@@ -69,5 +69,5 @@ internal static class RecoverySlide
     private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
 
     private static string Slowest(RecoveryCurve curve) =>
-        double.IsFinite(SlowestS(curve)) ? $"99 % in {curve.TimeOf(990)}" : $"{curve.NeverShare} never";
+        curve.All.NotRecovered == 0 ? $"99 % in {curve.TimeOf(990)}" : $"{curve.NeverShare} never";
 }

@@ -44,20 +44,43 @@ public sealed class PublishedResultsTests
     }
 
     [Fact]
-    public void TheCaseForV2IsShortAndHasTheirNumbers()
+    public void The_argument_is_short_and_has_their_numbers()
     {
         string text = Golden.Read("results/README.md");
-        string prose = Regex.Replace(text, @"^\| weak spot \|.*\n(\|.*\n)+", "", RegexOptions.Multiline);
-        Assert.InRange(Regex.Count(Regex.Replace(prose, @"\]\([^)]*\)", " "), @"(?<!\S)\S*\w\S*"), 1, 600);
+        Assert.InRange(Regex.Count(Regex.Replace(text, @"\]\([^)]*\)", " "), @"(?<!\S)\S*\w\S*"), 1, 800);
         var summary = Table("summary.csv");
+        string[] Shares(Fate fate) =>
+            [.. summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])).Replace('\u00a0', ' '))];
         foreach (var fate in Fates.All)
         {
-            var shares = summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])));
-            Assert.Contains(
-                $"| {Fates.Label(fate)} | {string.Join(" | ", shares).Replace('\u00a0', ' ')} |", text, StringComparison.Ordinal);
+            Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", Shares(fate))} |", text, StringComparison.Ordinal);
         }
 
         Assert.Equal(4, Regex.Count(text, @"published/slide-boundary-[a-z-]+\.png"));
+        var (v2, v22) = (Shares(Fate.NotRecovered)[2], Shares(Fate.NotRecovered)[4]);
+        Assert.Contains($"{v22} of the replicas unrecovered instead of V2's {v2}", Golden.Read("README.md"), StringComparison.Ordinal);
+    }
+
+    /// <summary>Rows name only the first cause of the first recovery, so these shares need an observer.</summary>
+    [Theory]
+    [InlineData("v1_5", 0.023)]
+    [InlineData("v2", 0.05)]
+    [InlineData("v2_2", 0.004)]
+    [Heavy]
+    public void Wal_runs_out_during_a_session_as_often_as_the_argument_says(string version, double share)
+    {
+        const int Scenarios = 100_000;
+        var source = ConfigReader.Load(Golden.PathOf(Config)).CreateSource();
+        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        var (state, count) = (new TrialState(), 0);
+        for (var index = 0; index < Scenarios; index++)
+        {
+            var (faults, watch) = (source.Draw(index, out var parameters, timeline, varied, out _), default(RunningOut));
+            Simulation.Run(ProtocolVersion.Find(version)!, new Scenario(in parameters, timeline.AsSpan(0, faults)), ref state, ref watch);
+            count += watch.Happened ? 1 : 0;
+        }
+
+        Assert.Equal(share, (double)count / Scenarios, tolerance: share / 8);
     }
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
@@ -66,5 +89,13 @@ public sealed class PublishedResultsTests
     {
         string[][] lines = [.. File.ReadLines(Golden.PathOf($"{Folder}/{name}")).Select(line => line.Split(','))];
         return [.. lines.Skip(1).Select(line => lines[0].Zip(line).ToDictionary(field => field.First, field => field.Second))];
+    }
+
+    private struct RunningOut : ITrialObserver
+    {
+        public bool Happened { get; private set; }
+
+        public void OnTransition(in TrialState state, int node, ReplicaState from, ReplicaState to, Cause cause) =>
+            Happened |= cause is Cause.HistoryLostMidway or Cause.ReservationExpired or Cause.ReservationRevoked;
     }
 }

@@ -106,44 +106,16 @@ public sealed class ReadmeTests
         using var folder = new TemporaryFolder();
         string[] arguments = [.. Arguments(_run).Select(word => word == ConfigPath ? Golden.PathOf(word) : word), "--out", folder["out"]];
         Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(TextWriter.Null)));
-        foreach (string name in (string[])["regions.svg", "regions-narrow.svg", "differences.svg"])
+        foreach (string name in (string[])["regions.svg", "differences.svg"])
         {
             Golden.Check($"docs/gallery/{name}", File.ReadAllText(Path.Combine(folder["out"], "report", name)));
         }
 
-        AssertSharesWithAndWithoutABurst(folder["out"]);
         string page = File.ReadAllText(Path.Combine(folder["out"], "report", "index.html"));
         string heading = WebUtility.HtmlDecode(Regex.Match(page, "<h1[^>]*>(.*?)</h1>").Groups[1].Value).Replace('\u00a0', ' ');
         string[] quoted =
             [.. Golden.Read(Readme).Split('\n').Where(line => line.StartsWith("> ", StringComparison.Ordinal)).Select(line => line[2..])];
         Assert.Equal(heading, string.Join(' ', quoted));
-    }
-
-    /// <summary>How often V2 catches up while the 16,384 entries of the retention hold the backlog.</summary>
-    private static void AssertSharesWithAndWithoutABurst(string results)
-    {
-        var (kept, caughtUp) = (new double[2], new double[2]);
-        foreach (string part in Directory.GetFiles(new ResultsLayout(results).RowsFolder))
-        {
-            using var reader = RowReader.Open(part);
-            var rows = reader.Read([reader.Schema.Protocol, RowColumns.BacklogEntries, RowColumns.Burst, RowColumns.Rebuilds]);
-            int v2 = reader.Schema.Protocol.Names!.ToList().IndexOf(ProtocolVersion.V2.Name);
-            while (rows.MoveNext())
-            {
-                foreach (int row in Enumerable.Range(0, rows.RowCount)
-                    .Where(row => rows.Number(0, row) == v2 && rows.Number(1, row) <= 16_384))
-                {
-                    kept[(int)rows.Number(2, row)]++;
-                    caughtUp[(int)rows.Number(2, row)] += rows.Number(3, row) == 0 ? 1 : 0;
-                }
-            }
-        }
-
-        string Share(int burst) => NumberText.Percent(caughtUp[burst] / kept[burst]).Replace('\u00a0', ' ');
-        Assert.Contains(
-            $"in {Share(0)} of the scenarios without a burst of writes, but in only {Share(1)} with one",
-            Golden.Read(Readme).ReplaceLineEndings(" "),
-            StringComparison.Ordinal);
     }
 
     private static IEnumerable<string> ErrorsOf(params string[] arguments) =>

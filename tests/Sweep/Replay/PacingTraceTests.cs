@@ -29,7 +29,7 @@ public sealed class PacingTraceTests
         var trace = PacingScripts.Load(PacingScripts.SmallDevice, 60).Record(ProtocolVersion.V22);
         var text = string.Join('\n', trace.Events.SelectMany(TextTrace.Lines));
         Assert.Matches(@"\[writes paced to 420/s\]\n +node 1: grants_rebuild decides granted with write_limit_per_s 420;", text);
-        Assert.Matches(@"least_per_s 250,\s+outlasts_reservation no,\s+fitting_per_s 480\n", text);
+        Assert.Matches(@"least_per_s 250,\s+outlasts_reservation false,\s+fitting_per_s 480\n", text);
     }
 
     [Fact]
