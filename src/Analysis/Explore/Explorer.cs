@@ -19,7 +19,7 @@ internal sealed class Explorer(
     SweepConfig config, string word, string file, IReadOnlyList<ConfigChange> given, Func<IEnumerable<string>, string> command)
 {
     /// <summary>How long to simulate for a slider's new position, and for each denser picture after it.</summary>
-    private static readonly TimeSpan _firstTime = TimeSpan.FromMilliseconds(10), _laterTime = TimeSpan.FromMilliseconds(60);
+    private static readonly TimeSpan _firstTime = TimeSpan.FromMilliseconds(8), _laterTime = TimeSpan.FromMilliseconds(90);
 
     private readonly Lock _turn = new();
     private readonly byte[] _dots = new byte[PageRequest.MostScenarios * (4 + ProtocolVersion.All.Count)];

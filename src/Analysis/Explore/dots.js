@@ -56,7 +56,9 @@ export function paint(canvases, setup, frame, dots) {
     for (let pixel = 0; pixel < owners.length; pixel++) {
       pixels[pixel] = owners[pixel] < 0 ? 0 : colours[dots[owners[pixel] * step + 4 + version]];
     }
-    const pen = Object.assign(canvas, size).getContext("2d");
+    if (canvas.width !== size.width || canvas.height !== size.height) Object.assign(canvas, size);
+    const pen = canvas.getContext("2d");
+    pen.reset();
     pen.putImageData(image, Math.round(margin.left * scale), Math.round(margin.top * scale));
     pen.setTransform(scale, 0, 0, scale, margin.left * scale, margin.top * scale);
     drawAxes(pen, plot, frame, style);

@@ -3,6 +3,8 @@ import { nearest, paint, picture, placeOf, pointedAt } from "./dots.js";
 
 const $ = id => document.getElementById(id), main = document.querySelector("main");
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+// Setting the same text again would cost a new layout.
+const setText = (element, text) => { if (element.textContent !== text) element.textContent = text; };
 const copyOf = template => $(template).content.firstElementChild.cloneNode(true);
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
@@ -79,24 +81,27 @@ function say(text, isRefusal) {
 }
 
 function showFrame() {
-  canvases.forEach((canvas, version) => canvas.nextElementSibling.replaceChildren(...frame.numbers[version].flatMap(([name, text], row) => {
-    const value = make("dd"), before = was?.[version]?.[row]?.[1];
-    value.append(make("b", { textContent: text }), ...before ? [" ", make("span", { textContent: `(was ${before})` })] : []);
-    return [make("dt", { textContent: name }), value];
-  })));
+  repaint();
+  canvases.forEach(({ nextElementSibling: list }, version) => {
+    const rows = frame.numbers[version];
+    if (list.children.length !== rows.length) list.replaceChildren(...rows.map(() => copyOf("number")));
+    rows.forEach(([name, text], row) => {
+      const before = was?.[version]?.[row]?.[1], texts = [name, text, before ? `(was ${before})` : ""];
+      list.children[row].querySelectorAll("dt, b, span").forEach((part, index) => setText(part, texts[index]));
+    });
+  });
   for (const axis of ["x", "y"]) {
     if ($(axis).dataset.axes !== `${frame.axes}`) $(axis).replaceChildren(...frame.axes.map(([key, name]) => new Option(name, key)));
     $(axis).dataset.axes = frame.axes;
     if ($(axis).value !== frame[axis].key) $(axis).value = frame[axis].key;
   }
   $("line").hidden = !frame.line;
-  $("line").lastChild.textContent = frame.line?.label ?? "";
+  setText($("line").lastChild, frame.line?.label ?? "");
   $("count").textContent = `${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"}.`;
-  for (const id of ["run", "replay", "sentence"]) if ($(id).textContent !== (frame[id] ?? "")) $(id).textContent = frame[id] ?? "";
+  for (const id of ["run", "replay", "sentence"]) setText($(id), frame[id] ?? "");
   $("sentence").hidden = $("replay").parentNode.hidden = $("timelines").hidden = !frame.marked;
   Object.assign($("save-config"), { href: link("config", changesOf(shown), { count: frame.count }), download: `${fileName}.json` });
   showControls();
-  repaint();
   main.dataset.shown = shown;
 }
 
@@ -142,13 +147,14 @@ function showControls() {
     if (!control.box) continue;
     const value = state.get(key), text = value ?? control.fixed ?? "";
     control.box.className = `control ${value !== null ? "changed" : control.fixed ? "" : "varies"}`;
-    control.note.textContent = value !== null ? `instead of ${control.own}` : control.fixed ? "" : control.own;
+    setText(control.note, value !== null ? `instead of ${control.own}` : control.fixed ? "" : control.own);
     // Somebody may be typing in the field.
-    if (control.text !== text || control.input.value === "" && document.activeElement !== control.input) control.input.value = text;
+    if (control.text !== text || text && !control.input.value && document.activeElement !== control.input) control.input.value = text;
     control.text = text;
     if (control.words) continue;
     const number = value === null ? control.middle : control.steps.find(([, name]) => name === value)?.[0] ?? frame?.values[key];
-    if (number !== undefined) control.slider.value = Math.max(0, control.steps.findLastIndex(([at]) => at <= number));
+    const position = `${Math.max(0, control.steps.findLastIndex(([at]) => at <= number))}`;
+    if (number !== undefined && control.slider.value !== position) control.slider.value = position;
     control.slider.ariaValueText = text || `varies: ${control.own}`;
   }
   $("reset").disabled = changesOf(state).size === 0;
