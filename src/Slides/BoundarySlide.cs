@@ -24,7 +24,7 @@ internal static class BoundarySlide
     /// <summary>Null if the sweep does not cross this boundary.</summary>
     internal static byte[]? Draw(SweepFindings findings, BoundaryKind kind)
     {
-        if (findings.Verdicts.FirstOrDefault(found => found.Boundary.Kind == kind) is not { } verdict)
+        if (findings.Verdicts.FirstOrDefault(found => found.Exists && found.Boundary.Kind == kind) is not { } verdict)
         {
             return null;
         }

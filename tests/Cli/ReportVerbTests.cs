@@ -28,7 +28,7 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\n(Build V|No clear winner).*\nReport: ", errors);
+        Assert.Matches("^Drawing the report\n(Of V.+, build V|No clear winner).*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.BytesOf(ReportOf(folder["a"]));

@@ -29,6 +29,9 @@ internal sealed class BoundaryVerdict
     /// <summary>Indexes of the versions that are drawn and compared.</summary>
     internal IReadOnlyList<int> Versions { get; }
 
+    /// <summary>False for the WAL device if WAL is streamed during a copy. Only tables list such a boundary.</summary>
+    internal bool Exists => Boundary is not { Kind: BoundaryKind.WalDevice, IsStreamed: true };
+
     /// <summary>The finding in one line.</summary>
     internal string Title => Boundary.Limit is null ? $"{Name} has no sharp boundary in {RatioOf(Boundary.Kind)}" : Boundary.Kind switch
     {
@@ -71,6 +74,12 @@ internal sealed class BoundaryVerdict
                 return Setting;
             }
 
+            if (_config.Protocols[next] == ProtocolVersion.V22 && Boundary.Kind == BoundaryKind.WalDevice
+                && AvoidedCopies(next, zone) is { } avoided)
+            {
+                return avoided;
+            }
+
             var how = (_config.Protocols[next] == ProtocolVersion.V22, Boundary.Kind) switch
             {
                 (true, BoundaryKind.Retention) => "reserves WAL when a replica drops out",
@@ -97,7 +106,7 @@ internal sealed class BoundaryVerdict
     /// <summary>The settings that move it, in one sentence.</summary>
     internal string Setting => Boundary.Kind switch
     {
-        BoundaryKind.WalDevice when Boundary.IsStreamed => "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
+        _ when !Exists => "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
         _ when Boundary.Limit is null => "There is no boundary to move.",
         BoundaryKind.Retention => $"To cover longer outages, raise {Key(VolumeParameters.RetentionBytes)}.",
         BoundaryKind.ReplayRate when MainVersion.CatchesUpInRounds && Boundary.Limit is { Value: < 1 }
@@ -175,6 +184,18 @@ internal sealed class BoundaryVerdict
     {
         var (measure, blocked) = (BoundaryMeasure.Blocked, ValueOf(BoundaryMeasure.Blocked, version, zone));
         return measure.IsClearlyBetter(ValueOf(measure, Boundary.Main, zone), blocked) ? measure.Text(blocked.Value) : null;
+    }
+
+    /// <summary>Tells a version's catch-ups from its copies, because only copies can fail here. Null if it never catches up.</summary>
+    private string? AvoidedCopies(int version, Zone zone)
+    {
+        var sample = Boundary.SampleOf(version, zone.Ranges);
+        var (copies, failed) = (sample.Scenarios - sample.Outcomes.CaughtUp, sample.Outcomes.NotRecovered);
+        var result = failed == 0 ? " and recovers" : $", and fails in {NumberText.Percent((double)failed / copies)} of those";
+        return sample.Outcomes.CaughtUp == 0 ? null
+            : $"{_config.Protocols[version].Label} avoids the copy in {NumberText.Percent(sample.ShareOf(Fate.CaughtUp).Value)}"
+                + (copies == 0 ? "." : $"; otherwise it slows writes{result}.")
+                + (Blocking(version, zone) is { } time ? $" Overall it blocks writes for {time} on average." : "");
     }
 
     private string Key(ParameterDefinition parameter) => _config.Specs[parameter] is ConstantSpec constant

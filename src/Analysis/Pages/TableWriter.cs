@@ -3,7 +3,7 @@ using WalSweep.Analysis.Charts;
 
 namespace WalSweep.Analysis.Pages;
 
-/// <summary>Writes a table as HTML, with a link to its file if it has one.</summary>
+/// <summary>Writes a table as HTML, with a link to its file if it has one. Columns without any value are left to the file.</summary>
 internal static class TableWriter
 {
     internal static XElement Write(ReportTable table)
@@ -19,7 +19,8 @@ internal static class TableWriter
             ? Html.Of("caption", table.Caption, ("class", "unseen"))
             : Html.Of(
                 "caption", Html.Of("span", table.Caption), Html.Of("a", table.FileName, ("class", "files"), ("href", table.FileName)));
-        int[] shown = table.ShownColumns();
+        bool HasValues(int column) => table.Rows.Count == 0 || table.Rows.Any(row => row.Cells[column].Text is not ("" or "–"));
+        int[] shown = [.. table.ShownColumns().Where(column => column == 0 || HasValues(column))];
         return Html.Of(
             "div", ("class", "scroll"), ("tabindex", "0"), ("role", "region"), ("aria-label", table.Caption),
             Html.Of("table", caption, table.IsTurned ? Turned(table, shown) : Upright(table, shown)));

@@ -27,7 +27,13 @@ internal static class BoundarySection
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/overnight.json") };
         }
 
-        BoundaryRow[] rows = [.. verdicts.Select(verdict => new BoundaryRow(verdict))];
+        BoundaryRow[] rows = [.. verdicts.Where(verdict => verdict.Exists).Select(verdict => new BoundaryRow(verdict))];
+        section = section with { Tables = [Limits(verdicts), Ranges(findings)] };
+        if (rows.Length == 0)
+        {
+            return section with { Paragraphs = [$"This sweep crosses no boundary of {main.Label}."], IsFolded = true };
+        }
+
         var (title, subtitle) = ($"This sweep crosses {_counts[rows.Length]} of {main.Label}", MapFigures.Subtitle(findings));
         ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
@@ -51,15 +57,14 @@ internal static class BoundarySection
             [
                 "Divide your own numbers to see where you are. The upright line marks a ratio of 1, and shading the 95 % interval.",
                 "Well inside means that the other ratios are below 0.5. Bursts and new addresses stay in.",
-                .. verdicts.Where(verdict => !verdict.Boundary.IsStrict).Select(verdict =>
+                .. verdicts.Where(verdict => verdict is { Exists: true, Boundary.IsStrict: false }).Select(verdict =>
                     $"Too few scenarios have one outage and are well inside, so the chart of "
                     + $"{BoundaryVerdict.RatioOf(verdict.Boundary.Kind)} includes every scenario whose other ratios are below 1."),
-                "The chart of the WAL device takes only scenarios that need a copy, because the missed WAL is gone.",
+                "The chart of the WAL device takes only scenarios that need a copy under V2, because the missed WAL is gone.",
                 "The replay rate is the catch-up rate (catchup_rate), and the reservation time is reservation_ttl.",
                 "A boundary lies where V2 has lost half of the catch-ups, or of the recoveries, that it achieves far inside.",
                 .. NotCrossed(verdicts),
             ],
-            Tables = [Limits(verdicts), Ranges(findings)],
         };
     }
 

@@ -17,6 +17,9 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
 
     internal const int MostRows = 8;
 
+    /// <summary>The answer of a sweep with fewer than <see cref="Sample.Least"/> scenarios.</summary>
+    internal const string NoVerdict = "Too few scenarios to tell.";
+
     /// <summary>The name of the figure that shows the answer; null for the first map.</summary>
     internal string? Picture { get; init; }
 
@@ -30,11 +33,14 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
             return new Opening(findings.Config.Title, "No results yet", null, [], "");
         }
 
-        var opening = (IsOfVersions(findings) ? null : Qualified(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
-            ?? RulesOpening.Of(findings) ?? VersionsOpening.Of(findings);
+        var advice = VersionsOpening.IsCalm(findings) ? null
+            : (IsOfVersions(findings) ? null : Qualified(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
+                ?? RulesOpening.Of(findings);
+        var opening = advice ?? VersionsOpening.Of(findings);
         return findings.Scenarios >= Sample.Least ? opening
             : opening with
             {
+                Heading = advice is null ? opening.Heading : NoVerdict,
                 Cautions =
                 [
                     $"{NumberText.Counted(findings.Scenarios, "scenario")} can mislead. Run at least {Sample.Least}.", .. opening.Cautions,

@@ -43,6 +43,11 @@ internal sealed class Recommendation
     /// <summary>The answer in one sentence. <paramref name="verdict"/> words its start for the winner, such as "Build V2".</summary>
     internal string Sentence(Func<ProtocolVersion, string> verdict)
     {
+        if (_findings.Scenarios < Sample.Least)
+        {
+            return Opening.NoVerdict;
+        }
+
         if (Best is not [var winner])
         {
             return (Best is [var one, var other] ? ByScenario(one, other, verdict) ?? ByScenario(other, one, verdict) : null)
@@ -68,12 +73,10 @@ internal sealed class Recommendation
     private string Price(ProtocolVersion winner, string otherwise = ", and this sweep shows no clear downside")
     {
         var prices = from measure in _prices
-                     let own = ValueOf(measure, winner)
-                     let better = _versions.FindAll(version => measure.IsLower(ValueOf(measure, version), own))
+                     let better = _versions.FindAll(version => IsLower(measure, version, winner))
                      where better.Count > 0
-                     orderby better.Exists(version => measure.IsClearlyLower(ValueOf(measure, version), own)) descending
-                     let lowest = better.FindAll(one =>
-                         !better.Exists(other => measure.IsLower(ValueOf(measure, other), ValueOf(measure, one))))
+                     orderby better.Exists(version => IsClearlyLower(measure, version, winner)) descending
+                     let lowest = better.FindAll(one => !better.Exists(other => IsLower(measure, other, one)))
                      select $", but {Compared(measure, measure.More, winner, BestOf(lowest)[^1])}";
         return prices.FirstOrDefault(otherwise);
     }
@@ -89,10 +92,16 @@ internal sealed class Recommendation
     private List<ProtocolVersion> BestOf(List<ProtocolVersion> versions) => _ranking.Aggregate(versions, Keep);
 
     private List<ProtocolVersion> Keep(List<ProtocolVersion> versions, VersionMeasure measure) =>
-        versions.FindAll(one => !versions.Exists(other => measure.IsClearlyLower(ValueOf(measure, other), ValueOf(measure, one))));
+        versions.FindAll(one => !versions.Exists(other => IsClearlyLower(measure, other, one)));
 
     private List<ProtocolVersion> Worse(VersionMeasure measure, ProtocolVersion than) =>
-        _versions.FindAll(version => measure.IsClearlyLower(ValueOf(measure, than), ValueOf(measure, version)));
+        _versions.FindAll(version => IsClearlyLower(measure, than, version));
+
+    private bool IsLower(VersionMeasure measure, ProtocolVersion one, ProtocolVersion other) =>
+        measure.IsLower(ValueOf(measure, one), ValueOf(measure, other), measure.PairedInterval(_findings, one, other));
+
+    private bool IsClearlyLower(VersionMeasure measure, ProtocolVersion one, ProtocolVersion other) =>
+        measure.IsClearlyLower(ValueOf(measure, one), ValueOf(measure, other), measure.PairedInterval(_findings, one, other));
 
     private Measured ValueOf(VersionMeasure measure, ProtocolVersion version) => _values.TryGetValue((measure, version), out var known)
         ? known

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -43,7 +44,7 @@ internal sealed record VersionMeasure(
     internal static VersionMeasure Blocked { get; } = new(
         (findings, version) => Mean(findings.TotalsOf(version).BlockedS),
         NumberText.CountedDuration, "blocks writes for less time", "blocks writes longer")
-    { Statistic = "mean" };
+    { Statistic = "mean", Paired = PairedTime.Blocked };
 
     internal static VersionMeasure Unavailable { get; } =
         new(WithoutPrimary, NumberText.CountedDuration, "finds a new primary sooner", "goes longer without a primary")
@@ -53,6 +54,9 @@ internal sealed record VersionMeasure(
     internal string? Statistic { get; private init; }
 
     private bool IsOfSafety { get; init; }
+
+    /// <summary>The time whose differences, scenario by scenario, have the same mean; null if none is counted.</summary>
+    private PairedTime? Paired { get; init; }
 
     /// <summary>The durability modes that promise to keep acknowledged writes; best effort only if the sweep has no other.</summary>
     internal static IReadOnlyList<Durability> ModesOf(SweepFindings findings) => ModesOf(findings.Config, findings.Counts.TotalsOf(0));
@@ -68,18 +72,27 @@ internal sealed record VersionMeasure(
     internal static long Rebuilds(SweepFindings findings, ProtocolVersion version) =>
         findings.TotalsOf(version).CountOf(Fate.RebuiltByDecision) + findings.TotalsOf(version).CountOf(Fate.RebuiltByAccident);
 
-    /// <summary>Whether one value is lower beyond chance. A single lost write proves that a version can lose writes.</summary>
-    internal bool IsLower(Measured one, Measured other)
+    /// <summary>The interval of the mean difference between two versions, in either order; null if the pair was not counted.</summary>
+    internal Interval? PairedInterval(SweepFindings findings, ProtocolVersion one, ProtocolVersion other) => Paired is { } time
+        ? ComparedPair.All(findings).Find(pair => (pair.First, pair.Second) == (one, other) || (pair.First, pair.Second) == (other, one))
+            ?.Counts.DifferencesOf(time).MeanIntervalS()
+        : null;
+
+    /// <summary>
+    /// Whether one value is lower beyond chance. A single lost write proves that a version can lose writes. A paired difference is
+    /// often significant although the two intervals overlap, so it decides where there is one.
+    /// </summary>
+    internal bool IsLower(Measured one, Measured other, Interval? paired = null)
     {
         static double Or(double end, double value) => double.IsNaN(end) || value == 0 ? value : end;
-        var isApart = Statistic is null
-            ? one.Interval.IsBelow(other.Interval) || (IsOfSafety && one.Value == 0)
+        var isApart = paired is { } difference ? difference.Low > 0 || difference.High < 0
+            : Statistic is null ? one.Interval.IsBelow(other.Interval) || (IsOfSafety && one.Value == 0)
             : Or(one.Interval.High, one.Value) < Or(other.Interval.Low, other.Value);
         return one.Value < other.Value && isApart && Text(one.Value) != Text(other.Value);
     }
 
     /// <summary>Whether it is also lower by enough to choose a version for it.</summary>
-    internal bool IsClearlyLower(Measured one, Measured other) => IsLower(one, other)
+    internal bool IsClearlyLower(Measured one, Measured other, Interval? paired = null) => IsLower(one, other, paired)
         && (Statistic is null ? other.Value > _leastFactor * one.Value : Clearly.IsLonger(other.Value, one.Value));
 
     /// <summary>The value for a table, with its interval on hover.</summary>

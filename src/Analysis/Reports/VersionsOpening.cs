@@ -63,12 +63,24 @@ internal static class VersionsOpening
                 + $"{(SweepTally.CanLoseDisk(findings.Config) ? "" : ", as long as no disk is lost")}.";
     }
 
+    /// <summary>Whether no primary fails and no replica falls behind under any version, so that there is nothing to choose by.</summary>
+    internal static bool IsCalm(SweepFindings findings) => !findings.Summary.TellsSafety
+        && findings.Summary.Protocols.All(line => line.Fates.CaughtUp == line.TrialCount && line.RecoveryCount == 0);
+
     private static (string Question, string Answer, string[] Remarks) Answer(
         SweepFindings findings, List<ProtocolSummary> lines, List<ProtocolSummary> discussed)
     {
         var first = discussed[0].Protocol;
+        if (lines.Count > 1 && IsCalm(findings))
+        {
+            return ("How do replicas recover?", "No replica falls behind.", []);
+        }
+
+        // Without the newest version, the winner is only the best of those that ran.
+        var build = findings.Config.Protocols.Contains(ProtocolVersion.V22) ? "Build"
+            : $"Of {DisplayText.Listed(lines.Select(line => line.Protocol.Label))}, build";
         string Build() =>
-            new Recommendation(findings, lines.Select(line => line.Protocol)).Sentence(winner => $"Build {winner.Label}");
+            new Recommendation(findings, lines.Select(line => line.Protocol)).Sentence(winner => $"{build} {winner.Label}");
         if (discussed.Count > 1 && lines.FindAll(line => !ProtocolVersion.All.Contains(line.Protocol)) is [_])
         {
             var other = lines.Exists(line => line.Protocol == first.ComparedWith) ? first.ComparedWith! : discussed[1].Protocol;
@@ -135,7 +147,8 @@ internal static class VersionsOpening
             yield break;
         }
 
-        var assumption = $"{DisplayText.Listed(faster.Select(version => version.Label))} assume{(faster.Length == 1 ? "s" : "")} "
+        var assumption = "The control plane tracks addresses and orders rebuilds. "
+            + $"{DisplayText.Listed(faster.Select(version => version.Label))} assume{(faster.Length == 1 ? "s" : "")} "
             + $"a faster control plane than {older.Label}.";
         if (!ControlPlaneShare.IsCompared(findings))
         {

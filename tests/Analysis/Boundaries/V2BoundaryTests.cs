@@ -82,6 +82,35 @@ public sealed class V2BoundaryTests
     }
 
     [Fact]
+    public void A_boundary_that_streaming_removes_is_only_in_the_files()
+    {
+        var section = BoundarySection.Build(Sweep($"{AnyVolume}, \"rebuild_tail\": \"streamed\"", """ "outage": "1min" """));
+        Assert.Empty(section.Verdicts);
+        Assert.Empty(section.Figures);
+
+        using var file = new StringWriter();
+        section.Tables[0].WriteCsv(file);
+        Assert.Contains(",lies_at,", file.ToString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ["ratio", "scenarios", "what moves it"],
+            TableWriter.Write(section.Tables[0]).Descendants().Where(cell => cell.Attribute("scope")?.Value == "col")
+                .Select(cell => cell.Value));
+    }
+
+    [Fact]
+    public void Beyond_the_device_the_failures_of_V22_are_a_share_of_its_copies()
+    {
+        var findings = Sweep(AnyVolume, """ "outage": { "choice": ["1min", "3h"] } """, """ "v2", "v2_2" """);
+        var verdict = findings.Verdicts.Single(found => found.Boundary.Kind == BoundaryKind.WalDevice);
+        var beyond = Beyond(verdict, findings.IndexOf(ProtocolVersion.V22));
+        var (caughtUp, failed) = ((double)beyond.Outcomes.CaughtUp, beyond.Outcomes.NotRecovered);
+        Assert.StartsWith(
+            $"V2.2 avoids the copy in {NumberText.Percent(caughtUp / beyond.Scenarios)}; otherwise it slows writes, "
+                + $"and fails in {NumberText.Percent(failed / (beyond.Scenarios - caughtUp))} of those.",
+            verdict.Remedy, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void WithStreamingV2OnlyStopsCatchingUpAtTheReplayRate()
     {
         var findings = Sweep($"{AnyLoad}, \"rebuild_tail\": \"streamed\"", """ "outage": "6s" """);

@@ -112,7 +112,11 @@ public sealed class HostileTextTests
             Missing = new MissingData(text, text),
             Figures = [new ReportFigure(Figure(text))],
             Tables =
-                [new("table", text, [new(text, text, IsNumber: false), new("x", text)], [new([new(text, text), new(text, text)], text)])],
+            [
+                // The second row keeps the column on the page if the text is empty.
+                new("table", text, [new(text, text, IsNumber: false), new("x", text)],
+                    [new([new(text, text), new(text, text)], text), new([new(text, text), new("1", "1")], text)]),
+            ],
             Commands = [new(text, text)],
         };
         return PageWriter.Write(

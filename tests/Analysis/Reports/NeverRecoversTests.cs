@@ -142,7 +142,7 @@ public sealed class NeverRecoversTests
         var opening = Opening.Of(simulated.Findings);
         Assert.Contains("No disk is lost in this sweep.", opening.Findings);
         Assert.Matches(
-            @"^Build V2: it loses no acknowledged write \(V1.5 .*, but goes longer without a primary than V1.5", opening.Heading);
+            @"^Of .+, build V2: it loses no acknowledged write \(V1.5 .*, but goes longer without a primary than V1.5", opening.Heading);
         var promisedS = simulated.Trials.Where(trial => trial.Mode != Durability.BestEffort && trial.Version == ProtocolVersion.V2)
             .Average(trial => trial.Outcome.UnavailableS);
         Assert.Equal(

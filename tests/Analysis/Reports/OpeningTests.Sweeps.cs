@@ -67,10 +67,10 @@ public sealed partial class OpeningTests
     public void Rules_without_effect_are_said_to_have_none()
     {
         Assert.Equal("Every scenario has the same outcome with or without PromotionHold.",
-            Opening.Of(Findings(["v2", "v2_no_promotion_hold"], [_caughtUp, _caughtUp])).Heading);
+            Opening.Of(Findings(["v2", "v2_no_promotion_hold"], Enumerable.Repeat(_caughtUp, 200))).Heading);
         Assert.Equal(
             "Every scenario has the same outcome with or without any one of these rules.",
-            Opening.Of(Findings(["v2", "v2_no_lineage_promotion", "v2_no_promotion_hold"], [_caughtUp, _caughtUp, _caughtUp])).Heading);
+            Opening.Of(Findings(["v2", "v2_no_lineage_promotion", "v2_no_promotion_hold"], Enumerable.Repeat(_caughtUp, 300))).Heading);
     }
 
     /// <summary>Of 200 scenarios 40 end better without the rule. It is not needed, even if 10 end worse.</summary>

@@ -24,20 +24,23 @@ public sealed partial class OpeningTests
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "Build V2: it recovers faster than V1.5 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
-    [InlineData(5, 30, "Build V1.5: it recovers faster than V2 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
+    [InlineData(
+        30, 5, "Of V1.5 and V2, build V2: it recovers faster than V1.5 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
+    [InlineData(
+        5, 30, "Of V1.5 and V2, build V1.5: it recovers faster than V2 (median 5 s vs 30 s), and this sweep shows no clear downside.")]
     [InlineData(6, 5, "No clear winner: this sweep cannot separate V1.5 and V2 by lost writes, unrecovered replicas or time.")]
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string answer) =>
         Assert.Equal(answer, Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
 
     [Fact]
     public void Unrecovered_replicas_outrank_time() => Assert.Equal(
-        "Build V1.5: it leaves fewer replicas unrecovered than V2 (0 % vs 10 %), but recovers more slowly than V2 (median 30 s vs 5 s).",
+        "Of V1.5 and V2, build V1.5: it leaves fewer replicas unrecovered than V2 (0 % vs 10 %), "
+            + "but recovers more slowly than V2 (median 30 s vs 5 s).",
         Answer(["v1_5", "v2"], index => [Taking(30), index < 100 ? _stalled.Outcome : Taking(5)]));
 
     [Fact]
     public void A_single_lost_write_outranks_unrecovered_replicas() => Assert.Equal(
-        "Build V2: it loses no acknowledged write (V1.5 does in 0.1 % of the scenarios), "
+        "Of V1.5 and V2, build V2: it loses no acknowledged write (V1.5 does in 0.1 % of the scenarios), "
             + "but leaves more replicas unrecovered than V1.5 (10 % vs 0 %).",
         Answer(["v1_5", "v2"], index => [Taking(5) with { LostEntries = index == 0 ? 1 : 0 }, index < 100 ? _stalled.Outcome : Taking(5)]));
 
@@ -46,6 +49,27 @@ public sealed partial class OpeningTests
     public void Even_a_small_price_is_named() => Assert.Equal(
         "Build V2.2: it recovers faster than V2 (median 5 s vs 30 s), but blocks writes longer than V1 (mean 1 s vs 0 s).",
         Answer(["v1", "v2", "v2_2"], _ => [Taking(90), Taking(30) with { BlockedS = 1 }, Taking(5) with { BlockedS = 1 }]));
+
+    /// <summary>The blocked time varies so much between scenarios that the intervals of the two means overlap.</summary>
+    [Fact]
+    public void A_price_that_only_the_paired_difference_shows_is_named() => Assert.Equal(
+        "Build V2.2: it recovers faster than V2 (median 5 s vs 30 s), but blocks writes longer than V2 (mean 30.9 s vs 29.9 s).",
+        Answer(["v2", "v2_2"], index =>
+            [Taking(30) with { BlockedS = index < 10 ? 3000 : 0 }, Taking(5) with { BlockedS = index < 10 ? 3001 : 1 }]));
+
+    [Theory]
+    [InlineData(99, "Too few scenarios to tell.")]
+    [InlineData(100, "Build V2.2: ")]
+    public void A_verdict_needs_a_hundred_scenarios(int scenarios, string start) => Assert.StartsWith(
+        start,
+        Opening.Of(Findings(["v2", "v2_2"], Enumerable.Range(0, scenarios).SelectMany(_ => (RegionRow[])[_stalled, _caughtUp]))).Heading,
+        StringComparison.Ordinal);
+
+    [Fact]
+    public void Where_no_replica_falls_behind_no_version_is_chosen() => Assert.Equal(
+        "No replica falls behind.",
+        Opening.Of(Findings(["v1_5", "v2"], Enumerable.Repeat(_caughtUp with { Path = RecoveryPath.NoGap, RecoveryS = double.NaN }, 200)))
+            .Heading);
 
     [Fact]
     public void A_difference_that_may_be_chance_picks_no_winner() => Assert.StartsWith(
@@ -63,7 +87,7 @@ public sealed partial class OpeningTests
               "weather": { "outage": "1min", "restart_probability": 0 } }
             """);
         Assert.Matches(
-            @"^Build V1\.5: it recovers clearly sooner than V2 in \d+.% of the scenarios \(clearly later in ",
+            @"^Of V1\.5 and V2, build V1\.5: it recovers clearly sooner than V2 in \d+.% of the scenarios \(clearly later in ",
             Opening.Of(new SimulatedFindings(config, 1000).Findings).Heading);
     }
 
@@ -73,10 +97,11 @@ public sealed partial class OpeningTests
         var opening = Opening.Of(Findings(
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
-        Assert.StartsWith("Build V2: ", opening.Heading, StringComparison.Ordinal);
+        Assert.StartsWith("Of V1.5 and V2, build V2: ", opening.Heading, StringComparison.Ordinal);
         Assert.Equal(["V1.5", "V2"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
         Assert.StartsWith(
-            "V2 assumes a faster control plane than V1.5. With V1.5's, V2 catches up in 0\u00a0% of the scenarios.",
+            "The control plane tracks addresses and orders rebuilds. "
+                + "V2 assumes a faster control plane than V1.5. With V1.5's, V2 catches up in 0\u00a0% of the scenarios.",
             opening.Findings[^1], StringComparison.Ordinal);
     }
 
@@ -138,7 +163,7 @@ public sealed partial class OpeningTests
     [Fact]
     public void Of_a_sweep_in_which_nothing_recovers_the_median_is_never()
     {
-        var opening = Opening.Of(Findings(["v1", "v2"], [_stalled, _stalled]));
+        var opening = Opening.Of(Findings(["v1", "v2"], Enumerable.Repeat(_stalled, 200)));
         Assert.StartsWith("No clear winner", opening.Heading, StringComparison.Ordinal);
         Assert.Equal("never", Cell(opening, "v2", "recovery_s_median").Text);
         Assert.Equal("100\u00a0%", Cell(opening, "v1", "not_recovered").Text);
