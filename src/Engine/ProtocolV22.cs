@@ -51,7 +51,9 @@ public readonly struct ProtocolV22 : IVariantOfV2
     /// <summary>Hooks 2 and 3: slower writes for a while are better than a replica that never returns.</summary>
     public static bool PacesWrites => true;
 
-    /// <summary>Hook 3: if the WAL of a copy would not fit, admits as many writes as do fit. Refuses if those are too few, or in vain.</summary>
+    /// <summary>
+    /// Hook 3: if the WAL of a copy would not fit, admits as many writes as do fit. Refuses if those are too few, or in vain.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static RebuildVerdict GrantsRebuild(in RebuildView view)
     {

@@ -30,8 +30,9 @@ public sealed class AblationSweepTests
         foreach (string map in (string[])["regions.svg", "regions-narrow.svg"])
         {
             string svg = File.ReadAllText(folder[$"out/report/{map}"]);
-            Assert.All(ProtocolVersion.All, version =>
-                Assert.Equal(version.ComparedWith is null, svg.Contains($">{version.Label}: ", StringComparison.Ordinal)));
+            Assert.All(ProtocolVersion.All, version => Assert.Equal(
+                version.ComparedWith is null || version.Name is "v2_1" or "v2_2",
+                svg.Contains($">{version.Label}<", StringComparison.Ordinal)));
         }
 
         foreach (var version in ProtocolVersion.All)

@@ -57,8 +57,9 @@ public sealed class PublishedResultsTests
         }
 
         Assert.Equal(4, Regex.Count(text, @"published/slide-boundary-[a-z-]+\.png"));
-        var (v2, v22) = (Shares(Fate.NotRecovered)[2], Shares(Fate.NotRecovered)[4]);
-        Assert.Contains($"{v22} of the replicas unrecovered instead of V2's {v2}", Golden.Read("README.md"), StringComparison.Ordinal);
+        var lost = Shares(Fate.NotRecovered);
+        Assert.Contains(
+            $"{lost[4]} of the replicas unrecovered instead of {lost[1]} to {lost[2]}", Golden.Read("README.md"), StringComparison.Ordinal);
     }
 
     /// <summary>Rows name only the first cause of the first recovery, so these shares need an observer.</summary>

@@ -5,6 +5,7 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Sampling;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Explore;
@@ -81,7 +82,7 @@ internal sealed record DotAxis(string Key, MapQuantity Quantity)
     {
         Span<double> values = stackalloc double[batch.ScenarioCount];
         Quantity.Of(batch, values);
-        double logRange = Math.Log(Axis.Max / Axis.Min);
+        double logRange = DeterministicMath.Log(Axis.Max / Axis.Min);
         for (int index = 0; index < values.Length; index++)
         {
             // Equal values would hide each other, so they are spread evenly over their band, by the plastic number's sequence.
@@ -89,7 +90,7 @@ internal sealed record DotAxis(string Key, MapQuantity Quantity)
             double at = Key.Length == 0 ? spread
                 : Axis.HasListedValues ? (Axis.CellOf(value) + 0.04 + (0.92 * spread)) / Axis.CellCount
                 : Axis.Scale == AxisScale.Linear ? (value - Axis.Min) / (Axis.Max - Axis.Min)
-                : Math.Log(value / Axis.Min) / logRange;
+                : DeterministicMath.Log(value / Axis.Min) / logRange;
             ushort place = at is >= 0 and <= 1 ? (ushort)(at * (Outside - 1)) : Outside;
             (dots[index * step], dots[(index * step) + 1]) = ((byte)place, (byte)(place >> 8));
         }

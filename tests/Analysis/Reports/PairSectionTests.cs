@@ -234,19 +234,22 @@ public sealed class PairSectionTests
     }
 
     /// <summary>
-    /// A figure is about one version. Only the map of V2.1 is shown beside those of V2; V2 on the older control path is compared above.
+    /// A figure is about one version. Only the maps of V2.1 and V2.2 are shown beside those of V2.
     /// </summary>
     [Fact]
     public void Each_version_has_figures_of_its_own()
     {
         var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/quickstart.json")), 5_000).Findings;
         var section = PairSection.Build(findings);
-        Assert.Equal(["differences", "pair-times", "differences-v2-1"],
+        Assert.Equal(["differences", "pair-times", "differences-v2-1", "differences-v2-2"],
             section.Figures.Where(figure => !figure.IsFolded).Select(figure => figure.Wide.Name));
         Assert.Equal(
-            ["differences-load", "differences-plane", "differences-v2-shared-control", "pair-times-v2-shared-control", "pair-times-v2-1"],
+            [
+                "differences-load", "differences-plane", "differences-v2-shared-control", "pair-times-v2-shared-control", "pair-times-v2-1",
+                "pair-times-v2-2",
+            ],
             section.Figures.Where(figure => figure.IsFolded).Select(figure => figure.Wide.Name));
-        Assert.StartsWith("V2.1 against V2: what changes", section.Figures[^2].Wide.Title, StringComparison.Ordinal);
+        Assert.StartsWith("V2.2 against V2: what changes", section.Figures[^2].Wide.Title, StringComparison.Ordinal);
         Assert.Equal([0, 1, 2], MapFigures.VersionsShown(findings));
     }
 
