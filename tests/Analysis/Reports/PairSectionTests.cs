@@ -249,7 +249,7 @@ public sealed class PairSectionTests
                 "pair-times-v2-2",
             ],
             section.Figures.Where(figure => figure.IsFolded).Select(figure => figure.Wide.Name));
-        Assert.StartsWith("V2.2 against V2: what changes", section.Figures[^2].Wide.Title, StringComparison.Ordinal);
+        Assert.StartsWith("V2.2 against V1.5, V2 and V2.1: what changes", section.Figures[^2].Wide.Title, StringComparison.Ordinal);
         Assert.Equal([0, 1, 2], MapFigures.VersionsShown(findings));
     }
 
