@@ -19,6 +19,9 @@ public class AblationTests(ITestOutputHelper output)
         ["v2_1"] =
             ([Cause.NotConverging, Cause.NoProgress, Cause.BudgetRounds, Cause.BudgetEntries, Cause.BudgetTime, Cause.BudgetSessions],
                 [Cause.CopyingFaster]),
+        ["v2_2"] = (
+            [Cause.NotConverging, Cause.NoProgress, Cause.BudgetRounds, Cause.BudgetEntries, Cause.BudgetTime, Cause.BudgetSessions,
+                Cause.RebuildAttempts], [Cause.CopyingFaster]),
         ["v2_no_reservation"] =
             ([Cause.ReservationRefused, Cause.ReservationExpired, Cause.ReservationRevoked], [Cause.HistoryLostMidway, Cause.WalFull]),
         ["v2_no_convergence_budget"] = (

@@ -51,7 +51,7 @@ public class EndTests(ITestOutputHelper output)
                 var horizonS = scenario.Parameters.HorizonS;
                 var longer = WithOutage(scenario, replica, horizonS * (1 + at) * (1 + 1e-9), 30).Run(version);
                 var expected = outcome with { Ended = Ending.Stalled, Explicit = false, EndS = horizonS };
-                if (version.Retention == RetentionRule.WindowAndReservations)
+                if (version.Retention >= RetentionRule.WindowAndReservations)
                 {
                     // The recent window is kept until then.
                     Assert.Equal(outcome.WalPinnedByteS + (WindowBytes(scenario.Parameters) * (horizonS - outcome.EndS)),

@@ -56,7 +56,7 @@ public class FaultTests(ITestOutputHelper output)
                 var outcome = new TestScenario(p, timeline).Run(version);
                 AssertNoRecovery(in outcome, $"seed {_seed + 1}, scenario {index}, {version}");
                 Assert.Equal(timeline.Length, outcome.Events);
-                var windowByteS = version.Retention == RetentionRule.WindowAndReservations ? EndTests.WindowBytes(in p) * outcome.EndS : 0;
+                var windowByteS = version.Retention >= RetentionRule.WindowAndReservations ? EndTests.WindowBytes(in p) * outcome.EndS : 0;
                 Assert.Equal(windowByteS, outcome.WalPinnedByteS, 1e-9 * windowByteS);
             }
         }
