@@ -23,6 +23,7 @@ internal sealed class Explorer(
 
     private readonly Lock _turn = new();
     private readonly byte[] _dots = new byte[PageRequest.MostScenarios * (4 + ProtocolVersion.All.Count)];
+    private readonly byte[] _textAtStart = File.ReadAllBytes(file);
     private GrowingSample? _sample;
     private ConfigChange[]? _sampled;
 
@@ -56,7 +57,24 @@ internal sealed class Explorer(
     private ConfigChange[] With(ConfigChange[] changes) =>
         [.. given.Where(own => !changes.Any(change => $"{own.Path}.".StartsWith($"{change.Path}.", StringComparison.Ordinal))), .. changes];
 
-    private SweepConfig Load(ConfigChange[] changes) => ConfigReader.LoadChanged(file, With(changes));
+    private SweepConfig Load(ConfigChange[] changes)
+    {
+        RefuseIfEdited();
+        return ConfigReader.LoadChanged(file, With(changes));
+    }
+
+    /// <summary>The page's headings and sliders are those of the start, so they would not fit an edited config.</summary>
+    private void RefuseIfEdited()
+    {
+        if (!File.Exists(file) || !File.ReadAllBytes(file).AsSpan().SequenceEqual(_textAtStart))
+        {
+            throw new ConfigException([new(new(file), "", "The config has changed. Start explore again.")]);
+        }
+    }
+
+    private int? ScenarioOf(PageRequest request) => request.Scenario >= config.Count
+        ? throw PageRequest.Refusal("scenario", $"expected a whole number from 0 to {Invariant((int)config.Count - 1)}")
+        : request.Scenario;
 
     private JsonObject Setup()
     {
@@ -76,6 +94,8 @@ internal sealed class Explorer(
     /// <summary>A line of JSON, then the dots from <see cref="PageRequest.From"/> on, as many as time allowed.</summary>
     private byte[] Frame(PageRequest request, CancellationToken stop)
     {
+        RefuseIfEdited();
+        int? marked = ScenarioOf(request);
         lock (_turn)
         {
             if (request.From == 0 || _sample?.Count != request.From || _sampled?.SequenceEqual(request.Changes) != true)
@@ -89,12 +109,12 @@ internal sealed class Explorer(
             _sample.Grow(request.From, TimeSpan.MaxValue, x, y, _dots, stop);
             _sample.Grow(request.Count, request.From == 0 ? _firstTime : _laterTime, x, y, _dots, stop);
             _sampled = request.Changes;
-            var head = Encoding.UTF8.GetBytes(Describe(_sample, request, x, y, stop).ToJsonString());
+            var head = Encoding.UTF8.GetBytes(Describe(_sample, request, marked, x, y, stop).ToJsonString());
             return [.. head, (byte)'\n', .. _dots.AsSpan((request.From * _sample.DotBytes)..(_sample.Count * _sample.DotBytes))];
         }
     }
 
-    private JsonObject Describe(GrowingSample sample, PageRequest request, DotAxis x, DotAxis y, CancellationToken stop)
+    private JsonObject Describe(GrowingSample sample, PageRequest request, int? marked, DotAxis x, DotAxis y, CancellationToken stop)
     {
         var changed = sample.Config;
         string folder = $"results/{changed.Name}-explored";
@@ -116,7 +136,7 @@ internal sealed class Explorer(
                 changed.Warnings.Where(warning => !config.Warnings.Contains(warning)), warning => $"{warning.Path}: {warning.Message}"),
             ["run"] = command(["run", word, .. sets, "--count", Invariant(sample.Count), "--out", folder]),
         };
-        if (request.Scenario is { } scenario)
+        if (marked is { } scenario)
         {
             var (dot, sentence) = sample.Inspect(scenario, x, y, stop);
             (frame["marked"], frame["sentence"]) = (List(dot, part => (int)part), sentence);
@@ -128,7 +148,7 @@ internal sealed class Explorer(
 
     private byte[] Timeline(PageRequest request)
     {
-        var replay = SweepReplay.Draw(Load(request.Changes), request.Scenario ?? throw PageRequest.Refusal("scenario", "missing"), word);
+        var replay = SweepReplay.Draw(Load(request.Changes), ScenarioOf(request) ?? throw PageRequest.Refusal("scenario", "missing"), word);
         var version = replay.Protocols.FirstOrDefault(version => version.Name == request["protocol"])
             ?? throw PageRequest.Refusal("protocol", $"expected one of {string.Join(", ", replay.Protocols)}");
         return SvgWriter.ToBytes(TimelineFigure.Of(replay, replay.Record(version), replay.Row(version)));

@@ -98,8 +98,15 @@ internal sealed class GrowingSample
         string[] slower = [.. Config.Protocols.Where((_, at) => timesS.Any(other => Clearly.IsLonger(timesS[at], other)))
             .Select(version => version.Label)];
         string place = string.Join(", ", new[] { x, y }.Where(axis => axis.Key.Length > 0).Select(axis => axis.Words(batch)));
+        int outages = _workers[0].OutagesOfFirst;
+        var losses =
+            from at in Config.Protocols.Index()
+            where batch.LostEntries[at.Index] > 0
+            group at.Item.Label by (long)batch.LostEntries[at.Index] into same
+            select $" {DisplayText.Listed(same)} lost {NumberText.Counted(same.Key, "acknowledged write")}.";
         return (dot, string.Create(CultureInfo.InvariantCulture, $"Scenario {scenario}{(place.Length > 0 ? $" ({place})" : "")}: ")
-            + $"{DisplayText.Listed(fared)}.{(slower.Length > 0 ? $" Clearly slower than the best: {DisplayText.Listed(slower)}." : "")}");
+            + $"{DisplayText.Listed(fared)}.{(slower.Length > 0 ? $" Clearly slower than the best: {DisplayText.Listed(slower)}." : "")}"
+            + (outages > 1 ? $" This describes only the first of {NumberText.Counted(outages, "outage")}." : "") + string.Concat(losses));
     }
 
     private void Write(TrialBatch batch, int first, DotAxis x, DotAxis y, Span<byte> dots)
@@ -119,6 +126,9 @@ internal sealed class GrowingSample
         private readonly int[] _varied = [.. Enumerable.Range(0, source.VariedCount)];
         private readonly ModeOfScenario _mode = new(config);
         private TrialState _state;
+
+        /// <summary>How many outages the first of the latest scenarios has.</summary>
+        internal int OutagesOfFirst => _scenarios.Slice(0, 1).Weather[0].Outages;
 
         internal TrialBatch Simulate(int first, int count, CancellationToken stop)
         {

@@ -45,7 +45,7 @@ internal sealed partial class PageRequest
         string path = key == ConfigKeys.Durability ? key : ParameterSpace.Find(key)?.Path ?? throw Refusal(key, "no such parameter");
         return PlainValue().IsMatch(value)
             ? new(_origin, path, value)
-            : throw Refusal(path, "expected one plain value, such as 4GiB, 30s or 0.5. Distributions and files belong in the config");
+            : throw Refusal(path, "expected one plain value, such as 4GiB, 30s or 0.5");
     }
 
     private int? Whole(string key, int least, int most) => _query[key] is not { } text ? null

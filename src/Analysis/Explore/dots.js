@@ -75,9 +75,14 @@ function drawAxes(pen, { width, height }, { x, y }, style) {
     pen.fillText(label, -6, (1 - labelAt) * height, margin.left - 6);
   }
   pen.textAlign = "center";
+  let freeFrom = -Infinity;
   for (const [at, labelAt, label] of x.ticks) {
     pen.fillRect(Math.round(at * width), height, 1, 4);
-    pen.fillText(label, Math.min(labelAt * width, width + margin.right - pen.measureText(label).width / 2), height + 13);
+    const half = pen.measureText(label).width / 2, middle = Math.min(labelAt * width, width + margin.right - half);
+    // On a narrow map, a label that would touch the one before it is left out.
+    if (!label || middle - half < freeFrom) continue;
+    pen.fillText(label, middle, height + 13);
+    freeFrom = middle + half + 5;
   }
   pen.fillText(`${x.name} →   ${y.name} ↑`, width / 2, height + 28, width);
 }

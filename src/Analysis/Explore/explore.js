@@ -42,16 +42,17 @@ async function update() {
   if (isBusy) return wake?.();
   main.ariaBusy = isBusy = true;
   for (let asked, isRefused, isDone; asked !== `${state}` || !isDone;) {
-    // After a refusal, the last possible picture is filled instead.
+    // After a refusal, the last possible picture is filled instead. At first, that is the unchanged config's.
     [isRefused, asked] = [isRefused && asked === `${state}`, `${state}`];
     try {
-      await fetchFrame(isRefused ? shown : new URLSearchParams(asked));
+      await fetchFrame(isRefused ? shown ?? new URLSearchParams() : new URLSearchParams(asked));
       isDone = frame.count === setup.most;
       if (!isRefused) say(frame.warnings.join("\n"));
     } catch (failure) {
-      [isDone, isRefused] = [isRefused || !frame || frame.count === setup.most, true];
+      const instead = frame ? "the last values that were possible" : !isRefused && "the unchanged config";
+      [isDone, isRefused] = [isRefused || frame?.count === setup.most, true];
       say(failure instanceof TypeError ? "walsweep explore has stopped. Start it again, and open the new address."
-        : `${failure.message}${frame ? "\nThe maps show the last values that were possible." : ""}`, true);
+        : `${failure.message}${instead ? `\nThe maps show ${instead}.` : ""}`, true);
     }
     // A denser picture would hold up the next move, so it waits until the slider rests.
     const restMs = isDragging && !isDone && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
@@ -95,6 +96,7 @@ function showFrame() {
     $(axis).dataset.axes = frame.axes;
     if ($(axis).value !== frame[axis].key) $(axis).value = frame[axis].key;
   }
+  $("lost").hidden = !frame.numbers[0].some(([name]) => name === "writes lost");
   $("line").hidden = !frame.line;
   setText($("line").lastChild, frame.line?.label ?? "");
   $("count").textContent = `${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"}.`;

@@ -69,6 +69,23 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    public Task A_bad_address_shows_the_unchanged_maps_and_its_message_stays_in_sight() =>
+        UseAsync(["--set", "count=2000"], async (page, explored) =>
+    {
+        var numbers = await NumbersAsync(page);
+        await page.SetViewportSizeAsync(390, 900);
+        foreach (string bad in (string[])["retention_bytes=zzz", "bogus=1", "scenario=2000"])
+        {
+            await page.GotoAsync($"{explored.Address.AbsoluteUri}#{bad}");
+            await page.ReloadAsync();
+            await SettleAsync(page);
+            Assert.EndsWith("The maps show the unchanged config.", await TextAsync(page, "#message"), StringComparison.Ordinal);
+            Assert.Equal(numbers, await NumbersAsync(page));
+            Assert.InRange(await page.EvaluateAsync<double>("message.getBoundingClientRect().bottom"), 1, 900);
+        }
+    });
+
+    [BrowserFact]
     public Task The_numbers_and_timelines_are_those_of_the_pages_commands() =>
         UseAsync(["failover", "--set", "count=3000", "--set", "seed=7"], async (page, explored) =>
     {

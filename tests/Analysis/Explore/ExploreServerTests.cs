@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using System.Web;
 using WalSweep.Analysis.Explore;
 using WalSweep.Tests.Sweep.Replay;
+using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Explore;
 
@@ -128,6 +129,52 @@ public sealed class ExploreServerTests
         Frame(explorer, "count=200&retention_bytes=4MiB");
         Assert.Equal(undisturbed, Rest());
     }
+
+    [Theory]
+    [InlineData("frame", "count=10")]
+    [InlineData("frame", "from=10&count=10&scenario=1")]
+    [InlineData("timeline", "scenario=1&protocol=v2")]
+    [InlineData("config", "count=10")]
+    public void A_config_that_was_edited_since_the_start_is_refused(string name, string query)
+    {
+        using var folder = new TemporaryFolder();
+        string file = folder["own.json"];
+        File.Copy(ShippedConfigs.PathOf("quickstart"), file);
+        var explorer = new Explorer(ConfigReader.Load(file), file, file, [], CommandText.Of);
+        Frame(explorer, "count=10");
+        File.Copy(ShippedConfigs.PathOf("failover"), file, overwrite: true);
+        var refusal = Assert.Throws<ConfigException>(() => explorer.Answer(name, new(Query(query)), default));
+        Assert.Equal("The config has changed. Start explore again.", refusal.Errors[0].Message);
+    }
+
+    [Theory]
+    [InlineData("frame")]
+    [InlineData("timeline")]
+    public void A_scenario_beyond_the_sweep_is_refused(string name)
+    {
+        string file = ShippedConfigs.PathOf("quickstart");
+        ConfigChange[] few = [new("--set", "count", "50")];
+        var explorer = new Explorer(ConfigReader.LoadChanged(file, few), file, file, few, CommandText.Of);
+        Assert.NotNull(explorer.Answer(name, new(Query("count=50&protocol=v2&scenario=49")), default));
+        var refusal = Assert.Throws<ConfigException>(() => explorer.Answer(name, new(Query("count=50&protocol=v2&scenario=50")), default));
+        Assert.Equal("expected a whole number from 0 to 49", refusal.Errors[0].Message);
+    }
+
+    [Fact]
+    public void The_sentence_says_who_lost_acknowledged_writes()
+    {
+        Assert.Contains(" V1 and V1.5 lost 172,289 acknowledged writes.", Sentence("failover", "scenario=0"), StringComparison.Ordinal);
+        Assert.DoesNotContain("lost", Sentence("quickstart", "scenario=0"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_sentence_says_when_there_are_more_outages()
+    {
+        Assert.EndsWith("only the first of 3 outages.", Sentence("quickstart", "scenario=0&outages=3"), StringComparison.Ordinal);
+        Assert.DoesNotContain("the first of", Sentence("quickstart", "scenario=0&outages=1"), StringComparison.Ordinal);
+    }
+
+    private static string Sentence(string name, string query) => (string)Frame(Of(name).Explorer, $"count=1&{query}").Head["sentence"]!;
 
     private static NameValueCollection Query(string text) => HttpUtility.ParseQueryString(text);
 
