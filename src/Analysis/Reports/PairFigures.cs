@@ -66,6 +66,12 @@ internal static class PairFigures
             .Any(cell => content.ChangesAt(pair.Index, cell.X, cell.Y).Shown.Kind != Changes.None));
     }
 
+    /// <summary>Whether the outcomes of any pair differ significantly in any cell, however little.</summary>
+    internal static bool HasSignificantChange(IReadOnlyList<ComparedPair> pairs, MapCounts map) =>
+        pairs.Any(pair => new PlotArea(default, map.Kinds.X, map.Kinds.Y).Cells.Any(cell =>
+            new ChangeCounts((first, second) => map.PairAt(pair.Index, cell.X, cell.Y, first, second)) is var changes
+                && McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance));
+
     private static DifferenceFigureContent ContentOf(SweepFindings findings, IEnumerable<ComparedPair> pairs, MapCounts map, string name) =>
         new(name, "", MapFigures.Subtitle(findings), map,
             [

@@ -41,7 +41,9 @@ internal static class PairSection
 
         return new ReportSection("pairs", groups.Count == 1 ? $"What {pairs[0].Second.Label} changes" : "What each version changes")
         {
-            Paragraphs = figures.Count == 0 ? ["No clear difference between the versions: there is nothing to draw."] : [],
+            Paragraphs = figures.TrueForAll(figure => figure.IsFileOnly)
+                ? ["No clear difference between the versions: there is nothing to draw."]
+                : [],
             Guide =
             [
                 "All versions ran the same scenarios, so differences come from the protocol, not from luck.",
@@ -69,8 +71,7 @@ internal static class PairSection
     private static IEnumerable<ReportFigure> FiguresOf(
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
     [
-        .. maps.Where(map => PairFigures.HasColour(findings, pairs, map.Counts))
-            .Select((map, index) => PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = index > 0 }),
+        .. MapsOfChanges(findings, pairs, maps).Select((figure, index) => figure with { IsFolded = index > 0 }),
         .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
     ];
 
@@ -84,12 +85,24 @@ internal static class PairSection
         var suffix = ProtocolVersion.All.Contains(version) ? version.Name.Replace('_', '-') : $"own-{version.Name}";
         return
         [
-            .. maps.Where(map => PairFigures.HasColour(findings, pairs, map.Counts)).Take(1).Select(map =>
-                PairFigures.Maps(findings, pairs, map.Counts, $"differences-{suffix}") with { IsFolded = !isSuccessor }),
+            .. MapsOfChanges(findings, pairs, maps.Select(map => (map.Counts, $"differences-{suffix}"))).Take(1)
+                .Select(figure => figure with { IsFolded = !isSuccessor }),
             .. PairFigures.Times(findings, pairs, $"pair-times-{suffix}", TimeTitle(pairs))
                 .Select(figure => figure with { IsFolded = true }),
         ];
     }
+
+    /// <summary>
+    /// The maps with a colour, then those whose changes are too small for one. The page leaves the latter out, but programs expect
+    /// their files.
+    /// </summary>
+    private static IEnumerable<ReportFigure> MapsOfChanges(
+        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
+        from map in maps
+        let hasColour = PairFigures.HasColour(findings, pairs, map.Counts)
+        where hasColour || PairFigures.HasSignificantChange(pairs, map.Counts)
+        orderby hasColour descending
+        select PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFileOnly = !hasColour };
 
     private static string TimeTitle(List<ComparedPair> pairs) => $"What {pairs[0].Second.Label} saves and costs in time";
 
