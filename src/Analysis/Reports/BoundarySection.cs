@@ -15,7 +15,7 @@ internal static class BoundarySection
 {
     internal const string Id = "v2-boundaries";
 
-    private static readonly string[] _counts = ["", "one boundary", "two boundaries", "three boundaries", "four boundaries"];
+    private static readonly string[] _counts = ["no boundary", "one boundary", "two boundaries", "three boundaries", "four boundaries"];
 
     internal static ReportSection Build(SweepFindings findings)
     {
@@ -29,14 +29,18 @@ internal static class BoundarySection
 
         BoundaryRow[] rows = [.. verdicts.Where(verdict => verdict.Exists).Select(verdict => new BoundaryRow(verdict))];
         section = section with { Tables = [Limits(verdicts), Ranges(findings)] };
-        if (rows.Length == 0)
-        {
-            return section with { Paragraphs = [$"This sweep crosses no boundary of {main.Label}."], IsFolded = true };
-        }
-
         var (title, subtitle) = ($"This sweep crosses {_counts[rows.Length]} of {main.Label}", MapFigures.Subtitle(findings));
         ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
+
+        // The file has every ratio that was counted, even if it shows no boundary.
+        var file = Draw(Id, title, subtitle, [.. verdicts.Select(verdict => new BoundaryRow(verdict))]);
+        section = section with { Figures = [file with { IsFileOnly = true, IsFolded = true }] };
+        if (rows.Length == 0)
+        {
+            return section with { Paragraphs = [$"{title}."], IsFolded = true };
+        }
+
         return section with
         {
             Paragraphs =
@@ -46,7 +50,6 @@ internal static class BoundarySection
                         ? "A chart counts only scenarios with one outage that are well inside the other boundaries."
                         : "A chart counts only scenarios that are inside the other boundaries."),
             ],
-            Figures = [Draw(Id, title, subtitle, rows) with { IsFileOnly = true, IsFolded = true }],
             Verdicts =
             [
                 .. rows.Select(row => new ReportVerdict(
