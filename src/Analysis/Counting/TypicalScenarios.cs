@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class TypicalScenarios
 {
-    internal const int Most = 32_768;
+    internal const int Most = 16_384;
 
     /// <summary>The text for a cell without a typical scenario.</summary>
     internal static readonly string None = string.Create(CultureInfo.InvariantCulture, $"none of the first {Most:N0} scenarios");
@@ -34,16 +34,22 @@ internal sealed class TypicalScenarios
         var mode = new ModeOfScenario(config);
         var batch = new TrialBatch(config.Protocols.Count, varied.Length);
         var places = new BatchPlaces(maps, config.Protocols.Count);
-        var count = Math.Min(Most, config.Count);
+        var (count, widest) = (Math.Min(Most, config.Count), Scope.OneFaultyReplica);
         for (long index = 0; index < count; index++)
         {
             var faults = source.Draw(index, out var parameters, timeline, varied, out var weather);
             var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
+
+            // Optimising the simulator for a narrower scope too would take longer than these few trials.
+            var needed = Scopes.ForOutcomeOf(in scenario);
+            widest = needed > widest ? needed : widest;
+            var scope = widest == Scope.TwoReplicas && parameters.Replicas != 2 ? needed : widest;
             for (var protocolIndex = 0; protocolIndex < config.Protocols.Count; protocolIndex++)
             {
                 if (known[protocolIndex])
                 {
-                    batch.SetTrial(protocolIndex, in Simulation.Run(config.Protocols[protocolIndex], in scenario, ref state));
+                    config.Protocols[protocolIndex].Run(in scenario, scope, ref state);
+                    batch.SetTrial(protocolIndex, in state.Result);
                 }
             }
 
