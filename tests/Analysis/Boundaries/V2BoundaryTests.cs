@@ -86,7 +86,7 @@ public sealed class V2BoundaryTests
     {
         var section = BoundarySection.Build(Sweep($"{AnyVolume}, \"rebuild_tail\": \"streamed\"", """ "outage": "1min" """));
         Assert.Empty(section.Verdicts);
-        Assert.Empty(section.Figures);
+        Assert.True(Assert.Single(section.Figures).IsFileOnly);
 
         using var file = new StringWriter();
         section.Tables[0].WriteCsv(file);
