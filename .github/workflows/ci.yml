@@ -38,6 +38,25 @@ jobs:
         run: python3 -m pip install duckdb matplotlib
       - run: .ci/run
 
+  regression:
+    name: Regression check
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      # This checks out the pull request merged into its base, so the first parent is the base.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 2
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - run: dotnet build -c Release benchmarks/Regression
+      - name: Compare the speed with the base
+        shell: bash # Naming the shell sets pipefail, so tee does not hide a failure.
+        run: dotnet run -c Release --no-build --project benchmarks/Regression -- HEAD^1 HEAD | tee -a "$GITHUB_STEP_SUMMARY"
+
   commands:
     name: Commands on ${{ matrix.os }}
     strategy:

@@ -6,7 +6,19 @@ using WalSweep.Sweep.Config;
 
 // Usage: CONFIG. Measures drawing and each protocol on the configuration's first scenarios and prints the readings as JSON. It uses as
 // little of the product as it can, because it must compile against every revision it is to compare.
-// With CONFIG FOLDER THREADS, it runs a sweep instead.
+// With CONFIG FOLDER THREADS, it runs a sweep instead. Both are for the full check; Request has the arguments for the quick one.
+if (args is [Request.Versions])
+{
+    Console.WriteLine(string.Join(' ', ProtocolVersion.All.Select(version => version.Name)));
+    return;
+}
+
+if (args is [Request.TakeTurns, var shortSweep, var results])
+{
+    new Turns(ConfigReader.Load(shortSweep), results).Serve();
+    return;
+}
+
 if (args is [var config, var folder, var threads])
 {
     RunningSweep.Serve(ConfigReader.Load(config), folder, int.Parse(threads, CultureInfo.InvariantCulture));

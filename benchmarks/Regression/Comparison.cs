@@ -9,6 +9,9 @@ internal enum Finding
     /// <summary>No difference beyond noise and tolerance.</summary>
     Same,
 
+    /// <summary>The estimate is above 1 and the tolerance, but the pairs do not prove it.</summary>
+    InDoubt,
+
     /// <summary>The whole interval lies above 1 and the tolerance.</summary>
     Slower,
 
@@ -24,8 +27,8 @@ internal enum Finding
 internal sealed record Comparison(Reading Old, Reading New, RatioInterval Ratio, Finding Finding)
 {
     /// <summary>
-    /// Confidence of each interval. A false alarm needs the interval to lie too high, so 17 things are falsely blamed in at most
-    /// 17 × 0.5 % of all checks; with no true difference the tolerance makes it fewer.
+    /// The confidence that a finding needs. A false alarm needs the interval to lie too high, which happens to at most 0.5 % of them.
+    /// With no true difference, the tolerance makes it rarer. Too few pairs for this confidence get the widest interval there is.
     /// </summary>
     public const double Confidence = 0.99;
 
@@ -38,14 +41,24 @@ internal sealed record Comparison(Reading Old, Reading New, RatioInterval Ratio,
     /// <param name="tolerance">A slowdown not worth an alarm, as a share: 0.01 is one per cent.</param>
     public static Comparison Of(IReadOnlyList<Reading> olds, IReadOnlyList<Reading> news, double tolerance)
     {
-        var ratio = PairedRatios.Of([.. news.Zip(olds, (newer, older) => newer.TimeNs / older.TimeNs)], Confidence);
-        var finding = ratio.Lower > 1 + tolerance ? Finding.Slower : ratio.Upper < 1 ? Finding.Faster : Finding.Same;
+        var confidence = Math.Min(Confidence, PairedRatios.MostConfidence(news.Count));
+        var ratio = PairedRatios.Of([.. news.Zip(olds, (newer, older) => newer.TimeNs / older.TimeNs)], confidence);
+        var isSure = ratio.Confidence >= Confidence;
+        var finding = isSure && ratio.Lower > 1 + tolerance ? Finding.Slower
+            : isSure && ratio.Upper < 1 ? Finding.Faster
+            : ratio.Estimate > 1 + tolerance ? Finding.InDoubt
+            : Finding.Same;
         return new Comparison(Summary(olds), Summary(news), ratio, finding);
     }
 
-    private static Reading Summary(IReadOnlyList<Reading> readings) => readings[^1] with
+    /// <summary>All that some runs allocated, or null if that is not measured.</summary>
+    public static long? AllocatedBy(IReadOnlyList<Reading> readings) =>
+        readings[^1].AllocatedBytes is null ? null : readings.Sum(reading => reading.AllocatedBytes);
+
+    /// <summary>The last reading, with the median time and all that any run allocated.</summary>
+    public static Reading Summary(IReadOnlyList<Reading> readings) => readings[^1] with
     {
         TimeNs = readings.Select(reading => reading.TimeNs).Median(),
-        AllocatedBytes = readings[^1].AllocatedBytes is null ? null : readings.Sum(reading => reading.AllocatedBytes),
+        AllocatedBytes = AllocatedBy(readings),
     };
 }

@@ -20,6 +20,10 @@ internal static class PairedRatios
     /// <param name="confidence">0 to 1, both excluded.</param>
     public static int LeastPairs(double confidence) => (int)Math.Ceiling(1 - Math.Log2(1 - confidence));
 
+    /// <summary>The confidence of the interval from the least ratio to the greatest.</summary>
+    /// <param name="pairs">Number of pairs.</param>
+    public static double MostConfidence(int pairs) => 1 - Math.ScaleB(1, 1 - pairs);
+
     /// <summary>Estimates the ratio.</summary>
     /// <param name="ratios">One per pair, each above 0 and finite.</param>
     /// <param name="leastConfidence">The confidence wanted; the interval has the next one there is.</param>

@@ -12,20 +12,19 @@ internal static class RegressionCommand
         """
         Checks whether a revision of WalSweep is slower than another, or allocates memory in a trial.
 
-        Builds both in a temporary folder and runs them in turn on the same sweeps. Prints the ratios of their times with
-        intervals. Takes about half an hour and 5 to 15 GB. Exits with 4 if the newer revision is slower beyond the noise, or allocates.
+        Builds the core of both in a temporary folder. They take turns at drawing scenarios, trials under each version and a short
+        sweep. Prints the ratios of their times within three minutes. Exits with 4 if the newer revision is slower, or allocates.
 
         Examples, each after "dotnet run -c Release --project benchmarks/Regression --":
           main                    is what I just wrote slower than main?
           v0.1 main --pairs 20    two revisions, with narrower intervals
+          main --full             also the whole program, its report and two threads
           main --save             keep the result with this processor's baselines
         """;
 
     private const int _mostPairs = 1000;
-    private const int _defaultPairs = 10;
     private const long _leastScenarios = 1000;
     private const long _mostScenarios = 1_000_000_000;
-    private const double _defaultTolerance = 0.01;
 
     private static readonly int _leastPairs = PairedRatios.LeastPairs(Comparison.Confidence);
 
@@ -70,21 +69,28 @@ internal static class RegressionCommand
             Description = "The revision to judge. [default: the working tree as it stands]",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var pairs =
-            Number<int>("--pairs", "Pairs of runs. More pairs give narrower intervals.", "n", _leastPairs, _mostPairs, _defaultPairs);
+        var full = new Option<bool>("--full") { Description = "Measure the whole program. Takes half an hour and 5 to 15 GB of disk." };
+        var pairs = Number<int>(
+            "--pairs", $"Pairs of runs. More give narrower intervals. [default: as needed; {FullCheck.DefaultPairs} with --full]",
+            "n", _leastPairs, _mostPairs);
         var scenarios = Number<long>(
-            "--scenarios", "Number of scenarios to sweep. [default: the count in sweep.json]", "n", _leastScenarios, _mostScenarios, null);
-        var tolerance =
-            Number<double>("--tolerance", "The largest slowdown that passes, as a share: 0.01 is 1 %.", "share", 0, 1, _defaultTolerance);
+            "--scenarios", $"Number of scenarios to sweep. [default: {QuickCheck.DefaultScenarios}; with --full, the count in sweep.json]",
+            "n", _leastScenarios, _mostScenarios);
+        var tolerance = Number<double>(
+            "--tolerance",
+            "The largest slowdown that passes, as a share: 0.01 is 1 %. "
+                + FormattableString.Invariant($"[default: {QuickCheck.DefaultTolerance}; {FullCheck.DefaultTolerance} with --full]"),
+            "share", 0, 1);
         var save = new Option<bool>("--save") { Description = "Write the report to benchmarks/baselines/PROCESSOR/regression.md." };
-        var command = new RootCommand(_purpose) { old, current, pairs, scenarios, tolerance, save };
+        var command = new RootCommand(_purpose) { old, current, full, pairs, scenarios, tolerance, save };
         command.SetAction(result => Check(
             new CheckOptions(
                 result.GetRequiredValue(old),
                 result.GetValue(current),
-                result.GetValue(pairs) ?? _defaultPairs,
+                result.GetValue(full),
+                result.GetValue(pairs),
                 result.GetValue(scenarios),
-                result.GetValue(tolerance) ?? _defaultTolerance),
+                result.GetValue(tolerance) ?? (result.GetValue(full) ? FullCheck.DefaultTolerance : QuickCheck.DefaultTolerance)),
             result.GetValue(save),
             streams,
             folder));
@@ -95,7 +101,15 @@ internal static class RegressionCommand
     {
         using var interruption = new Interruption();
         var git = Git.Find(folder, interruption.Token);
-        var result = RegressionCheck.Run(git, options, streams, interruption.Token);
+        if (!File.Exists(Path.Combine(git.Root, ConfigCopy.FixedSweep)))
+        {
+            throw new UsageException($"{git.Root}: expected a checkout of WalSweep, found no {ConfigCopy.FixedSweep}");
+        }
+
+        var (older, newer) = (git.Resolve(options.Old), git.Resolve(options.New));
+        var result = options.IsFull
+            ? FullCheck.Run(git, older, newer, options, streams, interruption.Token)
+            : QuickCheck.Run(git, older, newer, options, streams, interruption.Token);
         var processor = Processor.OfThisMachine();
         var report = RegressionReport.Of(result, processor, DateOnly.FromDateTime(DateTime.UtcNow));
         streams.Give(report.TrimEnd());
@@ -111,10 +125,10 @@ internal static class RegressionCommand
     }
 
     /// <summary>An option with a number in a range.</summary>
-    private static Option<T?> Number<T>(string name, string description, string unit, T least, T most, T? ifMissing)
+    private static Option<T?> Number<T>(string name, string description, string unit, T least, T most)
         where T : struct, INumber<T> => new(name)
         {
-            Description = FormattableString.Invariant($"{description}{(ifMissing is null ? "" : $" [default: {ifMissing}]")}"),
+            Description = description,
             HelpName = unit,
             CustomParser = result =>
             {

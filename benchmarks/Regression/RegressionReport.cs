@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using WalSweep.Analysis.Text;
+using WalSweep.Benchmarks.Probe;
 using WalSweep.Cli;
 
 namespace WalSweep.Benchmarks.Regression;
@@ -10,7 +11,7 @@ namespace WalSweep.Benchmarks.Regression;
 internal static class RegressionReport
 {
     private static readonly string[] _headings =
-        ["processor time, or by the clock", "old", "new", "new/old", "interval", "finding", "events", "ns an event", "bytes allocated"];
+        ["time", "old", "new", "new/old", "interval", "finding", "events", "ns an event", "bytes allocated"];
 
     /// <summary>The report.</summary>
     /// <param name="result">What was found.</param>
@@ -21,14 +22,16 @@ internal static class RegressionReport
         var invariant = CultureInfo.InvariantCulture;
         var text = new StringBuilder();
         text.Append(invariant, $"# Regression check\n\n- old: {result.Old.Name}\n- new: {result.New.Name}\n\n");
-        text.Append(invariant, $"{Table(result.Comparisons)}\n{Verdict(result)}\n\n");
+        text.Append(invariant, $"{Table(result)}\n{Verdict(result)}\n\n");
         text.Append(result.SameRows
             ? "Both wrote the same files of rows (equal SHA-256 of all parts).\n"
             : "Their files of rows differ, in values or in the descriptions of columns. So they did not do quite the same work.\n");
-        text.Append(
-            invariant,
-            $"Whole sweep on one thread by the clock, in rows: "
-                + $"{NumberText.Rate(result.OldRowsPerS)} old, {NumberText.Rate(result.NewRowsPerS)} new.\n");
+        if (result.RowsPerS is var (oldRate, newRate))
+        {
+            text.Append(invariant,
+                $"Whole sweep on one thread by the clock, in rows: {NumberText.Rate(oldRate)} old, {NumberText.Rate(newRate)} new.\n");
+        }
+
         foreach (var (mix, thread, sweep) in result.SecondProcessor)
         {
             text.Append(invariant,
@@ -38,7 +41,7 @@ internal static class RegressionReport
 
         text.Append(
             invariant,
-            $"{result.Options.Pairs} pairs of runs; "
+            $"{result.Pairs} pairs of runs; "
                 + $"signed-rank intervals of {Percent(result.Comparisons[0].Ratio.Confidence)} confidence.\n");
         text.Append(invariant,
             $"{processor}; {RuntimeInformation.FrameworkDescription}; {RuntimeInformation.OSDescription}; {today:yyyy-MM-dd}.\n\n");
@@ -49,13 +52,16 @@ internal static class RegressionReport
     private static string Verdict(CheckResult result)
     {
         var slower = result.Comparisons.Where(comparison => comparison.Finding == Finding.Slower).Select(Name).ToList();
-        var allocating = result.Comparisons.Where(comparison => comparison.New.AllocatedBytes > 0).Select(Name).ToList();
+        var allocating = result.Comparisons.Select(comparison => comparison.New).Concat(result.NewVersions)
+            .Where(reading => reading.AllocatedBytes > 0).Select(reading => reading.Name).ToList();
         if (slower.Count + allocating.Count == 0)
         {
             var worst = result.Comparisons.MaxBy(comparison => comparison.Ratio.Upper)!;
+            var inDoubt = result.Comparisons.Where(comparison => comparison.Finding == Finding.InDoubt).Select(Name).ToList();
             return $"**Passed**: nothing is slower beyond the noise and a tolerance of {Percent(result.Options.Tolerance)}, and "
                 + "nothing allocates.\n"
-                + $"The intervals leave room for a slowdown of at most {Percent(Math.Max(0, worst.Ratio.Upper - 1))} ({Name(worst)}).";
+                + $"The intervals leave room for a slowdown of at most {Percent(Math.Max(0, worst.Ratio.Upper - 1))} ({Name(worst)})."
+                + (inDoubt.Count > 0 ? $"\nStill in doubt: {string.Join("; ", inDoubt)}. Try more `--pairs` or a quieter machine." : "");
         }
 
         List<string> complaints = [];
@@ -72,9 +78,9 @@ internal static class RegressionReport
         return $"**Failed**: {string.Join("; ", complaints)}.";
     }
 
-    private static string Table(IReadOnlyList<Comparison> comparisons)
+    private static string Table(CheckResult result)
     {
-        string[][] rows = [_headings, .. comparisons.Select(Cells)];
+        string[][] rows = [_headings, .. result.Comparisons.Select(Cells), .. result.NewVersions.Select(Cells)];
         var widths = Enumerable.Range(0, _headings.Length).Select(column => rows.Max(row => row[column].Length)).ToArray();
         var lines =
             rows.Select(row => "| " + string.Join(" | ", row.Select((cell, column) => Pad(cell, widths[column], column))) + " |").ToList();
@@ -93,12 +99,21 @@ internal static class RegressionReport
             Number(current.TimeNs, "0.0"),
             Number(ratio.Estimate, "0.000"),
             $"{Number(ratio.Lower, "0.000")} to {Number(ratio.Upper, "0.000")}",
-            comparison.Finding switch { Finding.Slower => "slower", Finding.Faster => "faster", _ => "" },
+            comparison.Finding switch { Finding.Slower => "slower", Finding.InDoubt => "in doubt", Finding.Faster => "faster", _ => "" },
             Change(old.Events, current.Events, "0.00"),
             Change(old.TimeNs / old.Events, current.TimeNs / current.Events, "0.0"),
             Change(old.AllocatedBytes, current.AllocatedBytes, "0"),
         ];
     }
+
+    /// <summary>A version that the older revision lacks.</summary>
+    private static string[] Cells(Reading current) =>
+    [
+        $"{current.Name}, ns a {current.Unit}", "", Number(current.TimeNs, "0.0"), "", "", "new",
+        Change(current.Events, current.Events, "0.00"),
+        Change(current.TimeNs / current.Events, current.TimeNs / current.Events, "0.0"),
+        Change(current.AllocatedBytes, current.AllocatedBytes, "0"),
+    ];
 
     private static string Name(Comparison comparison) => comparison.New.Name;
 
@@ -122,8 +137,9 @@ internal static class RegressionReport
     {
         string[] revisions = options.New is null ? [options.Old] : [options.Old, options.New];
         var scenarios = options.Scenarios is { } count ? FormattableString.Invariant($" --scenarios {count}") : "";
+        var pairs = options.Pairs is { } number ? FormattableString.Invariant($" --pairs {number}") : "";
         return CommandText.For("dotnet run -c Release --project benchmarks/Regression --", revisions)
-            + FormattableString.Invariant($" --pairs {options.Pairs} --tolerance {options.Tolerance}{scenarios}");
+            + FormattableString.Invariant($"{(options.IsFull ? " --full" : "")}{pairs} --tolerance {options.Tolerance}{scenarios}");
     }
 
     private static string Number(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);

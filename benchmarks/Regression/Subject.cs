@@ -17,14 +17,12 @@ internal sealed class Subject
     private const string _probeFolder = "benchmarks/Probe";
 
     private readonly string _folder;
-    private readonly string _config;
     private readonly CancellationToken _stop;
 
-    private Subject(Revision revision, string folder, string config, CancellationToken stop)
+    private Subject(Revision revision, string folder, CancellationToken stop)
     {
         Revision = revision;
         _folder = folder;
-        _config = config;
         _stop = stop;
     }
 
@@ -33,55 +31,70 @@ internal sealed class Subject
 
     private string Program => Path.Combine(_folder, "built", "walsweep", "walsweep.dll");
 
+    private string Results => _folder + ".results";
+
     private string Probe => Path.Combine(_folder, "built", "probe", "WalSweep.Probe.dll");
 
-    /// <summary>Copies and builds a revision.</summary>
+    /// <summary>Copies a revision, and builds its program and the probe.</summary>
     /// <param name="git">The repository.</param>
     /// <param name="revision">The revision.</param>
     /// <param name="folder">Takes it; must not exist.</param>
-    /// <param name="config">The sweep to measure it with.</param>
     /// <param name="stop">A request to stop.</param>
     /// <exception cref="UsageException">It cannot be built.</exception>
-    public static Subject Build(Git git, Revision revision, string folder, string config, CancellationToken stop)
+    public static Subject BuildAll(Git git, Revision revision, string folder, CancellationToken stop)
+    {
+        var subject = BuildCore(git, revision, folder, stop);
+        subject.Compile("src/Cli", "walsweep");
+        return subject;
+    }
+
+    /// <summary>Copies a revision, and builds only the probe and the libraries that it uses.</summary>
+    /// <inheritdoc cref="BuildAll"/>
+    public static Subject BuildCore(Git git, Revision revision, string folder, CancellationToken stop)
     {
         git.Extract(revision, folder);
         LayProbe(git.Root, folder);
-        var subject = new Subject(revision, folder, config, stop);
-        subject.Compile("src/Cli", "walsweep");
+        var subject = new Subject(revision, folder, stop);
         subject.Compile(_probeFolder, "probe");
         subject.ConfigureProbe();
         return subject;
     }
 
+    /// <summary>The names of its protocol versions.</summary>
+    public string[] Versions() => Require("exec", Probe, Request.Versions).Output.Trim().Split(' ');
+
+    /// <summary>Starts a probe that waits for its turns.</summary>
+    public ProbeProcess StartTurns(string config) => StartProbe(Request.TakeTurns, config, Results);
+
+    /// <summary>SHA-256 of the parts of the latest sweep, in order.</summary>
+    public string Digests() => string.Join(' ', Manifest()["parts"]!.AsArray().Select(part => (string?)part!["sha256"]));
+
     /// <summary>Measures drawing and the engine in a process of its own.</summary>
-    public IReadOnlyList<Reading> MeasureEngine()
+    public IReadOnlyList<Reading> MeasureEngine(string config)
     {
-        var result = Require("exec", Probe, _config);
+        var result = Require("exec", Probe, config);
         return JsonSerializer.Deserialize<List<Reading>>(result.Output)!;
     }
 
     /// <summary>Measures the built executable, on one thread: on the whole sweep, on counting its rows, and on its report.</summary>
-    public SweepRun MeasureSweep()
+    public SweepRun MeasureSweep(string config)
     {
-        var results = _folder + ".results";
-        var result = Require("exec", Program, "run", _config, "--out", results, "--threads", "1", "--no-report");
-        using var manifest = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(results, "manifest.json")));
-        var rows = manifest.RootElement.GetProperty("rows").GetInt64();
-        var digests = manifest.RootElement.GetProperty("parts").EnumerateArray().Select(part => part.GetProperty("sha256").GetString());
+        var result = Require("exec", Program, "run", config, "--out", Results, "--threads", "1", "--no-report");
+        var rows = (long)Manifest()["rows"]!;
 
         // A sweep may leave its rows in memory or not. Counting shall find them there in both revisions.
-        foreach (var part in Directory.EnumerateFiles(results, "*.parquet", SearchOption.AllDirectories))
+        foreach (var part in Directory.EnumerateFiles(Results, "*.parquet", SearchOption.AllDirectories))
         {
             File.ReadAllBytes(part);
         }
 
-        var counted = Require("exec", Program, "analyze", results, "--rows", "--threads", "1");
-        var told = Require("exec", Program, "report", results);
+        var counted = Require("exec", Program, "analyze", Results, "--rows", "--threads", "1");
+        var told = Require("exec", Program, "report", Results);
         Reading Of(string name, ChildResult result) =>
             new(name, "row", result.Cpu.TotalNanoseconds / rows, Events: null, AllocatedBytes: null);
         var run = new SweepRun([Of("whole sweep", result), Of("rows counted", counted), Of("report", told)],
-            rows / result.Elapsed.TotalSeconds, string.Join(' ', digests));
-        Directory.Delete(results, recursive: true);
+            rows / result.Elapsed.TotalSeconds, Digests());
+        Directory.Delete(Results, recursive: true);
         return run;
     }
 
@@ -89,22 +102,20 @@ internal sealed class Subject
     public SweepProbe StartSweep(string config, int threads)
     {
         var results = Directory.CreateDirectory($"{_folder}.results-{Path.GetRandomFileName()}");
-        return new SweepProbe(
-            Revision, ChildProcess.Start(_folder, "dotnet", ["exec", Probe, config, results.FullName, $"{threads}"]), results, _stop);
+        return new SweepProbe(StartProbe(config, results.FullName, $"{threads}"), results);
     }
 
     /// <summary>Measures a short sweep from start to end, on all processors, with its report but without pictures for slides.</summary>
     public IReadOnlyList<Reading> MeasureShortRun(string config)
     {
-        var results = _folder + ".results";
         string[] noSlides =
             Require("exec", Program, "run", "--help").Output.Contains("--no-slides", StringComparison.Ordinal) ? ["--no-slides"] : [];
-        var result = Require(["exec", Program, "run", config, "--out", results, .. noSlides]);
-        Directory.Delete(results, recursive: true);
+        var result = Require(["exec", Program, "run", config, "--out", Results, .. noSlides]);
+        Directory.Delete(Results, recursive: true);
         return [Of("quickstart with report", result.Cpu), Of("quickstart with report, clock", result.Elapsed)];
 
         static Reading Of(string name, TimeSpan time) =>
-            new(name, "scenario", time.TotalNanoseconds / RegressionCheck.ShortRunScenarios, Events: null, AllocatedBytes: null);
+            new(name, "scenario", time.TotalNanoseconds / FullCheck.ShortRunScenarios, Events: null, AllocatedBytes: null);
     }
 
     /// <summary>Both revisions are measured by the probe of this checkout, whatever they held in its place.</summary>
@@ -125,20 +136,24 @@ internal sealed class Subject
 
     /// <summary>
     /// Builds with the revision's own settings, but for what is no matter of speed: the style rules of one revision need not suit the
-    /// probe of another. Build servers would go on running, and disturb what is measured.
+    /// probe of another. The compiler server halves the time, and is idle afterwards. MSBuild's nodes would keep the folder open.
     /// </summary>
     private void Compile(string project, string output)
     {
         string[] arguments =
         [
-            "build", project, "-c", "Release", "-o", Path.Combine("built", output), "--disable-build-servers", "-nologo", "-v", "quiet",
-            "-p:TreatWarningsAsErrors=false", "-p:RunAnalyzers=false",
+            "build", project, "-c", "Release", "-o", Path.Combine("built", output), "-m:1", "-nodeReuse:false", "-nologo", "-v", "quiet",
+            "-p:TreatWarningsAsErrors=false", "-p:RunAnalyzers=false", "-p:GenerateDocumentationFile=false", "-p:DebugType=none",
+            "-p:EmbedAllSources=false", "-p:NuGetAudit=false",
         ];
+        MSBuild(project, arguments);
+    }
+
+    private string MSBuild(string project, params string[] arguments)
+    {
         var result = ChildProcess.Run(_folder, "dotnet", arguments, _stop);
-        if (result.ExitCode != 0)
-        {
-            throw new UsageException($"{project} does not build at {Revision.Name}:\n{result.Words}");
-        }
+        return result.ExitCode == 0 ? result.Output
+            : throw new UsageException($"{project} does not build at {Revision.Name}:\n{result.Words}");
     }
 
     /// <summary>
@@ -147,11 +162,24 @@ internal sealed class Subject
     /// </summary>
     private void ConfigureProbe()
     {
-        const string Extension = "runtimeconfig.json";
-        var settings = JsonNode.Parse(File.ReadAllText(Path.ChangeExtension(Program, Extension)))!;
-        settings["runtimeOptions"]!["configProperties"]!["System.Runtime.TieredPGO"] = true;
-        File.WriteAllText(Path.ChangeExtension(Probe, Extension), settings.ToJsonString());
+        const string Item = "RuntimeHostConfigurationOption";
+        var options = JsonNode.Parse(MSBuild("src/Cli", "msbuild", "src/Cli", "-nologo", "-p:Configuration=Release", $"-getItem:{Item}"))!;
+        var path = Path.ChangeExtension(Probe, "runtimeconfig.json");
+        var settings = JsonNode.Parse(File.ReadAllText(path))!;
+        var properties = settings["runtimeOptions"]!["configProperties"] ??= new JsonObject();
+        foreach (var option in options["Items"]![Item]!.AsArray())
+        {
+            properties[(string)option!["Identity"]!] = (string?)option["Value"];
+        }
+
+        properties["System.Runtime.TieredPGO"] = true;
+        File.WriteAllText(path, settings.ToJsonString());
     }
+
+    private JsonNode Manifest() => JsonNode.Parse(File.ReadAllBytes(Path.Combine(Results, "manifest.json")))!;
+
+    private ProbeProcess StartProbe(params string[] arguments) =>
+        new(Revision, ChildProcess.Start(_folder, "dotnet", ["exec", Probe, .. arguments]), _stop);
 
     private ChildResult Require(params string[] arguments)
     {

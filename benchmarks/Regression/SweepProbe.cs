@@ -1,8 +1,6 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using WalSweep.Benchmarks.Probe;
-using WalSweep.Cli;
 
 namespace WalSweep.Benchmarks.Regression;
 
@@ -10,11 +8,9 @@ namespace WalSweep.Benchmarks.Regression;
 /// A process with a long sweep, which is paused except for its turns. The speed of a shared machine changes within seconds.
 /// Sweeps that take short turns all meet the same changes.
 /// </summary>
-/// <param name="revision">What it was built from.</param>
 /// <param name="process">The probe, just started.</param>
 /// <param name="results">The folder that it writes to. It is removed in the end.</param>
-/// <param name="stop">A request to stop.</param>
-internal sealed partial class SweepProbe(Revision revision, Process process, DirectoryInfo results, CancellationToken stop) : IDisposable
+internal sealed partial class SweepProbe(ProbeProcess process, DirectoryInfo results) : IDisposable
 {
     /// <summary>By then, the runtime has compiled nearly all that a sweep needs. That does not count in a sweep of a night.</summary>
     private const double _warmUpCpuS = 12;
@@ -27,8 +23,6 @@ internal sealed partial class SweepProbe(Revision revision, Process process, Dir
     /// <summary>SIGSTOP and SIGCONT, on Linux and on macOS.</summary>
     private static readonly (int Pause, int Resume) _signals = OperatingSystem.IsLinux() ? (19, 18) : (17, 19);
 
-    private readonly Task<string> _errors = process.StandardError.ReadToEndAsync(CancellationToken.None);
-    private readonly CancellationTokenRegistration _killing = stop.Register(process.Kill);
     private bool _isWarm;
     private double _scenarios;
     private double _cpuS;
@@ -75,9 +69,6 @@ internal sealed partial class SweepProbe(Revision revision, Process process, Dir
 
     public void Dispose()
     {
-        _killing.Dispose();
-        process.Kill();
-        process.WaitForExit();
         process.Dispose();
         results.Delete(recursive: true);
     }
@@ -95,33 +86,16 @@ internal sealed partial class SweepProbe(Revision revision, Process process, Dir
 
     private (double Scenarios, double CpuS, double ClockS) Ask()
     {
-        try
-        {
-            process.StandardInput.WriteLine();
-        }
-        catch (IOException)
-        {
-            throw Ended();
-        }
-
-        var line = process.StandardOutput.ReadLine() ?? throw Ended();
-        var numbers = Array.ConvertAll(line.Split(' '), number => double.Parse(number, CultureInfo.InvariantCulture));
+        var numbers = Array.ConvertAll(process.Ask("").Split(' '), number => double.Parse(number, CultureInfo.InvariantCulture));
         return (numbers[0], numbers[1], numbers[2]);
     }
 
     private void Send(int signal)
     {
-        if (process.HasExited || SendSignal(process.Id, signal) != 0)
+        if (SendSignal(process.Id, signal) != 0)
         {
-            throw Ended();
+            throw process.Ended();
         }
-    }
-
-    private UsageException Ended()
-    {
-        process.WaitForExit();
-        ChildProcess.ThrowIfStopped(process, stop);
-        return new UsageException($"{revision.Name} failed while it was measured, with exit code {process.ExitCode}:\n{_errors.Result}");
     }
 
     [LibraryImport("libc", EntryPoint = "kill")]

@@ -28,7 +28,9 @@ public sealed class ComparisonTests
     {
         var olds = Enumerable.Repeat(Trial(100, 0), Pairs).ToList();
         var news = Enumerable.Range(0, Pairs).Select(pair => Trial(pair % 3 == 0 ? 90 : 120, 0)).ToList();
-        Assert.Equal(Finding.Same, Comparison.Of(olds, news, Tolerance).Finding);
+        var comparison = Comparison.Of(olds, news, Tolerance);
+        Assert.Equal(Finding.InDoubt, comparison.Finding);
+        Assert.False(comparison.IsRegression);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using WalSweep.Benchmarks;
+using WalSweep.Benchmarks.Probe;
 using WalSweep.Benchmarks.Regression;
 using Comparison = WalSweep.Benchmarks.Regression.Comparison;
 
@@ -17,8 +18,8 @@ public sealed class RegressionReportTests
         MessageAssert.Names(report, "**Passed**", " 1 %", "0.07 % (v2)", "same files", "10 pairs", "99.02 %");
         Assert.Contains("AMD EPYC (family 25, model 17), 2 cores", report, StringComparison.Ordinal);
         Assert.Contains(
-            "2026-11-22.\n\n    dotnet run -c Release --project benchmarks/Regression -- main --pairs 10 --tolerance 0.01\n", report,
-            StringComparison.Ordinal);
+            "2026-11-22.\n\n    dotnet run -c Release --project benchmarks/Regression -- main --full --pairs 10 --tolerance 0.01\n",
+            report, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -28,6 +29,23 @@ public sealed class RegressionReportTests
         MessageAssert.Names(report, "**Failed**", "slower", " 1 %: v2", "allocates: v2", "rows differ");
         Assert.Contains("| slower  |  12.50 |", report, StringComparison.Ordinal);
         Assert.Contains("0 → 240 |", report, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(0, "**Passed**")]
+    [InlineData(24, "**Failed**: allocates: v2_2.")]
+    public void A_version_that_the_old_revision_lacks_is_shown_as_new_and_must_not_allocate(long allocatedBytes, string verdict)
+    {
+        var report = Report(ComparisonTests.Compare(1, 0), true, "main", new Reading("v2_2", "trial", 500, 10, allocatedBytes));
+        Assert.Matches($@"\| v2_2, ns a trial \| +\| 500.0 \| +\| +\| new +\| +10.00 \| +50.0 \| +{allocatedBytes} \|", report);
+        Assert.Contains(verdict, report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_passing_report_names_the_rows_that_are_still_in_doubt()
+    {
+        var report = Report(ComparisonTests.Compare(1, 0) with { Finding = Finding.InDoubt }, sameRows: true);
+        MessageAssert.Names(report, "**Passed**", "| in doubt |", "Still in doubt: v2.");
     }
 
     [Fact]
@@ -48,13 +66,17 @@ public sealed class RegressionReportTests
 
     [Cli.PosixFact]
     public void The_command_in_the_report_quotes_a_revision_with_spaces() => Assert.Contains(
-        " -- 'main@{2 days ago}' --pairs ", Report(ComparisonTests.Compare(1, 0), true, "main@{2 days ago}"), StringComparison.Ordinal);
+        " -- 'main@{2 days ago}' --full ", Report(ComparisonTests.Compare(1, 0), true, "main@{2 days ago}"), StringComparison.Ordinal);
 
-    private static string Report(Comparison comparison, bool sameRows, string revision = "main")
+    private static string Report(Comparison comparison, bool sameRows, string revision = "main", params Reading[] newVersions)
     {
-        var options = new CheckOptions(revision, null, 10, null, 0.01);
+        var options = new CheckOptions(revision, null, IsFull: true, 10, null, 0.01);
         var (old, current) = (new Revision("a", "a1 (first)", false), new Revision("b", "working tree at b2 (second)", true));
-        var result = new CheckResult(options, old, current, [comparison], 1e6, 9e5, sameRows);
+        var result = new CheckResult(options, old, current, 10, [comparison], sameRows)
+        {
+            RowsPerS = (1e6, 9e5),
+            NewVersions = newVersions,
+        };
         return RegressionReport.Of(result, Processor.Parse(_cpuInfo, 2), new DateOnly(2026, 11, 22));
     }
 }

@@ -1,53 +1,20 @@
 using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using MathNet.Numerics.Statistics;
 using WalSweep.Benchmarks.Probe;
 using WalSweep.Cli;
 
 namespace WalSweep.Benchmarks.Regression;
 
-/// <summary>What is to be compared, and how.</summary>
-/// <param name="Old">The older revision.</param>
-/// <param name="New">The newer one, or null for the working tree.</param>
-/// <param name="Pairs">Pairs of runs.</param>
-/// <param name="Scenarios">Scenarios of the whole sweep, or null for those of the committed configuration.</param>
-/// <param name="Tolerance">A slowdown not worth an alarm, as a share.</param>
-internal sealed record CheckOptions(string Old, string? New, int Pairs, long? Scenarios, double Tolerance);
-
-/// <summary>What a check found.</summary>
-/// <param name="Options">What was asked.</param>
-/// <param name="Old">The older revision.</param>
-/// <param name="New">The newer one.</param>
-/// <param name="Comparisons">One for each thing measured.</param>
-/// <param name="OldRowsPerS">Median rate of the whole sweep by the clock, in rows a second.</param>
-/// <param name="NewRowsPerS">That of the newer revision.</param>
-/// <param name="SameRows">Whether both wrote the same bytes.</param>
-internal sealed record CheckResult(
-    CheckOptions Options,
-    Revision Old,
-    Revision New,
-    IReadOnlyList<Comparison> Comparisons,
-    double OldRowsPerS,
-    double NewRowsPerS,
-    bool SameRows)
-{
-    /// <summary>
-    /// For each mix, how many times as fast the newer revision is on two threads as on one, and with two separate sweeps as with one.
-    /// </summary>
-    public IReadOnlyList<(string Mix, RatioInterval Thread, RatioInterval Sweep)> SecondProcessor { get; init; } = [];
-
-    /// <summary>Whether the newer revision must not pass.</summary>
-    public bool IsRegression => Comparisons.Any(comparison => comparison.IsRegression);
-}
-
-/// <summary>The check itself: builds both revisions and runs them in turn.</summary>
+/// <summary>The check behind <c>--full</c>: builds the whole program of both revisions and runs them in turn.</summary>
 /// <remarks>
 /// A stored figure would not do: two runs of one build on a shared machine differ by more than the changes looked for. Nor would
 /// one process a revision: the runtime compiles by what it has seen, so each process runs slightly different code.
 /// </remarks>
-internal static class RegressionCheck
+internal static class FullCheck
 {
+    public const int DefaultPairs = 10;
+    public const double DefaultTolerance = 0.01;
+
     /// <summary>Scenarios of the short run, which shows what starting costs.</summary>
     public const long ShortRunScenarios = 200_000;
 
@@ -55,45 +22,39 @@ internal static class RegressionCheck
     private const long _endlessScenarios = 200_000_000;
 
     private const int _rounds = 40;
-    private const string _configPath = "benchmarks/Regression/sweep.json";
     private static readonly string[] _mixes = SweepProbe.IsSupported ? ["quickstart", "extremes"] : [];
-    private static readonly JsonDocumentOptions _lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
     /// <summary>Runs it.</summary>
     /// <param name="git">The repository.</param>
-    /// <param name="options">What is to be compared.</param>
+    /// <param name="older">The revision to compare with.</param>
+    /// <param name="newer">The revision to judge.</param>
+    /// <param name="options">How to compare them.</param>
     /// <param name="streams">Takes word of how far it is.</param>
     /// <param name="stop">A request to stop.</param>
-    /// <exception cref="UsageException">A revision is unknown, or cannot be built or run.</exception>
+    /// <exception cref="UsageException">A revision cannot be built or run.</exception>
     /// <exception cref="OperationCanceledException">It was stopped. Nothing is left behind.</exception>
-    public static CheckResult Run(Git git, CheckOptions options, Streams streams, CancellationToken stop)
+    public static CheckResult Run(Git git, Revision older, Revision newer, CheckOptions options, Streams streams, CancellationToken stop)
     {
-        if (!File.Exists(Path.Combine(git.Root, _configPath)))
-        {
-            throw new UsageException($"{git.Root}: expected a checkout of WalSweep, found no {_configPath}");
-        }
-
-        var older = git.Resolve(options.Old);
-        var newer = git.Resolve(options.New);
+        var pairs = options.Pairs ?? DefaultPairs;
         using var workspace = new Workspace();
-        var config = WriteConfig(git, _configPath, workspace["sweep.json"], options.Scenarios);
-        var shortRun = WriteConfig(git, "configs/quickstart.json", workspace["short.json"], ShortRunScenarios);
-        var mixes =
-            _mixes.ToDictionary(mix => mix, mix => WriteConfig(git, $"configs/{mix}.json", workspace[$"{mix}.json"], _endlessScenarios));
+        var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"], options.Scenarios);
+        var shortRun = ConfigCopy.Write(git, "configs/quickstart.json", workspace["short.json"], ShortRunScenarios);
+        var mixes = _mixes.ToDictionary(
+            mix => mix, mix => ConfigCopy.Write(git, $"configs/{mix}.json", workspace[$"{mix}.json"], _endlessScenarios));
 
         streams.Say($"building old: {older.Name}");
-        var oldRuns = new Runs(Subject.Build(git, older, workspace["old"], config, stop));
+        var oldRuns = new Runs(Subject.BuildAll(git, older, workspace["old"], stop));
         streams.Say($"building new: {newer.Name}");
-        var newRuns = new Runs(Subject.Build(git, newer, workspace["new"], config, stop));
+        var newRuns = new Runs(Subject.BuildAll(git, newer, workspace["new"], stop));
 
         // Each pair measures both revisions one right after the other, and every other pair in reverse order. So what drifts
         // slowly, such as load or temperature, meets both alike.
-        for (var pair = 0; pair < options.Pairs; pair++)
+        for (var pair = 0; pair < pairs; pair++)
         {
-            streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pair + 1} of {options.Pairs}"));
+            streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pair + 1} of {pairs}"));
             List<Runs> order = pair % 2 == 0 ? [oldRuns, newRuns] : [newRuns, oldRuns];
-            order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureEngine()));
-            order.ForEach(runs => runs.AddSweep());
+            order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureEngine(config)));
+            order.ForEach(runs => runs.AddSweep(config));
             order.ForEach(runs => runs.Readings.AddRange(runs.Subject.MeasureShortRun(shortRun)));
             foreach (var (mix, path) in mixes)
             {
@@ -102,10 +63,9 @@ internal static class RegressionCheck
         }
 
         var comparisons = oldRuns.ByName.Zip(newRuns.ByName, (olds, news) => Comparison.Of([.. olds], [.. news], options.Tolerance));
-        return new CheckResult(
-            options, older, newer, [.. comparisons], oldRuns.RowsPerS.Median(), newRuns.RowsPerS.Median(),
-            oldRuns.Digests == newRuns.Digests)
+        return new CheckResult(options, older, newer, pairs, [.. comparisons], oldRuns.Digests == newRuns.Digests)
         {
+            RowsPerS = (oldRuns.RowsPerS.Median(), newRuns.RowsPerS.Median()),
             SecondProcessor = [.. _mixes.Select(mix => (mix, Gain(newRuns.SecondThread[mix]), Gain(newRuns.SecondSweep[mix])))],
         };
 
@@ -142,20 +102,6 @@ internal static class RegressionCheck
         newer.SecondSweep[mix].Add(separatePerS.Average() / newOnOne.ScenariosPerS);
     }
 
-    /// <summary>Copies a config, with another count if one is given. The copy has V1, V1.5 and V2, which every revision knows.</summary>
-    private static string WriteConfig(Git git, string from, string to, long? scenarios)
-    {
-        var config = JsonNode.Parse(File.ReadAllText(Path.Combine(git.Root, from)), documentOptions: _lenient)!.AsObject();
-        config.Remove("protocols");
-        if (scenarios is not null)
-        {
-            config["count"] = scenarios;
-        }
-
-        File.WriteAllText(to, config.ToJsonString());
-        return to;
-    }
-
     /// <summary>All that was measured of one revision.</summary>
     private sealed class Runs(Subject subject)
     {
@@ -174,9 +120,9 @@ internal static class RegressionCheck
         /// <summary>For each thing measured, what was read of it in each pair.</summary>
         public IEnumerable<IEnumerable<Reading>> ByName => Readings.GroupBy(reading => reading.Name);
 
-        public void AddSweep()
+        public void AddSweep(string config)
         {
-            var run = subject.MeasureSweep();
+            var run = subject.MeasureSweep(config);
             Readings.AddRange(run.Readings);
             RowsPerS.Add(run.RowsPerS);
             Digests = run.Digests;

@@ -1,0 +1,20 @@
+namespace WalSweep.Benchmarks.Probe;
+
+/// <summary>What the quick check asks of the probe.</summary>
+internal static class Request
+{
+    /// <summary>An argument: print the names of the revision's protocol versions.</summary>
+    public const string Versions = "--versions";
+
+    /// <summary>An argument, followed by a config and a results folder: answer the lines of the input.</summary>
+    public const string TakeTurns = "--turns";
+
+    /// <summary>A line, with the names of the passes: do some work, and print the share of its time that went into compiling.</summary>
+    public const string WarmUp = "warm-up";
+
+    /// <summary>A line: print the reading of one pass of drawing. A version's name asks for one pass of its trials.</summary>
+    public const string Draw = "draw";
+
+    /// <summary>A line: print the reading of one short sweep.</summary>
+    public const string Sweep = "sweep";
+}

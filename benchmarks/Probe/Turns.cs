@@ -1,0 +1,114 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Runtime;
+using System.Text.Json;
+using WalSweep.Analysis.Counting;
+using WalSweep.Engine;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Benchmarks.Probe;
+
+/// <summary>
+/// Does one short piece of work for each line of its input, and answers with one line. In between it is idle, so two processes can
+/// take turns on one core.
+/// </summary>
+/// <param name="config">The short sweep. Its first scenarios are also drawn and simulated alone.</param>
+/// <param name="results">The folder of the sweep. It holds the results of the latest one.</param>
+internal sealed class Turns(SweepConfig config, string results) : IProgressSink
+{
+    private const int _passesPerWarmUp = 6;
+    private const int _pollMs = 10;
+    private const int _mostPolls = 300;
+
+    private readonly EnginePasses _engine = new(config.CreateSource());
+
+    public TimeSpan Interval => TimeSpan.FromHours(1);
+
+    public void Report(in RunProgress progress)
+    {
+    }
+
+    /// <summary>Runs until its input ends.</summary>
+    public void Serve()
+    {
+        while (Console.ReadLine() is { } line)
+        {
+            Console.WriteLine(line.Split(' ') switch
+            {
+                [Request.WarmUp, .. var passes] => WarmUp(passes).ToString(CultureInfo.InvariantCulture),
+                [Request.Sweep] => JsonSerializer.Serialize(Sweep()),
+                _ => JsonSerializer.Serialize(Pass(line)),
+            });
+        }
+    }
+
+    /// <summary>Lets the compiler finish. Running unoptimised code meanwhile would only take the CPU from it.</summary>
+    private static void WaitForCompiler()
+    {
+        for (var poll = 0; poll < _mostPolls; poll++)
+        {
+            var before = Environment.CpuUsage.TotalTime;
+            Thread.Sleep(_pollMs);
+            if ((Environment.CpuUsage.TotalTime - before).TotalMilliseconds < _pollMs / 10.0)
+            {
+                return;
+            }
+        }
+    }
+
+    /// <returns>The share of the time that went into compiling.</returns>
+    private double WarmUp(string[] passes)
+    {
+        var compiling = JitInfo.GetCompilationTime();
+        var clock = Stopwatch.StartNew();
+        for (var round = 0; round < _passesPerWarmUp; round++)
+        {
+            Array.ForEach(passes, name => Pass(name));
+            WaitForCompiler();
+        }
+
+        Sweep();
+        WaitForCompiler();
+        return (JitInfo.GetCompilationTime() - compiling) / clock.Elapsed;
+    }
+
+    /// <summary>A pass is measured in wall-clock time, because Windows reports CPU time in steps longer than a pass.</summary>
+    private Reading Pass(string name)
+    {
+        var version = name == Request.Draw ? null : ProtocolVersion.All.Single(version => version.Name == name);
+        var events = 0L;
+        var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+        var start = Stopwatch.GetTimestamp();
+        for (var first = 0; first < EnginePasses.Scenarios; first += EnginePasses.StretchLength)
+        {
+            events += version is null ? _engine.Draw(first) : _engine.Run(version, first);
+        }
+
+        var timeNs = Stopwatch.GetElapsedTime(start).TotalNanoseconds / EnginePasses.Scenarios;
+        var allocated = GC.GetAllocatedBytesForCurrentThread() - allocatedBefore;
+        return version is null
+            ? new Reading(name, "scenario", timeNs, Events: null, allocated)
+            : new Reading(name, "trial", timeNs, events / (double)EnginePasses.Scenarios, allocated);
+    }
+
+    /// <summary>A sweep waits for the disk, so it is measured in CPU time.</summary>
+    private Reading Sweep()
+    {
+        if (Directory.Exists(results))
+        {
+            Directory.Delete(results, recursive: true);
+        }
+
+        // Otherwise only some sweeps would pay for collecting the buffers of earlier ones.
+        GC.Collect();
+        using var folder = SweepFolder.Open(results, config);
+        var runner = new SweepRunner(folder, new RunOptions { Origin = results, Threads = 1, CreateTally = () => new SweepTally(config) });
+        var audit = runner.Audit();
+        var before = Environment.CpuUsage.TotalTime;
+        runner.Run(audit, this, CancellationToken.None);
+        var timeNs = (Environment.CpuUsage.TotalTime - before).TotalNanoseconds / config.Count;
+        return new Reading(Request.Sweep, "scenario", timeNs, Events: null, AllocatedBytes: null);
+    }
+}
