@@ -1,3 +1,4 @@
+using BenchmarkDotNet.Configs;
 using BenchmarkDotNet.Exporters;
 using BenchmarkDotNet.Loggers;
 using BenchmarkDotNet.Reports;
@@ -16,8 +17,10 @@ internal static class Tables
     /// <returns>0, or 1 if a benchmark failed; its table is then not saved.</returns>
     public static int Run(string[] arguments)
     {
-        var summaries =
-            BenchmarkSwitcher.FromAssembly(typeof(Tables).Assembly).Run([.. arguments.Where(argument => argument != _save)]).ToList();
+        // Wide enough for the longest name of a version.
+        var config = DefaultConfig.Instance.WithSummaryStyle(SummaryStyle.Default.WithMaxParameterColumnWidth(40));
+        var summaries = BenchmarkSwitcher.FromAssembly(typeof(Tables).Assembly)
+            .Run([.. arguments.Where(argument => argument != _save)], config).ToList();
         var isSound = true;
         foreach (var summary in summaries)
         {
