@@ -55,9 +55,30 @@ internal readonly struct V2NoReservation : IVariantOfV2
 /// V2 on V1.5's control path: new addresses and rebuild orders wait for a control-plane cycle. It shows how much of V2's lead comes from
 /// its rules, and how much from its faster orchestrator.
 /// </summary>
-internal readonly struct V2SharedControl : IVariantOfV2
+internal readonly struct V2SharedControl : IProtocol
 {
     static RejoinRoute IProtocol.RestartRejoinPolicy(in RestartView view) => ProtocolV15.RestartRejoinPolicy(in view);
 
     static RebuildOrders IProtocol.OrdersRebuilds => ProtocolV15.OrdersRebuilds;
+
+    // The rest is as in V2. It is spelled out so that this version can be precompiled.
+    static LaggingTreatment IProtocol.CanAttemptCatchup(in ContactView view) => ProtocolV2.CanAttemptCatchup(in view);
+    static ConvergenceVerdict IProtocol.CatchupConvergencePolicy(in ReplayView view) => ProtocolV2.CatchupConvergencePolicy(in view);
+    static GapVerdict IProtocol.RecoverabilityPolicy(in GapView view) => ProtocolV2.RecoverabilityPolicy(in view);
+    static RebuildVerdict IProtocol.GrantsRebuild(in RebuildView view) => ProtocolV2.GrantsRebuild(in view);
+    static bool IProtocol.DropsExcludedFromRequired => ProtocolV2.DropsExcludedFromRequired;
+    static bool IProtocol.HoldsBeforePromotion => ProtocolV2.HoldsBeforePromotion;
+    static RetentionRule IProtocol.Retention => ProtocolV2.Retention;
+    static bool IProtocol.StartsEpochOnRestart => ProtocolV2.StartsEpochOnRestart;
+    static bool IProtocol.TruncatesDivergentTail => ProtocolV2.TruncatesDivergentTail;
+    static bool IProtocol.ObeysWhoeverWrites => ProtocolV2.ObeysWhoeverWrites;
+    static FencingRule IProtocol.Fencing => ProtocolV2.Fencing;
+    static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
+        ProtocolV2.PromotionPolicy(reports, in view);
+    static bool IProtocol.JudgesByGain => false;
+    static bool IProtocol.RecoversInTurn => false;
+    static bool IProtocol.WatchesForCopy => false;
+    static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.GivesUpReplicas => true;
+    static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -87,6 +89,7 @@ internal struct BestRecovery
     /// The first time from <paramref name="fromS"/> on at which a position, as of <see cref="_followedS"/>, is within one barrier of the
     /// head.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly double MeetsAtS(double position, in Motion head, double barrierEntries, double fromS)
     {
         var ahead = head.At(fromS) - barrierEntries - (position + (_ratePerS * (fromS - _followedS)));

@@ -9,6 +9,8 @@ namespace WalSweep.Engine;
 /// A new version is a struct that implements this interface, and one line in <see cref="ProtocolVersion"/>. A version
 /// that changes one rule of V2 states only that rule (<see cref="IVariantOfV2"/>). A hook sees only what a real node
 /// could know.
+/// <para>.NET 10 cannot precompile a call to a static member that a struct inherits from an interface. So the versions of the usual
+/// sweeps state every member. Other protocols are compiled when first used, and are then just as fast.</para>
 /// </remarks>
 public interface IProtocol
 {

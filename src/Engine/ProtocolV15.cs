@@ -71,4 +71,12 @@ public readonly struct ProtocolV15 : IProtocol
 
         return best;
     }
+
+    // The defaults, spelled out so that this version can be precompiled.
+    static bool IProtocol.JudgesByGain => false;
+    static bool IProtocol.RecoversInTurn => false;
+    static bool IProtocol.WatchesForCopy => false;
+    static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.GivesUpReplicas => true;
+    static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

@@ -135,4 +135,10 @@ public readonly struct ProtocolV2 : IProtocol
 
         return best;
     }
+
+    // The defaults, spelled out so that this version can be precompiled.
+    static bool IProtocol.WatchesForCopy => false;
+    static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.GivesUpReplicas => true;
+    static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

@@ -93,4 +93,10 @@ public readonly struct ProtocolV21 : IProtocol
     /// <inheritdoc cref="ProtocolV2.PromotionPolicy"/>
     public static int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         ProtocolV2.PromotionPolicy(reports, in view);
+
+    // The defaults, spelled out so that this version can be precompiled.
+    static bool IProtocol.WatchesForCopy => false;
+    static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.GivesUpReplicas => true;
+    static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 /// V2.2: V2.1 with its boundaries moved. WAL is reserved from the break on, for as long as a replay would beat a copy. Where a replica
 /// could not come back otherwise, fewer writes are admitted, but at least <see cref="ScenarioParameters.MinWriteShare"/> of them.
 /// </summary>
-public readonly struct ProtocolV22 : IVariantOfV2
+public readonly struct ProtocolV22 : IProtocol
 {
     // Writes above this share of the replay rate leave a replay too little to gain.
     private const double _outrunningShare = 0.9;
@@ -108,4 +108,17 @@ public readonly struct ProtocolV22 : IVariantOfV2
         var limitPerS = Branchless.Max(_pacedShare * replayPerS, limits.MinWriteShare * offeredPerS);
         return Outruns(limitPerS, replayPerS) ? 0 : limitPerS;
     }
+
+    // The rest is as in V2. It is spelled out so that this version can be precompiled.
+    static LaggingTreatment IProtocol.CanAttemptCatchup(in ContactView view) => ProtocolV2.CanAttemptCatchup(in view);
+    static GapVerdict IProtocol.RecoverabilityPolicy(in GapView view) => ProtocolV2.RecoverabilityPolicy(in view);
+    static bool IProtocol.DropsExcludedFromRequired => ProtocolV2.DropsExcludedFromRequired;
+    static bool IProtocol.HoldsBeforePromotion => ProtocolV2.HoldsBeforePromotion;
+    static RebuildOrders IProtocol.OrdersRebuilds => ProtocolV2.OrdersRebuilds;
+    static bool IProtocol.StartsEpochOnRestart => ProtocolV2.StartsEpochOnRestart;
+    static bool IProtocol.TruncatesDivergentTail => ProtocolV2.TruncatesDivergentTail;
+    static bool IProtocol.ObeysWhoeverWrites => ProtocolV2.ObeysWhoeverWrites;
+    static FencingRule IProtocol.Fencing => ProtocolV2.Fencing;
+    static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
+        ProtocolV2.PromotionPolicy(reports, in view);
 }

@@ -145,6 +145,7 @@ public struct Replica
     /// The time up to which everything sent has arrived by <paramref name="timeS"/>. A spike delays what is sent during
     /// it, and messages do not overtake each other.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly double SentByS(double timeS, double latencyS)
     {
         if (timeS < SpikeStartS + latencyS || timeS >= SpikeEndS + latencyS + ExtraS)

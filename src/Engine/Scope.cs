@@ -6,40 +6,58 @@ namespace WalSweep.Engine;
 /// What can happen in a trial. The simulator is compiled once for each scope, and the compiler leaves out the rules that
 /// cannot apply. So each rule is written once, and a simple trial does not pay for failovers.
 /// </summary>
-/// <remarks>A scenario has the same outcome, to the last bit, in every scope that covers it (ScopeTests).</remarks>
+/// <remarks>A scenario has the same outcome, to the last bit, in every scope that covers it (ScopeTests). The members have no
+/// defaults, because those would keep the simulator from being precompiled.</remarks>
 internal interface IScope
 {
     /// <summary>Whether only replica 1 can leave sync, never by a latency spike, and the others are enough to commit.</summary>
-    static virtual bool OneFaultyReplica => false;
+    static abstract bool OneFaultyReplica { get; }
 
     /// <summary>
     /// Whether it covers what most sweeps lack: faults of the primary, lost payloads, slow replicas, and the settings in
     /// <see cref="Scopes.Of"/>.
     /// </summary>
-    static virtual bool AllRules => false;
+    static abstract bool AllRules { get; }
 
     /// <summary>Whether the trial pauses when its timeline is used up, because more faults may come.</summary>
-    static virtual bool Pauses => false;
+    static abstract bool Pauses { get; }
 }
 
 /// <summary>Outages of one replica and of the control plane, write rate changes, and harmless spikes on other replicas.</summary>
 internal readonly struct OneFaultyReplicaScope : IScope
 {
     public static bool OneFaultyReplica => true;
+
+    public static bool AllRules => false;
+
+    public static bool Pauses => false;
 }
 
 /// <summary>Adds latency spikes, and outages of either replica, for a volume with two replicas.</summary>
-internal readonly struct TwoReplicasScope : IScope;
+internal readonly struct TwoReplicasScope : IScope
+{
+    public static bool OneFaultyReplica => false;
+
+    public static bool AllRules => false;
+
+    public static bool Pauses => false;
+}
 
 /// <summary>Every scenario.</summary>
 internal readonly struct FullScope : IScope
 {
+    public static bool OneFaultyReplica => false;
+
     public static bool AllRules => true;
+
+    public static bool Pauses => false;
 }
 
 /// <summary>Every scenario, for a <see cref="PausingTrial"/>.</summary>
 internal readonly struct PausingScope : IScope
 {
+    public static bool OneFaultyReplica => false;
+
     public static bool AllRules => true;
 
     public static bool Pauses => true;

@@ -54,7 +54,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         KeepUncommitted();
     }
 
-    private bool IsCommitPinned => CommitsCanRest && (_s.PinnedNodes >> Replicas.Commit & 1) != 0;
+    private bool IsCommitPinned
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => CommitsCanRest && (_s.PinnedNodes >> Replicas.Commit & 1) != 0;
+    }
 
     /// <summary>While commits are stalled, pins the uncommitted WAL, which no other node may have.</summary>
     private void KeepUncommitted()

@@ -126,6 +126,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         ApplyNodeFault(new Fault(_s.NowS, FaultKind.LinkUp, node), ref replica);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Restart(int node, ref Replica replica, bool newAddress)
     {
         replica.Set(Hindrances.ProcessDown, on: false);
@@ -279,6 +280,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>Ends the live stream, and freezes the replica's position and acknowledged LSN.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void StopStream(int node, ref Replica replica, double position, double acknowledgedSentS, double linkBrokenAtS)
     {
         SetLive(node, ref replica, live: false);

@@ -16,6 +16,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BeginEpisode(int node, ref Replica replica)
     {
         replica.AnchorS = _s.NowS;
@@ -71,6 +72,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BecomeReachable(int node, ref Replica replica)
     {
         replica.ReachableSinceS = _s.NowS;

@@ -28,6 +28,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         : IsReplaying(in replica) ? replica.Position.RatePerS
         : AppliedPerS(in replica, ShareOf(_s.Parameters.CatchupRatePerS, _s.Replaying + 1));
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void JoinReplay(ref Replica replica, SessionStage stage)
     {
         var joins = !IsReplaying(in replica);
@@ -128,5 +129,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     {
         replica.StallsLeftS = ReplayTtlS;
         replica.PinExpiresS = double.PositiveInfinity;
+    }
+
+    // Comparing bits saves a branch, twice per event. Zeros of different sign count as throttled, which is harmless.
+    private bool IsThrottled
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => BitConverter.DoubleToInt64Bits(HeadRatePerS) != BitConverter.DoubleToInt64Bits(_s.OfferedPerS);
     }
 }

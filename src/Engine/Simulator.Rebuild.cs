@@ -88,6 +88,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         BeginFinalBarrier(node, ref replica);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BeginCopy(int node, ref Replica replica)
     {
         _s.Outcome.Rebuilds++;

@@ -13,9 +13,17 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private static bool HasSpikes => !TScope.OneFaultyReplica;
 
-    private readonly int Primary => TScope.AllRules ? _s.Primary : 0;
+    private readonly int Primary
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.AllRules ? _s.Primary : 0;
+    }
 
-    private readonly bool Serves => !TScope.AllRules || _s.Serves;
+    private readonly bool Serves
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => !TScope.AllRules || _s.Serves;
+    }
 
     private readonly bool HoldsLease => !TScope.AllRules || _s.LostSinceS == double.PositiveInfinity;
 
@@ -25,7 +33,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         get => TScope.AllRules && _s.TermCount > 1;
     }
 
-    private readonly int StaleNodes => TScope.AllRules ? _s.StaleNodes : 0;
+    private readonly int StaleNodes
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.AllRules ? _s.StaleNodes : 0;
+    }
 
     private readonly bool Committing
     {
@@ -33,7 +45,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         get => !CommitsCanRest || _s.Committing;
     }
 
-    private readonly bool Blocked => CommitsCanRest && _s.Blocked;
+    private readonly bool Blocked
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => CommitsCanRest && _s.Blocked;
+    }
 
     /// <summary>A version with reservations revokes one before the device is full.</summary>
     private readonly bool DeviceIsFull

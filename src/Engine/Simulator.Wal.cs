@@ -27,6 +27,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private int PinnedReplicas => _s.PinnedNodes & ~(1 << Replicas.Commit);
 
     /// <summary>Keeps WAL from the replica's position on, which must already be set.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Pin(int node, ref Replica replica)
     {
         _s.VolumeDirty = true;
@@ -57,6 +58,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>Keeps WAL for a replica that has lost contact, if the version does that and what it lacks fits the device.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void HoldFor(int node, ref Replica replica)
     {
         if (PinsWal && _s.HeadEntries - replica.Position.Value <= _s.CapacityEntries)

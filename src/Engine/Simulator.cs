@@ -20,6 +20,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private TrialState _s;
     private TObserver _observer;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double HeadAt(double timeS) => _s.HeadAt(timeS);
 
     private double HeadRatePerS
@@ -27,9 +28,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => _s.HeadMotion.RatePerS;
     }
-
-    // Comparing bits saves a branch, twice per event. Zeros of different sign count as throttled, which is harmless.
-    private bool IsThrottled => BitConverter.DoubleToInt64Bits(HeadRatePerS) != BitConverter.DoubleToInt64Bits(_s.OfferedPerS);
 
     /// <summary>
     /// Runs a valid scenario without an observer, in the worker's own state. The cast works because the state is the first field.

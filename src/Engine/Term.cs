@@ -180,6 +180,7 @@ internal struct StalePrimary
     public bool Acknowledges;
 
     /// <summary>Its head at a time; before its last change of rate, the head at that change.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly double HeadAt(double timeS) => Branchless.Min(Head.At(Branchless.Max(timeS, Head.SinceS)), LimitLsn);
 }
 

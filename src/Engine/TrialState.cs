@@ -146,6 +146,7 @@ public partial struct TrialState
     /// <summary>
     /// The head's position at a time up to now. Its rate seldom changes within a round trip, so the history is seldom needed.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly double HeadAt(double timeS) => timeS >= HeadMotion.SinceS ? HeadMotion.At(timeS) : Head.At(timeS);
 
     /// <summary>The tail now: entries after this position are kept.</summary>

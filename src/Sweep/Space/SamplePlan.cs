@@ -108,6 +108,7 @@ internal sealed class SamplePlan
     }
 
     /// <summary>An extra uniform, drawn on demand.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public double Uniform(long scenario, uint purpose, uint ordinal) =>
         CounterRandom.Uniform(_seed, _mix is null ? scenario : _mix[purpose], purpose, ordinal);
 
@@ -166,7 +167,9 @@ internal struct ParameterValues
 
     public double this[ParameterDefinition definition]
     {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         readonly get => this[definition.Purpose];
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
         set => this[definition.Purpose] = value;
     }
 }

@@ -155,6 +155,7 @@ internal ref struct WeatherTimeline
     }
 
     /// <summary>Every scenario draws for the first restart; later ones draw on demand.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly FaultKind Restart(int outageIndex, int node, double changeProbability)
     {
         var ordinal = (outageIndex * ScenarioParameters.MaxReplicas) + node - 1;
@@ -165,10 +166,12 @@ internal ref struct WeatherTimeline
     }
 
     /// <summary>Draws on demand, unless the probability is 0 or 1.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly bool Happens(int purpose, int ordinal, double probability) =>
         probability > 0 && (probability >= 1 || _plan.Uniform(_scenario, (uint)purpose, (uint)ordinal) < probability);
 
     /// <summary>Uses a draw that every scenario makes.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly bool Happens(int purpose, double probability) => _draws[purpose - DrawPurposes.First] < probability;
 
     /// <summary>A stable insertion by time. Faults arrive nearly in order, so little is moved.</summary>
