@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
@@ -10,7 +11,7 @@ namespace WalSweep.Cli;
 internal static class PngPictures
 {
     public static Task<IReadOnlyList<(string Name, byte[] Content)>> BeginSlides(SweepReport report) =>
-        Task.Run(() => ReportSlides.Draw(report));
+        InParallel.Begin(() => ReportSlides.Draw(report));
 
     /// <summary>Writes the slides from <see cref="BeginSlides"/>, and returns the report with their paths added.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>

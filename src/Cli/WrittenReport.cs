@@ -29,7 +29,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         var report = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts);
 
         // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
-        var page = request.Report ? Task.Run(report.Page, CancellationToken.None) : null;
+        var page = request.Report ? InParallel.Begin(report.Page) : null;
         var slides = request.Report && request.Slides ? PngPictures.BeginSlides(report) : null;
         var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();

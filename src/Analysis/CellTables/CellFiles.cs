@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
@@ -40,10 +41,11 @@ public static class CellFiles
                     TablesOf(config, counts, map).Select(table => (map.Map.Name + table.Suffix + _extension, map, table.Table))),
             ];
         var files = OwnFiles.Begin(folder, tables.Select(table => table.Name));
-        foreach (var (name, map, table) in tables)
+        var contents = InParallel.Map(tables, table => table.Table.ToParquet(MetadataOf(config, table.Map, scenarios)), stop);
+        foreach (var (table, content) in tables.Zip(contents))
         {
             stop.ThrowIfCancellationRequested();
-            files.Write(name, table.ToParquet(MetadataOf(config, map, scenarios)));
+            files.Write(table.Name, content);
         }
 
         files.RemoveOthers();

@@ -1,3 +1,4 @@
+using System.Buffers;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 
@@ -19,7 +20,9 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
         using var file = new MemoryStream();
         writer.Begin(file, [.. metadata, .. Columns.Select(column => column.Metadata)]);
         RowGroupBuffer? buffer = null;
-        foreach (var group in rows.Chunk(_groupRows))
+        var pooled = ArrayPool<CellRow>.Shared.Rent(_groupRows);
+        using var next = rows.GetEnumerator();
+        for (var group = NextGroup(next, pooled); !group.IsEmpty; group = NextGroup(next, pooled))
         {
             // The first group is the largest, so its buffer fits all.
             buffer ??= new RowGroupBuffer(schema, group.Length);
@@ -35,8 +38,20 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
             writer.WriteRowGroup(buffer);
         }
 
+        ArrayPool<CellRow>.Shared.Return(pooled);
         writer.End();
         return file.ToArray();
+    }
+
+    private static Span<CellRow> NextGroup(IEnumerator<CellRow> next, CellRow[] room)
+    {
+        var count = 0;
+        while (count < _groupRows && next.MoveNext())
+        {
+            room[count++] = next.Current;
+        }
+
+        return room.AsSpan(0, count);
     }
 }
 

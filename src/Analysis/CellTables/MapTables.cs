@@ -60,11 +60,7 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
                 row => CellTimes.SlotBeginS(row.First + 1)),
             CellColumn.Count("recoveries", "Trials whose first recovery took a time in this range.", row => row.Count),
         ],
-        from cell in Grid(protocols.Count)
-        from slot in Enumerable.Range(0, CellTimes.SlotCount)
-        let count = map.RecoveryS.CountIn(NumberOf(cell), slot)
-        where count > 0
-        select cell with { First = slot, Count = count });
+        Grid(protocols.Count).SelectMany(RangesOfTimes));
 
     /// <summary>A row for each pair of versions, cell and pair of outcomes that any scenario has.</summary>
     internal CellTable Pairs() => new(
@@ -76,12 +72,33 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
             CellColumn.Name("second_fate", _outcomeNames, "The outcome of the same scenarios under the second version.", row => row.Second),
             CellColumn.Count("scenarios", "Scenarios of the cell with these two outcomes.", row => row.Count),
         ],
-        from cell in Grid(pairs.Count)
-        from first in Fates.All
-        from second in Fates.All
-        let count = map.PairAt(cell.Index, cell.X, cell.Y, first, second)
-        where count > 0
-        select cell with { First = (int)first, Second = (int)second, Count = count });
+        Grid(pairs.Count).SelectMany(PairsOfOutcomes));
+
+    // Loops, because a query would allocate an object for each of the million empty ranges.
+    private IEnumerable<CellRow> RangesOfTimes(CellRow cell)
+    {
+        for (int slot = 0, number = NumberOf(cell); slot < CellTimes.SlotCount; slot++)
+        {
+            if (map.RecoveryS.CountIn(number, slot) is > 0 and var count)
+            {
+                yield return cell with { First = slot, Count = count };
+            }
+        }
+    }
+
+    private IEnumerable<CellRow> PairsOfOutcomes(CellRow cell)
+    {
+        foreach (var first in Fates.All)
+        {
+            foreach (var second in Fates.All)
+            {
+                if (map.PairAt(cell.Index, cell.X, cell.Y, first, second) is > 0 and var count)
+                {
+                    yield return cell with { First = (int)first, Second = (int)second, Count = count };
+                }
+            }
+        }
+    }
 
     /// <summary>All cells of each map, row by row from the bottom left.</summary>
     private IEnumerable<CellRow> Grid(int count) =>

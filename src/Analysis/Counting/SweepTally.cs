@@ -20,25 +20,20 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     private const int _version = 11;
 
     private readonly SweepConfig _config;
-    private readonly SweepAccumulator _counts;
     private readonly ModeOfScenario _mode;
-    private readonly TrialBatch _batch;
-    private readonly int[] _variedInUse;
 
-    /// <summary>Makes a tally for a sweep.</summary>
-    public SweepTally(SweepConfig config)
-    {
-        _config = config;
-        _counts = CountsOf(config);
-        _mode = new ModeOfScenario(config);
-        _batch =
-            new TrialBatch(config.Protocols.Count, config.Specs.VariedCount(config.Durability), BatchScenarios(config.Protocols.Count));
-        _variedInUse = [.. Enumerable.Range(0, _batch.Varied.Length).Where(_counts.Reads)];
-        Format = FormatOf(config);
-    }
+    /// <summary>Makes a tally for a sweep. Its counters take many megabytes, so they are allocated when first used.</summary>
+    public SweepTally(SweepConfig config) => (_config, _mode, Format) = (config, new ModeOfScenario(config), FormatOf(config));
 
     /// <inheritdoc/>
     public string Format { get; }
+
+    private SweepAccumulator Counts => field ??= CountsOf(_config);
+
+    private TrialBatch Batch => field ??=
+        new(_config.Protocols.Count, _config.Specs.VariedCount(_config.Durability), BatchScenarios(_config.Protocols.Count));
+
+    private int[] VariedInUse => field ??= [.. Enumerable.Range(0, Batch.Varied.Length).Where(Counts.Reads)];
 
     /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
     public static string FormatOf(SweepConfig config) =>
@@ -67,21 +62,21 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     /// <inheritdoc/>
     public void Clear()
     {
-        _counts.Clear();
-        _batch.Clear();
+        Counts.Clear();
+        Batch.Clear();
     }
 
     /// <inheritdoc/>
     public void Add(int protocolIndex, ReadOnlySpan<double> varied, in WeatherSummary weather, in Outcome outcome)
     {
-        _batch.SetTrial(protocolIndex, in outcome);
-        if (protocolIndex < _batch.ProtocolCount - 1)
+        Batch.SetTrial(protocolIndex, in outcome);
+        if (protocolIndex < Batch.ProtocolCount - 1)
         {
             return;
         }
 
-        _batch.SetWeather(_batch.ScenarioCount, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
-        if (_batch.AddScenario(varied, weather.FirstOutageS, _mode.Of(varied)))
+        Batch.SetWeather(Batch.ScenarioCount, weather.Ordinal, weather.Outages, weather.Correlated, weather.PrimaryLosses > 0);
+        if (Batch.AddScenario(varied, weather.FirstOutageS, _mode.Of(varied)))
         {
             Count();
         }
@@ -89,25 +84,25 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 
     void IBulkTally.Add(in SimulatedScenarios scenarios)
     {
-        if (!_batch.HasRoomFor(scenarios.Count))
+        if (!Batch.HasRoomFor(scenarios.Count))
         {
             Count();
         }
 
-        _batch.AddScenarios(in scenarios, _mode, _variedInUse);
+        Batch.AddScenarios(in scenarios, _mode, VariedInUse);
     }
 
     /// <inheritdoc/>
     public byte[] Save()
     {
         Count();
-        return _counts.Save();
+        return Counts.Save();
     }
 
     /// <inheritdoc/>
     public bool TryAdd(byte[] saved)
     {
-        _counts.AddSaved(saved);
+        Counts.AddSaved(saved);
         return true;
     }
 
@@ -134,8 +129,8 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 
     private void Count()
     {
-        _counts.Add(_batch);
-        _batch.Clear();
+        Counts.Add(Batch);
+        Batch.Clear();
     }
 }
 

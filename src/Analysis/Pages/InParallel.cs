@@ -7,6 +7,10 @@ namespace WalSweep.Analysis.Pages;
 /// </summary>
 internal static class InParallel
 {
+    /// <summary>Starts work on its own thread. On the pool, work that waits for its parallel parts would leave a core idle.</summary>
+    internal static Task<TMade> Begin<TMade>(Func<TMade> make) =>
+        Task.Factory.StartNew(make, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
     /// <summary>Maps the items, keeping their order. If some fail, rethrows one of the exceptions.</summary>
     internal static TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
     {

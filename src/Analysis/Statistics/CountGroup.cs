@@ -119,7 +119,7 @@ public interface ICounts
 }
 
 /// <summary>
-/// A table of counters. New counts use 32 bits, so twice as many fit in the CPU caches. Saved counts and overflow use 64 bits. Sums do
+/// A table of counters. They use 32 bits, so twice as many fit in the CPU caches, and move to 64 bits before one could overflow. Sums do
 /// not depend on the order.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -178,8 +178,22 @@ public sealed class CountTable(int length) : ICounts
     /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
-        Widen();
-        reader.AddTo(_added);
+        for (var at = reader.SkipZeros(_beingAdded.Length); at < _beingAdded.Length; at += reader.SkipZeros(_beingAdded.Length - at))
+        {
+            var count = reader.Read();
+            if (count <= _room)
+            {
+                _beingAdded[at] += (int)count;
+                _room -= (int)count;
+            }
+            else
+            {
+                Widen();
+                _added[at] += count;
+            }
+
+            at++;
+        }
     }
 
     /// <summary>Moves the new counts into the 64-bit counters.</summary>

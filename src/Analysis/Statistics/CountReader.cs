@@ -43,19 +43,18 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
     /// <exception cref="InvalidDataException">As for <see cref="Read"/>.</exception>
     public void AddTo(Span<long> counts)
     {
-        while (!counts.IsEmpty)
+        for (int at = SkipZeros(counts.Length); at < counts.Length; at += SkipZeros(counts.Length - at))
         {
-            if (_zeros > 0)
-            {
-                int skipped = (int)Math.Min(_zeros, (ulong)counts.Length);
-                _zeros -= (ulong)skipped;
-                counts = counts[skipped..];
-                continue;
-            }
-
-            counts[0] += Read();
-            counts = counts[1..];
+            counts[at++] += Read();
         }
+    }
+
+    /// <summary>Skips the rest of the current run of zeros, up to <paramref name="most"/>, and returns how many those were.</summary>
+    internal int SkipZeros(int most)
+    {
+        int skipped = (int)Math.Min(_zeros, (ulong)most);
+        _zeros -= (ulong)skipped;
+        return skipped;
     }
 
     /// <summary>Reads a double.</summary>
