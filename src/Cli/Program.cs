@@ -5,4 +5,4 @@ using WalSweep.Sweep.Results;
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 FileSizeLimit.LetWritesFail();
-return CommandLine.Run(args, Streams.OfProcess() with { OwnsProcess = true });
+return CommandLine.Run(args, Streams.OfProcess());

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -102,27 +101,18 @@ internal sealed class RunVerb : Verb
     {
         var (config, root, origin) = sweep;
         using var interruption = new Interruption();
-        using var warmUp = new CancellationTokenSource();
-        bool isColdStart = streams.OwnsProcess && RuntimeFeature.IsDynamicCodeCompiled;
-        if (isColdStart && request.Threads > 1)
-        {
-            WarmUp.Begin(config, warmUp.Token);
-        }
-
         var options = new RunOptions
         {
             Origin = origin,
             Threads = request.Threads,
             Check = request.Check,
             CreateTally = () => new SweepTally(config),
-            IsColdStart = isColdStart,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request.Threads, streams));
         var (runner, audit) = sweep.StartsOver ? start.StartOver(streams)
             : canStartOver ? start.OpenOrSetAside(streams)
             : start.Open();
         using var folder = runner.Folder;
-        warmUp.Cancel();
         return Run(runner, audit, request, streams, interruption.Token);
     }
 
@@ -141,6 +131,9 @@ internal sealed class RunVerb : Verb
             }
 
             Simulate(runner, audit, streams, stop);
+
+            // Gives back the threads' buffers, so that the report's memory does not come on top of them.
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         }
 
         var written = WrittenReport.Write(runner.Folder.Layout, request.Report, streams, stop);
@@ -170,7 +163,7 @@ internal sealed class RunVerb : Verb
     private static void Announce(SweepFolder folder, int threadsAtMost, Streams streams)
     {
         var config = folder.Config;
-        int threads = Math.Min(threadsAtMost, folder.Plan.PartCount); // A part is the work of one thread.
+        int threads = Workers.ThreadsFor(threadsAtMost, FolderAudit.OfNothing(folder.Plan).Missing, canShare: true);
         streams.Say($"Sweep {config.Name}: {NumberText.Counted(config.Count, "scenario")} under "
             + $"{string.Join(", ", config.Protocols.Select(version => version.Label))}, on {NumberText.Counted(threads, "thread")}");
         streams.Say($"Results folder: {folder.Layout.Root}");

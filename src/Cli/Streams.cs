@@ -25,9 +25,6 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
     /// <summary>Opens a page in the browser, and returns whether that worked. Null in tests.</summary>
     internal Func<string, bool>? OpenPage { get; init; }
 
-    /// <summary>False when walsweep is called from another program or a test.</summary>
-    internal bool OwnsProcess { get; init; }
-
     /// <summary>The streams of this process.</summary>
     public static Streams OfProcess()
     {

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
@@ -9,8 +9,8 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Sweep.Running;
 
 /// <summary>
-/// Draws a part's scenarios, simulates each under every version and writes the rows. It owns all its buffers, so threads share nothing
-/// and rows allocate nothing.
+/// One thread's work on a part: it draws batches of scenarios, simulates each under every version, stores the rows and counts them. It
+/// reuses its buffers, so rows allocate nothing.
 /// </summary>
 internal sealed class PartSimulator
 {
@@ -20,23 +20,19 @@ internal sealed class PartSimulator
     /// </summary>
     internal const int EventsPerStopCheck = 1 << 20;
 
-    /// <summary>Row groups end at multiples of this. It affects the file's bytes, so it is part of the format.</summary>
-    private const int _scenariosPerStep = 256;
+    /// <summary>One in this many scenarios is simulated twice under another program's protocol.</summary>
+    private const int _scenariosPerRepeat = 256;
+
+    private const int _leastGoodBatch = 512;
 
     /// <summary>Cancellation is checked at least this often.</summary>
-    private const int _mostScenariosPerBatch = 16 * _scenariosPerStep;
-
-    /// <summary>Also part of the format.</summary>
-    private const int _mostScenariosPerRowGroup = 1 << 15;
-
-    /// <summary>Scenarios counted and stored together, so that their outcomes stay in the fast caches.</summary>
-    private const int _scenariosPerSlice = 64;
+    private const int _mostScenariosPerBatch = 4096;
 
     private readonly SweepJob _job;
     private readonly ITally _tally;
-    private readonly ScenarioBatch _batch;
-    private readonly RowBuffer _rows;
-    private readonly ITableWriter _writer;
+    private ScenarioBatch _batch;
+    private ScenarioBatch? _spareBatch;
+    private PartRows? _rows; // A thread that only helps others needs none.
     private TrialState _state;
     private InvariantObserver _invariants;
 
@@ -44,20 +40,15 @@ internal sealed class PartSimulator
     private long _scenario;
     private int _protocolIndex;
 
-    private long _batchLength;
     private long _trialsDone;
     private long _events;
     private long _nextStopCheck;
-    private long _rowsStored;
 
     public PartSimulator(SweepJob job)
     {
         _job = job;
         _tally = job.Options.CreateTally();
-        _batch = new ScenarioBatch(job.Source, job.Protocols.Length, _mostScenariosPerBatch);
-        _rows = new RowBuffer(job.Schema, Math.Min(_mostScenariosPerRowGroup, RowGroupBuffer.MaxRowCapacity / job.Protocols.Length),
-            job.Options.Poison);
-        _writer = ITableWriter.For(job.Schema.Table);
+        _batch = NewBatch();
     }
 
     /// <summary>Simulates a part again and returns its file's SHA-256.</summary>
@@ -78,83 +69,113 @@ internal sealed class PartSimulator
     /// <summary>The total over all parts. Safe to read from other threads.</summary>
     public long TrialsDone => Volatile.Read(ref _trialsDone);
 
-    /// <summary>Events simulated in the latest part.</summary>
+    /// <summary>Events that this thread simulated in the latest part.</summary>
     public long Events => _events;
 
-    /// <summary>Simulates a part and writes its file.</summary>
+    /// <summary>Simulates a part without helpers.</summary>
+    /// <inheritdoc cref="TryWrite(SharedPart, Stream, CancellationToken, out PartContent)"/>
+    public bool TryWrite(Part part, Stream output, CancellationToken cancel, out PartContent content) =>
+        TryWrite(new SharedPart(part), output, cancel, out content);
+
+    /// <summary>Simulates a part as its owner, and writes its file. No helper touches the file after this call has ended.</summary>
     /// <returns>False if cancelled, which leaves the file incomplete.</returns>
     /// <exception cref="IOException">The file could not be written.</exception>
     /// <exception cref="TrialFailedException">The simulator failed.</exception>
-    public bool TryWrite(Part part, Stream output, CancellationToken cancel, out PartContent content)
+    public bool TryWrite(SharedPart part, Stream output, CancellationToken cancel, out PartContent content)
     {
         content = default;
-        _tally.Clear();
-        _rows.Clear(); // A part that was dropped may have left rows.
-        _rowsStored = 0;
-        (_events, _nextStopCheck, _batchLength) = (0, EventsPerStopCheck, 1);
-        _writer.Begin(output, _job.Metadata);
-        for (long from = part.FirstScenario, to; from < part.EndScenario; from = to)
+        _rows ??= new PartRows(_job);
+        _rows.Begin(part.Part.FirstScenario, output);
+        try
         {
-            if (StepsWithRoom == 0)
+            part.Open(_rows);
+            Work(part, cancel);
+        }
+        catch
+        {
+            part.Drop();
+            throw;
+        }
+        finally
+        {
+            while (part.TakeCounts() is { } counts)
             {
-                WriteRows();
-            }
-
-            int length = Math.Min(StepsWithRoom * _scenariosPerStep, _mostScenariosPerBatch);
-            to = Math.Min(from + length, part.EndScenario);
-
-            // Always simulate a few scenarios, so that even the shortest measurement has a result.
-            if ((from > part.FirstScenario && cancel.IsCancellationRequested) || !TrySimulate(from, to, cancel))
-            {
-                return false;
+                _tally.TryAdd(counts);
             }
         }
 
-        WriteRows();
-        content = new PartContent(_rowsStored, _writer.End(), _tally.Save());
+        if (!part.IsWhole())
+        {
+            return false;
+        }
+
+        var (rows, bytes) = _rows.End();
+        content = new PartContent(rows, bytes, _tally.Save());
         return true;
     }
 
-    /// <summary>How many more steps fit into the row group, even if all their scenarios have rows.</summary>
-    private int StepsWithRoom => (_rows.ScenarioCapacity - _rows.ScenarioCount) / _scenariosPerStep;
-
-    private void WriteRows()
+    /// <summary>Helps with another thread's part until all its scenarios are claimed. The owner reports any failure.</summary>
+    public void Help(SharedPart part, CancellationToken cancel)
     {
-        var rows = _rows.Rows;
-        _rowsStored += rows.RowCount;
-        _writer.WriteRowGroup(rows);
-        _rows.Clear();
+        if (!part.TryJoin())
+        {
+            return;
+        }
+
+        try
+        {
+            Work(part, cancel);
+            part.Leave(_tally.Save());
+        }
+#pragma warning disable CA1031 // Nothing is hidden: the owner rethrows it.
+        catch (Exception failure)
+#pragma warning restore CA1031
+        {
+            part.Fail(ExceptionDispatchInfo.Capture(failure));
+        }
     }
 
     /// <summary>
-    /// Batches grow while trials are fast. With slow trials, a long batch would spend minutes on the first version and distort the
-    /// progress.
+    /// Does this thread's share, or drops the part if cancelled. Batches grow while trials are fast. With slow trials, a long batch would
+    /// spend minutes on the first version and distort the progress.
     /// </summary>
-    private bool TrySimulate(long from, long to, CancellationToken cancel)
+    private void Work(SharedPart part, CancellationToken cancel)
     {
-        for (; from < to; from += _batch.Count)
+        _tally.Clear();
+        (_events, _nextStopCheck) = (0, EventsPerStopCheck);
+        var (length, done, wasSlow) = (1, 0L, false);
+        while (part.TryClaim(_batch, length, out long from, out long to))
         {
+            // Always simulate a few scenarios, so that even the shortest measurement has a result.
             long eventsBefore = _events;
-            if (!TrySimulateBatch(from, Math.Min(from + _batchLength, to), cancel))
+            if ((cancel.IsCancellationRequested && (wasSlow || done >= _mostScenariosPerBatch)) || !TrySimulateBatch(from, to, cancel))
             {
-                return false;
+                part.Drop();
+                return;
             }
 
-            bool wasSlow = _events - eventsBefore >= EventsPerStopCheck;
-            if (wasSlow && cancel.IsCancellationRequested)
-            {
-                return false;
-            }
+            // Now and then counting takes as long as a whole batch. Handing in first keeps that from holding up the other threads.
+            part.HandIn(_batch);
+            Count(from);
+            (done, wasSlow) = (done + (to - from), _events - eventsBefore >= EventsPerStopCheck);
+            length = Math.Clamp(wasSlow ? length / 2 : length * 2, 1, BestBatchLength(_batch.GroupCount));
 
-            _batchLength = Math.Clamp(wasSlow ? _batchLength / 2 : _batchLength * 2, 1, BestBatchLength(_batch.GroupCount));
+            // A thread that is ahead goes on with a second batch, but no third: that bounds the memory.
+            if (part.Holds(_batch))
+            {
+                (_batch, _spareBatch) = (_spareBatch ?? NewBatch(), _batch);
+                part.WaitFor(_batch);
+            }
         }
 
-        return true;
+        part.WaitFor(_spareBatch ?? _batch);
     }
+
+    private ScenarioBatch NewBatch() => new(_job.Source, _job.Protocols.Length, _mostScenariosPerBatch);
 
     /// <summary>Short batches fit the caches, but the CPU needs about a dozen scenarios per group to predict their branches.</summary>
     private static int BestBatchLength(int groupCount) =>
-        Math.Clamp((int)BitOperations.RoundUpToPowerOf2((uint)(12 * groupCount)), 2 * _scenariosPerStep, _mostScenariosPerBatch);
+        Math.Clamp((int)BitOperations.RoundUpToPowerOf2((uint)(12 * groupCount)), _leastGoodBatch, _mostScenariosPerBatch);
 
     private bool TrySimulateBatch(long from, long to, CancellationToken cancel)
     {
@@ -175,24 +196,13 @@ internal sealed class PartSimulator
                 }
             }
 
-            try
-            {
-                CountAndStore(from);
-                return true;
-            }
-            catch (ArgumentException refusal) when (_tally is IBulkTally)
-            {
-                // Whole columns are handled at once, so the trial itself is not known.
-                throw new ModelViolationException(
-                    $"a trial of this scenario or of one near it, under any version, has an impossible outcome: {refusal.Message}");
-            }
+            return true;
         }
 #pragma warning disable CA1031 // Any failure of the simulator is a bug. It is passed on with what it takes to replay the trial.
         catch (Exception failure)
 #pragma warning restore CA1031
         {
-            throw new TrialFailedException(_job.Options.Origin, _job.Config.Seed, _scenario, _job.Protocols[_protocolIndex].Name,
-                failure);
+            throw _job.FailureOf(_scenario, _protocolIndex, failure);
         }
     }
 
@@ -209,7 +219,7 @@ internal sealed class PartSimulator
             // Prefetching here gives the trial's last stores time to finish before they are copied.
             _batch.PrefetchTrial(in order[Math.Min(turn + 2, order.Length - 1)], _protocolIndex);
             Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(drawn.Place, _protocolIndex));
-            if (!isBuiltIn && _scenario % _scenariosPerStep == 0)
+            if (!isBuiltIn && _scenario % _scenariosPerRepeat == 0)
             {
                 RequireRepeatable(version, in drawn);
             }
@@ -255,26 +265,25 @@ internal sealed class PartSimulator
         }
     }
 
-    /// <summary>Counts every scenario in the batch, and stores rows for every k-th.</summary>
-    private void CountAndStore(long from)
+    private void Count(long from)
     {
-        long every = _job.RowsEvery;
-        for (int place = 0; place < _batch.Count; place += _scenariosPerSlice)
+        try
         {
-            (_scenario, _protocolIndex) = (from + place, 0);
-            var slice = _batch.Slice(place, Math.Min(_scenariosPerSlice, _batch.Count - place));
-            slice.PrefetchNext();
-            if (every == 1)
+            for (int place = 0; place < _batch.Count; place += ScenarioBatch.SliceLength)
             {
-                _rows.AddScenarios(_scenario, in slice);
+                (_scenario, _protocolIndex) = (from + place, 0);
+                var slice = _batch.Slice(place, Math.Min(ScenarioBatch.SliceLength, _batch.Count - place));
+                slice.PrefetchNext();
+                Count(in slice);
             }
-
-            Count(in slice);
         }
-
-        for (_scenario = (from + every - 1) / every * every; every > 1 && _scenario < from + _batch.Count; _scenario += every)
+#pragma warning disable CA1031 // It is passed on with what it takes to replay the trial.
+        catch (Exception failure)
+#pragma warning restore CA1031
         {
-            _rows.AddScenarios(_scenario, _batch.Slice((int)(_scenario - from), 1));
+            throw failure is ArgumentException && _tally is IBulkTally
+                ? _job.ImpossibleOutcomeNear(_scenario, failure)
+                : _job.FailureOf(_scenario, _protocolIndex, failure);
         }
     }
 
@@ -299,42 +308,3 @@ internal sealed class PartSimulator
 
 /// <summary>A simulated part's row count, file size, and tally of all its scenarios.</summary>
 internal readonly record struct PartContent(long Rows, long Bytes, byte[] Tally);
-
-/// <summary>State shared by a run's workers. Estimates override the sweep's <paramref name="rowsEvery"/>.</summary>
-internal sealed class SweepJob(SweepConfig config, RunOptions options, long rowsEvery)
-{
-    public SweepConfig Config { get; } = config;
-
-    public RunOptions Options { get; } = options;
-
-    public long RowsEvery { get; } = rowsEvery;
-
-    public ScenarioSource Source { get; } = config.CreateSource();
-
-    /// <summary>The versions, in the order of the rows.</summary>
-    public ProtocolVersion[] Protocols { get; } = [.. config.Protocols];
-
-    public RowSchema Schema { get; } = SweepColumns.SchemaOf(config);
-
-    public IReadOnlyList<KeyValuePair<string, string>> Metadata { get; } = SweepColumns.MetadataOf(config);
-}
-
-/// <summary>The simulator failed, which is always a bug. Identifies the trial for replay.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class TrialFailedException : Exception
-{
-    /// <summary>Names the trial.</summary>
-    public TrialFailedException(string origin, ulong seed, long scenario, string protocol, Exception cause)
-        : base(string.Create(CultureInfo.InvariantCulture,
-            $"the simulator failed on scenario {scenario} under {protocol} (seed {seed}): {cause.Message}"), cause) =>
-        (Origin, Scenario, Protocol) = (origin, scenario, protocol);
-
-    /// <summary>The results folder or config from which the trial can be replayed.</summary>
-    public string Origin { get; }
-
-    /// <summary>Number of the scenario.</summary>
-    public long Scenario { get; }
-
-    /// <summary>Name of the protocol.</summary>
-    public string Protocol { get; }
-}

@@ -29,19 +29,20 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
     /// <summary>Simulates a part, or drops it if cancelled. May return before the part is on disk.</summary>
     /// <exception cref="StorageException">This part or the previous one could not be written, and is unfinished.</exception>
     /// <exception cref="TrialFailedException">The simulator failed.</exception>
-    public void Write(Part part, CancellationToken cancel)
+    public void Write(SharedPart shared, CancellationToken cancel)
     {
+        var part = shared.Part;
         if (target is null)
         {
             _hashing.Begin(Stream.Null);
-            _simulator.TryWrite(part, _hashing, cancel, out _);
+            _simulator.TryWrite(shared, _hashing, cancel, out _);
             return;
         }
 
         AtomicFile? file = AtomicFile.CreateShared(target.Layout.RowsPath(part.Index));
         try
         {
-            if (Simulate(part, file, target, cancel) is { } receipt)
+            if (Simulate(shared, file, target, cancel) is { } receipt)
             {
                 Finish();
                 AtomicFile simulated = file;
@@ -55,6 +56,9 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
         }
     }
 
+    /// <inheritdoc cref="PartSimulator.Help"/>
+    public void Help(SharedPart shared, CancellationToken cancel) => _simulator.Help(shared, cancel);
+
     /// <summary>Waits until all parts are published.</summary>
     /// <exception cref="StorageException">Publishing the last part failed.</exception>
     public void Finish() => _publishing.GetAwaiter().GetResult();
@@ -66,12 +70,13 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
         _hashing.Dispose();
     }
 
-    private PartReceipt? Simulate(Part part, AtomicFile file, PartTarget target, CancellationToken cancel)
+    private PartReceipt? Simulate(SharedPart shared, AtomicFile file, PartTarget target, CancellationToken cancel)
     {
+        var part = shared.Part;
         _hashing.Begin(job.Options.Interpose?.Invoke(file.Content) ?? file.Content);
         try
         {
-            return !_simulator.TryWrite(part, _hashing, cancel, out var content) ? null : new PartReceipt
+            return !_simulator.TryWrite(shared, _hashing, cancel, out var content) ? null : new PartReceipt
             {
                 Part = part.Index,
                 FirstScenario = part.FirstScenario,

@@ -33,29 +33,12 @@ internal static class Rehearsal
                 stop.Cancel();
                 workers.Wait(Timeout.InfiniteTimeSpan);
                 workers.ThrowIfFailed();
-                return EstimateS(looks, WorkOf(audit.Missing, workers.ThreadCount));
+                return EstimateS(looks, audit.Missing.Sum(part => (long)part.ScenarioCount));
             }
         }
 
         workers.ThrowIfFailed();
         return clock.Elapsed.TotalSeconds;
-    }
-
-    /// <summary>
-    /// The scenario count, plus a penalty for threads that idle at the end. The remaining threads speed up but do not make up the loss,
-    /// so this takes the midpoint.
-    /// </summary>
-    internal static double WorkOf(IEnumerable<Part> parts, int threads)
-    {
-        // All parts but the last are equally long, so the threads take turns.
-        long[] scenarios = new long[threads];
-        int next = 0;
-        foreach (var part in parts)
-        {
-            scenarios[next++ % threads] += part.ScenarioCount;
-        }
-
-        return (scenarios.Sum() + (threads * scenarios.Max())) / 2.0;
     }
 
     /// <summary>Whether the recent rate predicts the rest.</summary>

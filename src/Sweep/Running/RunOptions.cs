@@ -18,9 +18,6 @@ public sealed record RunOptions
     /// <summary>This process's share of the sweep.</summary>
     internal Shard Shard { get; init; } = Shard.Whole;
 
-    /// <summary>Whether .NET has yet to compile the simulator: see <see cref="WarmUp"/>.</summary>
-    internal bool IsColdStart { get; init; }
-
     /// <summary>Creates the tally of a worker.</summary>
     public Func<ITally> CreateTally { get; init; } = () => new NoTally();
 

@@ -10,6 +10,9 @@ namespace WalSweep.Sweep.Running;
 /// </summary>
 internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, int capacity)
 {
+    /// <summary>Scenarios that are stored or counted together, so that their outcomes stay in the fast caches.</summary>
+    public const int SliceLength = 64;
+
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
     private const int _possibleGroups = 1 << 11;
 

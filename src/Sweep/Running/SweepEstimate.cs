@@ -39,7 +39,7 @@ public sealed record SweepEstimate
     /// <summary>Bytes to write.</summary>
     public required double Bytes { get; init; }
 
-    /// <summary>Busy threads, at most one per part.</summary>
+    /// <summary>Busy threads. A sweep of a few thousand scenarios cannot use many.</summary>
     public required int Threads { get; init; }
 
     /// <summary>Scenarios per second on these threads, without the disk; NaN if it was not measured.</summary>
@@ -53,7 +53,8 @@ public sealed record SweepEstimate
     public static SweepEstimate OfSize(SweepConfig config, FolderAudit audit, RunOptions options)
     {
         // Invariant checks change no rows but take several times as long.
-        var simulator = new PartSimulator(new SweepJob(config, options with { Check = false }, rowsEvery: 1));
+        var job = new SweepJob(config, options with { Check = false }, rowsEvery: 1);
+        var simulator = new PartSimulator(job);
         var sample = Simulate(simulator, scenarios: 1);
 
         // One scenario can have tens of millions of events, so grow the sample only while it stays fast.
@@ -72,7 +73,7 @@ public sealed record SweepEstimate
             Rows = rows,
             Parts = audit.MissingPartCount,
             Bytes = _bytesMargin * ((rows * ((double)sample.Bytes / sample.Rows)) + (audit.MissingPartCount * bytesPerPart)),
-            Threads = Math.Clamp(audit.MissingPartCount, 1, options.Threads),
+            Threads = Math.Max(1, Workers.ThreadsFor(options.Threads, audit.Missing, job.CanShareParts())),
             ScenariosPerS = double.NaN,
         };
     }

@@ -36,16 +36,4 @@ public sealed class RehearsalTests
         Assert.Equal(6 + 10, Rehearsal.EstimateS(_looks, 1460));
         Assert.Equal(6, Rehearsal.EstimateS(_looks, 400));
     }
-
-    /// <summary>Parts of 100 scenarios; a thread makes one part after the other.</summary>
-    [Theory]
-    [InlineData(400, 2, 400)]
-    [InlineData(250, 1, 250)]
-    [InlineData(250, 2, (250 + (2 * 150)) / 2.0)]
-    [InlineData(301, 4, (301 + (4 * 100)) / 2.0)]
-    public void Threads_that_are_idle_at_the_end_lengthen_the_estimate(long count, int threads, double expected)
-    {
-        var plan = new PartPlan(count, rowsEvery: 1, scenariosPerFullPart: 100);
-        Assert.Equal(expected, Rehearsal.WorkOf(FolderAudit.OfNothing(plan).Missing, threads));
-    }
 }

@@ -190,7 +190,7 @@ public sealed class ShardFailureTests : IDisposable
                 {
                     using var writer = new PartWriter(new SweepJob(config, SmallSweep.Options(1, config), rowsEvery: 1), target);
                     start.SignalAndWait();
-                    writer.Write(part, CancellationToken.None);
+                    writer.Write(new SharedPart(part), CancellationToken.None);
                     try
                     {
                         writer.Finish();

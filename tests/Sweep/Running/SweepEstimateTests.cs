@@ -4,14 +4,13 @@ public sealed class SweepEstimateTests
 {
     private const long MiB = 1 << 20;
 
-    /// <summary>A part is the work of one thread, so fewer parts than threads leave some idle.</summary>
     [Theory]
-    [InlineData(1, 4, 1)]
-    [InlineData(2, 4, 2)]
-    [InlineData(3, 2, 2)]
-    public void The_estimate_counts_only_threads_that_have_a_part(int parts, int threads, int expected)
+    [InlineData(PartPlan.ScenariosPerFullPart - 1, 4, 1, 4)]
+    [InlineData((3 * PartPlan.ScenariosPerFullPart) - 1, 2, 3, 2)]
+    [InlineData(2 * Workers.LeastShare, 4, 1, 2)]
+    public void The_estimate_counts_the_threads_that_get_work(int count, int threads, int parts, int expected)
     {
-        var config = SmallSweep.Config((parts * (long)PartPlan.ScenariosPerFullPart) - 1);
+        var config = SmallSweep.Config(count);
         var audit = FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery));
         var estimate = SweepEstimate.OfSizeAndRate(config, audit, SmallSweep.Options(threads, config), TimeSpan.FromMilliseconds(1));
         Assert.Equal((parts, expected), (estimate.Parts, estimate.Threads));

@@ -1,0 +1,55 @@
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Sweep.Running;
+
+/// <summary>State shared by a run's workers. Estimates override the sweep's <paramref name="rowsEvery"/>.</summary>
+internal sealed class SweepJob(SweepConfig config, RunOptions options, long rowsEvery)
+{
+    public SweepConfig Config { get; } = config;
+
+    public RunOptions Options { get; } = options;
+
+    public long RowsEvery { get; } = rowsEvery;
+
+    public ScenarioSource Source { get; } = config.CreateSource();
+
+    /// <summary>The versions, in the order of the rows.</summary>
+    public ProtocolVersion[] Protocols { get; } = [.. config.Protocols];
+
+    public RowSchema Schema { get; } = SweepColumns.SchemaOf(config);
+
+    public IReadOnlyList<KeyValuePair<string, string>> Metadata { get; } = SweepColumns.MetadataOf(config);
+
+    /// <summary>Whether threads can share a part. Each counts its own scenarios, so the tally must be able to add counts.</summary>
+    public bool CanShareParts() => Options.CreateTally() is var tally && (tally is IBulkTally || tally.TryAdd(tally.Save()));
+
+    public TrialFailedException FailureOf(long scenario, int protocolIndex, Exception cause) =>
+        new(Options.Origin, Config.Seed, scenario, Protocols[protocolIndex].Name, cause);
+
+    /// <summary>Outcomes are stored and counted a column at a time, so the trial itself is not known.</summary>
+    public TrialFailedException ImpossibleOutcomeNear(long scenario, Exception refusal) =>
+        FailureOf(scenario, 0, new ModelViolationException(
+            $"a trial of this scenario or of one near it, under any version, has an impossible outcome: {refusal.Message}"));
+}
+
+/// <summary>The simulator failed, which is always a bug. Identifies the trial for replay.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class TrialFailedException : Exception
+{
+    /// <summary>Names the trial.</summary>
+    public TrialFailedException(string origin, ulong seed, long scenario, string protocol, Exception cause)
+        : base(string.Create(CultureInfo.InvariantCulture,
+            $"the simulator failed on scenario {scenario} under {protocol} (seed {seed}): {cause.Message}"), cause) =>
+        (Origin, Scenario, Protocol) = (origin, scenario, protocol);
+
+    /// <summary>The results folder or config from which the trial can be replayed.</summary>
+    public string Origin { get; }
+
+    /// <summary>Number of the scenario.</summary>
+    public long Scenario { get; }
+
+    /// <summary>Name of the protocol.</summary>
+    public string Protocol { get; }
+}
