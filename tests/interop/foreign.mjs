@@ -1,4 +1,4 @@
-// Writes tests/Sweep/Parquet/foreign/duckdb_v2.parquet, a file of another writer with data pages of the second version. Run by hand when it should change:
+// Writes tests/Sweep/Parquet/foreign/duckdb_v2.parquet, a file from another writer with version 2 data pages. To regenerate it:
 //   node foreign.mjs ../Parquet/foreign
 import { DuckDBInstance } from '@duckdb/node-api';
 
