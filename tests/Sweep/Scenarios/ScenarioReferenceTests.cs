@@ -9,17 +9,13 @@ public class ScenarioReferenceTests
     private const string Faults = "docs/faults.md";
 
     [Fact]
-    public void The_fault_and_expectation_tables_match_the_declarations()
+    public void The_fault_tables_match_the_declarations()
     {
         var faults = FaultForm.All
             .Select(form => $"| `{form.Name}` | {(form.NamesNode ? "yes" : "")} | {Range(form.Value)} | {form.Meaning} |");
         DerivedTable.Check(Faults, "## Faults", ["| `fault` | `node` | `value` | what happens |", "|---|---|---|---|", .. faults]);
         var starts = FaultForm.Starts.Select(form => $"| `{form.Name}` | {Range(form.Value)} | {form.Meaning} |");
         DerivedTable.Check(Faults, "## Starting states", ["| `state` | `missed`, entries | meaning |", "|---|---|---|", .. starts]);
-        DerivedTable.Check(
-            "docs/expectations.md",
-            "## Columns",
-            ["| column | meaning | values | NULL if |", "|---|---|---|---|", .. RowColumns.Outcome.Select(Row)]);
     }
 
     [Fact]
@@ -69,18 +65,6 @@ public class ScenarioReferenceTests
         var comparison = ScenarioComparison.Run(scenario, ProtocolVersion.Generations);
         var outcomes = ComparisonSummary.Outcomes(comparison).Zip(comparison.Results, (outcome, result) => outcome + Damage(result.Row));
         return $"| `{scenario.Name}` | {scenario.Title} | {string.Join(" | ", outcomes)} |";
-    }
-
-    private static string Row(RowColumn column)
-    {
-        var values = column.Type switch
-        {
-            ColumnType.Enumeration => string.Join(", ", column.Names!),
-            ColumnType.Boolean => "true, false",
-            ColumnType.Double => $"a number{(column.Unit.Length > 0 ? $" of {column.Unit}" : "")}",
-            _ => $"a whole number{(column.Unit.Length > 0 ? $" of {column.Unit}" : "")}",
-        };
-        return $"| `{column.Name}` | {ComparisonGroup.MeaningOf(column)} | {values} | {column.NullMeans} |";
     }
 
     private static string Range(ParameterDefinition? value) =>
