@@ -40,7 +40,7 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         (_values, _columns, _rows, _layers) = (new double[capacity], new int[capacity], new int[capacity], new int[capacity]);
         var (main, older) = (MainVersion(protocols), protocols.ToList().IndexOf(ProtocolVersion.V15));
 
-        // V1 has no boundary worth the space in every receipt.
+        // V1 has no catch-up limit worth the space in every receipt.
         int[] versions = [.. VersionsShown(protocols).Where(index => index == main || protocols[index] != ProtocolVersion.V1)];
         First = Map is null ? null : new OutcomeLayers(Map, _firstCuts, versions, 1);
         _retention = Map?.Name != MapPlan.OutageByWriteRate ? null : maps.Where(map => map.IsOfKnobs)
@@ -123,7 +123,7 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         }
     }
 
-    /// <summary>Evenly spaced cells ending at the last, so that the boundary moves in equal steps.</summary>
+    /// <summary>Evenly spaced cells ending at the last, so that the catch-up limit moves in equal steps.</summary>
     private static List<int> EvenlySpaced(int cellCount)
     {
         var stride = Math.Max(1, (cellCount + 1) / (_mostRetentions - 1));

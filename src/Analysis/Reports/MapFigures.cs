@@ -9,7 +9,7 @@ using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Makes the figures of a map: outcomes, the boundary with its interval, limits, and notes on the cells.</summary>
+/// <summary>Makes the figures of a map: outcomes, the catch-up limit, the calculated limits, and notes on the cells.</summary>
 internal static class MapFigures
 {
     /// <summary>A map's overview figure and its folded detailed one, which share their hover texts.</summary>
@@ -33,14 +33,14 @@ internal static class MapFigures
 
     private static RegionFigureContent ContentOf(SweepFindings findings, MapCounts map, string name)
     {
-        var boundary = findings.BoundaryOf(map);
+        var catchupLimit = findings.CatchupLimitOf(map);
         var shown = VersionsShown(findings);
         var summary = findings.Summary with { Protocols = [.. shown.Select(index => findings.Summary.Protocols[index])] };
-        var curves = Curves([.. summary.Protocols.Select(line => line.Protocol)], map.Map, boundary?.Limits ?? []);
+        var curves = Curves([.. summary.Protocols.Select(line => line.Protocol)], map.Map, catchupLimit?.Limits ?? []);
         return new RegionFigureContent(name, "", Subtitle(findings), map.Kinds.Of(shown), summary, curves)
         {
-            Bands = [.. boundary is null ? [] : shown.Select(index => boundary.Bands[index])],
-            Compared = [.. boundary is null ? [] : shown.Select(index => boundary.Comparisons[index])],
+            Bands = [.. catchupLimit is null ? [] : shown.Select(index => catchupLimit.Bands[index])],
+            Compared = [.. catchupLimit is null ? [] : shown.Select(index => catchupLimit.Comparisons[index])],
             Notes = Notes(findings, map, shown),
         };
     }

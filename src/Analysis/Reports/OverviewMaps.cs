@@ -20,7 +20,7 @@ internal static class OverviewMaps
     internal static OverviewContent Of(SweepFindings findings, MapCounts map, string name)
     {
         var fine = findings.Counts.Find<FineMaps>() is { } counted && counted.Map?.Name == map.Map.Name ? counted.First : null;
-        var limit = findings.BoundaryOf(map)?.Limits.FirstOrDefault(limit => limit.Number == 0 && limit.IsOn(map.Map));
+        var limit = findings.CatchupLimitOf(map)?.Limits.FirstOrDefault(limit => limit.Number == 0 && limit.IsOn(map.Map));
         var regions = (fine?.Versions ?? []).ToDictionary(index => index, index => MapRegions.Of(fine!, 0, index, findings.Scenarios));
         List<OverviewMap> maps =
         [

@@ -5,7 +5,7 @@ using WalSweep.Analysis.Pages;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// Where replicas catch up and where they are rebuilt: an overview map for each version. The detailed maps, with boundary and limits, are
+/// Where replicas catch up and where they are rebuilt: an overview map for each version. The detailed maps, with their limits, are
 /// folded.
 /// </summary>
 internal static class RegionSection
@@ -39,7 +39,7 @@ internal static class RegionSection
             return section with { Missing = new MissingData(MapFigures.TooFew, "configs/quickstart.json") };
         }
 
-        var first = findings.BoundaryOf(maps[0].Counts);
+        var first = findings.CatchupLimitOf(maps[0].Counts);
         var byRetention = OverviewMaps.ByRetention(findings);
         var drawn = MapFigures.VersionsShown(findings).Count <= _fewVersions ? maps : maps.Take(1);
         return section with
@@ -52,7 +52,7 @@ internal static class RegionSection
                 .. byRetention is null ? [] : new[] { OverviewMaps.FigureOf(byRetention) },
                 .. drawn.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name)),
             ],
-            Tables = BoundaryTables.Of(findings, maps.Select(map => map.Counts)),
+            Tables = CatchupLimitTables.Of(findings, maps.Select(map => map.Counts)),
         };
     }
 

@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
-    private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _boundaries = [];
+    private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _catchupLimits = [];
 
     // Lazy, so that a null result is cached too.
     private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
@@ -56,10 +56,10 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal MapCounts? MapOf(string name) => Counts.Maps.FirstOrDefault(map => map.Map.Name == name);
 
     /// <summary>
-    /// Where catching up ends on a map, found when first needed; null if the map has no such boundary (<see cref="MapBoundary.Of"/>).
+    /// The catch-up limit on a map, found when first needed; null if the map has none (<see cref="MapBoundary.Of"/>).
     /// </summary>
-    internal MapBoundary? BoundaryOf(MapCounts map) =>
-        _boundaries.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _limits.Value))).Value;
+    internal MapBoundary? CatchupLimitOf(MapCounts map) =>
+        _catchupLimits.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _limits.Value))).Value;
 
     internal bool IsComplete => Scenarios == Config.Count;
 

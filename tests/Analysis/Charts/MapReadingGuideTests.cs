@@ -11,9 +11,9 @@ public sealed class MapReadingGuideTests
     [Fact]
     public void Every_limit_on_the_map_is_explained_under_its_label()
     {
-        var boundary = BoundaryOf(SyntheticSweep.Accumulate(20_000));
-        var guide = MapReadingGuide.Of(boundary.Map, boundary);
-        AnalyticLimit[] drawn = [.. boundary.Limits.Where(limit => limit.IsOn(boundary.Map.Map))];
+        var catchupLimit = CatchupLimitOf(SyntheticSweep.Accumulate(20_000));
+        var guide = MapReadingGuide.Of(catchupLimit.Map, catchupLimit);
+        AnalyticLimit[] drawn = [.. catchupLimit.Limits.Where(limit => limit.IsOn(catchupLimit.Map.Map))];
         Assert.InRange(drawn.Length, 3, 9);
         Assert.All(drawn, limit =>
             Assert.Contains(guide, sentence => sentence.StartsWith($"{limit.Label}: ", StringComparison.OrdinalIgnoreCase)));
@@ -25,7 +25,7 @@ public sealed class MapReadingGuideTests
     {
         string[] Topics(SweepAccumulator accumulator, string? retention = null) =>
             [.. from topic in (string[])["fewer than 10", "Mixed:", "outside", "Bar:", "Dashed lines", "Small squares"]
-                where MapReadingGuide.Of(accumulator.Maps[0], retention is null ? null : BoundaryOf(accumulator, retention))
+                where MapReadingGuide.Of(accumulator.Maps[0], retention is null ? null : CatchupLimitOf(accumulator, retention))
                     .Any(sentence => sentence.Contains(topic, StringComparison.Ordinal))
                 select topic];
 
@@ -43,11 +43,11 @@ public sealed class MapReadingGuideTests
 
     [Fact]
     public void No_sentence_of_the_guide_has_more_than_28_words() => Assert.All(
-        MapReadingGuide.Of(BoundaryOf(SyntheticSweep.Accumulate(20_000)).Map, BoundaryOf(SyntheticSweep.Accumulate(20_000)))
+        MapReadingGuide.Of(CatchupLimitOf(SyntheticSweep.Accumulate(20_000)).Map, CatchupLimitOf(SyntheticSweep.Accumulate(20_000)))
             .SelectMany(line => line.Split(". ")),
         sentence => Assert.InRange(sentence.Split(' ').Length, 2, 28));
 
-    private static MapBoundary BoundaryOf(SweepAccumulator accumulator, string retention = _retention) =>
+    private static MapBoundary CatchupLimitOf(SweepAccumulator accumulator, string retention = _retention) =>
         MapBoundary.Of(accumulator.Maps[0], SyntheticSweep.Protocols, new LimitsOfSweep(Configs.Parse($$"""
             { "name": "guide", "count": 10,
               "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] }, "retention_bytes": "{{retention}}" },

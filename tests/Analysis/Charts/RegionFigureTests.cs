@@ -240,7 +240,7 @@ public sealed class RegionFigureTests
         Assert.Equal("most caught up to here, with its 95 % interval", lines[2][0].Replace('\u00a0', ' '));
     }
 
-    /// <summary>Uses three kinds of boundary, and both a rising and a falling curve.</summary>
+    /// <summary>Uses three kinds of catch-up limit, and both a rising and a falling curve.</summary>
     [Theory, Heavy]
     [InlineData(FigureShape.Wide)]
     [InlineData(FigureShape.Narrow)]
@@ -254,21 +254,21 @@ public sealed class RegionFigureTests
             Content(accumulator) with { Bands = [.. Enumerable.Range(0, 3).Select(protocol => MapBoundary.BandOf(fates, protocol))] };
         content = content with { Curves = [.. content.Curves, rising] };
         XElement[] panels = [.. Panels(Draw(content, shape))];
-        Assert.Contains(panels, panel => Boundary(panel).Any());
+        Assert.Contains(panels, panel => Bars(panel).Any());
         foreach (XElement panel in panels)
         {
             XElement[] labels = [.. panel.Elements(_svg + "text").Where(text => (string?)text.Attribute("class") == "curvelabel limit")];
             Assert.Equal(2, labels.Length);
             BoxPx[] lines =
             [
-                .. Boundary(panel)
+                .. Bars(panel)
                     .Concat(panel.Elements(_svg + "path").Where(path =>
                         ((string)path.Attribute("class")!).StartsWith("curve", StringComparison.Ordinal))).SelectMany(Segments),
             ];
             Assert.All(labels, label => Assert.DoesNotContain(lines, line => line.Overlaps(TextBox(label))));
         }
 
-        static IEnumerable<XElement> Boundary(XElement panel) =>
+        static IEnumerable<XElement> Bars(XElement panel) =>
             panel.Elements(_svg + "g").Where(group => (string?)group.Attribute("class") == "boundary").Elements();
 
         static BoxPx TextBox(XElement text)

@@ -136,7 +136,7 @@ public sealed class ChoiceAxisTests
     }
 
     [Fact]
-    public void With_a_choice_of_outages_the_boundary_lies_between_two_of_them()
+    public void With_a_choice_of_outages_the_catch_up_limit_lies_between_two_of_them()
     {
         var config = Configs.Parse("""
             {
@@ -146,9 +146,9 @@ public sealed class ChoiceAxisTests
             }
             """);
         var findings = new SimulatedFindings(config, 4000).Findings;
-        var boundary = findings.BoundaryOf(findings.MapOf(MapPlan.OutageByRetention)!)!;
-        Assert.Equal([(2.0, 2, 2), (3.0, 3, 3)], boundary.Bands[0].Rows.Select(row => (row.EstimateCells, row.LowEdge, row.HighEdge)));
-        Assert.Empty(boundary.Comparisons[0].Disagreeing);
+        var limit = findings.CatchupLimitOf(findings.MapOf(MapPlan.OutageByRetention)!)!;
+        Assert.Equal([(2.0, 2, 2), (3.0, 3, 3)], limit.Bands[0].Rows.Select(row => (row.EstimateCells, row.LowEdge, row.HighEdge)));
+        Assert.Empty(limit.Comparisons[0].Disagreeing);
         var rows =
             RegionSection.Build(findings).Tables.Single(table => table.Name.StartsWith("boundary-rows", StringComparison.Ordinal)).Rows;
         Assert.Equal([("536870912", "20"), ("838860800", "40")], rows.Select(row => (row.Cells[2].Value, row.Cells[5].Value)));

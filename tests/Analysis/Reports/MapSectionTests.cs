@@ -64,7 +64,7 @@ public sealed class MapSectionTests
         "weather": { "outage": { "log_uniform": ["1s", "1h"] } }
         """,
         true, false)]
-    public void Boundaries_and_limits_are_shown_only_where_they_apply(string members, bool hasBoundary, bool hasLimits)
+    public void Catch_up_limits_and_calculated_limits_are_shown_only_where_they_apply(string members, bool hasBars, bool hasLimits)
     {
         var findings = Swept(Configs.Parse($$"""{ "name": "swept", "seed": 3, "count": 400, "protocols": ["v1_5", "v2"], {{members}} }"""));
         var section = RegionSection.Build(findings);
@@ -73,8 +73,8 @@ public sealed class MapSectionTests
         var drawn = XDocument.Parse(Drawn.Alone(section.Figures[1].Wide)).Descendants().ToList();
         bool Draws(string style) =>
             drawn.Exists(element => ((string?)element.Attribute("class") ?? "").StartsWith(style, StringComparison.Ordinal));
-        Assert.Equal((hasBoundary, hasLimits), (Draws("boundary"), Draws("curve")));
-        Assert.Equal(hasBoundary ? ["boundaries-outage-write-rate", "boundary-rows-outage-write-rate"] : [],
+        Assert.Equal((hasBars, hasLimits), (Draws("boundary"), Draws("curve")));
+        Assert.Equal(hasBars ? ["boundaries-outage-write-rate", "boundary-rows-outage-write-rate"] : [],
             section.Tables.Select(table => table.Name));
         Assert.Equal(hasLimits, findings.Verdicts.Count > 0);
     }

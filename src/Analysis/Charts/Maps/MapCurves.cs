@@ -33,7 +33,7 @@ internal sealed class MapCurves
     /// <summary>Points every few pixels along each curve, for collision tests.</summary>
     private readonly List<PointPx>[] _points;
 
-    /// <summary>Labels avoid the boundary's <paramref name="bars"/> and <paramref name="flags"/>. Region names may cover flags.</summary>
+    /// <summary>Labels avoid the <paramref name="bars"/> and <paramref name="flags"/>. Region names may cover flags.</summary>
     internal MapCurves(IReadOnlyList<ReferenceCurve> curves, PlotArea area, BoxPx[] bars, BoxPx[] flags)
     {
         (_plot, _bars, _flags) = (area.Box, bars, flags);

@@ -15,9 +15,9 @@ internal static class MapReadingGuide
         "Point at a map to see the shares, or open the detailed maps.",
     ];
 
-    /// <summary>The lines that apply to a map, which may have no boundary.</summary>
-    internal static IReadOnlyList<string> Of(MapCounts map, MapBoundary? boundary) =>
-        [.. Cells(map.Kinds), .. boundary is null ? [] : (string[])[.. Boundaries(boundary), .. Limits(boundary)]];
+    /// <summary>The lines that apply to a map, which may have no catch-up limit.</summary>
+    internal static IReadOnlyList<string> Of(MapCounts map, MapBoundary? catchupLimit) =>
+        [.. Cells(map.Kinds), .. catchupLimit is null ? [] : (string[])[.. Bars(catchupLimit), .. Limits(catchupLimit)]];
 
     private static IEnumerable<string> Cells(CellKinds cells)
     {
@@ -41,18 +41,18 @@ internal static class MapReadingGuide
         }
     }
 
-    private static IEnumerable<string> Boundaries(MapBoundary boundary)
+    private static IEnumerable<string> Bars(MapBoundary catchupLimit)
     {
-        if (boundary.Bands.Any(band => band.Rows.Any(row => row.IsOnMap)))
+        if (catchupLimit.Bands.Any(band => band.Rows.Any(row => row.IsOnMap)))
         {
             yield return $"Bar: where most replicas stop catching up. "
-                + $"All intervals of a map hold together with {NumberText.Percent(boundary.Bands[0].Confidence)} confidence.";
+                + $"All intervals of a map hold together with {NumberText.Percent(catchupLimit.Bands[0].Confidence)} confidence.";
         }
     }
 
-    private static IEnumerable<string> Limits(MapBoundary boundary)
+    private static IEnumerable<string> Limits(MapBoundary catchupLimit)
     {
-        List<AnalyticLimit> limits = [.. boundary.Limits.Where(limit => limit.IsOn(boundary.Map.Map))];
+        List<AnalyticLimit> limits = [.. catchupLimit.Limits.Where(limit => limit.IsOn(catchupLimit.Map.Map))];
         if (limits.Count == 0)
         {
             yield break;
@@ -64,7 +64,7 @@ internal static class MapReadingGuide
             yield return $"{DisplayText.Capital(limit.Label)}: {limit.Meaning}.";
         }
 
-        foreach (string assumption in boundary.Assumptions)
+        foreach (string assumption in catchupLimit.Assumptions)
         {
             yield return assumption;
         }
@@ -75,7 +75,7 @@ internal static class MapReadingGuide
         }
 
         yield return "Limits leave out bursts, new addresses and a slow control plane.";
-        if (boundary.Comparisons.Any(compared => compared.Disagreeing.Count > 0))
+        if (catchupLimit.Comparisons.Any(compared => compared.Disagreeing.Count > 0))
         {
             yield return "Small squares: most replicas clearly do otherwise than the limits say.";
         }

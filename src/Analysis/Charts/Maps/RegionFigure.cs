@@ -83,10 +83,10 @@ public sealed class RegionFigure : Figure
 
         void Lines(ICanvas canvas, PlotArea area)
         {
-            curves ??= new MapCurves([.. _content.Curves.Where(curve => curve.IsOver(version))], area, BoundaryMarks.BoxesOf(band, area),
-                BoundaryMarks.BoxesOf(compared, area));
+            curves ??= new MapCurves([.. _content.Curves.Where(curve => curve.IsOver(version))], area,
+                CatchupLimitMarks.BoxesOf(band, area), CatchupLimitMarks.BoxesOf(compared, area));
             curves.DrawLines(canvas);
-            BoundaryMarks.Draw(canvas, band, compared, area);
+            CatchupLimitMarks.Draw(canvas, band, compared, area);
             curves.DrawLabels(canvas);
             names ??= new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Place(CellLook.Names);
             names.Draw(canvas);
@@ -99,12 +99,12 @@ public sealed class RegionFigure : Figure
         if (_content.Bands.Any(band => band.Rows.Any(row => row.IsOnMap)))
         {
             marks.Add(new($"most caught up to here, with its {NumberText.Percent(_content.Bands[0].Confidence)} interval",
-                LegendItem.LineWidthPx, BoundaryMarks.DrawBar));
+                LegendItem.LineWidthPx, CatchupLimitMarks.DrawBar));
         }
 
         if (_content.Compared.Any(compared => compared.Disagreeing.Count > 0))
         {
-            marks.Add(new("the limits say otherwise", BoundaryMarks.FlagSidePx + 2, BoundaryMarks.DrawFlag));
+            marks.Add(new("the limits say otherwise", CatchupLimitMarks.FlagSidePx + 2, CatchupLimitMarks.DrawFlag));
         }
 
         if (_content.Regions.AllCells().Any(cell => cell.Total == 0))
@@ -149,7 +149,7 @@ public sealed record RegionFigureContent(
     SweepSummary Summary,
     IReadOnlyList<ReferenceCurve> Curves)
 {
-    /// <summary>The boundary of each version between mostly catching up and mostly not; may be empty.</summary>
+    /// <summary>The catch-up limit of each version; may be empty.</summary>
     public IReadOnlyList<BoundaryBand> Bands { get; init; } = [];
 
     /// <summary>The comparison of each version with its limits; may be empty.</summary>

@@ -46,7 +46,7 @@ internal static class RegionWords
         };
     }
 
-    /// <summary>Describes the axes, the share that caught up, and the boundary.</summary>
+    /// <summary>Describes the axes, the share that caught up, and the catch-up limit.</summary>
     internal static string Description(RegionFigureContent content)
     {
         var regions = content.Regions;

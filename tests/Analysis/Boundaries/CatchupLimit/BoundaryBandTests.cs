@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>
-/// Maps with 18 rows of 24 cells, and boundaries anywhere on the axis. Counts how many of 100 bands cover all 18 at once. With exactly
+/// Maps with 18 rows of 24 cells, and catch-up limits anywhere on the axis. Counts how many of 100 bands cover all 18 at once. With exactly
 /// 95 % coverage, 88 or fewer would do so once in 150 runs. Seeds are fixed.
 /// </summary>
 public sealed class BoundaryBandTests(ITestOutputHelper output)
@@ -13,7 +13,7 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
     private const int Rows = 18;
     private const int Cells = 24;
 
-    /// <summary>Each case gives the share as a function of the distance from the boundary, and the trials per cell.</summary>
+    /// <summary>Each case gives the share as a function of the distance from the catch-up limit, and the trials per cell.</summary>
     [Theory]
     [InlineData("step", 20, 1.0)]
     [InlineData("step", 60, 1.0)]
@@ -28,14 +28,14 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
     [InlineData("flat logistic", 3, 12.0)]
     [InlineData("ramp", 20, 1.5)]
     [Heavy]
-    public void The_band_covers_all_boundaries_of_a_map_at_once(string law, int trialsPerCell, double maxMedianHalfWidth) =>
-        AssertCovers(law, (random, _) => trialsPerCell, boundary => boundary.BandCells, maxMedianHalfWidth);
+    public void The_band_covers_all_catch_up_limits_of_a_map_at_once(string law, int trialsPerCell, double maxMedianHalfWidth) =>
+        AssertCovers(law, (random, _) => trialsPerCell, limit => limit.BandCells, maxMedianHalfWidth);
 
     [Theory]
     [InlineData("step")]
     [InlineData("logistic")]
-    public void The_band_covers_all_boundaries_when_trials_are_spread_unevenly(string law) =>
-        AssertCovers(law, (random, row) => random.Next(3) == 0 ? 0 : random.Next(1 + (4 * row)), boundary => boundary.BandCells, 8);
+    public void The_band_covers_all_catch_up_limits_when_trials_are_spread_unevenly(string law) =>
+        AssertCovers(law, (random, row) => random.Next(3) == 0 ? 0 : random.Next(1 + (4 * row)), limit => limit.BandCells, 8);
 
     /// <summary>
     /// With a step from 1 to 0.4, or from 0.6 to 0, a cell's share crosses one half far from where the step passes its middle. So the
@@ -47,10 +47,10 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
     [InlineData("1 to 0.4", 20)]
     [Heavy]
     public void A_band_of_whole_cells_covers_an_asymmetric_step(string law, int trialsPerCell) =>
-        AssertCovers(law, (random, _) => trialsPerCell, boundary =>
-            new Interval(Math.Max(0, boundary.LowEdge - 1), Math.Min(Cells, boundary.HighEdge + 1)), 24);
+        AssertCovers(law, (random, _) => trialsPerCell, limit =>
+            new Interval(Math.Max(0, limit.LowEdge - 1), Math.Min(Cells, limit.HighEdge + 1)), 24);
 
-    /// <summary>Every cell is a fair coin, so every edge is a boundary and every test is at its limit.</summary>
+    /// <summary>Every cell is a fair coin, so every edge is a catch-up limit and every test is at its limit.</summary>
     [Theory]
     [InlineData(3)]
     [InlineData(20)]
@@ -63,15 +63,15 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
         var trials = Enumerable.Repeat((long)trialsPerCell, Cells).ToArray();
         for (var row = 0; row < rows; row++)
         {
-            var boundary = Boundary.Of(
+            var limit = Boundary.Of(
                 trials,
                 [
                     .. trials.Select(count => (long)Enumerable.Range(0, ((int)count + 31) / 32)
                         .Sum(word => Heads(random, Math.Min(32, (int)count - (32 * word))))),
                 ]);
-            first += boundary.LowEdge > 0 ? 1 : 0;
-            middle += boundary.LowEdge > Cells / 2 || boundary.HighEdge < Cells / 2 ? 1 : 0;
-            last += boundary.HighEdge < Cells ? 1 : 0;
+            first += limit.LowEdge > 0 ? 1 : 0;
+            middle += limit.LowEdge > Cells / 2 || limit.HighEdge < Cells / 2 ? 1 : 0;
+            last += limit.HighEdge < Cells ? 1 : 0;
         }
 
         // The first and last edges are tested from one side only, with half the error rate. Correct code fails here once in a million
@@ -112,12 +112,12 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
         for (var map = 0; map < maps; map++)
         {
             var random = new Random(Seed + map);
-            var (trials, hits, boundaries) = Draw(random, law, trialsOf);
+            var (trials, hits, limits) = Draw(random, law, trialsOf);
             var rows = BoundaryBand.Of(Cells, trials, hits).Rows;
-            held += rows.Select((row, index) => !row.HasBand || band(row).Contains(boundaries[index])).All(isHeld => isHeld) ? 1 : 0;
+            held += rows.Select((row, index) => !row.HasBand || band(row).Contains(limits[index])).All(isHeld => isHeld) ? 1 : 0;
             halfWidths.AddRange(rows.Where(row => row.HasBand).Select(row => band(row).HalfWidth));
             errors.AddRange(
-                rows.Select((row, index) => Math.Abs(row.EstimateCells - boundaries[index])).Where(error => !double.IsNaN(error)));
+                rows.Select((row, index) => Math.Abs(row.EstimateCells - limits[index])).Where(error => !double.IsNaN(error)));
         }
 
         halfWidths.Sort();
@@ -135,22 +135,22 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
     /// <summary>Trials are uniform within their cell, and each uses the share at its own position.</summary>
     private static (long[] Trials, long[] Hits, double[] Boundaries) Draw(Random random, string law, Func<Random, int, int> trialsOf)
     {
-        var (trials, hits, boundaries) = (new long[Rows * Cells], new long[Rows * Cells], new double[Rows]);
+        var (trials, hits, limits) = (new long[Rows * Cells], new long[Rows * Cells], new double[Rows]);
         for (var row = 0; row < Rows; row++)
         {
-            boundaries[row] = Cells * random.NextDouble();
+            limits[row] = Cells * random.NextDouble();
             for (var cell = 0; cell < Cells; cell++)
             {
                 var slot = (row * Cells) + cell;
                 trials[slot] = trialsOf(random, row);
                 for (var trial = 0; trial < trials[slot]; trial++)
                 {
-                    hits[slot] += random.NextDouble() < Share(law, cell + random.NextDouble() - boundaries[row]) ? 1 : 0;
+                    hits[slot] += random.NextDouble() < Share(law, cell + random.NextDouble() - limits[row]) ? 1 : 0;
                 }
             }
         }
 
-        return (trials, hits, boundaries);
+        return (trials, hits, limits);
     }
 
     private static double Share(string law, double cellsBeyond) => law switch

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>
-/// The boundaries of all rows of a map, with simultaneous bands: the error is split evenly among the rows (Bonferroni). Rows with too
+/// The catch-up limits of all rows of a map, with simultaneous bands: the error is split evenly among the rows (Bonferroni). Rows with too
 /// few trials get no band and no share. Only their trial counts decide that, never their results.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -11,16 +11,16 @@ public sealed class BoundaryBand
 {
     private BoundaryBand(IReadOnlyList<Boundary> rows, double confidence) => (Rows, Confidence) = (rows, confidence);
 
-    /// <summary>One boundary for each row.</summary>
+    /// <summary>One catch-up limit for each row.</summary>
     public IReadOnlyList<Boundary> Rows { get; }
 
-    /// <summary>The minimum probability that all true boundaries lie in their bands.</summary>
+    /// <summary>The minimum probability that all true catch-up limits lie in their bands.</summary>
     public double Confidence { get; }
 
-    /// <summary>The same boundaries for columns of single values.</summary>
+    /// <summary>The same catch-up limits for columns of single values.</summary>
     internal BoundaryBand BetweenValues() => new([.. Rows.Select(row => row.BetweenValues())], Confidence);
 
-    /// <summary>Finds the boundaries of a map.</summary>
+    /// <summary>Finds the catch-up limits of a map.</summary>
     /// <param name="cellsOfARow">Cells of a row, at least 1.</param>
     /// <param name="trials">Trials per cell, row by row.</param>
     /// <param name="hits">How many of them caught up.</param>

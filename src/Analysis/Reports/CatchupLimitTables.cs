@@ -4,22 +4,22 @@ using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Tables that compare the simulated boundaries on a sweep's maps with the calculated limits.</summary>
-internal static class BoundaryTables
+/// <summary>Tables that compare the simulated catch-up limits on a sweep's maps with the calculated limits.</summary>
+internal static class CatchupLimitTables
 {
-    /// <summary>A summary by map and version, and a file with every row of every map. Empty if there is no boundary.</summary>
+    /// <summary>A summary by map and version, and a file with every row of every map. Empty if there is no catch-up limit.</summary>
     internal static ReportTable[] Of(SweepFindings findings, IEnumerable<MapCounts> maps)
     {
-        List<MapBoundary> boundaries = [.. maps.Select(findings.BoundaryOf).OfType<MapBoundary>()];
-        if (boundaries.Count == 0)
+        List<MapBoundary> limits = [.. maps.Select(findings.CatchupLimitOf).OfType<MapBoundary>()];
+        if (limits.Count == 0)
         {
             return [];
         }
 
-        var lines = from boundary in boundaries
+        var lines = from limit in limits
                     from version in findings.Config.Protocols.Index()
-                    select new Line(boundary.Map.Map, version.Item, boundary.Comparisons[version.Index].Rows);
-        var first = boundaries[0].Map.Map;
+                    select new Line(limit.Map.Map, version.Item, limit.Comparisons[version.Index].Rows);
+        var first = limits[0].Map.Map;
         return
         [
             new TableColumns<Line>

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Maps;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>
-/// For each version on a map, the boundary between mostly catching up and mostly not, compared with the calculated limits.
+/// For each version on a map, the catch-up limit: where most replicas stop catching up. It is compared with the calculated limits.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MapBoundary
@@ -30,15 +30,15 @@ public sealed class MapBoundary
     /// <summary>What all limits assume, a sentence each.</summary>
     internal IReadOnlyList<string> Assumptions { get; }
 
-    /// <summary>The boundary of each version, row by row.</summary>
+    /// <summary>The catch-up limit of each version, row by row.</summary>
     public IReadOnlyList<BoundaryBand> Bands { get; }
 
-    /// <summary>The comparison of each version's boundary with its limits.</summary>
+    /// <summary>The comparison of each version's catch-up limit with its calculated limits.</summary>
     public IReadOnlyList<BoundaryComparison> Comparisons { get; }
 
     /// <summary>
-    /// Finds a map's boundaries, in tens of microseconds per row and version. Null unless the horizontal axis measures a backlog, since
-    /// the share that catches up must fall along it.
+    /// Finds a map's catch-up limits, in tens of microseconds per row and version. Null unless the horizontal axis measures a backlog,
+    /// since the share that catches up must fall along it.
     /// </summary>
     /// <param name="map">The map.</param>
     /// <param name="versions">The versions of the sweep, in the order of the counts.</param>
@@ -46,7 +46,7 @@ public sealed class MapBoundary
     public static MapBoundary? Of(MapCounts map, IReadOnlyList<ProtocolVersion> versions, LimitsOfSweep limits) =>
         map.Map.X.CountsWhatWasMissed ? new MapBoundary(map, versions, limits) : null;
 
-    /// <summary>The boundary of one version, row by row. Along the horizontal axis the share that catches up must never rise.</summary>
+    /// <summary>The catch-up limit of one version, row by row. The share that catches up must never rise along a row.</summary>
     public static BoundaryBand BandOf(CellKinds fates, int protocolIndex)
     {
         var (trials, caughtUp) = Counts(fates, protocolIndex);
@@ -54,17 +54,17 @@ public sealed class MapBoundary
         return fates.X.HasListedValues ? band.BetweenValues() : band;
     }
 
-    /// <summary>One boundary for all rows of the map together.</summary>
+    /// <summary>One catch-up limit for all rows of the map together.</summary>
     /// <param name="protocolIndex">The index of the version.</param>
-    /// <param name="error">How often the band may miss the boundary.</param>
+    /// <param name="error">How often the band may miss the catch-up limit.</param>
     public Boundary Overall(int protocolIndex, double error)
     {
         var x = Map.Map.X.Axis;
         var (trials, caughtUp) = Counts(Map.Kinds, protocolIndex);
         long[] Columns(long[] cells) =>
             [.. Enumerable.Range(0, x.CellCount).Select(column => cells.Where((_, cell) => cell % x.CellCount == column).Sum())];
-        var boundary = Boundary.Of(Columns(trials), Columns(caughtUp), error);
-        return x.HasListedValues ? boundary.BetweenValues() : boundary;
+        var limit = Boundary.Of(Columns(trials), Columns(caughtUp), error);
+        return x.HasListedValues ? limit.BetweenValues() : limit;
     }
 
     /// <summary>The trials of each cell, row by row, and how many of them caught up.</summary>

@@ -3,10 +3,10 @@ using WalSweep.Analysis.Boundaries;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// Marks the boundary on a map: in each row, a vertical bar at the estimate and a horizontal line for its interval. Small squares flag
-/// cells where the limits and the simulation disagree.
+/// Marks the catch-up limit on a map: in each row, a vertical bar at the estimate and a horizontal line for its interval. Small squares
+/// flag cells where the calculated limits and the simulation disagree.
 /// </summary>
-internal static class BoundaryMarks
+internal static class CatchupLimitMarks
 {
     internal const double FlagSidePx = 6;
     private const double _haloPx = 2.3;
@@ -51,12 +51,12 @@ internal static class BoundaryMarks
 
     private static IEnumerable<(PointPx From, PointPx To)> LinesOf(BoundaryBand? band, PlotArea area)
     {
-        foreach (var (row, boundary) in (band?.Rows ?? []).Index().Where(row => row.Item.IsOnMap))
+        foreach (var (row, limit) in (band?.Rows ?? []).Index().Where(row => row.Item.IsOnMap))
         {
             var cell = area.CellBox(0, row);
             double At(double cells) => area.Box.X + (cells * cell.Width);
-            yield return (new(At(boundary.BandCells.Low), cell.Middle.Y), new(At(boundary.BandCells.High), cell.Middle.Y));
-            yield return (new(At(boundary.EstimateCells), cell.Y + 1), new(At(boundary.EstimateCells), cell.Bottom - 1));
+            yield return (new(At(limit.BandCells.Low), cell.Middle.Y), new(At(limit.BandCells.High), cell.Middle.Y));
+            yield return (new(At(limit.EstimateCells), cell.Y + 1), new(At(limit.EstimateCells), cell.Bottom - 1));
         }
     }
 }

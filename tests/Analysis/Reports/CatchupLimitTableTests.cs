@@ -2,8 +2,8 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>Checks the counts of compared and disagreeing cells in the boundary tables against the cells themselves.</summary>
-public sealed class BoundaryTableTests
+/// <summary>Checks the counts of compared and disagreeing cells in the catch-up limit tables against the cells themselves.</summary>
+public sealed class CatchupLimitTableTests
 {
     private const int _scenarios = 30_000;
 

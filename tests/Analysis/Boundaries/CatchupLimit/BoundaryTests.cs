@@ -7,7 +7,7 @@ using Interval = WalSweep.Analysis.Statistics.Interval;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
-/// <summary>The boundary of one row. Its miss rate is summed over all possible outcomes, for many falling shares.</summary>
+/// <summary>The catch-up limit of one row. Its miss rate is summed over all possible outcomes, for many falling shares.</summary>
 public sealed class BoundaryTests(ITestOutputHelper output)
 {
     private static readonly Gen<(long Trials, long Hits)[]> _rows =
@@ -52,28 +52,28 @@ public sealed class BoundaryTests(ITestOutputHelper output)
     public void The_estimate_is_inside_the_band_and_the_band_is_inside_the_axis() => Prop.ForAll(_rows.ToArbitrary(), row =>
     {
         long[] trials = [.. row.Select(cell => cell.Trials)];
-        var boundary = Boundary.Of(trials, [.. row.Select(cell => cell.Hits)], 0.2);
-        Assert.Equal(trials.Sum(), boundary.Trials);
-        Assert.Equal(boundary.Trials == 0, double.IsNaN(boundary.EstimateCells));
-        Assert.Equal(!boundary.HasBand, double.IsNaN(boundary.BandCells.HalfWidth));
-        if (boundary.HasBand)
+        var limit = Boundary.Of(trials, [.. row.Select(cell => cell.Hits)], 0.2);
+        Assert.Equal(trials.Sum(), limit.Trials);
+        Assert.Equal(limit.Trials == 0, double.IsNaN(limit.EstimateCells));
+        Assert.Equal(!limit.HasBand, double.IsNaN(limit.BandCells.HalfWidth));
+        if (limit.HasBand)
         {
-            Assert.True(boundary.BandCells.Contains(boundary.EstimateCells), boundary.ToString());
-            Assert.InRange(boundary.BandCells.Low, 0, boundary.BandCells.High);
-            Assert.InRange(boundary.BandCells.High, 0, row.Length);
+            Assert.True(limit.BandCells.Contains(limit.EstimateCells), limit.ToString());
+            Assert.InRange(limit.BandCells.Low, 0, limit.BandCells.High);
+            Assert.InRange(limit.BandCells.High, 0, row.Length);
         }
     }).Check(Seeds.Fixed);
 
-    /// <summary>Reversing the row and swapping hits with misses must give the same boundary.</summary>
+    /// <summary>Reversing the row and swapping hits with misses must give the same catch-up limit.</summary>
     [Fact]
-    public void A_reversed_row_has_the_mirrored_boundary() => Prop.ForAll(_rows.ToArbitrary(), row =>
+    public void A_reversed_row_has_the_mirrored_catch_up_limit() => Prop.ForAll(_rows.ToArbitrary(), row =>
     {
-        var boundary = Boundary.Of([.. row.Select(cell => cell.Trials)], [.. row.Select(cell => cell.Hits)], 0.2);
+        var limit = Boundary.Of([.. row.Select(cell => cell.Trials)], [.. row.Select(cell => cell.Hits)], 0.2);
         var mirrored =
             Boundary.Of([.. row.Reverse().Select(cell => cell.Trials)], [.. row.Reverse().Select(cell => cell.Trials - cell.Hits)], 0.2);
-        Assert.Equal((boundary.HasBand, row.Length - boundary.HighEdge, row.Length - boundary.LowEdge),
+        Assert.Equal((limit.HasBand, row.Length - limit.HighEdge, row.Length - limit.LowEdge),
             (mirrored.HasBand, mirrored.LowEdge, mirrored.HighEdge));
-        Assert.True(boundary.Trials == 0 || Math.Abs(row.Length - boundary.EstimateCells - mirrored.EstimateCells) < 1e-9);
+        Assert.True(limit.Trials == 0 || Math.Abs(row.Length - limit.EstimateCells - mirrored.EstimateCells) < 1e-9);
     }).Check(Seeds.Fixed);
 
     [Fact]
@@ -110,12 +110,12 @@ public sealed class BoundaryTests(ITestOutputHelper output)
     [InlineData(new long[] { 100_000_000_000, 100_000_000_000 }, new long[] { 50_001_000_000, 49_999_000_000 }, 1, 1, 1)]
     public void Simple_rows_have_the_expected_estimate_and_band(long[] trials, long[] hits, double estimate, int low, int high)
     {
-        var boundary = Boundary.Of(trials, hits);
-        Assert.True(boundary.HasBand);
-        Assert.Equal(estimate, boundary.EstimateCells, 1e-9);
-        Assert.Equal((low, high), (boundary.LowEdge, boundary.HighEdge));
-        Assert.Equal((low == 0, high == trials.Length), (boundary.MayLieBefore, boundary.MayLieBeyond));
-        Assert.Equal(new Interval(Math.Max(0, low - 0.5), Math.Min(trials.Length, high + 0.5)), boundary.BandCells);
+        var limit = Boundary.Of(trials, hits);
+        Assert.True(limit.HasBand);
+        Assert.Equal(estimate, limit.EstimateCells, 1e-9);
+        Assert.Equal((low, high), (limit.LowEdge, limit.HighEdge));
+        Assert.Equal((low == 0, high == trials.Length), (limit.MayLieBefore, limit.MayLieBeyond));
+        Assert.Equal(new Interval(Math.Max(0, low - 0.5), Math.Min(trials.Length, high + 0.5)), limit.BandCells);
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public sealed class BoundaryTests(ITestOutputHelper output)
         Assert.Throws<ArgumentOutOfRangeException>(() => Boundary.Of([1], [1], double.NaN));
     }
 
-    private static bool Holds(Boundary boundary, int edge) => edge >= boundary.LowEdge && edge <= boundary.HighEdge;
+    private static bool Holds(Boundary limit, int edge) => edge >= limit.LowEdge && edge <= limit.HighEdge;
 
     private static List<(int[] Hits, Boundary Boundary)> Outcomes(int[] trials, double error)
     {

@@ -4,7 +4,8 @@ using WalSweep.Sweep.Sampling;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>
-/// Where a falling share drops below one half along a row of cells: an estimate and a confidence band.
+/// The catch-up limit in one row of a map: where a falling share drops below one half, as an estimate and a confidence band.
+/// <para>The public types of this folder keep their released names. They have nothing to do with V2's four boundaries.</para>
 /// <para><b>Assumption.</b> Only that the true share never rises. Then some edge e has at least one half in every cell before it, and
 /// at most one half after it. Logistic regression would fail where the trials separate perfectly at e.</para>
 /// <para><b>Testing an edge.</b> An exact binomial test excludes e if a run of cells ending there has significantly fewer than half
@@ -49,16 +50,16 @@ public readonly record struct Boundary(bool HasBand, int CellCount, long Trials,
     /// <summary>Whether there is a band and it reaches the end of the axis.</summary>
     public bool MayLieBeyond => HasBand && HighEdge == CellCount;
 
-    /// <summary>Whether the boundary is known to lie on the axis.</summary>
+    /// <summary>Whether the catch-up limit is known to lie on the axis.</summary>
     public bool IsOnMap => HasBand && !MayLieBefore && !MayLieBeyond;
 
     /// <summary>Moves the estimate to the nearest edge, for a row of single values.</summary>
     internal Boundary BetweenValues() => this with { IsBetweenValues = true, EstimateCells = Math.Floor(EstimateCells + 0.5) };
 
-    /// <summary>Finds the boundary of a row. Takes tens of microseconds for 24 cells.</summary>
+    /// <summary>Finds the catch-up limit of a row. Takes tens of microseconds for 24 cells.</summary>
     /// <param name="trials">Trials per cell, along the axis; cells may have none.</param>
     /// <param name="hits">How many of them caught up.</param>
-    /// <param name="error">How often the band may miss the boundary, 0…1, both excluded.</param>
+    /// <param name="error">How often the band may miss the catch-up limit, 0…1, both excluded.</param>
     /// <exception cref="ArgumentException">The lengths differ, or a cell's hits are not in 0…trials.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The error is outside its range.</exception>
     public static Boundary Of(ReadOnlySpan<long> trials, ReadOnlySpan<long> hits, double error = 1 - Interval.DefaultConfidence)

@@ -298,10 +298,10 @@ public sealed class LimitsOfSweepTests(ITestOutputHelper output)
         List<(string, string, BoundaryComparison)> all =
         [
             .. from map in counts.Maps
-               let boundary = findings.BoundaryOf(map)
-               where boundary is not null
+               let catchupLimit = findings.CatchupLimitOf(map)
+               where catchupLimit is not null
                from version in config.Protocols.Index()
-               select (map.Map.Name, version.Item.Name, boundary.Comparisons[version.Index]),
+               select (map.Map.Name, version.Item.Name, catchupLimit.Comparisons[version.Index]),
         ];
         all.ForEach(entry =>
             output.WriteLine($"{seedNote}, seed {config.Seed}, {scenarios} scenarios, {entry.Item1}, {entry.Item2}: "

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
-/// <summary>The boundary of real sweeps, in a case where algebra gives the answer.</summary>
+/// <summary>The catch-up limit of real sweeps, in a case where algebra gives the answer.</summary>
 public sealed class SweepBoundaryTests(ITestOutputHelper output)
 {
     private const int Seeds = 100;
@@ -14,7 +14,7 @@ public sealed class SweepBoundaryTests(ITestOutputHelper output)
 
     /// <summary>
     /// One outage, with w, c and R varying. The backlog is retained exactly when it is at most R. Rounds and reservations never bind,
-    /// so in the plane of backlog ÷ R and w/c the boundary is at 1 in every row.
+    /// so in the plane of backlog ÷ R and w/c the catch-up limit is at 1 in every row.
     /// </summary>
     [Fact]
     [Heavy]
