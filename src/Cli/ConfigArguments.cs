@@ -22,6 +22,9 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>False if the command decides how many scenarios to simulate.</summary>
     public bool HasCount { get; init; } = true;
 
+    /// <summary>The group of shipped configs that wins if several have the name.</summary>
+    public string PreferredGroup { get; init; } = ShippedConfigs.Sweeps;
+
     public void AddTo(Command command)
     {
         command.Add(path);
@@ -34,7 +37,7 @@ internal sealed class ConfigArguments(Argument<string> path)
     }
 
     public string PathIn(ParseResult call) =>
-        call.GetRequiredValue(path) is var word && ShippedConfigs.FindFile(word) is { } file ? file : word;
+        call.GetRequiredValue(path) is var word && ShippedConfigs.FindFile(word, PreferredGroup) is { } file ? file : word;
 
     /// <summary>Reads the config, applies the overrides and prints warnings.</summary>
     /// <exception cref="ConfigException">The config is invalid.</exception>

@@ -46,7 +46,10 @@ internal static class PathSuggestion
     }
 
     private static string VerbFor(string file) =>
-        ScenarioReader.IsScenario(file) ? "compare" : Path.GetFileNameWithoutExtension(file) == ShippedConfigs.Server ? "server" : "run";
+        ScenarioReader.IsScenario(file) ? "compare"
+        : Path.GetFileName(Path.GetDirectoryName(file)) == ShippedConfigs.Questions ? "settings"
+        : Path.GetFileNameWithoutExtension(file) == ShippedConfigs.Server ? "server"
+        : "run";
 
     private static bool IsLog(string path) => _logs.Contains(Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);
 

@@ -17,31 +17,41 @@ internal sealed class SettingsVerb : Verb
     {
         var path = SweepArguments.Required(
             "CONFIG", "A config with a \"choice\" of values: a file, or a shipped one such as probing.", "a sweep's configuration");
-        path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Questions));
-        var config = new ConfigArguments(path);
+        path.Suggest(() => ShippedConfigs.QuestionNames());
+        var config = new ConfigArguments(path) { PreferredGroup = ShippedConfigs.Questions };
         var picture = OutputFile.Option("--svg", "Also draws the results into this file.");
         var table = OutputFile.Option("--csv", "Also writes all numbers into this file.");
         var threads = SweepArguments.Threads();
-        const string Purpose = "Compares the values of a setting on the same scenarios.";
+        const string Purpose = "Shows which value of a setting is best, on the same scenarios.";
         var command = new Command(Name, Purpose) { picture, table, threads };
         config.AddTo(command);
         command.SetAction(result =>
         {
-            string path = config.PathIn(result);
+            // Errors call a shipped config by its name, not by its path inside the installation.
+            string file = config.PathIn(result), shown = Path.IsPathRooted(file) ? result.GetRequiredValue(path) : file;
             OutputFile.RequireInFolder(result.GetValue(picture));
             OutputFile.RequireInFolder(result.GetValue(table));
-            return Compare(config.Load(result, streams), path, result.GetValue(picture), result.GetValue(table),
+            return Compare(config.Load(result, streams), shown, result.GetValue(picture), result.GetValue(table),
                 SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
         });
         return command;
     }
 
-    public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
+    public override string? Hint(Exception failure) => failure switch
+    {
+        ConfigException { Errors: [{ Message: SettingStudy.NothingToCompare }] } =>
+            $"These shipped configs have one: {string.Join(", ", ShippedConfigs.QuestionNames())}",
+
+        // The name of a shipped config is not a mistyped path.
+        ConfigException { Errors: [{ Place.File: var name }] } when !File.Exists(name) && ShippedConfigs.FindFile(name) is not null => null,
+        ConfigException refusal => PathSuggestion.ForConfig(refusal),
+        _ => null,
+    };
 
     private static int Compare(SweepConfig config, string path, string? picture, string? table, int threads, Streams streams)
     {
-        var study = Interruption.Run(stop => ChoiceStudy.Run(config, path, threads, stop));
-        var results = ChoiceTable.Of(study);
+        var study = Interruption.Run(stop => SettingStudy.Run(config, path, threads, stop));
+        var results = SettingStudyTable.Of(study);
         streams.Give(streams.Fit(results));
 
         if (study.Results.Any(result => result.NotRecoveredShare > 0))
@@ -51,7 +61,7 @@ internal sealed class SettingsVerb : Verb
 
         if (picture is not null)
         {
-            OutputFile.Write(picture, SvgWriter.ToBytes(ChoiceFigure.Of(study, FigureShape.Wide)), streams);
+            OutputFile.Write(picture, SvgWriter.ToBytes(SettingStudyFigure.Of(study, FigureShape.Wide)), streams);
         }
 
         if (table is not null)

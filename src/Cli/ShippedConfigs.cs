@@ -17,7 +17,7 @@ internal static class ShippedConfigs
     private const string _folder = "configs";
     private const string _ending = ".json";
 
-    /// <summary>In lookup order: <c>retention</c> is the sweep, and the question needs <c>questions/retention</c>.</summary>
+    /// <summary>In lookup order: <c>retention</c> is the sweep, unless a command prefers the questions.</summary>
     private static readonly string[] _groups = [Sweeps, Scripts, Incidents, WeakSpots, Questions];
 
     /// <summary>The user's config folder, then the shipped one.</summary>
@@ -26,12 +26,14 @@ internal static class ShippedConfigs
     /// <summary>
     /// Resolves a path or a shipped name, such as <c>quickstart</c> or <c>configs/quickstart.json</c>; null if not found.
     /// </summary>
-    public static string? Find(string word) => Find(word, Path.Exists);
+    public static string? Find(string word) => Find(word, Path.Exists, Sweeps);
 
     /// <summary>Finds only files, so a results folder cannot hide a config of the same name.</summary>
-    public static string? FindFile(string word) => Find(word, File.Exists);
+    /// <param name="word">A path or a name.</param>
+    /// <param name="preferred">The group that wins if several have the name.</param>
+    public static string? FindFile(string word, string preferred = Sweeps) => Find(word, File.Exists, preferred);
 
-    private static string? Find(string word, Func<string, bool> exists)
+    private static string? Find(string word, Func<string, bool> exists, string preferred)
     {
         if (exists(word))
         {
@@ -44,8 +46,9 @@ internal static class ShippedConfigs
             return null;
         }
 
-        name = name.StartsWith($"{_folder}/", StringComparison.Ordinal) ? name[(_folder.Length + 1)..] : name;
-        return Candidates(name).FirstOrDefault(exists);
+        // A word that starts with the folder already says where the config is.
+        bool hasFolder = name.StartsWith($"{_folder}/", StringComparison.Ordinal);
+        return (hasFolder ? Candidates(name[(_folder.Length + 1)..], Sweeps) : Candidates(name, preferred)).FirstOrDefault(exists);
     }
 
     /// <summary>Falls back to the word itself, so that error messages quote it.</summary>
@@ -91,6 +94,10 @@ internal static class ShippedConfigs
     public static IEnumerable<string> Names(params string[] groups) =>
         All().Where(one => groups.Contains(one.Group)).Select(one => one.Name);
 
+    /// <summary>The names that <c>settings</c> takes. It prefers this group, so none needs its folder.</summary>
+    public static IEnumerable<string> QuestionNames() =>
+        Names(Questions).Select(name => Path.GetFileName(name)).Order(StringComparer.Ordinal);
+
     public static IEnumerable<string> ScenarioNames() => Names(Scripts, Incidents, WeakSpots);
 
     private static IEnumerable<ShippedConfig> In(string group)
@@ -110,13 +117,13 @@ internal static class ShippedConfigs
         return first == group ? name : $"{group}/{name}";
     }
 
-    private static IEnumerable<string> Candidates(string name)
+    private static IEnumerable<string> Candidates(string name, string preferred)
     {
         yield return name + _ending;
         foreach (string folder in Folders)
         {
             yield return Path.Combine(folder, name);
-            foreach (string group in _groups)
+            foreach (string group in _groups.OrderBy(group => group != preferred))
             {
                 yield return Path.Combine(folder, group, name + _ending);
             }

@@ -24,12 +24,12 @@ internal static class SettingSlide
     /// <summary>Null if no setting has two values with enough scenarios to compare.</summary>
     internal static byte[]? Draw(SweepFindings findings)
     {
-        if (findings.Knobs is not { } all || Comparable(all) is not { Knobs.Count: > 0 } found)
+        if (findings.Settings is not { } all || Comparable(all) is not { Varied.Count: > 0 } found)
         {
             return null;
         }
 
-        List<Panel> panels = found.Knobs is [var single]
+        List<Panel> panels = found.Varied is [var single]
             ?
             [
                 .. MapFigures.VersionsShown(findings).Take(_mostVersions)
@@ -37,7 +37,7 @@ internal static class SettingSlide
             ]
             :
             [
-                .. found.Knobs.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(_mostSettings)
+                .. found.Varied.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(_mostSettings)
                     .Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main)),
             ];
         return Slide.Draw(Title(findings, found), MapFigures.Subtitle(findings), (canvas, box) =>
@@ -48,7 +48,7 @@ internal static class SettingSlide
                 row.DrawHeading(canvas, index, panel.Name);
                 var plot = new SlidePlot(panel.Settings.Knob.Axis, _share, row.AreaOf(index), hasYLabels: index == 0);
                 SlidePlot.SetTicks(plot.Plot.Axes.Left, new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at))));
-                plot.Plot.Axes.Bottom.Label.Text = found.Knobs.Count == 1 ? plot.Plot.Axes.Bottom.Label.Text
+                plot.Plot.Axes.Bottom.Label.Text = found.Varied.Count == 1 ? plot.Plot.Axes.Bottom.Label.Text
                     : plot.X.Scale == AxisScale.Logarithmic ? "log scale" : "";
                 if (index > 0 && plot.X is { Min: 0, HasListedValues: false })
                 {
@@ -85,7 +85,7 @@ internal static class SettingSlide
     /// <summary>Keeps the settings that get at least two bars.</summary>
     private static SettingFindings Comparable(SettingFindings found) => found with
     {
-        Knobs = [.. found.Knobs.Where(settings => OutcomesByValue(settings, found.Main).Count(counts => counts.Total > 0) >= 2)],
+        Varied = [.. found.Varied.Where(settings => OutcomesByValue(settings, found.Main).Count(counts => counts.Total > 0) >= 2)],
     };
 
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>

@@ -62,6 +62,47 @@ public sealed class SettingsVerbTests
         MessageAssert.Has(expected, errors);
     }
 
+    [Fact]
+    public void Settings_prefers_the_question_to_the_sweep_of_the_same_name()
+    {
+        string table = TestCli.Expect(ExitCode.Done, "settings", "retention", "--count", "20").Output;
+        Assert.Equal(TestCli.Expect(ExitCode.Done, "settings", "questions/retention", "--count", "20").Output, table);
+        Assert.Equal(Golden.Read("configs/retention.json"), File.ReadAllText(ShippedConfigs.FindFile("retention")!));
+    }
+
+    [Fact]
+    public void A_user_config_takes_precedence_over_the_shipped_question()
+    {
+        using var folder = new TemporaryFolder();
+        Directory.CreateDirectory(folder["configs"]);
+        File.Move(Config(folder, _probing), Path.Combine(folder["configs"], "retention.json"));
+        using var run = Walsweep.StartInFolder(folder.Path, "settings", "retention");
+        Assert.Equal(ExitCode.Done, run.WaitForExit());
+        Assert.Contains("reconnect", run.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("knobs")]
+    [InlineData("configs/retention")]
+    public void A_shipped_sweep_without_a_choice_is_refused_by_name_and_the_questions_are_listed(string name)
+    {
+        string errors = ErrorsInEmptyFolder("settings", name);
+        Assert.StartsWith($"{name}: nothing to compare", errors, StringComparison.Ordinal);
+        MessageAssert.Names(errors, "probing", "write_share");
+    }
+
+    [Fact]
+    public void A_shipped_config_with_too_many_scenarios_is_not_treated_as_a_typo()
+    {
+        string errors = ErrorsInEmptyFolder("settings", "retention", "--count", "100M");
+        Assert.StartsWith("retention: count", errors, StringComparison.Ordinal);
+        Assert.DoesNotContain("Did you mean", errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_question_typed_without_a_command_suggests_settings() =>
+        Assert.Equal(["settings", "probing"], PathSuggestion.CommandFor("probing")!);
+
     /// <summary>A map has at most 256 columns. With more values, the figure has lines.</summary>
     [Theory]
     [InlineData(257, false)]
@@ -123,6 +164,15 @@ public sealed class SettingsVerbTests
             Assert.Equal((ExitCode.Usage, ""), (exitCode, output));
             MessageAssert.Has(expected, errors);
         }
+    }
+
+    /// <summary>The tests' own working folder has a copy of the shipped configs, which would count as the user's.</summary>
+    private static string ErrorsInEmptyFolder(params string[] arguments)
+    {
+        using var folder = new TemporaryFolder();
+        using var run = Walsweep.StartInFolder(folder.Path, arguments);
+        Assert.Equal(ExitCode.Usage, run.WaitForExit());
+        return run.Errors;
     }
 
     private static string Config(TemporaryFolder folder, string parameters) => ConfigFiles.Write(

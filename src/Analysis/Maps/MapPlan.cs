@@ -31,8 +31,8 @@ public sealed class MapPlan
 
     private const int _xCellCount = 24;
     private const int _yCellCount = 18;
-    private const int _knobCellCount = 8;
-    private const int _mostPairedKnobs = 8;
+    private const int _settingCellCount = 8;
+    private const int _mostPairedSettings = 8;
 
     /// <summary>Four cells per decade over eight decades, so one edge is at 1, where backlog equals retention.</summary>
     private const int _backlogCellCount = 32;
@@ -87,7 +87,7 @@ public sealed class MapPlan
             (Plane, BacklogShare(), load),
         ];
         Maps = [.. wanted.Where(map => map is { X: not null, Y: not null }).Select(map => new SweepMap(map.Name, map.X!, map.Y!))];
-        Maps = [.. Maps.Count == 0 ? FirstTwoThatVary() : Maps, .. KnobMaps(Knobs.Take(settingCount))];
+        Maps = [.. Maps.Count == 0 ? FirstTwoThatVary() : Maps, .. SettingMaps(Knobs.Take(settingCount))];
     }
 
     /// <summary>The settings that an operator chooses, in report order.</summary>
@@ -138,16 +138,16 @@ public sealed class MapPlan
     /// <summary>
     /// A map for each pair of varying settings. If only one varies, or too many to read all pairs, each gets a single-row map.
     /// </summary>
-    private IEnumerable<SweepMap> KnobMaps(IEnumerable<ParameterDefinition> knobs)
+    private IEnumerable<SweepMap> SettingMaps(IEnumerable<ParameterDefinition> settings)
     {
         List<(string Name, MapQuantity Quantity)> varied =
-            [.. from knob in knobs
-                let quantity = Parameter(knob, _knobCellCount)
+            [.. from setting in settings
+                let quantity = Parameter(setting, _settingCellCount)
                 where quantity is not null
-                select (knob.Key.Replace('_', '-'), quantity)];
-        if (varied.Count is 1 or > _mostPairedKnobs)
+                select (setting.Key.Replace('_', '-'), quantity)];
+        if (varied.Count is 1 or > _mostPairedSettings)
         {
-            return varied.Select(knob => new SweepMap(KnobsPrefix + knob.Name, knob.Quantity, MapQuantity.Nothing()));
+            return varied.Select(setting => new SweepMap(KnobsPrefix + setting.Name, setting.Quantity, MapQuantity.Nothing()));
         }
 
         return varied.SelectMany((x, index) =>
@@ -221,7 +221,9 @@ public sealed class MapPlan
 
         var (min, max) = Range(definition);
         var even = min < max ? new Axis(column, label, unit, ScaleOf(min, max), min, max, cellCount) : null;
-        return even is null ? null : _isRound && cellCount == _knobCellCount ? RoundEdges.OfSetting(even, definition.IsWhole) : OfMap(even);
+        return even is null ? null
+            : _isRound && cellCount == _settingCellCount ? RoundEdges.OfSetting(even, definition.IsWhole)
+            : OfMap(even);
     }
 
     private Axis OfMap(Axis even) => _isRound ? RoundEdges.OfMap(even) : even;

@@ -59,7 +59,7 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
     /// <summary>Adds what an opening about settings would leave out: lost writes, and V2's faster control plane.</summary>
     private static Opening? Qualified(SweepFindings findings, Opening? opening) => opening is null ? null : opening with
     {
-        Cautions = findings.Summary.TellsSafety ? [VersionsOpening.Safety(findings, findings.Knobs!.Version)] : [],
+        Cautions = findings.Summary.TellsSafety ? [VersionsOpening.Safety(findings, findings.Settings!.Version)] : [],
         Findings = [.. opening.Findings, .. VersionsOpening.ControlPlane(findings)],
     };
 }

@@ -12,7 +12,7 @@ internal static class RetentionOpening
     /// <summary>Null for any other sweep.</summary>
     internal static Opening? Of(SweepFindings findings)
     {
-        if (findings.Knobs is not { Knobs: [{ Knob.IsRetention: true } retention] } found)
+        if (findings.Settings is not { Varied: [{ Knob.IsRetention: true } retention] } found)
         {
             return null;
         }

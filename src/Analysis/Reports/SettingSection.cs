@@ -23,16 +23,16 @@ internal static class SettingSection
     internal static ReportSection Build(SweepFindings findings)
     {
         var section = new ReportSection(Id, "What each setting costs");
-        if (findings.Knobs is not { } found)
+        if (findings.Settings is not { } found)
         {
             return section with { Missing = new MissingData("Which settings should V2 have?", "configs/knobs.json") };
         }
 
-        var isDrawn = found.Knobs.Any(settings => settings.Costs[found.Main].Count(costs => costs.HasEnoughTrials) > 1);
+        var isDrawn = found.Varied.Any(settings => settings.Costs[found.Main].Count(costs => costs.HasEnoughTrials) > 1);
         ReportTable[] tables =
         [
             SettingTables.Defaults(found.Version, found.Pairs),
-            SettingTables.Settings(findings.Config, found.Knobs),
+            SettingTables.Settings(findings.Config, found.Varied),
             SettingTables.Efficient(findings.Config, found.Maps),
         ];
         return section with
@@ -70,10 +70,10 @@ internal static class SettingSection
     /// <summary>Names the settings that change the costs most.</summary>
     internal static string Title(SettingFindings found)
     {
-        var strongest = found.Knobs.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(found.Knobs.Count > 2 ? 2 : 1)
+        var strongest = found.Varied.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(found.Varied.Count > 2 ? 2 : 1)
             .Select(settings => settings.Knob.Axis.Label).ToList();
-        return found.Knobs.Count == 1 ? $"What {strongest[0]} changes"
-            : $"Of {found.Knobs.Count} settings, {DisplayText.Listed(strongest)} matter{(strongest.Count == 1 ? "s" : "")} most";
+        return found.Varied.Count == 1 ? $"What {strongest[0]} changes"
+            : $"Of {found.Varied.Count} settings, {DisplayText.Listed(strongest)} matter{(strongest.Count == 1 ? "s" : "")} most";
     }
 
     private static IEnumerable<string> Missing(SettingFindings found, bool isDrawn)
@@ -94,7 +94,7 @@ internal static class SettingSection
     {
         string[] knobs =
         [
-            .. found.Knobs.Where(settings => settings.LeftOut > 0)
+            .. found.Varied.Where(settings => settings.LeftOut > 0)
                 .Select(settings => $"{NumberText.Count(settings.LeftOut)} for {settings.Knob.Axis.Label}"),
         ];
         return knobs.Length == 0
@@ -107,7 +107,7 @@ internal static class SettingSection
     {
         var origin = MapFigures.Subtitle(findings);
         var settings = new KnobFigureContent(
-            "knobs", Title(found), origin, findings.Config.Protocols, found.Main, found.Knobs);
+            "knobs", Title(found), origin, findings.Config.Protocols, found.Main, found.Varied);
         yield return ReportFigure.Of(shape => new KnobFigure(settings, shape));
         if (found.MostTelling is not { } pair)
         {

@@ -13,7 +13,7 @@ internal static class SettingsOpening
     /// <summary>Null if the sweep varies no setting, or has too few scenarios to compare.</summary>
     internal static Opening? Of(SweepFindings findings)
     {
-        if (findings.Knobs is not { MostTelling: { Defaults: { } defaults } pair } found)
+        if (findings.Settings is not { MostTelling: { Defaults: { } defaults } pair } found)
         {
             return null;
         }

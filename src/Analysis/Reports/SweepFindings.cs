@@ -47,7 +47,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal RecoveryLimitCounts? Limit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
 
     /// <summary>What the values of settings cost; null if no setting varies.</summary>
-    internal SettingFindings? Knobs => _settings.Value;
+    internal SettingFindings? Settings => _settings.Value;
 
     internal int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
 
@@ -71,8 +71,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
 /// <summary>What the values of settings cost, under V2 or the sweep's only version (<c>Main</c>).</summary>
 /// <remarks><c>MostTelling</c> is the pair that matters most among those with choices to compare, if any.</remarks>
-internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadOnlyList<MapCounts> Maps, IReadOnlyList<KnobSettings> Knobs,
-    IReadOnlyList<KnobPair> Pairs, KnobPair? MostTelling)
+internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadOnlyList<MapCounts> Maps,
+    IReadOnlyList<KnobSettings> Varied, IReadOnlyList<KnobPair> Pairs, KnobPair? MostTelling)
 {
     /// <summary>Null if the sweep varies no setting, or has several versions without V2.</summary>
     internal static SettingFindings? Of(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<MapCounts> maps)
@@ -84,11 +84,11 @@ internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadO
             return null;
         }
 
-        var knobs = KnobSettings.Of(settingMaps);
+        var varied = KnobSettings.Of(settingMaps);
         KnobPair[] pairs = [.. settingMaps.Select(map => KnobPair.Of(map, main))];
-        double Spread(Knob knob) => knobs.First(settings => settings.Knob.Axis.Column == knob.Axis.Column).SpreadOf(main);
+        double Spread(Knob knob) => varied.First(settings => settings.Knob.Axis.Column == knob.Axis.Column).SpreadOf(main);
         return new(
-            main, versions[main], settingMaps, knobs, pairs,
+            main, versions[main], settingMaps, varied, pairs,
             pairs.Where(pair => pair.Compared.Count > 1).MaxBy(pair => pair.Knobs.Sum(Spread)));
     }
 }

@@ -16,7 +16,7 @@ internal static class VersionsOpening
             question, answer, numbers,
             [.. remarks, .. VersionNumbers.Explained(numbers), .. SafetyRemarks(findings, lines), .. ControlPlane(findings)],
             findings.Summary.TellsSafety ? SafetySection.Id
-                : findings is { Knobs: not null, Config.Protocols.Count: 1 } ? SettingSection.Id
+                : findings is { Settings: not null, Config.Protocols.Count: 1 } ? SettingSection.Id
                 : BoundarySection.Id);
     }
 

@@ -66,7 +66,7 @@ public sealed class KnobFigureTests
     {
         SettingCosts Of(long caughtUp) => new(200, caughtUp, 0, 0, 0, 0, Interval.Unbounded, double.NaN, Interval.Unbounded);
         var counts = new SweepAccumulator(
-            [new SweepMap("knobs-shades", MapQuantity.Parameter(SyntheticKnobs.Rounds, new ParameterValue(0, double.NaN)),
+            [new SweepMap("knobs-shades", MapQuantity.Parameter(SyntheticSettings.Rounds, new ParameterValue(0, double.NaN)),
                 MapQuantity.Nothing())], 1, []);
         foreach (var (rounds, caughtUp) in ((double, int)[])[(8, 20), (16, 100), (32, 180)])
         {
@@ -80,7 +80,7 @@ public sealed class KnobFigureTests
         var shades = new CaughtUpShades([KnobPair.Of(counts.Maps[0], 0)]);
         Assert.Equal((0.1, 0.9), (shades.Least, shades.Most));
         Assert.Equal([0, 0, 1, 4, 7, 7], new long[] { 20, 39, 41, 101, 179, 180 }.Select(caughtUp => shades.ShadeOf(Of(caughtUp))));
-        Assert.Equal(CaughtUpShades.Count - 1, new CaughtUpShades([KnobPair.Of(SyntheticKnobs.Pair(), 1)]).ShadeOf(Of(200)));
+        Assert.Equal(CaughtUpShades.Count - 1, new CaughtUpShades([KnobPair.Of(SyntheticSettings.Pair(), 1)]).ShadeOf(Of(200)));
     }
 
     [Theory]
@@ -217,7 +217,7 @@ public sealed class KnobFigureTests
     {
         var content = Efficient() with
         {
-            Panel = new SettingsPanel(SyntheticKnobs.Versions[1], KnobPair.Of(SyntheticKnobs.Pair(), 1), new CellNotes(
+            Panel = new SettingsPanel(SyntheticSettings.Versions[1], KnobPair.Of(SyntheticSettings.Pair(), 1), new CellNotes(
                 _ => [new CellField("typical", "replay ", " v2", IsCommand: true)], (_, x, y) => [x == 0 ? "" : $"{(10 * x) + y}"])),
         };
         var alone = Parse(Drawn.Alone(new FrontierFigure(content, FigureShape.Wide)));
@@ -245,7 +245,8 @@ public sealed class KnobFigureTests
     [Fact]
     public void Settings_without_recoveries_are_left_out_of_the_recovery_panel()
     {
-        var svg = Parse(Drawn.Alone(new FrontierFigure(Efficient(KnobPair.Of(SyntheticKnobs.WithoutRecoveries(), 0)), FigureShape.Wide)));
+        var svg = Parse(
+            Drawn.Alone(new FrontierFigure(Efficient(KnobPair.Of(SyntheticSettings.WithoutRecoveries(), 0)), FigureShape.Wide)));
         Assert.Single(svg.Descendants(_svg + "text"), text => text.Value.StartsWith("no setting", StringComparison.Ordinal));
         Assert.DoesNotContain(svg.Descendants().Attributes(), attribute => attribute.Value.Contains("NaN", StringComparison.Ordinal));
     }
@@ -253,14 +254,14 @@ public sealed class KnobFigureTests
     [Fact]
     public void A_single_setting_gets_no_map_of_efficient_choices()
     {
-        var pair = KnobPair.Of(SyntheticKnobs.Single(), 1);
+        var pair = KnobPair.Of(SyntheticSettings.Single(), 1);
         var svg = Parse(Drawn.Alone(new FrontierFigure(Efficient(pair), FigureShape.Wide)));
         Assert.DoesNotContain(svg.Descendants(), element => element.Value.Contains("everything else", StringComparison.Ordinal));
         Assert.Equal(3, svg.Descendants(_svg + "g").Count(group => (string?)group.Attribute("class") == "panel"));
         Assert.Empty(SvgWriter.WriteForPage(new FrontierFigure(Efficient(pair), FigureShape.Wide), Stream.Null));
         Assert.Contains(
             "4 of 4 choices are efficient", new FrontierFigure(Efficient(pair), FigureShape.Wide).Description, StringComparison.Ordinal);
-        Assert.Equal(3, Parse(Drawn.Alone(new FrontierFigure(Efficient(KnobPair.Of(SyntheticKnobs.Pair(1), 1)), FigureShape.Wide)))
+        Assert.Equal(3, Parse(Drawn.Alone(new FrontierFigure(Efficient(KnobPair.Of(SyntheticSettings.Pair(1), 1)), FigureShape.Wide)))
             .Descendants(_svg + "text").Count(text => text.Value == "too few scenarios"));
     }
 
@@ -300,12 +301,13 @@ public sealed class KnobFigureTests
     }
 
     private static KnobFigureContent Content() => new(
-        "knobs", "What each setting of a knob costs", "synthetic", SyntheticKnobs.Versions, 1, KnobSettings.Of([SyntheticKnobs.Pair()]));
+        "knobs", "What each setting of a knob costs", "synthetic", SyntheticSettings.Versions, 1,
+        KnobSettings.Of([SyntheticSettings.Pair()]));
 
-    private static FrontierFigureContent Efficient() => Efficient(KnobPair.Of(SyntheticKnobs.Pair(), 1));
+    private static FrontierFigureContent Efficient() => Efficient(KnobPair.Of(SyntheticSettings.Pair(), 1));
 
     private static FrontierFigureContent Efficient(KnobPair pair) =>
-        new("frontier", "Efficient settings", "synthetic", new SettingsPanel(SyntheticKnobs.Versions[1], pair));
+        new("frontier", "Efficient settings", "synthetic", new SettingsPanel(SyntheticSettings.Versions[1], pair));
 
     private static PairsFigureContent Pairs() =>
         new("knobs-pairs", "Every two knobs", "synthetic", [Efficient().Panel, Efficient(KnobPair.Of(WithRoundsFrom(16), 1)).Panel]);
@@ -318,7 +320,7 @@ public sealed class KnobFigureTests
     private static MapCounts WithRoundsFrom(double least)
     {
         var rounds = new Axis("max_rounds", "max rounds", AxisUnit.None, AxisScale.Logarithmic, least, 8 * least, 3);
-        return SyntheticKnobs.Pair(rounds);
+        return SyntheticSettings.Pair(rounds);
     }
 
     private static bool IsOf(XElement element, string style) =>

@@ -101,7 +101,7 @@ public sealed class QuestionTests
               "parameters": { "volume_bytes": { "choice": ["1GiB", "10TiB"] } },
               "weather": { "outages": 2, "outage_gap": "1min", "outage": { "log_uniform": ["1s", "5min"] } } }
             """u8, "twice.json", ".");
-        var large = ChoiceStudy.Run(config, "twice.json", threads: 1).Results[1];
+        var large = SettingStudy.Run(config, "twice.json", threads: 1).Results[1];
 
         // The retention lasts 16 s, which half of the outages exceed, and the copy is refused.
         Assert.InRange(large.NotRecoveredShare, 0.65, 0.85);
@@ -111,7 +111,7 @@ public sealed class QuestionTests
     public void Only_V21_always_takes_the_faster_way()
     {
         var study = Ask("boundary");
-        var picture = ChoiceFigure.Of(study, FigureShape.Wide);
+        var picture = SettingStudyFigure.Of(study, FigureShape.Wide);
         Assert.Contains("V2.1 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
         Assert.DoesNotContain("V2 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
         Assert.DoesNotContain("V1.5 takes the slower way in 0 of", picture.Description, StringComparison.Ordinal);
@@ -130,12 +130,13 @@ public sealed class QuestionTests
     public void The_gallery_pictures_are_up_to_date(string question)
     {
         var path = Golden.PathOf($"configs/questions/{question}.json");
-        var study = ChoiceStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
-        Golden.Check($"docs/gallery/{question}.svg", Encoding.UTF8.GetString(SvgWriter.ToBytes(ChoiceFigure.Of(study, FigureShape.Wide))));
+        var study = SettingStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
+        Golden.Check(
+            $"docs/gallery/{question}.svg", Encoding.UTF8.GetString(SvgWriter.ToBytes(SettingStudyFigure.Of(study, FigureShape.Wide))));
     }
 
     /// <summary>Runs the question's config with another seed and at most a thousand scenarios.</summary>
-    private static ChoiceStudy Ask(string question)
+    private static SettingStudy Ask(string question)
     {
         var folder = Directory.CreateTempSubdirectory("question").FullName;
         try
@@ -145,7 +146,7 @@ public sealed class QuestionTests
             File.WriteAllText(path, text.Replace("\"seed\": 1,", "\"seed\": 7,", StringComparison.Ordinal)
                 .Replace("\"count\": 20000,", "\"count\": 1000,", StringComparison.Ordinal)
                 .Replace("\"count\": 60000,", "\"count\": 1000,", StringComparison.Ordinal));
-            return ChoiceStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
+            return SettingStudy.Run(ConfigReader.Load(path), path, Environment.ProcessorCount);
         }
         finally
         {
@@ -153,12 +154,12 @@ public sealed class QuestionTests
         }
     }
 
-    private static IEnumerable<ChoiceResult> Same(ChoiceStudy study, ParameterDefinition setting, double value)
+    private static IEnumerable<SettingResult> Same(SettingStudy study, ParameterDefinition setting, double value)
     {
         var index = study.Settings.Index().Single(known => known.Item.Definition == setting).Index;
         return study.Results.Where(result => result.Values[index] == value);
     }
 
-    private static ChoiceResult Of(ChoiceStudy study, ParameterDefinition one, double first, ParameterDefinition other, double second) =>
+    private static SettingResult Of(SettingStudy study, ParameterDefinition one, double first, ParameterDefinition other, double second) =>
         Assert.Single(Same(study, one, first).Intersect(Same(study, other, second)));
 }

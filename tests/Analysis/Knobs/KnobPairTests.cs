@@ -4,7 +4,7 @@ namespace WalSweep.Tests.Analysis.Knobs;
 
 public sealed class KnobPairTests
 {
-    private static readonly KnobPair _pair = KnobPair.Of(SyntheticKnobs.Pair(), 1);
+    private static readonly KnobPair _pair = KnobPair.Of(SyntheticSettings.Pair(), 1);
 
     [Fact]
     public void The_costs_of_a_setting_match_its_trials()
@@ -23,12 +23,12 @@ public sealed class KnobPairTests
     [Fact]
     public void The_costs_of_one_knob_are_summed_over_all_other_knobs()
     {
-        var knobs = KnobSettings.Of([SyntheticKnobs.Pair()]);
+        var knobs = KnobSettings.Of([SyntheticSettings.Pair()]);
         Assert.Equal(["retention_bytes", "max_rounds"], knobs.Select(settings => settings.Knob.Axis.Column));
-        Assert.Equal(3 * SyntheticKnobs.TrialsPerCell, knobs[0].Costs[1][2].Trials);
-        Assert.Equal(4 * SyntheticKnobs.TrialsPerCell, knobs[1].Costs[0][0].Trials);
-        Assert.Equal((4 * SyntheticKnobs.TrialsPerCell * (1 + 2 + 3 + 4) / 16) / 4, knobs[1].Costs[1][2].NeedlessRebuilds);
-        Assert.Equal(knobs[0].Costs[1], KnobSettings.Of([SyntheticKnobs.Single()]).Single().Costs[1]);
+        Assert.Equal(3 * SyntheticSettings.TrialsPerCell, knobs[0].Costs[1][2].Trials);
+        Assert.Equal(4 * SyntheticSettings.TrialsPerCell, knobs[1].Costs[0][0].Trials);
+        Assert.Equal((4 * SyntheticSettings.TrialsPerCell * (1 + 2 + 3 + 4) / 16) / 4, knobs[1].Costs[1][2].NeedlessRebuilds);
+        Assert.Equal(knobs[0].Costs[1], KnobSettings.Of([SyntheticSettings.Single()]).Single().Costs[1]);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class KnobPairTests
     {
         const int Trials = 100_000;
         var counts = new SweepAccumulator(
-            [new SweepMap("knobs-chain", MapQuantity.Parameter(SyntheticKnobs.Rounds, new ParameterValue(0, double.NaN)),
+            [new SweepMap("knobs-chain", MapQuantity.Parameter(SyntheticSettings.Rounds, new ParameterValue(0, double.NaN)),
                 MapQuantity.Nothing())], 1, []);
         foreach (var (rounds, needless, aborted) in ((double, double, double)[])[(8, 0, 0.016), (16, 0.1, 0.008), (32, 0.2, 0)])
         {
@@ -105,11 +105,11 @@ public sealed class KnobPairTests
     public void A_single_trial_that_pinned_something_decides_nothing()
     {
         var counts = new SweepAccumulator(
-            [new SweepMap("knobs-rare", MapQuantity.Parameter(SyntheticKnobs.Rounds, new ParameterValue(0, double.NaN)),
+            [new SweepMap("knobs-rare", MapQuantity.Parameter(SyntheticSettings.Rounds, new ParameterValue(0, double.NaN)),
                 MapQuantity.Nothing())], 1, []);
         for (var trial = 0; trial < 600; trial++)
         {
-            counts.Add([SyntheticKnobs.Rounds.EdgeAt(trial % 3)], 0, Durability.SyncQuorum,
+            counts.Add([SyntheticSettings.Rounds.EdgeAt(trial % 3)], 0, Durability.SyncQuorum,
                 [new Outcome { WalPinnedByteS = trial == 1 ? CellPinned.UnitByteS : 0 }]);
         }
 
@@ -121,7 +121,7 @@ public sealed class KnobPairTests
     [Fact]
     public void Settings_are_compared_for_V2_or_for_the_only_version()
     {
-        MapCounts[] maps = [SyntheticKnobs.Pair()];
+        MapCounts[] maps = [SyntheticSettings.Pair()];
         Assert.Equal(ProtocolVersion.V15, SettingFindings.Of([ProtocolVersion.V15], maps)!.Version);
         Assert.Null(SettingFindings.Of([ProtocolVersion.V1, ProtocolVersion.V15], maps));
         Assert.Equal(1, SettingFindings.Of([ProtocolVersion.V15, ProtocolVersion.V2], maps)!.Main);
@@ -144,18 +144,18 @@ public sealed class KnobPairTests
             return KnobPair.Of(counts.Maps[0], 0);
         }
 
-        Assert.Equal([(0, 0)], Flat(SyntheticKnobs.Retention).Efficient);
+        Assert.Equal([(0, 0)], Flat(SyntheticSettings.Retention).Efficient);
         var interval = Flat(new Axis("reconnect_interval_s", "reconnect interval", AxisUnit.Seconds, AxisScale.Logarithmic, 0.1, 100, 3));
         Assert.Equal([(2, 0)], interval.Efficient);
         Assert.Equal(["attempts to reconnect"], interval.ClearlyLess((2, 0), (1, 0)));
-        Assert.Equal(3, Flat(SyntheticKnobs.Rounds).Efficient.Count);
-        Assert.Null(Flat(SyntheticKnobs.Retention).NearestInsteadOf((0, 0)));
+        Assert.Equal(3, Flat(SyntheticSettings.Rounds).Efficient.Count);
+        Assert.Null(Flat(SyntheticSettings.Retention).NearestInsteadOf((0, 0)));
     }
 
     [Fact]
     public void Settings_with_few_trials_and_defaults_out_of_range_are_left_out()
     {
-        var few = KnobPair.Of(SyntheticKnobs.Pair(SettingCosts.LeastTrials - 1), 1);
+        var few = KnobPair.Of(SyntheticSettings.Pair(SettingCosts.LeastTrials - 1), 1);
         Assert.Empty(few.Compared);
         Assert.Empty(few.Efficient);
         Assert.Null(few.Defaults);

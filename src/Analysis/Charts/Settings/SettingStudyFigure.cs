@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Charts;
 /// Recovery times at each value of a setting, plus blocked writes and lost replicas if there are any. Each version and combination of
 /// the other settings has a line.
 /// </summary>
-internal sealed class ChoiceFigure : Figure
+internal sealed class SettingStudyFigure : Figure
 {
     private const double _dotPx = 6;
     private const double _labelGapPx = 4;
@@ -24,11 +24,11 @@ internal sealed class ChoiceFigure : Figure
         new("time in which writes are blocked, mean", result => result.BlockedS, _ => Interval.Unbounded),
     ];
 
-    private readonly ChoiceSetting _setting;
-    private readonly List<(string Name, ChoiceResult[] Results)> _lines;
+    private readonly ComparedSetting _setting;
+    private readonly List<(string Name, SettingResult[] Results)> _lines;
     private readonly Measure[] _shown;
 
-    internal ChoiceFigure(ChoiceStudy study, FigureShape shape)
+    internal SettingStudyFigure(SettingStudy study, FigureShape shape)
         : base(study.Config.Name.Replace('_', '-'), study.Config.Title, OriginOf(study), shape)
     {
         _setting = study.Settings[0];
@@ -45,10 +45,10 @@ internal sealed class ChoiceFigure : Figure
     }
 
     /// <summary>Picks the figure for a study: a replay-or-copy map if the study fits one, otherwise lines.</summary>
-    internal static IFigure Of(ChoiceStudy study, FigureShape shape) =>
-        ChoiceMapFigure.Fits(study) ? new ChoiceMapFigure(study, shape) : new ChoiceFigure(study, shape);
+    internal static IFigure Of(SettingStudy study, FigureShape shape) =>
+        SettingStudyMap.Fits(study) ? new SettingStudyMap(study, shape) : new SettingStudyFigure(study, shape);
 
-    internal static string OriginOf(ChoiceStudy study) =>
+    internal static string OriginOf(SettingStudy study) =>
         $"{NumberText.Counted(study.Config.Count, "scenario")}, the same for each value; seed {study.Config.Seed}";
 
     /// <summary>Ticks for equally spaced values. If labels would overlap, only every k-th value gets one.</summary>
@@ -73,10 +73,10 @@ internal sealed class ChoiceFigure : Figure
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
 
     /// <summary>"Never" gets no point; the top panel shows how many replicas do not recover.</summary>
-    private static double LongS(ChoiceResult result) => double.IsFinite(result.LongOrNeverS) ? result.LongOrNeverS : double.NaN;
+    private static double LongS(SettingResult result) => double.IsFinite(result.LongOrNeverS) ? result.LongOrNeverS : double.NaN;
 
     /// <summary>Names a line by its version and the values of the other settings.</summary>
-    private static string NameOf(ChoiceStudy study, ChoiceResult result)
+    private static string NameOf(SettingStudy study, SettingResult result)
     {
         List<string> parts =
             [.. study.Settings.Zip(result.Values).Skip(1).Select(other => $"{other.First.Name} {other.First.Text(other.Second)}")];
@@ -103,7 +103,7 @@ internal sealed class ChoiceFigure : Figure
         };
     }
 
-    private void DrawLine(ICanvas canvas, PlotArea area, Measure measure, (string Name, ChoiceResult[] Results) line, int index)
+    private void DrawLine(ICanvas canvas, PlotArea area, Measure measure, (string Name, SettingResult[] Results) line, int index)
     {
         PointPx At(int value, double measured) => new(area.XOf(value + 0.5), area.YOf(Math.Clamp(measured, area.Y.Min, area.Y.Max)));
         var points = line.Results.Index().Where(point => !double.IsNaN(measure.Of(point.Item))).ToList();
@@ -125,10 +125,10 @@ internal sealed class ChoiceFigure : Figure
         }
     }
 
-    private string Describe((string Name, ChoiceResult[] Results) line) =>
+    private string Describe((string Name, SettingResult[] Results) line) =>
         $"{line.Name}: {string.Join(", ", line.Results.Select(result => TextOf(_shown[0], result)))}";
 
-    private string TextOf(Measure measure, ChoiceResult result)
+    private string TextOf(Measure measure, SettingResult result)
     {
         string Text(double value) => measure.IsShare ? NumberText.Percent(value) : NumberText.Duration(value);
         return $"{_setting.Text(result.Values[0])}: {NumberText.WithInterval(measure.Of(result), measure.IntervalOf(result), Text)}";
@@ -136,12 +136,12 @@ internal sealed class ChoiceFigure : Figure
 
     /// <summary>What a panel plots: seconds or a share, with an interval (unbounded if there is none).</summary>
     private sealed record Measure(
-        string Title, Func<ChoiceResult, double> Of, Func<ChoiceResult, Interval> IntervalOf, bool IsShare = false)
+        string Title, Func<SettingResult, double> Of, Func<SettingResult, Interval> IntervalOf, bool IsShare = false)
     {
         private const double _logarithmicRatio = 10;
 
         /// <summary>Logarithmic only for a wide range, because differences are easier to read on a linear axis.</summary>
-        internal Axis AxisOf(IEnumerable<ChoiceResult> results)
+        internal Axis AxisOf(IEnumerable<SettingResult> results)
         {
             List<double> values = [.. results.Select(Of).Where(value => !double.IsNaN(value))];
             var (least, most) = (values.Min(), values.Max());

@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Choices;
 
 /// <summary>Pictures of studies in which something is missing.</summary>
-public sealed class ChoicePictureTests
+public sealed class SettingStudyPictureTests
 {
     private const string _probing = """ "reconnect_interval": {"choice": ["1s", "5s"]} """;
     private const string _volumes = """ "volume_bytes": {"choice": ["1GiB", "100GiB"]} """;
@@ -40,6 +40,6 @@ public sealed class ChoicePictureTests
             {"name": "small", "count": 20, "protocols": ["{{{version}}}"], "parameters": {"restart_notice": "1h", {{{parameters}}} },
               "weather": { {{{weather}}} } }
             """);
-        return ChoiceFigure.Of(ChoiceStudy.Run(ConfigReader.Load(path), path, threads: 1), FigureShape.Wide);
+        return SettingStudyFigure.Of(SettingStudy.Run(ConfigReader.Load(path), path, threads: 1), FigureShape.Wide);
     }
 }

@@ -6,7 +6,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Choices;
 
 /// <summary>The result of one version with one value for each setting, over all scenarios of a study.</summary>
-internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)
+internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)
 {
     private const double _longQuantile = 0.99;
     private const double _leastDifferenceS = 1e-6;
@@ -97,7 +97,7 @@ internal sealed class ChoiceResult(ProtocolVersion version, IReadOnlyList<double
     }
 
     /// <summary>Compares with the baseline: the result for the first value of the first setting.</summary>
-    internal void Compare(ChoiceResult first)
+    internal void Compare(SettingResult first)
     {
         var pairs = _recoveryS.Zip(first._recoveryS);
         (SlowerS, SlowerIntervalS) = MeanOf([.. pairs.Select(pair => pair.First - pair.Second).Where(time => !double.IsNaN(time))]);

@@ -4,19 +4,19 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
-internal static class ChoiceTable
+internal static class SettingStudyTable
 {
-    internal static ReportTable Of(ChoiceStudy study)
+    internal static ReportTable Of(SettingStudy study)
     {
         var first = study.Settings[0];
-        ReportCell Share(ChoiceResult result, double share) =>
+        ReportCell Share(SettingResult result, double share) =>
             TableCells.Number(share, result.Values[0] == first.Values[0] ? "" : NumberText.Percent(share));
-        return new TableColumns<ChoiceResult>
+        return new TableColumns<SettingResult>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), result => TableCells.Version(result.Version) },
             study.Settings.Index().Reverse().Select(setting => (
                 new ReportColumn(setting.Item.Definition.Column, setting.Item.Name),
-                (Func<ChoiceResult, ReportCell>)(result =>
+                (Func<SettingResult, ReportCell>)(result =>
                     TableCells.Number(result.Values[setting.Index], setting.Item.Text(result.Values[setting.Index]))))),
             { "not_recovered", "not recovered", result => TableCells.Percent(result.NotRecoveredShare) },
             {

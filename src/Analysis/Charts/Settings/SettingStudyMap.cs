@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Charts;
 /// Replay or copy: a panel for each version, over the backlog and one other setting. A line marks where copying becomes faster. Where a
 /// version takes the slower way, the cell is dark and shows the time lost.
 /// </summary>
-internal sealed class ChoiceMapFigure : Figure
+internal sealed class SettingStudyMap : Figure
 {
     private const double _cellHeightPx = 21;
     private const int _pale = 0;
@@ -19,12 +19,12 @@ internal sealed class ChoiceMapFigure : Figure
     /// <summary>A difference below this share of the recovery time is a tie.</summary>
     private const double _tieShare = 0.05;
 
-    private readonly ChoiceSetting _other;
-    private readonly ChoiceResult[][] _panels;
+    private readonly ComparedSetting _other;
+    private readonly SettingResult[][] _panels;
     private readonly int _columns;
 
-    internal ChoiceMapFigure(ChoiceStudy study, FigureShape shape)
-        : base(study.Config.Name.Replace('_', '-'), study.Config.Title, ChoiceFigure.OriginOf(study), shape)
+    internal SettingStudyMap(SettingStudy study, FigureShape shape)
+        : base(study.Config.Name.Replace('_', '-'), study.Config.Title, SettingStudyFigure.OriginOf(study), shape)
     {
         (_other, _columns) = (study.Settings[1], study.Settings[0].Values.Count);
         _panels = [.. study.Results.Chunk(_columns * _other.Values.Count)];
@@ -50,26 +50,26 @@ internal sealed class ChoiceMapFigure : Figure
     public override string Description => $"{Subtitle}. {string.Join(". ", _panels.Select(Describe))}";
 
     /// <summary>Whether the study varies the outage and exactly one other setting.</summary>
-    internal static bool Fits(ChoiceStudy study) =>
+    internal static bool Fits(SettingStudy study) =>
         study.Settings.Count == 2 && study.Settings[0].Definition == WeatherParameters.Outage
         && study.Settings[0].Values.Count is > 1 and <= Axis.MaxCellCount;
 
-    private static string Describe(ChoiceResult[] results) =>
+    private static string Describe(SettingResult[] results) =>
         $"{results[0].Version.Label} takes the slower way in {results.Count(TakesSlowerWay)} of {results.Length} cells";
 
-    private static bool Copies(ChoiceResult result) => result.CopiedShare > 0.5;
+    private static bool Copies(SettingResult result) => result.CopiedShare > 0.5;
 
-    private static bool IsLost(ChoiceResult result) => result.NotRecoveredShare > 0.5;
+    private static bool IsLost(SettingResult result) => result.NotRecoveredShare > 0.5;
 
     /// <summary>Also true if the replica took both ways in turn.</summary>
-    private static bool TakesSlowerWay(ChoiceResult result) => result.LostS > _tieShare * result.MeanRecoveryS;
+    private static bool TakesSlowerWay(SettingResult result) => result.LostS > _tieShare * result.MeanRecoveryS;
 
-    private static string StyleOf(ChoiceResult result) =>
+    private static string StyleOf(SettingResult result) =>
         IsLost(result)
             ? Theme.NoDataStyle
             : Theme.FateStyle(Copies(result) ? Fate.RebuiltByDecision : Fate.CaughtUp, TakesSlowerWay(result) ? _dark : _pale);
 
-    private Panel PanelOf(ChoiceResult[] results, BoxPx box, bool isLast)
+    private Panel PanelOf(SettingResult[] results, BoxPx box, bool isLast)
     {
         static Axis CellsOf(string name, int count) => new(name, name, AxisUnit.None, AxisScale.Linear, 0, count, count);
         var area = new PlotArea(box, CellsOf("WAL that the replica has missed", _columns), CellsOf(_other.Name, _other.Values.Count));
@@ -78,7 +78,8 @@ internal sealed class ChoiceMapFigure : Figure
         {
             Heading = $"{results[0].Version.Label}, by {_other.Name}",
             HasXLabels = isLast,
-            XTicks = ChoiceFigure.TicksOf([.. results.Take(_columns).Select(result => NumberText.Bytes(result.BacklogBytes))], box.Width),
+            XTicks = SettingStudyFigure.TicksOf(
+                [.. results.Take(_columns).Select(result => NumberText.Bytes(result.BacklogBytes))], box.Width),
             YTicks = [.. _other.Values.Select((value, y) => TickAt(box.Bottom - area.CellBox(0, y).Middle.Y, _other.Text(value)))],
             YTitle = "",
             Layers =
@@ -91,7 +92,7 @@ internal sealed class ChoiceMapFigure : Figure
     }
 
     /// <summary>Labels each dark cell with the time lost.</summary>
-    private void DrawLosses(ICanvas canvas, ChoiceResult[] results, PlotArea area)
+    private void DrawLosses(ICanvas canvas, SettingResult[] results, PlotArea area)
     {
         foreach (var (x, y) in area.Cells.Where(cell => TakesSlowerWay(results[(cell.Y * _columns) + cell.X])))
         {
@@ -102,7 +103,7 @@ internal sealed class ChoiceMapFigure : Figure
     }
 
     /// <summary>Separates the cells where replay is faster from those where copying is.</summary>
-    private void DrawBorder(ICanvas canvas, ChoiceResult[] results, PlotArea area)
+    private void DrawBorder(ICanvas canvas, SettingResult[] results, PlotArea area)
     {
         bool ReplayIsSlower(int x, int y) => results[(y * _columns) + x].ReplayTakesLongerS > 0;
         foreach (var (x, y) in area.Cells)
@@ -120,7 +121,7 @@ internal sealed class ChoiceMapFigure : Figure
         }
     }
 
-    private string TextOf(ChoiceResult result)
+    private string TextOf(SettingResult result)
     {
         var faster = result.ReplayTakesLongerS > 0 ? "A copy" : "Replay";
         var way = IsLost(result)

@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Knobs;
 /// Counts that resemble a sweep of two knobs under two versions, without running one. More rounds mean less pinned WAL, fewer aborts
 /// and fewer rebuilds. More retention means more needless rebuilds. Only integers decide, so pictures can be compared byte for byte.
 /// </summary>
-internal static class SyntheticKnobs
+internal static class SyntheticSettings
 {
     public const int TrialsPerCell = 1600;
 

@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>The figures about settings, in a browser, for small simulated sweeps.</summary>
 [Heavy]
-public sealed class KnobPageTests(Browser browser) : IClassFixture<Browser>
+public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
     public async Task The_figures_of_one_setting_fit_desktop_and_phone_and_have_no_map()

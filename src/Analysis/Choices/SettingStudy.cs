@@ -9,8 +9,11 @@ namespace WalSweep.Analysis.Choices;
 /// to tell values apart.
 /// <para>The setting with the most values comes first. In the results it changes fastest, and the version slowest.</para>
 /// </summary>
-internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetting> Settings, IReadOnlyList<ChoiceResult> Results)
+internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSetting> Settings, IReadOnlyList<SettingResult> Results)
 {
+    internal const string NothingToCompare =
+        "nothing to compare: give one of the parameters, or the length of an outage, a \"choice\" of several values";
+
     /// <summary>The most recovery times in memory at once, 8 bytes each.</summary>
     private const long _mostTrials = 20_000_000;
 
@@ -19,13 +22,12 @@ internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetti
 
     /// <summary>Results do not depend on the number of threads.</summary>
     /// <exception cref="ConfigException">The config offers no choice, or too many trials would be needed.</exception>
-    public static ChoiceStudy Run(SweepConfig config, string path, int threads, CancellationToken stop = default)
+    public static SettingStudy Run(SweepConfig config, string path, int threads, CancellationToken stop = default)
     {
-        List<ChoiceSetting> settings = [.. ChoiceSetting.Of(config.Specs)];
+        List<ComparedSetting> settings = [.. ComparedSetting.Of(config.Specs)];
         if (settings.Count == 0)
         {
-            throw Refusal(
-                path, "nothing to compare: give one of the parameters, or the length of an outage, a \"choice\" of several values");
+            throw Refusal(path, NothingToCompare);
         }
 
         var combinations = settings.Aggregate(1.0, (product, setting) => product * setting.Values.Count);
@@ -47,10 +49,10 @@ internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetti
                     + $"{NumberText.Counted(most, "scenario")} fit into memory");
         }
 
-        ChoiceResult[] results =
+        SettingResult[] results =
             [.. from version in config.Protocols
                 from combination in Enumerable.Range(0, (int)combinations)
-                select new ChoiceResult(version, ValuesOf(settings, combination), (int)config.Count)];
+                select new SettingResult(version, ValuesOf(settings, combination), (int)config.Count)];
         Parallel.ForEach(results, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, result =>
             result.Run(With(config, settings, result.Values), stop));
         foreach (var (index, result) in results.Index())
@@ -63,7 +65,7 @@ internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetti
 
     private static ConfigException Refusal(string path, string problem) => new([new ConfigError(new TextPlace(path), "", problem)]);
 
-    private static double[] ValuesOf(List<ChoiceSetting> settings, int combination)
+    private static double[] ValuesOf(List<ComparedSetting> settings, int combination)
     {
         var values = new double[settings.Count];
         for (var index = 0; index < values.Length; index++)
@@ -76,7 +78,7 @@ internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetti
     }
 
     /// <summary>The scenarios of a config with fixed values in place of its choices. Everything else is drawn as before.</summary>
-    private static ScenarioSource With(SweepConfig config, List<ChoiceSetting> settings, IReadOnlyList<double> values)
+    private static ScenarioSource With(SweepConfig config, List<ComparedSetting> settings, IReadOnlyList<double> values)
     {
         var specs = ParameterSpace.All.ToDictionary(definition => definition, definition => config.Specs[definition]);
         foreach (var (setting, value) in settings.Zip(values))
@@ -89,7 +91,7 @@ internal sealed record ChoiceStudy(SweepConfig Config, IReadOnlyList<ChoiceSetti
 }
 
 /// <summary>A parameter that a config offers a choice for, with its values in ascending order.</summary>
-internal sealed record ChoiceSetting(ParameterDefinition Definition, IReadOnlyList<double> Values)
+internal sealed record ComparedSetting(ParameterDefinition Definition, IReadOnlyList<double> Values)
 {
     public string Name => Definition.Key.Replace("_bytes", "", StringComparison.Ordinal).Replace('_', ' ');
 
@@ -102,11 +104,11 @@ internal sealed record ChoiceSetting(ParameterDefinition Definition, IReadOnlyLi
     }
 
     /// <summary>The choices among the parameters, plus the outage length. Other weather is drawn as in a sweep.</summary>
-    internal static IEnumerable<ChoiceSetting> Of(SpaceSpecs specs) =>
+    internal static IEnumerable<ComparedSetting> Of(SpaceSpecs specs) =>
         from definition in ParameterSpace.All
         where specs[definition] is ChoiceSpec { Values.Count: > 1 }
             && (definition.Section == ParameterSection.Parameters || definition == WeatherParameters.Outage)
         let values = ((ChoiceSpec)specs[definition]).Values
         orderby values.Count descending
-        select new ChoiceSetting(definition, [.. values.Order()]);
+        select new ComparedSetting(definition, [.. values.Order()]);
 }
