@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace WalSweep.Analysis.Statistics;
 
@@ -11,6 +12,7 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
 
     /// <summary>Reads one count.</summary>
     /// <exception cref="InvalidDataException">The bytes end too early, or a count is too large.</exception>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public long Read()
     {
         if (_zeros == 0)
@@ -50,6 +52,7 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Skips the rest of the current run of zeros, up to <paramref name="most"/>, and returns how many those were.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal int SkipZeros(int most)
     {
         int skipped = (int)Math.Min(_zeros, (ulong)most);
@@ -83,7 +86,20 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
         }
     }
 
+    /// <summary>Most numbers take one byte.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong ReadVarint()
+    {
+        if (_rest is not [< 0x80 and var small, ..])
+        {
+            return ReadLongVarint();
+        }
+
+        _rest = _rest[1..];
+        return small;
+    }
+
+    private ulong ReadLongVarint()
     {
         ulong value = 0;
         for (int shift = 0; shift < 63; shift += 7)
