@@ -1,7 +1,7 @@
 namespace WalSweep.Engine;
 
 /// <summary>
-/// A protocol version: five pure decisions (hooks), and the constants that belong to them. The simulator applies the
+/// A protocol version: five pure decisions (hooks), then the details of each. The simulator applies the
 /// decisions; it knows no version by name. All members are static, so that
 /// <see cref="Simulator{TProtocol, TScope, TObserver}"/> is compiled for each version with the decisions inlined.
 /// </summary>
@@ -17,74 +17,84 @@ public interface IProtocol
     /// <summary>Hook 1: what to do with a replica that is out of sync and not being recovered.</summary>
     static abstract LaggingTreatment CanAttemptCatchup(in ContactView view);
 
-    /// <summary>Hook 1: whether <see cref="Durability.SyncAll"/> silently stops waiting for an excluded replica.</summary>
-    static abstract bool DropsExcludedFromRequired { get; }
-
     /// <summary>Hook 2: how a replay goes on. Asked before the first round and after each round.</summary>
     static abstract ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view);
-
-    /// <summary>Hook 2: whether a recovered replica must keep up in PromotionHold before it counts.</summary>
-    static abstract bool HoldsBeforePromotion { get; }
-
-    /// <summary>
-    /// Hook 2: whether a replay is judged by how it gains on the head. If so, hook 2 is asked again at every rate change, and a
-    /// reservation's clock runs only while the replay gains nothing.
-    /// </summary>
-    static virtual bool JudgesByGain => false;
-
-    /// <summary>Hook 2: whether replicas recover one at a time; otherwise they share the rates.</summary>
-    static virtual bool RecoversInTurn => false;
-
-    /// <summary>
-    /// Hook 2: whether a replay that is judged by gain is also asked again when <see cref="ReplayView.CanCopyNow"/> changes.
-    /// </summary>
-    static virtual bool WatchesForCopy => false;
-
-    /// <summary>
-    /// Hooks 2 and 3: whether their verdicts may limit writes. Such a limit never admits less than
-    /// <see cref="ScenarioParameters.MinWriteShare"/> of the offered writes.
-    /// </summary>
-    static virtual bool PacesWrites => false;
 
     /// <summary>Hook 3: whether replay can close a replica's gap. Asked once a handshake or an order reveals its position.</summary>
     static abstract GapVerdict RecoverabilityPolicy(in GapView view);
 
-    /// <summary>Hook 3: whether a rebuild may begin and keep the WAL that it needs. Asked before the copy starts.</summary>
+    /// <summary>Hook 4: how a restarted process becomes known to those who recover it.</summary>
+    static abstract RejoinRoute RestartRejoinPolicy(in RestartView view);
+
+    /// <summary>Hook 5: the index of the report whose node becomes primary; −1 for none. Only running nodes that answer report.</summary>
+    static abstract int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view);
+
+    // Details of hook 1: a replica that is out of sync.
+
+    /// <summary>Whether <see cref="Durability.SyncAll"/> silently stops waiting for an excluded replica.</summary>
+    static abstract bool DropsExcludedFromRequired { get; }
+
+    // Details of hook 2: how a replay goes on.
+
+    /// <summary>Whether a recovered replica must keep up in PromotionHold before it counts.</summary>
+    static abstract bool HoldsBeforePromotion { get; }
+
+    /// <summary>
+    /// Whether a replay is judged by how it gains on the head. If so, hook 2 is asked again at every rate change, and a
+    /// reservation's clock runs only while the replay gains nothing.
+    /// </summary>
+    static virtual bool JudgesByGain => false;
+
+    /// <summary>Whether replicas recover one at a time; otherwise they share the rates.</summary>
+    static virtual bool RecoversInTurn => false;
+
+    /// <summary>
+    /// Whether a replay that is judged by gain is also asked again when <see cref="ReplayView.CanCopyNow"/> changes.
+    /// </summary>
+    static virtual bool WatchesForCopy => false;
+
+    /// <summary>
+    /// Whether hooks 2 and 3 may limit writes. Such a limit never admits less than
+    /// <see cref="ScenarioParameters.MinWriteShare"/> of the offered writes.
+    /// </summary>
+    static virtual bool PacesWrites => false;
+
+    // Details of hook 3: gaps, rebuilds and the WAL that they need.
+
+    /// <summary>Whether a rebuild may begin and keep the WAL that it needs. Asked before the copy starts.</summary>
     static abstract RebuildVerdict GrantsRebuild(in RebuildView view);
 
-    /// <summary>Hook 3: what keeps WAL for recovery.</summary>
+    /// <summary>What keeps WAL for recovery.</summary>
     static abstract RetentionRule Retention { get; }
 
     /// <summary>
-    /// Hook 3: how many entries a replica without a session may fall behind before its reservation ends. Asked under
+    /// How many entries a replica without a session may fall behind before its reservation ends. Asked under
     /// <see cref="RetentionRule.ReservationsFromBreak"/>, whenever a stream or a catch-up breaks. The device is always a limit.
     /// </summary>
     static virtual double ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 
-    /// <summary>Hook 3: whether a replica is given up after its last rebuild attempt; otherwise it is retried after the backoff.</summary>
+    /// <summary>Whether a replica is given up after its last rebuild attempt; otherwise it is retried after the backoff.</summary>
     static virtual bool GivesUpReplicas => true;
 
-    /// <summary>Hook 4: how a restarted process becomes known to those who recover it.</summary>
-    static abstract RejoinRoute RestartRejoinPolicy(in RestartView view);
+    // Details of hook 4: restarts and rejoining.
 
-    /// <summary>Hook 4: who orders rebuilds.</summary>
+    /// <summary>Who orders rebuilds.</summary>
     static abstract RebuildOrders OrdersRebuilds { get; }
 
-    /// <summary>Hook 4: whether a primary that restarts in place starts a new epoch, so that no LSN means two things.</summary>
+    /// <summary>Whether a primary that restarts in place starts a new epoch, so that no LSN means two things.</summary>
     static abstract bool StartsEpochOnRestart { get; }
 
-    /// <summary>Hook 4: whether a replica that rejoins drops the entries that its primary does not have.</summary>
+    /// <summary>Whether a replica that rejoins drops the entries that its primary does not have.</summary>
     static abstract bool TruncatesDivergentTail { get; }
 
     /// <summary>
-    /// Hook 4: whether an in-sync replica follows a new primary at once, without a check of its log. A replica that is behind the new
+    /// Whether an in-sync replica follows a new primary at once, without a check of its log. A replica that is behind the new
     /// primary must still rejoin.
     /// </summary>
     static abstract bool ObeysWhoeverWrites { get; }
 
-    /// <summary>Hook 5: what stops a primary that has lost its lease.</summary>
-    static abstract FencingRule Fencing { get; }
+    // Details of hook 5: choosing a primary.
 
-    /// <summary>Hook 5: the index of the report whose node becomes primary; −1 for none. Only running nodes that answer report.</summary>
-    static abstract int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view);
+    /// <summary>What stops a primary that has lost its lease.</summary>
+    static abstract FencingRule Fencing { get; }
 }
