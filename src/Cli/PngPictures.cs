@@ -1,9 +1,9 @@
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Slides;
 using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
 

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
 

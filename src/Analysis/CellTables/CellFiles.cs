@@ -1,9 +1,9 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.CellTables;
 

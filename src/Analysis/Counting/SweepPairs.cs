@@ -4,6 +4,7 @@ using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
@@ -55,17 +56,16 @@ internal sealed class SweepPairs : CountGroup
     {
         var versions = VersionsOf(first, second);
         var sum = new SweepPairs(versions.Count);
-        Parallel.ForEach(
-            files,
+        InParallel.For(
+            files.Count,
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = stop },
             () => new SweepPairs(versions.Count),
-            (part, _, counts) =>
+            (counts, part) =>
             {
                 var joined = new JoinedTrials(versions);
-                joined.Read(first, part.First, isSecond: false, stop);
-                joined.Read(second, part.Second, isSecond: true, stop);
+                joined.Read(first, files[part].First, isSecond: false, stop);
+                joined.Read(second, files[part].Second, isSecond: true, stop);
                 counts.Add(joined.Batches());
-                return counts;
             },
             counts =>
             {

@@ -45,12 +45,12 @@ internal sealed class GrowingSample
     internal void Grow(int most, TimeSpan time, DotAxis x, DotAxis y, byte[] dots, CancellationToken stop)
     {
         var (start, next) = (Stopwatch.GetTimestamp(), Count);
-        Parallel.ForEach(_workers, worker =>
+        InParallel.For(_workers.Length, new ParallelOptions(), index =>
         {
             // A chunk that is taken is finished, so the counted scenarios have no gaps.
             while (Interlocked.Add(ref next, _chunk) - _chunk is var first && first < most)
             {
-                var batch = worker.Simulate(first, Math.Min(_chunk, most - first), stop);
+                var batch = _workers[index].Simulate(first, Math.Min(_chunk, most - first), stop);
                 Write(batch, first, x, y, dots.AsSpan(first * DotBytes));
                 for (int version = 0; version < _totals.Length; version++)
                 {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Xml.Linq;
 using WalSweep.Analysis.Charts;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Pages;
 

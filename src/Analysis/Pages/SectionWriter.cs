@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Analysis.Charts;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Pages;
 

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Reports;
 

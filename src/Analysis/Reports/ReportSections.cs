@@ -3,6 +3,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Reports;
 

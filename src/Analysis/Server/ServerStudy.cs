@@ -1,7 +1,7 @@
-using System.Runtime.ExceptionServices;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Server;
@@ -87,30 +87,21 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
         });
         var alike = results.GroupBy(one => (one.Version, one.BandwidthBytesPerS, one.Name)).ToList();
         var (draw, done) = (ServerScenario.SourceOf(config), 0);
-        try
+        InParallel.For((int)config.Count, options, () => new ServerTrial(server.Volumes.Count), (trial, number) =>
         {
-            Parallel.For(0, config.Count, options, () => new ServerTrial(server.Volumes.Count), (number, _, trial) =>
+            var scenario = draw(number);
+            foreach (var same in alike)
             {
-                var scenario = draw(number);
-                foreach (var same in alike)
+                var (version, bandwidth, schedule, _) = same.First();
+                var outcome = trial.Run(version, scenario, bandwidth, schedule, options.CancellationToken);
+                foreach (var result in same)
                 {
-                    var (version, bandwidth, schedule, _) = same.First();
-                    var outcome = trial.Run(version, scenario, bandwidth, schedule, options.CancellationToken);
-                    foreach (var result in same)
-                    {
-                        result.Outcomes[number] = outcome;
-                    }
+                    result.Outcomes[number] = outcome;
                 }
+            }
 
-                progress(Interlocked.Increment(ref done));
-                return trial;
-            }, _ => { });
-        }
-        catch (AggregateException failures)
-        {
-            ExceptionDispatchInfo.Throw(failures.InnerExceptions[0]);
-        }
-
+            progress(Interlocked.Increment(ref done));
+        });
         return new(config, results);
     }
 

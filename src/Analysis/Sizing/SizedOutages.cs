@@ -1,3 +1,5 @@
+using WalSweep.Sweep.Running;
+
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>The retentions that a cluster's outages need. Results do not depend on the number of threads.</summary>
@@ -47,7 +49,7 @@ internal sealed class SizedOutages
             return new(trials.Cluster.Version, [trials.Size(only, tolerance)]);
         }
 
-        Parallel.For(0, outages.Length, options, index => outages[index] = trials.Size(outages[index], tolerance));
+        InParallel.For(outages.Length, options, index => outages[index] = trials.Size(outages[index], tolerance));
         return new(trials.Cluster.Version, outages);
     }
 
@@ -86,7 +88,7 @@ internal sealed class SizedOutages
         SizedOutage[] Ranked(bool atSamples)
         {
             var ranked = new SizedOutage[_rankedStarts];
-            Parallel.For(0, ranked.Length, options, index =>
+            InParallel.For(ranked.Length, options, index =>
             {
                 // An outage longer than the history wraps around.
                 var lengthS = lengthsS[(int)((index + 0.5) * lengthsS.Length / ranked.Length)];

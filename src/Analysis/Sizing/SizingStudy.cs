@@ -1,4 +1,5 @@
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
@@ -58,18 +59,17 @@ internal static class SizingStudy
         var count = sizes.Length;
         var obstacles = new Cause[count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
-        Parallel.For(
-            0, (count + _chunkSize - 1) / _chunkSize, options, part =>
+        InParallel.For((count + _chunkSize - 1) / _chunkSize, options, part =>
+        {
+            var feed = createFeed();
+            var search = new LeastRetention(version, tolerance);
+            for (var index = part * _chunkSize; index < Math.Min(count, (part + 1) * _chunkSize); index++)
             {
-                var feed = createFeed();
-                var search = new LeastRetention(version, tolerance);
-                for (var index = part * _chunkSize; index < Math.Min(count, (part + 1) * _chunkSize); index++)
-                {
-                    var timeline = feed(index, out var parameters);
-                    sizes[index] = search.Find(in parameters, timeline, sizes[index]);
-                    obstacles[index] = search.Obstacle;
-                }
-            });
+                var timeline = feed(index, out var parameters);
+                sizes[index] = search.Find(in parameters, timeline, sizes[index]);
+                obstacles[index] = search.Obstacle;
+            }
+        });
         var stuck = Enumerable.Range(0, count).Where(index => double.IsPositiveInfinity(sizes[index])).CountBy(index => obstacles[index])
             .ToDictionary();
         return new(version, [.. sizes], stuck);

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Statistics;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Why;
 
@@ -33,7 +34,7 @@ internal sealed class RuleFinder
         var half = isCase.Length / 2;
         (_training, _test, _features) = (Sample.Of(isCase, 0, half), Sample.Of(isCase, half, half), new RankedFeature[features.Count]);
         int[] sources = [.. _training.Cases.Take(_thresholdSources), .. _training.Others.Take(_thresholdSources)];
-        Parallel.For(0, features.Count, options, index => _features[index] = new(features[index], index, values[index], sources));
+        InParallel.For(features.Count, options, index => _features[index] = new(features[index], index, values[index], sources));
     }
 
     /// <summary>If no short rule holds, tries one with a further condition: it is harder to read, but better than none.</summary>

@@ -1,5 +1,5 @@
-using System.Runtime.ExceptionServices;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
@@ -37,21 +37,8 @@ internal sealed class ScenarioMixer
         .Aggregate(0, (kinds, fault) => kinds | (1 << (int)fault.Kind)));
 
     /// <summary>A parallel loop with one mixer per thread.</summary>
-    public static void For(int count, SweepConfig config, ParallelOptions options, Action<ScenarioMixer, int> work)
-    {
-        try
-        {
-            Parallel.For(0, count, options, () => new ScenarioMixer(config), (index, _, mixer) =>
-            {
-                work(mixer, index);
-                return mixer;
-            }, _ => { });
-        }
-        catch (AggregateException failures)
-        {
-            ExceptionDispatchInfo.Throw(failures.InnerExceptions[0]);
-        }
-    }
+    public static void For(int count, SweepConfig config, ParallelOptions options, Action<ScenarioMixer, int> work) =>
+        InParallel.For(count, options, () => new ScenarioMixer(config), work);
 
     /// <summary>Starts from a sweep's unmodified scenario.</summary>
     public ScenarioMixer Begin(long scenario)

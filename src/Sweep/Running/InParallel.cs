@@ -1,29 +1,45 @@
 using System.Runtime.ExceptionServices;
 
-namespace WalSweep.Analysis.Pages;
+namespace WalSweep.Sweep.Running;
 
 /// <summary>
-/// Builds the parts of a report on all processors. Parts are independent, so the bytes do not depend on the processor count.
+/// Runs independent pieces of work on several threads. If some fail, one of their exceptions is rethrown as it is. A sweep has its own
+/// threads: see <see cref="Workers"/>.
 /// </summary>
 internal static class InParallel
 {
     /// <summary>Starts work on its own thread. On the pool, work that waits for its parallel parts would leave a core idle.</summary>
-    internal static Task<TMade> Begin<TMade>(Func<TMade> make) =>
+    public static Task<TMade> Begin<TMade>(Func<TMade> make) =>
         Task.Factory.StartNew(make, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
-    /// <summary>Maps the items, keeping their order. If some fail, rethrows one of the exceptions.</summary>
-    internal static TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
+    /// <summary>Maps the items on all processors, keeping their order.</summary>
+    public static TMade[] Map<TItem, TMade>(IReadOnlyList<TItem> items, Func<TItem, TMade> make, CancellationToken stop = default)
     {
         var made = new TMade[items.Count];
+        For(items.Count, new ParallelOptions { CancellationToken = stop }, index => made[index] = make(items[index]));
+        return made;
+    }
+
+    public static void For(int count, ParallelOptions options, Action<int> work) =>
+        For<object?>(count, options, () => null, (_, index) => work(index));
+
+    /// <summary>A loop in which no two threads use the same state at once. <paramref name="finish"/> gets each state at its end.</summary>
+    public static void For<TState>(
+        int count, ParallelOptions options, Func<TState> createState, Action<TState, int> work, Action<TState>? finish = null)
+    {
         try
         {
-            Parallel.For(0, items.Count, new ParallelOptions { CancellationToken = stop }, index => made[index] = make(items[index]));
+            Parallel.For(0, count, options, createState, Step, finish ?? (_ => { }));
         }
         catch (AggregateException failures)
         {
             ExceptionDispatchInfo.Throw(failures.InnerExceptions[0]);
         }
 
-        return made;
+        TState Step(int index, ParallelLoopState loop, TState state)
+        {
+            work(state, index);
+            return state;
+        }
     }
 }

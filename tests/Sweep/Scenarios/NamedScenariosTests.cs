@@ -29,7 +29,7 @@ public class NamedScenariosTests
         "both_replicas_blink_disk_dies",
     ];
 
-    /// <summary>Bugs of SeaweedFS block volumes.</summary>
+    /// <summary>Four ways in which recovery can go wrong.</summary>
     private static readonly string[] _bugs = ["healthy_replica_fills_wal", "slow_replica_copied", "restart_unnoticed", "idle_volume"];
 
     public static TheoryData<string> All => [.. _recovery, .. _variants, .. _failover, .. _bugs];
