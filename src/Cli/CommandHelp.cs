@@ -80,14 +80,14 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
 
     private void ListCommands(Command root, int width)
     {
-        streams.Give([.. TerminalTable.Wrap(root.Description!, width), ""]);
+        streams.Give([.. TerminalLayout.Wrap(root.Description!, width), ""]);
         streams.Give("Usage: walsweep <command> [options], or walsweep --version");
         int nameWidth = CommandLine.Verbs.Max(verb => verb.Name.Length);
         string Summary(Verb verb) => root.Subcommands.Single(one => one.Name == verb.Name).Description!.Split(". ")[0].TrimEnd('.') + ".";
         foreach (var (heading, verbs) in CommandLine.Groups)
         {
             streams.Give("");
-            Write($"{heading}:", TerminalTable.List(verbs.Select(verb => (verb.Name.PadRight(nameWidth), Summary(verb))), width - 2));
+            Write($"{heading}:", TerminalLayout.List(verbs.Select(verb => (verb.Name.PadRight(nameWidth), Summary(verb))), width - 2));
         }
 
         streams.Give("");
@@ -115,11 +115,11 @@ internal sealed record OptionGroup(string Heading, IReadOnlyList<Option> Options
     public IEnumerable<string> Lines(int width)
     {
         Option[] twins = [.. Options.Where(option => Options.Any(other => option.Name == TwinsFor + other.Name[1..]))];
-        var lines = TerminalTable.List(
+        var lines = TerminalLayout.List(
             Options.Except(twins).Select(option => (option.HelpName is { } value ? $"{option.Name} <{value}>" : option.Name,
                 option.Description ?? "")),
             width);
         return twins.Length == 0 ? lines
-            : lines.Concat(TerminalTable.Wrap($"For {TwinsFor}, these are {string.Join(", ", twins.Select(twin => twin.Name))}.", width));
+            : lines.Concat(TerminalLayout.Wrap($"For {TwinsFor}, these are {string.Join(", ", twins.Select(twin => twin.Name))}.", width));
     }
 }

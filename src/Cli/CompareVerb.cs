@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Spectre.Console;
 using WalSweep.Analysis.Comparison;
+using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Cli;
@@ -96,9 +96,7 @@ internal sealed class CompareVerb : Verb
     private static void Show(ScenarioComparison comparison, Streams streams)
     {
         streams.Give(ComparisonSummary.Title(comparison.Scenario));
-        List<string> labels = [.. ComparisonSummary.Labels(comparison)];
-        VersionLine outcome = new("Outcome", [.. ComparisonSummary.Outcomes(comparison)], Color.Default, BeginsGroup: false);
-        VersionTable.Write(labels, [outcome, .. ComparisonGroup.All.SelectMany(group => Lines(comparison, group))], streams);
+        VersionTable.Write(Table(comparison), streams);
         streams.Give(ComparisonSummary.Unexpected(comparison));
 
         if (ComparisonSummary.NotRun(comparison) is { } notRun)
@@ -109,16 +107,28 @@ internal sealed class CompareVerb : Verb
         streams.Give("");
     }
 
-    private static IEnumerable<VersionLine> Lines(ScenarioComparison comparison, ComparisonGroup group)
+    private static ReportTable Table(ScenarioComparison comparison)
     {
-        yield return new(group.Question, [.. comparison.Results.Select(_ => "")], Color.Default, BeginsGroup: true);
-        foreach (var column in group.Columns)
+        string[] labels = [.. ComparisonSummary.Labels(comparison)], outcomes = [.. ComparisonSummary.Outcomes(comparison)];
+        var table = new TableColumns<int>
         {
-            List<ComparisonCell> cells = [.. comparison.Results.Select(result => ComparisonCell.Of(result, column))];
-            var colour = cells.Any(cell => cell.Holds == false) ? Color.Red : Color.Default;
-            yield return new(
-                $"  {column.Name}: {ComparisonGroup.MeaningOf(column)}", [.. cells.Select(cell => cell.Text)], colour, BeginsGroup: false);
+            { "version", "", version => ReportCell.Of(labels[version]) },
+            { "outcome", "Outcome", version => ReportCell.Of(outcomes[version]) },
+        };
+        foreach (var group in ComparisonGroup.All)
+        {
+            table.Add(new ReportColumn(group.Question, group.Question, BeginsGroup: true), _ => ReportCell.Of(""));
+            foreach (var column in group.Columns)
+            {
+                List<ComparisonCell> cells = [.. comparison.Results.Select(result => ComparisonCell.Of(result, column))];
+                var heading = $"  {column.Name}: {ComparisonGroup.MeaningOf(column)}";
+                table.Add(
+                    new ReportColumn(column.Name, heading) { HasFailure = cells.Exists(cell => cell.Holds == false) },
+                    version => ReportCell.Of(cells[version].Text));
+            }
         }
+
+        return table.Of("comparison", "", Enumerable.Range(0, labels.Length));
     }
 
     private static void WriteFiles(List<ScenarioComparison> comparisons, string folder, Streams streams)

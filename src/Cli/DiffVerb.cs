@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using Spectre.Console;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Replay;
+using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Cli;
 
@@ -98,17 +99,18 @@ internal sealed class DiffVerb : Verb
     {
         var (first, second) = (source.Row(pair.First.Protocol), source.Row(pair.Second.Protocol));
         var differing = first.DifferencesFrom(second);
-        List<VersionLine> lines =
-        [
-            .. source.ColumnsOf(first)
-                .Where(column => column != first.Schema.Protocol && differing.Contains(column))
-                .Select(column => new VersionLine(column.Unit.Length > 0 ? $"{column} [{column.Unit}]" : column.Name,
-                    [first.Text(column), second.Text(column)], Color.Default, BeginsGroup: false)),
-        ];
-        streams.Give(lines.Count == 0 ? "The rows are identical." : "The rows differ in these columns:");
-        if (lines.Count > 0)
+        List<RowColumn> columns = [.. source.ColumnsOf(first).Where(one => one != first.Schema.Protocol && differing.Contains(one))];
+        streams.Give(columns.Count == 0 ? "The rows are identical." : "The rows differ in these columns:");
+        if (columns.Count > 0)
         {
-            VersionTable.Write([pair.First.Protocol.Name, pair.Second.Protocol.Name], lines, streams);
+            var table = new TableColumns<ProtocolVersion> { { "version", "", version => ReportCell.Of(version.Name) } };
+            foreach (var column in columns)
+            {
+                var heading = column.Unit.Length > 0 ? $"{column} [{column.Unit}]" : column.Name;
+                table.Add(column.Name, heading, version => ReportCell.Of((version == pair.First.Protocol ? first : second).Text(column)));
+            }
+
+            VersionTable.Write(table.Of("differences", "", [pair.First.Protocol, pair.Second.Protocol]), streams);
         }
     }
 }

@@ -29,7 +29,7 @@ internal static class NarrowTrace
             .. one.TellsLogsOf.Select(node => TextTrace.LogWords(one.After.Nodes[node])),
         ];
         IEnumerable<string> lines = [$"{cells.Time,14}  {cells.Event}", .. details.SelectMany(text => Indented(text, width))];
-        return [.. lines.SelectMany(line => TerminalTable.Wrap(line, width))];
+        return [.. lines.SelectMany(line => TerminalLayout.Wrap(line, width))];
     }
 
     /// <summary>A step, followed by the facts behind it if it is a decision.</summary>

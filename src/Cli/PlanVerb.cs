@@ -46,9 +46,7 @@ internal sealed class PlanVerb : Verb
         streams.Say("Measuring for a few seconds");
         var estimate = SweepEstimate.OfSizeAndRate(config, audit, options, _interval);
         long free = SweepEstimate.FreeBytes(root);
-        var (needed, there) = estimate.Bytes > free
-            ? SweepEstimate.InWords(estimate.Bytes, free)
-            : (NumberText.Bytes(estimate.Bytes), NumberText.Bytes(free));
+        var (needed, there) = SweepEstimate.InWords(estimate.Bytes, free);
         string threadCount = NumberText.Counted(estimate.Threads, "thread");
         streams.GiveFacts(
         [
@@ -56,7 +54,7 @@ internal sealed class PlanVerb : Verb
             ("rows", $"{NumberText.Count(estimate.Rows)} in {NumberText.Counted(estimate.Parts, "part")}"),
             ("bytes", $"about {needed} of {there} free on the disk of {root}"),
             ("rate", $"{NumberText.Rate(estimate.ScenariosPerS)} scenarios on {threadCount}, without writing to disk"),
-            ("time", $"about {Time(estimate.ElapsedS)}"),
+            ("time", $"about {NumberText.Duration(estimate.ElapsedS)}"),
         ]);
         if (estimate.Bytes > free)
         {
@@ -88,6 +86,4 @@ internal sealed class PlanVerb : Verb
             return FolderAudit.OfNothing(plan);
         }
     }
-
-    private static string Time(double seconds) => seconds < 60 ? NumberText.Duration(seconds) : NumberText.DurationInTwoUnits(seconds);
 }

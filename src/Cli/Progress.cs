@@ -52,7 +52,7 @@ internal static class ProgressDisplay
     }
 }
 
-/// <summary>Progress in one line: <c>41.2 % 4.12M/10M 1.8M/s eta 3m14s</c>, in scenarios.</summary>
+/// <summary>Progress in one line: <c>41.2 % 4.12M/10M 1.8M/s eta 3.23 min</c>, in scenarios.</summary>
 internal static class ProgressText
 {
     /// <summary>The finished share of a sweep, rounded down so that only a finished sweep shows 100 %.</summary>
@@ -63,5 +63,5 @@ internal static class ProgressText
         CultureInfo.InvariantCulture,
         $"{Percent(progress.Done, progress.Count)} {NumberText.Plain(progress.Done)}/{NumberText.Plain(progress.Count)} "
         + $"{NumberText.Rate(progress.ScenariosPerS)}"
-        + $" eta {NumberText.DurationInTwoUnits(progress.RemainingS)}");
+        + $" eta {NumberText.TimeLeft(progress.RemainingS).Replace('\u00a0', ' ')}");
 }

@@ -142,7 +142,7 @@ internal sealed class RunVerb : Verb
         {
             if (written.Page?.Numbers is { } numbers)
             {
-                SummaryTable.Write(numbers, streams);
+                VersionTable.Write(numbers, streams);
             }
         }
         finally

@@ -33,7 +33,7 @@ internal static class SideBySide
 
     /// <summary>One side, for a terminal too narrow for both.</summary>
     private static IEnumerable<string> Alone(TrialTrace trace, IEnumerable<TraceEvent?> events, int width) =>
-        [trace.Protocol.Label, .. events.SelectMany(one => Block(one, width)), .. TerminalTable.Wrap(Ending(trace), width)];
+        [trace.Protocol.Label, .. events.SelectMany(one => Block(one, width)), .. TerminalLayout.Wrap(Ending(trace), width)];
 
     private static List<string> Block(TraceEvent? one, int width) => one is null ? [] : NarrowTrace.Lines(one, width);
 
@@ -41,7 +41,7 @@ internal static class SideBySide
         string.Create(CultureInfo.InvariantCulture, $"The trial ended at {trace.End.TimeS:R} s.");
 
     private static IEnumerable<string> Beside(string left, string right, int width) =>
-        Beside(TerminalTable.Wrap(left, width), TerminalTable.Wrap(right, width), width);
+        Beside(TerminalLayout.Wrap(left, width), TerminalLayout.Wrap(right, width), width);
 
     private static IEnumerable<string> Beside(List<string> left, List<string> right, int width) =>
         Enumerable.Range(0, Math.Max(left.Count, right.Count))

@@ -86,11 +86,11 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
     /// <summary>The lines of a table, fitted to standard output.</summary>
     internal IEnumerable<string> Fit(ReportTable table) => TableText.Aligned(table, Width, OutputIsTerminal);
 
-    internal IEnumerable<string> Fit(IEnumerable<(string Name, string Text)> items) => TerminalTable.List(items, Width, OutputIsTerminal);
+    internal IEnumerable<string> Fit(IEnumerable<(string Name, string Text)> items) => TerminalLayout.List(items, Width, OutputIsTerminal);
 
     /// <summary>Prints named facts. Their texts start in column 13, where scripts expect them.</summary>
     internal void GiveFacts(IEnumerable<(string Name, string Text)> facts) =>
-        Give(TerminalTable.List(facts.Select(fact => (fact.Name.PadRight(9), fact.Text)), Width));
+        Give(TerminalLayout.List(facts.Select(fact => (fact.Name.PadRight(9), fact.Text)), Width));
 
     /// <summary>
     /// Prints text unescaped, with its line ends and colours. It must not come from a file, whose contents could control the terminal.

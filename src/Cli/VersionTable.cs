@@ -4,17 +4,20 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Cli;
 
-/// <summary>A column per version and a line per measure. Wide terminals get borders and colours.</summary>
+/// <summary>Prints a table of versions turned, with a column for each. Wide terminals get borders and colours.</summary>
 internal static class VersionTable
 {
-    public static void Write(IReadOnlyList<string> labels, List<VersionLine> lines, Streams streams)
+    // Charts use black for the last outcome. The terminal's default colour is readable on any background.
+    private static readonly Color[] _outcomeColours = [Color.Blue, Color.Olive, Color.Red, Color.Default];
+
+    /// <summary>The first column of <paramref name="versions"/> names them.</summary>
+    public static void Write(ReportTable versions, Streams streams)
     {
-        var plain = new TerminalTable(
-            ["", .. labels], [.. lines.Select(line => (string[])[line.Name, .. line.Values])], [false, .. labels.Select(_ => true)])
-        { PrefersOneBlock = true };
+        var (headings, lines, columns) = TableText.Shown(versions with { IsTurned = true });
+        var plain = new TerminalLayout(headings, lines, [.. columns.Select(column => column.IsNumber)]) { PrefersOneBlock = true };
         if (streams.OutputIsTerminal && plain.Lines(int.MaxValue).Max(line => line.Length) + 4 <= streams.Width)
         {
-            WriteRuled(labels, lines, streams);
+            WriteRuled(headings, lines.Zip(versions.ShownColumns().Skip(1), (line, place) => (line, versions.Columns[place])), streams);
         }
         else
         {
@@ -22,7 +25,7 @@ internal static class VersionTable
         }
     }
 
-    private static void WriteRuled(IReadOnlyList<string> labels, List<VersionLine> lines, Streams streams)
+    private static void WriteRuled(string[] headings, IEnumerable<(string[] Cells, ReportColumn Measure)> lines, Streams streams)
     {
         using var drawn = new StringWriter();
         var console = AnsiConsole.Create(new AnsiConsoleSettings
@@ -36,46 +39,23 @@ internal static class VersionTable
         console.Profile.Capabilities.Unicode = true;
         var table = new Table().Border(TableBorder.Simple);
         table.AddColumn(new TableColumn(new Text("")));
-        foreach (string label in labels)
+        foreach (string label in headings.Skip(1))
         {
             table.AddColumn(new TableColumn(new Text(label, new Style(decoration: Decoration.Bold))).RightAligned());
         }
 
-        foreach (VersionLine line in lines)
+        foreach (var (cells, measure) in lines)
         {
-            if (line.BeginsGroup)
+            if (measure.BeginsGroup)
             {
                 table.AddEmptyRow();
             }
 
-            var style = new Style(line.Colour);
-            table.AddRow([new Text(line.Name, style), .. line.Values.Select(value => new Text(value, style))]);
+            var style = new Style(measure.HasFailure ? Color.Red : measure.Fate is { } fate ? _outcomeColours[(int)fate] : Color.Default);
+            table.AddRow(cells.Select(cell => new Text(cell, style)));
         }
 
         console.Write(table);
         streams.GiveLines(drawn.ToString());
-    }
-}
-
-internal sealed record VersionLine(string Name, IReadOnlyList<string> Values, Color Colour, bool BeginsGroup);
-
-/// <summary>The table that <c>run</c> prints: the one on the report's first screen.</summary>
-internal static class SummaryTable
-{
-    // Charts use black for the last outcome. The terminal's default colour is readable on any background.
-    private static readonly Color[] _outcomeColours = [Color.Blue, Color.Olive, Color.Red, Color.Default];
-
-    /// <summary>The first column of <paramref name="totals"/> names the versions.</summary>
-    public static void Write(ReportTable totals, Streams streams) =>
-        VersionTable.Write(
-            [.. totals.Rows.Select(version => version.Cells[0].Text)],
-            [.. totals.ShownColumns().Skip(1).Select(column => Line(totals, column))],
-            streams);
-
-    private static VersionLine Line(ReportTable totals, int index)
-    {
-        var column = totals.Columns[index];
-        return new VersionLine(column.Heading!, [.. totals.Rows.Select(version => version.Cells[index].Text)],
-            column.Fate is { } outcome ? _outcomeColours[(int)outcome] : Color.Default, column.BeginsGroup);
     }
 }

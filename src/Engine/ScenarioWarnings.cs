@@ -28,18 +28,20 @@ internal static class ScenarioWarnings
                 + $"{Number(writePerS)}/s{(p.MinWriteShare * writePerS < catchupPerS ? "; only pacing writes (V2.2) can help" : "")}");
         Warn(
             p.RetentionBytes < p.CheckpointWindowBytes,
-            $"retention_bytes has no effect below checkpoint_window, which is always kept; retention_bytes is {Size(p.RetentionBytes)} and "
-                + $"checkpoint_window {Size(p.CheckpointWindowBytes)}");
+            "retention_bytes has no effect below checkpoint_window, which is always kept; retention_bytes is "
+                + $"{UnitText.Bytes(p.RetentionBytes)} and checkpoint_window {UnitText.Bytes(p.CheckpointWindowBytes)}");
         Warn(
             writtenBytes > p.WalCapacityBytes && copiesAll && !slowsDown && p.RebuildTail == RebuildTail.Held,
-            $"wal_capacity_bytes is too small: while the volume is copied, at least {Size(writtenBytes)} of WAL are written, found "
-                + $"{Size(p.WalCapacityBytes)}; V2 never completes a copy, and V1 and V1.5 stop writes");
-        Warn(p.VolumeBytes < _mib, $"volume_bytes is smaller than any volume; found {Size(p.VolumeBytes)}");
+            $"wal_capacity_bytes is too small: while the volume is copied, at least {UnitText.Bytes(writtenBytes)} of WAL are written, "
+                + $"found {UnitText.Bytes(p.WalCapacityBytes)}; V2 never completes a copy, and V1 and V1.5 stop writes");
+        Warn(p.VolumeBytes < _mib, $"volume_bytes is smaller than any volume; found {UnitText.Bytes(p.VolumeBytes)}");
         Warn(
             copyS >= p.HorizonS && copiesAll,
             $"horizon must be longer than a copy of the volume, or no rebuild ends; "
-                + $"a copy takes {Number(copyS)} s, found {Number(p.HorizonS)} s");
-        Warn(lastS >= p.HorizonS, $"horizon must be later than the last fault, at {Number(lastS)} s, found {Number(p.HorizonS)} s");
+                + $"a copy takes {UnitText.Time(copyS)}, found {UnitText.Time(p.HorizonS)}");
+        Warn(
+            lastS >= p.HorizonS,
+            $"horizon must be later than the last fault, at {UnitText.Time(lastS)}, found {UnitText.Time(p.HorizonS)}");
         return problems;
     }
 
@@ -73,11 +75,6 @@ internal static class ScenarioWarnings
     /// <summary>If so, the replica can catch up at any rate, because clients wait for it.</summary>
     internal static bool OneOutageBlocksWrites(in ScenarioParameters p) =>
         p.Durability == Durability.SyncAll || (p.Durability == Durability.SyncQuorum && p.Replicas == 1);
-
-    private static string Size(double bytes) =>
-        bytes < _mib ? $"{bytes.ToString(CultureInfo.InvariantCulture)}B"
-        : bytes < 1024 * _mib ? $"{Number(bytes / _mib)}MiB"
-        : $"{Number(bytes / (1024 * _mib))}GiB";
 
     private static string Number(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
 }

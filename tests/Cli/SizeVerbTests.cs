@@ -8,9 +8,9 @@ public sealed class SizeVerbTests
     [Fact]
     public void One_outage_gets_a_short_answer() => AssertAnswer(
         """
-        Keep 801 MiB of WAL to get through an outage of 40s without copying the volume.
-        It includes 1s to reconnect. The catch-up takes 11s.
-        The 256 MiB you keep lasts 12s: a longer outage may need a full copy.
+        Keep 801 MiB of WAL to get through an outage of 40 s without copying the volume.
+        It includes 1 s to reconnect. The catch-up takes 11.2 s.
+        The 256 MiB you keep lasts 12.1 s: a longer outage may need a full copy.
 
         Assumed: 20.5 MB/s written (5k entries of 4 KiB a second), steadily; replay 5 × as fast (a guess: --catchup-rate).
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
@@ -21,7 +21,7 @@ public sealed class SizeVerbTests
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         """
         More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. It gives up and copies the volume.
-        Replay has to reach 25.8 MB/s. Then keep 783 MiB for an outage of 40s. It includes 1s to reconnect. The catch-up takes 2m22s.
+        Replay has to reach 25.8 MB/s. Then keep 783 MiB for an outage of 40 s. It includes 1 s to reconnect. The catch-up takes 2.37 min.
 
         Assumed: 20 MB/s written (4.88k entries of 4 KiB a second), steadily; replay 1.1 × as fast.
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
@@ -51,14 +51,14 @@ public sealed class SizeVerbTests
         Assert.StartsWith(
             $"""
             Keep 602 MB of WAL: all 4 outages in log.csv then end in catch-up.
-            It includes 1s to reconnect. The catch-up takes up to 2m31s.
-            One outage of 10m needs that; 41.1 MB is enough for the other 3.
+            It includes 1 s to reconnect. The catch-up takes up to 2.52 min.
+            One outage of 10 min needs that; 41.1 MB is enough for the other 3.
             4 outages cannot establish 99 %: {Confidence}. 99 % needs 299 outages.
             At 8 outages a month that leaves up to 4.24 rebuilds.
             The 100 MB you keep is enough for 3 of 4. That makes 2 rebuilds a month.
             """,
             output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
-        Assert.Contains("Read 4 outages, beginning with \"20\" (20s), \"30\" (30s), \"40\" (40s).", errors, StringComparison.Ordinal);
+        Assert.Contains("Read 4 outages, beginning with \"20\" (20 s), \"30\" (30 s), \"40\" (40 s).", errors, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -94,8 +94,8 @@ public sealed class SizeVerbTests
         Assert.StartsWith(
             """
             Keep 244 MiB of WAL: 2 of 3 outages in log.csv then end in catch-up.
-            It includes 1s to reconnect. The catch-up takes up to 13s.
-            More WAL does not help V2.1: after an outage of more than 4m20s it copies the volume, because that looks faster.
+            It includes 1 s to reconnect. The catch-up takes up to 13.7 s.
+            More WAL does not help V2.1: after an outage of more than 4.34 min it copies the volume, because that looks faster.
             At 3 outages a month that leaves 1 rebuild.
             """,
             output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
@@ -119,7 +119,7 @@ public sealed class SizeVerbTests
     {
         string answer = Answer("--write-rate", "20MB/s", "--outage", "1h", "--catchup-rate", "26MB/s");
         Assert.StartsWith(
-            "More WAL does not help V2: after an outage of more than 56s it copies the volume, "
+            "More WAL does not help V2: after an outage of more than 56.6 s it copies the volume, "
                 + "because replay gains too little on the writes to close the gap within max_rounds.\nReplay has to reach 29.6 MB/s.",
             answer,
             StringComparison.Ordinal);
@@ -144,7 +144,7 @@ public sealed class SizeVerbTests
             StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--outage: must lie between 1us and 30d", "--write-rate", "1MB/s", "--outage", "400d")]
+    [InlineData("--outage: must lie between 1 µs and 30 d", "--write-rate", "1MB/s", "--outage", "400d")]
     [InlineData("Give the write rate and an outage, a log of outages, or a config.")]
     [InlineData("Add the rate at which the log grows", "--outage", "40s")]
     [InlineData("--outage or --outages, not both", "--write-rate", "1MB/s", "--outage", "40s", "--outages", "x.csv")]

@@ -91,7 +91,7 @@ public sealed class SummaryTableTests
     private static string Write(bool isTerminal, bool noColour, int width = 80, SweepSummary? summary = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        SummaryTable.Write(SummarySection.Table(summary ?? _summary),
+        VersionTable.Write(SummarySection.Table(summary ?? _summary),
             new Streams(output, TextWriter.Null, isTerminal, ErrorsAreTerminal: false, width, noColour));
         return output.ToString();
     }

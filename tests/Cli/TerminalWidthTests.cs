@@ -88,7 +88,7 @@ public sealed partial class TerminalWidthTests
     [Fact]
     public void A_table_that_is_too_wide_gets_a_line_per_cell_only_on_a_terminal()
     {
-        var table = new TerminalTable(["version", "recovery"], [["V2", "12.5 s (10 – 14)"]], [false, true]);
+        var table = new TerminalLayout(["version", "recovery"], [["V2", "12.5 s (10 – 14)"]], [false, true]);
         Assert.Equal(["version: V2", "  recovery: 12.5 s", "      (10 – 14)"], table.Lines(20, isTerminal: true));
         Assert.Equal(["version           recovery", "V2        12.5 s (10 – 14)"], table.Lines(20));
         Assert.Equal(table.Lines(26), table.Lines(26, isTerminal: true));
@@ -98,7 +98,7 @@ public sealed partial class TerminalWidthTests
     public void Every_block_of_a_split_table_repeats_all_columns_that_identify_a_row()
     {
         string[][] rows = [["V2", "1 GiB", "1 s", "11", "12"], ["V2", "1 GiB", "5 s", "21", "22"]];
-        var table = new TerminalTable(["version", "retention", "reconnect", "up", "down"], rows, [false, true, true, true, true]);
+        var table = new TerminalLayout(["version", "retention", "reconnect", "up", "down"], rows, [false, true, true, true, true]);
         Assert.Equal(
             [
                 "version   retention   reconnect   up",
@@ -137,7 +137,7 @@ public sealed partial class TerminalWidthTests
     [Fact]
     public void Headings_wrap_before_cells_do()
     {
-        var table = new TerminalTable(["cause", "rebuilds a month"], [["WAL ran out", "12"]], [false, true]);
+        var table = new TerminalLayout(["cause", "rebuilds a month"], [["WAL ran out", "12"]], [false, true]);
         Assert.Equal(["              rebuilds", "cause          a month", "WAL ran out         12"], table.Lines(22));
         Assert.Equal(["          rebuilds", "cause      a month", "WAL ran         12", "  out"], table.Lines(18));
     }

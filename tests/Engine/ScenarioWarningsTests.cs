@@ -115,8 +115,8 @@ public sealed class ScenarioWarningsTests
         var p = ScenarioParameters.For(_outage, p => p with { VolumeBytes = 10_240, RetentionBytes = 256 });
         Assert.Collection(
             new Scenario(in p, _outage).Warnings(),
-            warning => MessageAssert.Names(warning.Rule, "retention_bytes", "256B", "checkpoint_window", "4MiB"),
-            warning => MessageAssert.Names(warning.Rule, "volume_bytes", "10240B"));
+            warning => MessageAssert.Names(warning.Rule, "retention_bytes", "256 B", "checkpoint_window", "4 MiB"),
+            warning => MessageAssert.Names(warning.Rule, "volume_bytes", "10 KiB"));
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class ScenarioWarningsTests
         var p = new ScenarioParameters { HorizonS = 500, RetentionBytes = 4 << 20, WalCapacityBytes = 1L << 40 };
         p.RebuildReservationBytes = p.WalCapacityBytes - p.CheckpointWindowBytes;
         Fault[] throttled = [new(0.5, FaultKind.RebuildRate, Value: 10 << 20), .. _outage];
-        AssertStalls(in p, throttled, ["horizon", "copy", "1024 s", "500 s"]);
+        AssertStalls(in p, throttled, ["horizon", "copy", "17.1 min", "8.33 min"]);
         AssertRecovers(in p, [.. throttled, new(100, FaultKind.RebuildRate, Value: 1 << 30)], ProtocolVersion.V2);
     }
 

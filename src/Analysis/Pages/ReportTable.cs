@@ -70,6 +70,9 @@ public sealed record ReportColumn(string Name, string? Heading, bool IsNumber = 
     /// <summary>The outcome that it counts, which gives its colour; null for none.</summary>
     public Fate? Fate { get; init; }
 
+    /// <summary>Whether a value in it is not as expected. A terminal shows it in red.</summary>
+    internal bool HasFailure { get; init; }
+
     /// <summary>The column after which it is displayed. In files new columns come last, because programs may read by position.</summary>
     internal string? ShownAfter { get; init; }
 }

@@ -16,8 +16,8 @@ public static partial class TableText
     {
         var (headings, rows, shown) = Shown(table);
         List<string[]> brief = [.. rows.Select(row => row.Select(Brief).ToArray())];
-        var body = new TerminalTable(headings, brief, [.. shown.Select(column => column.IsNumber)]);
-        return [.. TerminalTable.Wrap(table.Caption, width), .. body.Lines(width, isTerminal)];
+        var body = new TerminalLayout(headings, brief, [.. shown.Select(column => column.IsNumber)]);
+        return [.. TerminalLayout.Wrap(table.Caption, width), .. body.Lines(width, isTerminal)];
     }
 
     /// <summary>The same as Markdown.</summary>
@@ -79,7 +79,7 @@ public static partial class TableText
     private static partial Regex RepeatedUnit();
 
     /// <summary>The visible part of a table: the columns with a heading, transposed if the table is turned.</summary>
-    private static (string[] Headings, List<string[]> Rows, List<ReportColumn> Columns) Shown(ReportTable table)
+    internal static (string[] Headings, List<string[]> Rows, List<ReportColumn> Columns) Shown(ReportTable table)
     {
         int[] places = table.ShownColumns();
         if (!table.IsTurned)

@@ -108,7 +108,7 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
             var value = config.Specs[limit] is ConstantSpec constant ? $" of {Units.Format(constant.Value, limit.Unit)}" : "";
             var text = limit.Unit == UnitKind.Size
                 ? SizeText.InConfig(SizeText.RoundedUpBytes(needed, isDecimal))
-                : SizeText.TimeUp(needed).Text;
+                : SizeText.TimeInConfig(needed).Text;
             yield return $"Also set {limit.Key} to {text}: its current value{value} lets only {NumberText.Percent(share)} catch up.";
         }
     }

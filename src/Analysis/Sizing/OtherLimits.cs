@@ -54,7 +54,7 @@ internal static class OtherLimits
         var (version, defaults) = (trials.Cluster.Version, new ScenarioParameters());
         var awayS = outage.LengthS + trials.ReconnectS;
         static NeededSetting Time(ParameterDefinition limit, double neededS, double defaultS) =>
-            new(limit.Key, SizeText.TimeUp(_margin * neededS).Text, Units.Format(defaultS, UnitKind.Duration));
+            new(limit.Key, SizeText.TimeInConfig(_margin * neededS).Text, Units.Format(defaultS, UnitKind.Duration));
 
         // V2.1 counts only the time in which replay makes no progress.
         var mayStall = trials.Cluster.History?.Peak.BytesPerS >= trials.ReplayBytesPerS;
@@ -78,7 +78,7 @@ internal static class OtherLimits
         var autoS = ScenarioParameters.For([new(awayS, FaultKind.LinkUp, 1)]).HorizonS;
         if (_margin * (awayS + outage.CatchUpS) > autoS)
         {
-            yield return new(RecoveryParameters.Horizon.Key, SizeText.TimeUp(2 * (awayS + outage.CatchUpS)).Text, "auto");
+            yield return new(RecoveryParameters.Horizon.Key, SizeText.TimeInConfig(2 * (awayS + outage.CatchUpS)).Text, "auto");
         }
     }
 }

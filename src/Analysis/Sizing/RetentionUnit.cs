@@ -15,7 +15,7 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
 
     /// <summary>Retention as write time, like MySQL's binlog.</summary>
     public static RetentionUnit OfTime(double bytesPerS) =>
-        Counting(bytesPerS, seconds => SizeText.TimeUp(seconds).Text, seconds => SizeText.TimeUp(seconds).Seconds) with
+        Counting(bytesPerS, time => SizeText.Spaced(SizeText.TimeInConfig(time).Text), time => SizeText.TimeInConfig(time).Seconds) with
         {
             InJson = ("retention_s", bytesPerS),
         };

@@ -2,7 +2,10 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>Rounds sizes up and times down to three digits, so that advice errs on the safe side.</summary>
+/// <summary>
+/// Rounds sizes up and times down to three digits, so that advice errs on the safe side. A size reads as in <see cref="UnitText"/>, but
+/// is a config's value with a space, so that it parses back to exactly the size that was simulated.
+/// </summary>
 internal static class SizeText
 {
     /// <summary>Stands for a size where none is enough.</summary>
@@ -11,18 +14,15 @@ internal static class SizeText
     /// <summary>Keeps floating-point error from changing a number that is already round.</summary>
     private const double _rounding = 1e-6;
 
-    /// <summary>Far longer than any outage, and still a <see cref="TimeSpan"/>.</summary>
-    private const double _longestS = 1e11;
-
     private static readonly string[] _binary = ["B", "KiB", "MiB", "GiB", "TiB"];
     private static readonly string[] _decimal = ["B", "kB", "MB", "GB", "TB"];
 
     /// <summary>A size for people, such as 1.89 GiB or 2.03 GB; +∞ where none is enough.</summary>
     public static string RoundedUp(double bytes, bool isDecimal) =>
-        !double.IsPositiveInfinity(bytes) && Round(bytes, isDecimal) is var (number, unit) ? $"{number}\u00a0{unit}" : NoSize;
+        !double.IsPositiveInfinity(bytes) && Round(bytes, isDecimal) is var (number, unit) ? Spaced(number + unit) : NoSize;
 
     /// <summary>A time in config syntax, rounded up to three digits in its largest unit: 12.2h.</summary>
-    public static (string Text, double Seconds) TimeUp(double seconds)
+    public static (string Text, double Seconds) TimeInConfig(double seconds)
     {
         var (unit, size) = seconds >= 2 * Units.Day ? ("d", Units.Day)
             : seconds >= 2 * Units.Hour ? ("h", Units.Hour)
@@ -40,12 +40,10 @@ internal static class SizeText
     }
 
     /// <summary>A size from the user, with all its digits.</summary>
-    public static string Exact(double bytes)
-    {
-        var text = InConfig(bytes);
-        var digits = text.TakeWhile(letter => !char.IsAsciiLetter(letter)).Count();
-        return $"{text[..digits]}\u00a0{text[digits..]}";
-    }
+    public static string Exact(double bytes) => Spaced(InConfig(bytes));
+
+    /// <summary>A config's value for people: 12.2h becomes 12.2 h.</summary>
+    public static string Spaced(string inConfig) => inConfig.Insert(Units.NumberLength(inConfig), UnitText.Space);
 
     /// <summary>A size in config syntax, in whole bytes: 7.07GiB if that round-trips.</summary>
     public static string InConfig(double bytes)
@@ -66,28 +64,8 @@ internal static class SizeText
     /// <summary>Whether a size was written in powers of ten.</summary>
     public static bool IsDecimal(string size) => !size.EndsWith("iB", StringComparison.Ordinal);
 
-    /// <summary>A duration in its two largest units, rounded down.</summary>
-    public static string Duration(double seconds)
-    {
-        var time = TimeSpan.FromSeconds(Math.Min(Math.Floor(seconds), _longestS));
-        return seconds switch
-        {
-            0 => "0s",
-            < 1e-3 => Floor(seconds * 1e6, "us"),
-            < 1 => Floor(seconds * 1e3, "ms"),
-            < 10 => string.Create(CultureInfo.InvariantCulture, $"{Math.Floor((seconds * 10) + _rounding) / 10}s"),
-            < 60 => $"{time.Seconds}s",
-            < 3600 => Text($"{time.Minutes}m", time.Seconds, "s"),
-            < 86400 => Text($"{time.Hours}h", time.Minutes, "m"),
-            _ => Text($"{(int)time.TotalDays}d", time.Hours, "h"),
-        };
-    }
-
-    private static string Floor(double number, string unit) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Math.Floor(number + _rounding)}{unit}");
-
-    private static string Text(string larger, int smaller, string unit) =>
-        smaller == 0 ? larger : string.Create(CultureInfo.InvariantCulture, $"{larger}{smaller:00}{unit}");
+    /// <summary>A time for people, rounded down.</summary>
+    public static string Duration(double seconds) => UnitText.TimeRoundedDown(seconds);
 
     private static (string Number, string Unit) Round(double bytes, bool isDecimal)
     {

@@ -14,14 +14,8 @@ public static class NumberText
     /// <summary>The time of a recovery that does not end.</summary>
     internal const string Never = "never";
 
-    private const string _space = "\u00a0";
+    private const string _space = UnitText.Space;
     private const string _none = "–";
-
-    private static readonly (double Size, string Name)[] _timeUnits =
-        [(86400, "d"), (3600, "h"), (60, "min"), (1, "s"), (1e-3, "ms"), (1e-6, "µs"), (1e-9, "ns")];
-
-    private static readonly (double Size, string Name)[] _byteUnits =
-        [(1L << 50, "PiB"), (1L << 40, "TiB"), (1L << 30, "GiB"), (1L << 20, "MiB"), (1L << 10, "KiB"), (1, "B")];
 
     private static readonly (double Size, string Name)[] _prefixes = [(1e12, "T"), (1e9, "G"), (1e6, "M"), (1e3, "k"), (1, "")];
 
@@ -39,13 +33,7 @@ public static class NumberText
         }
 
         var format = FormatOf(unit);
-        if (value == 0)
-        {
-            return "0" + format.Zero;
-        }
-
-        (double size, string name) = UnitFor(value, format.Units);
-        return Significant(value / size) + format.Space + name + format.Suffix;
+        return UnitText.Of(value, format.Units, format.Space) + format.Suffix;
     }
 
     /// <summary>
@@ -54,7 +42,7 @@ public static class NumberText
     public static string Mark(double value, double step, AxisUnit unit)
     {
         var format = FormatOf(unit);
-        (double size, string name) = UnitFor(step, format.Units);
+        (double size, string name) = UnitText.UnitFor(step, format.Units);
         double scaled = value / size;
         string digits = scaled.ToString(scaled == 0 || Math.Abs(scaled) >= 1e-4 ? "0.########" : "0.####E+0", CultureInfo.InvariantCulture);
         return digits + format.Space + name + format.Suffix;
@@ -81,23 +69,11 @@ public static class NumberText
     /// <summary>A number without a unit.</summary>
     public static string Plain(double value) => Value(value, AxisUnit.None);
 
-    /// <summary>Seconds, rounded up, in their two largest units: 14s, 3m14s, 2h05m, 3d04h. "?" if unknown.</summary>
-    public static string DurationInTwoUnits(double seconds)
-    {
-        if (!double.IsFinite(seconds) || seconds > TimeSpan.MaxValue.TotalSeconds / 2)
-        {
-            return "?";
-        }
+    /// <summary>The time that something still takes, at least a second until it is done. "?" if unknown.</summary>
+    internal static string TimeLeft(double seconds) => seconds < TimeSpan.MaxValue.TotalSeconds ? Duration(Math.Ceiling(seconds)) : "?";
 
-        var time = TimeSpan.FromSeconds(Math.Ceiling(seconds));
-        return time switch
-        {
-            { TotalMinutes: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Seconds}s"),
-            { TotalHours: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Minutes}m{time.Seconds:00}s"),
-            { TotalDays: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Hours}h{time.Minutes:00}m"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalDays}d{time.Hours:00}h"),
-        };
-    }
+    /// <summary>A duration of whole seconds, rounded up, in the form of <see cref="Duration"/>. "?" if unknown.</summary>
+    public static string DurationInTwoUnits(double seconds) => TimeLeft(seconds);
 
     /// <summary>A count with its noun, such as 1 thread or 2 threads.</summary>
     /// <param name="count">How many.</param>
@@ -187,43 +163,13 @@ public static class NumberText
         return text[0] is '<' or '>' ? $"{(text[0] == '<' == isNegative ? '>' : '<')}{sign}{text[1..]}" : $"{sign}{text}";
     }
 
-    /// <summary>
-    /// The format of a unit: its multiples, the separator before their names, the suffix after them, and the suffix of zero.
-    /// </summary>
-    private static ((double Size, string Name)[] Units, string Space, string Suffix, string Zero) FormatOf(AxisUnit unit) => unit switch
+    /// <summary>The format of a unit: its multiples, the separator before their names, and the suffix after them.</summary>
+    private static ((double Size, string Name)[] Units, string Space, string Suffix) FormatOf(AxisUnit unit) => unit switch
     {
-        AxisUnit.Seconds => (_timeUnits, _space, "", _space + "s"),
-        AxisUnit.Bytes => (_byteUnits, _space, "", _space + "B"),
-        AxisUnit.ByteSeconds => (_byteUnits, _space, "·s", _space + "B·s"),
-        AxisUnit.PerSecond => (_prefixes, "", "/s", "/s"),
-        _ => (_prefixes, "", "", ""),
+        AxisUnit.Seconds => (UnitText.TimeUnits, _space, ""),
+        AxisUnit.Bytes => (UnitText.ByteUnits, _space, ""),
+        AxisUnit.ByteSeconds => (UnitText.ByteUnits, _space, "·s"),
+        AxisUnit.PerSecond => (_prefixes, "", "/s"),
+        _ => (_prefixes, "", ""),
     };
-
-    /// <summary>The largest unit not above the value; a value that would round up to the next unit gets that one.</summary>
-    private static (double Size, string Name) UnitFor(double value, (double Size, string Name)[] units)
-    {
-        foreach ((double Size, string Name) unit in units)
-        {
-            if (Math.Abs(value) >= unit.Size * 0.9995)
-            {
-                return unit;
-            }
-        }
-
-        return units[^1];
-    }
-
-    private static string Significant(double value)
-    {
-        string format = Math.Abs(value) switch
-        {
-            >= 1e15 => "0.##E+0",
-            >= 99.95 => "0",
-            >= 9.995 => "0.#",
-            >= 0.9995 => "0.##",
-            >= 0.001 => "0.####",
-            _ => "0.##E+0",
-        };
-        return value.ToString(format, CultureInfo.InvariantCulture);
-    }
 }

@@ -137,7 +137,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         ListedVolume[] extremes = [all.MinBy(one => one.Bytes), all.MaxBy(one => one.Bytes), all.MaxBy(one => one.WritesPerS)];
         var (bytes, writesPerS) = (all.Sum(one => one.Bytes), all.Sum(one => one.WritesPerS ?? 0));
         var writes = all[0].WritesPerS is null ? "" : $" and {Rounded(writesPerS)} writes/s";
-        var text = $"{Rounded(all.Count)} volume{(all.Count == 1 ? "" : "s")}, {Rounded(bytes / Units.GiB)} GiB{writes}";
+        var text = $"{Rounded(all.Count)} volume{(all.Count == 1 ? "" : "s")}, {UnitText.Bytes(bytes)}{writes}";
         return Array.Exists(extremes, one => SpaceRules.Check(SpecsOf(one)).Count > 0) ? null : new(text, bytes, writesPerS, all.Count);
 
         static string Rounded(double number) => number.ToString(number < 100 ? "G3" : "N0", CultureInfo.InvariantCulture);

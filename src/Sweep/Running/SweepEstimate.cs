@@ -117,22 +117,15 @@ public sealed record SweepEstimate
     {
         // Enough to show any difference above one byte, in any unit.
         const int MostDigits = 12;
-        bool areAlike = there > needed / 2;
         for (int digits = 0; ; digits++)
         {
-            var words = (InWords(needed, UnitOf(needed), digits), InWords(there, UnitOf(areAlike ? needed : there), digits));
+            var words = (UnitText.Bytes(needed, digits), UnitText.Bytes(there, digits));
             if (words.Item1 != words.Item2 || digits == MostDigits)
             {
                 return words;
             }
         }
     }
-
-    private static string InWords(double bytes, (double Size, string Name) unit, int digits) =>
-        (bytes / unit.Size).ToString("F" + (digits + (unit.Size > Units.MiB ? 1 : 0)), CultureInfo.InvariantCulture) + " " + unit.Name;
-
-    private static (double Size, string Name) UnitOf(double bytes) =>
-        bytes >= Units.TiB ? (Units.TiB, "TiB") : bytes >= Units.GiB ? (Units.GiB, "GiB") : (Units.MiB, "MiB");
 
     /// <summary>A scenario has rows if its number is a multiple of <see cref="SweepConfig.RowsEvery"/>.</summary>
     private static long MissingRows(SweepConfig config, FolderAudit audit) =>

@@ -11,8 +11,6 @@ namespace WalSweep.Sweep.Space;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SpaceRules
 {
-    private const double _gib = 1 << 30;
-
     private readonly SpaceSpecs _specs;
     private readonly HashSet<ParameterDefinition> _unsound;
     private readonly List<RuleBreach> _breaches = [];
@@ -51,7 +49,7 @@ public sealed class SpaceRules
         }
 
         var verb = Min(retention) == Max(retention) && Min(window) == Max(window) ? "is" : "can be";
-        var found = $"{retention.Key} {verb} {Show(retention, Min(retention))} and {window.Key} {Show(window, Max(window))}";
+        var found = $"{retention.Key} {verb} {UnitText.Bytes(Min(retention))} and {window.Key} {UnitText.Bytes(Max(window))}";
         return new($"{retention.Key} has no effect below {window.Key}, which is always kept; {found}", retention, window);
     }
 
@@ -72,12 +70,9 @@ public sealed class SpaceRules
             return null;
         }
 
-        var unit = writtenBytes < _gib ? _gib / 1024 : _gib;
-        var written = Show(capacity, Math.Floor(writtenBytes / unit) * unit);
         return new(
-            $"{capacity.Key} is too small: while the volume is copied, at least {written} of WAL are written, found "
-            + $"{Show(capacity, Max(capacity))}; "
-            + "V2 never completes a copy, and V1 and V1.5 stop writes",
+            $"{capacity.Key} is too small: while the volume is copied, at least {UnitText.Bytes(writtenBytes)} of WAL are written, found "
+            + $"{UnitText.Bytes(Max(capacity))}; V2 never completes a copy, and V1 and V1.5 stop writes",
             capacity, volume);
     }
 

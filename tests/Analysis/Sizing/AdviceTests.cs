@@ -41,25 +41,25 @@ public sealed class AdviceTests
 
     /// <summary>PostgreSQL keeps whole segments, so 31MB is 16. Redis has no checkpoint window.</summary>
     [Theory]
-    [InlineData("--system postgres --write-rate 1MB/s --retention 31MB", "The 31MB you keep lasts 10s:")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention 31MB", "The 31MB you keep lasts 10.2 s:")]
     [InlineData("--system postgres --write-rate 1MB/s --retention 0 --outage 1s", "With a retention of 0, even a brief outage")]
-    [InlineData("--system redis --write-rate 200kB/s --retention 1mb --outage 8s", "The 1mb you keep lasts 3.3s:")]
+    [InlineData("--system redis --write-rate 200kB/s --retention 1mb --outage 8s", "The 1mb you keep lasts 3.36 s:")]
     [InlineData("--system redis --write-rate 1kB/s --outage 2h", "\nrepl-backlog-ttl 8642\n")]
     [InlineData("--system redis --write-rate 1MB/s --outage 10min", "\nclient-output-buffer-limit replica 1376mb 0 0\n")]
     [InlineData("--system redis --write-rate 1kB/s --outage 1s", "No size helps a replica that is killed without a recent RDB dump")]
     [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s", "thanks to the checkpoint window of 4 MiB")]
-    [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s --checkpoint-window 4KiB", "The 1 MB you keep lasts 3.9s:")]
+    [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s --checkpoint-window 4KiB", "The 1 MB you keep lasts 3.96 s:")]
     [InlineData("--write-rate 1MB/s --outage 8s", "This is for WalSweep's V2.")]
-    [InlineData("--write-rate 1MB/s --retention 10GB", "The 10 GB you keep lasts 2h46m:")]
-    [InlineData("--write-rate 100GB/day --outage 6h --retention 3d", "Keep 6.01h of WAL")]
+    [InlineData("--write-rate 1MB/s --retention 10GB", "The 10 GB you keep lasts 2.77 h:")]
+    [InlineData("--write-rate 100GB/day --outage 6h --retention 3d", "Keep 6.01 h of WAL")]
     [InlineData("--write-rate 8Mbit/s --outage 98s --retention 1GB", "Keep 99.1 MB of WAL")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 61.9min")]
     [InlineData("--write-rate 3.6GB/h --outage 98s --retention 1GB", "Keep 99.1 MB of WAL")]
     [InlineData("--write-rate 0.5/s --entry-size 350B --outage 3h --retention 3000", "Keep 5,40")]
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "The 9,000 entries you keep is enough")]
-    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12h. Also set reservation_ttl to 12.2h (default 5min)")]
+    [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
     [InlineData(
-        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "takes 6h56m and needs 50 GB of WAL. That is more")]
+        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "takes 6.94 h and needs 50 GB of WAL. That is more")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s",
         "because replay gains too little on the writes to close the gap within max_rounds.")]
     public void The_answer_states_sizes_times_and_settings_in_the_units_of_the_question(string options, string expected)

@@ -16,9 +16,9 @@ public sealed class DeviceSizeTests
     public void The_answer_gives_the_device_size_and_the_outage_after_which_V22_copies()
     {
         var lines = Lines($"{Cluster} --outage 40s --retention 256MB");
-        Assert.StartsWith("The WAL device must hold 821 MB to get through an outage of 40s", lines[0], StringComparison.Ordinal);
-        Assert.StartsWith("After an outage of more than 4m20s, V2.2 may copy", lines[2], StringComparison.Ordinal);
-        Assert.StartsWith("A WAL device of 256 MB lasts 11s", lines[3], StringComparison.Ordinal);
+        Assert.StartsWith("The WAL device must hold 821 MB to get through an outage of 40 s", lines[0], StringComparison.Ordinal);
+        Assert.StartsWith("After an outage of more than 4.33 min, V2.2 may copy", lines[2], StringComparison.Ordinal);
+        Assert.StartsWith("A WAL device of 256 MB lasts 11.7 s", lines[3], StringComparison.Ordinal);
 
         var json = Json($"{Cluster} --outage 40s");
         Assert.Equal("wal_capacity_bytes", (string)json["sizes_are"]!);
@@ -29,15 +29,15 @@ public sealed class DeviceSizeTests
     [Fact]
     public void No_device_helps_where_a_copy_is_faster() => Assert.Equal(
         [
-            "More WAL does not help V2.2: after an outage of more than 4m20s it copies the volume, because that looks faster.",
-            "For outages of up to 4m20s, the WAL device must hold 4.87 GiB.",
+            "More WAL does not help V2.2: after an outage of more than 4.33 min it copies the volume, because that looks faster.",
+            "For outages of up to 4.33 min, the WAL device must hold 4.87 GiB.",
         ],
         Lines($"{Cluster} --outage 10h")[..2]);
 
     /// <summary>Writes are paced to 7.5 MB/s. So 820 MB take 109 s, in which 62.5 % of the writes are held back.</summary>
     [Fact]
     public void The_answer_says_how_much_pacing_slows_writes() => Assert.EndsWith(
-        "as much as by a full stop of 1m08s.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
+        "as much as by a full stop of 1.13 min.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
 
     /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the replay rate.</summary>
     [Fact]

@@ -26,16 +26,19 @@ public sealed class SizeTextTests
         Assert.Equal(expected, SizeText.InConfig(bytes));
 
     [Theory]
-    [InlineData(0, "0s")]
-    [InlineData(1e-6, "1us")]
-    [InlineData(0.0579, "57ms")]
-    [InlineData(1.29, "1.2s")]
-    [InlineData(12.9, "12s")]
-    [InlineData(60, "1m")]
-    [InlineData(4045.9, "1h07m")]
-    [InlineData(90_061, "1d01h")]
-    [InlineData(1e12, "1157407d09h")]
-    public void Times_are_rounded_down(double seconds, string expected) => Assert.Equal(expected, SizeText.Duration(seconds));
+    [InlineData(0, "0 s")]
+    [InlineData(1e-6, "1 µs")]
+    [InlineData(0.05799, "57.9 ms")]
+    [InlineData(0.29, "290 ms")]
+    [InlineData(0.9999, "999 ms")]
+    [InlineData(1.299, "1.29 s")]
+    [InlineData(59.99, "59.9 s")]
+    [InlineData(60, "1 min")]
+    [InlineData(4066, "1.12 h")]
+    [InlineData(86_399, "23.9 h")]
+    [InlineData(1e12, "11574074 d")]
+    public void Times_are_rounded_down(double seconds, string expected) =>
+        Assert.Equal(expected, SizeText.Duration(seconds).Replace('\u00a0', ' '));
 
     /// <summary>0.99²⁹⁸ is a little more than 5 %, 0.99²⁹⁹ a little less.</summary>
     [Theory]

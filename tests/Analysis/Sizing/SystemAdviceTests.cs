@@ -47,7 +47,7 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("postgres --write-rate 1MB/s --outage 1s", "is invalidated, even a logical one")]
     [InlineData("postgres --write-rate 2MB/s --volume 40GB", "at 200 MiB/s (a guess: --rebuild-rate).")]
     [InlineData("redis --write-rate 2MB/s --rebuild-rate 50MB/s", "10 GiB (a guess: --volume) at 50 MB/s.")]
-    [InlineData("galera --write-rate 1MiB/s --retention 1G", "The 1G you keep lasts 14m07s")]
+    [InlineData("galera --write-rate 1MiB/s --retention 1G", "The 1G you keep lasts 14.1 min")]
     [InlineData("galera --write-rate 2MB/s --outage 10s", "unless --wsrep-recover")]
     [InlineData("postgres --write-rate 1MB/s --outage 1h", "set its member_slots_ttl to 67min.")]
     public void The_answer_names_the_caveats_and_assumptions_for_each_server(string options, string expected) =>
@@ -154,10 +154,10 @@ public sealed class SystemAdviceTests : IDisposable
         StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--system postgres --outage 2h", true, "fills the 200 GB of free space in 2h46m. The advised size fits")]
-    [InlineData("--system galera --outage 3h", false, "holds 2h46m of writes. The advised size does not fit: add at least 59.4 GB.")]
-    [InlineData("--outage 3h", false, "an absent replica fills the 200 GB of free space in 2h46m. The advised size does not fit")]
-    [InlineData("--system postgres", null, "in 2h46m.\n")]
+    [InlineData("--system postgres --outage 2h", true, "fills the 200 GB of free space in 2.77 h. The advised size fits")]
+    [InlineData("--system galera --outage 3h", false, "holds 2.77 h of writes. The advised size does not fit: add at least 59.4 GB.")]
+    [InlineData("--outage 3h", false, "an absent replica fills the 200 GB of free space in 2.77 h. The advised size does not fit")]
+    [InlineData("--system postgres", null, "in 2.77 h.\n")]
     public void The_disk_fills_at_the_write_rate(string question, bool? fits, string expected)
     {
         var options = $"--write-rate 20MB/s --disk 200GB {question}";
@@ -189,7 +189,7 @@ public sealed class SystemAdviceTests : IDisposable
 
     [Theory]
     [InlineData("v2_1", "The 1 GB you keep lasts 4")]
-    [InlineData("v2_2", "A WAL device of 1 GB lasts 48s")]
+    [InlineData("v2_2", "A WAL device of 1 GB lasts 48.9 s")]
     public void The_retention_is_judged_even_when_no_size_helps(string protocol, string expected)
     {
         var lines = Lines($"--protocol {protocol} --write-rate 20MB/s --outage 2h --retention 1GB");

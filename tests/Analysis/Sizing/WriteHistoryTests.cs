@@ -53,10 +53,10 @@ public sealed class WriteHistoryTests : IDisposable
     {
         var path = Write(Table("time,wal (B/s)", hour => hour == 30 ? "20000000" : "500000"));
         var lines = Lines("--outage 1h --retention 10GB --out", _folder["slide"], "--writes", path);
-        Assert.Equal("Keep 72.1 GB of WAL to get through an outage of 1h at the worst start, 2026-03-03 06:00:00.", lines[0]);
-        Assert.StartsWith("The 10 GB you keep lasts 8m1", lines[2], StringComparison.Ordinal);
+        Assert.Equal("Keep 72.1 GB of WAL to get through an outage of 1 h at the worst start, 2026-03-03 06:00:00.", lines[0]);
+        Assert.StartsWith("The 10 GB you keep lasts 8.31 min", lines[2], StringComparison.Ordinal);
         Assert.StartsWith(
-            "Read \"wal (B/s)\" as rates: 2d from 2026-03-02 00:00:00, mean 907 kB/s, busiest 20 MB/s for 1h from 2026-03-03 06:00:00.",
+            "Read \"wal (B/s)\" as rates: 2 d from 2026-03-02 00:00:00, mean 907 kB/s, busiest 20 MB/s for 1 h from 2026-03-03 06:00:00.",
             lines[4],
             StringComparison.Ordinal);
         Assert.True(new FileInfo(Path.Combine(_folder["slide"], "sizing.png")).Length > 10_000);
@@ -89,7 +89,7 @@ public sealed class WriteHistoryTests : IDisposable
     [Theory]
     [InlineData("time,wal\n@0,5 MB/s\n@1,5 MB/s\n@2,5 MB/s\n@3,5 MB/s\n@9,5 MB/s", "1h", "1 gap counts as idle: 50 % of the history.")]
     [InlineData("time,offset\n@0,50000000\n@1,90000000\n@2,100\n@3,40000000", "1h --writes-are counter", "The counter restarts once.")]
-    [InlineData("time,lsn\n@0,1/0\n@1,2/0\n@9,3/0", "2h", "up to 8h pass between two samples")]
+    [InlineData("time,lsn\n@0,1/0\n@1,2/0\n@9,3/0", "2h", "up to 8 h pass between two samples")]
     public void Gaps_counter_restarts_and_sparse_samples_get_a_warning(string csv, string options, string expected)
     {
         var path = Write(Regex.Replace(csv, "@([0-9])", "2026-03-02 0$1:00"));
@@ -113,7 +113,7 @@ public sealed class WriteHistoryTests : IDisposable
         var path = Write(Table("time,wal (B/s)", hour => $"{_nightly[hour]}"));
         Assert.InRange(Bytes("--protocol v1_5 --outage 10min --catchup-rate 10MB/s --writes", path), 41.9e9, 42.1e9);
         Assert.InRange(Bytes("--protocol v1_5 --outage 10min --writes", path), 12e9, 12.03e9);
-        Assert.Contains("More WAL does not help V2: after an outage of 10m from 2026-03-0",
+        Assert.Contains("More WAL does not help V2: after an outage of 10 min from 2026-03-0",
             Answer("--outage 10min --catchup-rate 10MB/s --writes", path), StringComparison.Ordinal);
     }
 
@@ -132,7 +132,7 @@ public sealed class WriteHistoryTests : IDisposable
     [Theory]
     [InlineData("time,value\n@0,5\n@1,0\n@2,7", "--outage 1h", "--writes-are rate --writes-unit MB/s")]
     [InlineData("time,rate\n@0,5\n@1,0", "--outage 1h", "--writes-unit B/s")]
-    [InlineData("time,wal\n@0,5 MB/s\n@1,3 MB/s", "--outage 3h", "covers 2h, which is too short for an outage of 3h")]
+    [InlineData("time,wal\n@0,5 MB/s\n@1,3 MB/s", "--outage 3h", "covers 2 h, which is too short for an outage of 3 h")]
     [InlineData("time,wal\n@0,5 MB/s\n@1,3 MB/s", "--outage 1h --writes-are counter", "has rates; remove --writes-are counter")]
     [InlineData("time,wal\n@0,5 Mb/s\n@1,3 Mb/s", "--outage 1h", "--writes-unit bit/s")]
     [InlineData("time,wal\n@0,0 B/s\n@1,0 B/s", "--outage 1h", "no writes found")]

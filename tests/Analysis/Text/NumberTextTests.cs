@@ -101,14 +101,14 @@ public sealed class NumberTextTests
             SweepSummaryTests.In(culture, () => Plain($"{NumberText.Duration(90)} {NumberText.Count(12345)} {NumberText.Percent(0.095)}")));
 
     [Theory]
-    [InlineData(13.2, "14s")]
-    [InlineData(60, "1m00s")]
-    [InlineData(7500, "2h05m")]
-    [InlineData(273_600, "3d04h")]
+    [InlineData(13.2, "14 s")]
+    [InlineData(60, "1 min")]
+    [InlineData(7500, "2.08 h")]
+    [InlineData(273_600, "3.17 d")]
     [InlineData(double.NaN, "?")]
     [InlineData(1e300, "?")]
-    public void Waiting_times_are_shown_in_two_units(double seconds, string expected) =>
-        Assert.Equal(expected, NumberText.DurationInTwoUnits(seconds));
+    public void Waiting_times_are_whole_seconds_in_the_usual_form(double seconds, string expected) =>
+        Assert.Equal(expected, Plain(NumberText.DurationInTwoUnits(seconds)));
 
     [Theory]
     [InlineData(0, "0 threads")]

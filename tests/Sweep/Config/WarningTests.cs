@@ -10,13 +10,14 @@ public sealed class WarningTests
 
     [Theory]
     [InlineData(
-        "\"retention_bytes\": \"1MB\"", "parameters.retention_bytes: " + Rule + "retention_bytes is 1MB and checkpoint_window 4MiB")]
+        "\"retention_bytes\": \"1MB\"", "parameters.retention_bytes: " + Rule + "retention_bytes is 977 KiB and checkpoint_window 4 MiB")]
     [InlineData(
-        "\"checkpoint_window\": \"1GiB\"", "parameters.checkpoint_window: " + Rule + "retention_bytes is 64MiB and checkpoint_window 1GiB")]
+        "\"checkpoint_window\": \"1GiB\"",
+        "parameters.checkpoint_window: " + Rule + "retention_bytes is 64 MiB and checkpoint_window 1 GiB")]
     [InlineData("\"retention_bytes\": {\"log_uniform\": [\"1MiB\", \"1GiB\"]}",
-        "parameters.retention_bytes: " + Rule + "retention_bytes can be 1MiB and checkpoint_window 4MiB")]
+        "parameters.retention_bytes: " + Rule + "retention_bytes can be 1 MiB and checkpoint_window 4 MiB")]
     [InlineData("\"checkpoint_window\": {\"choice\": [\"4KiB\", \"1GiB\"]}",
-        "parameters.checkpoint_window: " + Rule + "retention_bytes can be 64MiB and checkpoint_window 1GiB")]
+        "parameters.checkpoint_window: " + Rule + "retention_bytes can be 64 MiB and checkpoint_window 1 GiB")]
     [InlineData("\"retention_bytes\": \"4MiB\"", null)]
     [InlineData("\"retention_bytes\": \"1MB\", \"checkpoint_window\": \"4KiB\"", null)]
     [InlineData(
@@ -42,7 +43,7 @@ public sealed class WarningTests
             .. Configs.With($"\"parameters\": {{\"volume_bytes\": \"1TiB\", {parameter}}}").Warnings.Select(
                 warning => $"{warning.Path}: {warning.Message}"),
         ];
-        const string expected = "parameters.wal_capacity_bytes: …too small… 20GiB… 16GiB…V2 never…V1 and V1.5 stop…";
+        const string expected = "parameters.wal_capacity_bytes: …too small… 20 GiB… 16 GiB…V2 never…V1 and V1.5 stop…";
         MessageAssert.Fits(isNamed ? expected : "", string.Join('\n', warnings));
     }
 
@@ -71,7 +72,8 @@ public sealed class WarningTests
             var (exitCode, _, errors) = TestCli.Run(arguments);
             Assert.Equal(ExitCode.Done, exitCode);
             var warning = Assert.Single(errors.Split('\n'), line => line.StartsWith("warning: ", StringComparison.Ordinal));
-            MessageAssert.Fits("…: parameters.retention_bytes: " + Rule + "retention_bytes is 1MB and checkpoint_window 4MiB", warning);
+            MessageAssert.Fits(
+                "…: parameters.retention_bytes: " + Rule + "retention_bytes is 977 KiB and checkpoint_window 4 MiB", warning);
         }
 
         Assert.DoesNotContain("warning", TestCli.Run("replay", folder["out"], "--scenario", "1").Errors, StringComparison.Ordinal);

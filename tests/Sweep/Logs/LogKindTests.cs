@@ -222,7 +222,7 @@ public sealed class LogKindTests
         var (exitCode, output, _) = log.Size("--target 90%");
         Assert.Equal(ExitCode.Done, exitCode);
         Assert.StartsWith("Keep 242 GiB of WAL: 18 of 20 outages in log.csv", output, StringComparison.Ordinal);
-        Assert.Contains("One outage of 45d counts as a rebuild", output, StringComparison.Ordinal);
+        Assert.Contains("One outage of 45 d counts as a rebuild", output, StringComparison.Ordinal);
         Assert.EndsWith(" 259200 345600", log.Outages(), StringComparison.Ordinal);
         Assert.Contains(log.Warnings, warning => warning.Contains("the sweep leaves out 1 of 20 outages", StringComparison.Ordinal));
         Assert.Contains("If the unit is wrong", log.Size("--unit w --where 'duration_days>4'").Errors, StringComparison.Ordinal);

@@ -19,11 +19,11 @@ public sealed class SweepEstimateTests
 
     [Theory]
     [InlineData(3 * MiB, 2 * MiB, "3 MiB", "2 MiB")]
-    [InlineData((20 * MiB) + 100_000, 20 * MiB, "20.1 MiB", "20.0 MiB")]
-    [InlineData((20 * MiB) + 1, 20 * MiB, "20.000001 MiB", "20.000000 MiB")]
-    [InlineData(1024 * MiB, (1024 * MiB) - 1, "1.000000000 GiB", "0.999999999 GiB")]
-    [InlineData(3L << 40, 300 * MiB, "3.0 TiB", "300 MiB")]
-    [InlineData(3L << 40, 0, "3.0 TiB", "0 MiB")]
+    [InlineData((20 * MiB) + 100_000, 20 * MiB, "20.1 MiB", "20 MiB")]
+    [InlineData((20 * MiB) + 1, 20 * MiB, "20.000001 MiB", "20 MiB")]
+    [InlineData(1024 * MiB, (1024 * MiB) - 1, "1 GiB", "0.999999999 GiB")]
+    [InlineData(3L << 40, 300 * MiB, "3 TiB", "300 MiB")]
+    [InlineData(3L << 40, 0, "3 TiB", "0 B")]
     public void Needed_and_free_space_are_printed_with_enough_digits_to_differ(
         long needed, long there, string neededInWords, string thereInWords) =>
         Assert.Equal((neededInWords, thereInWords), SweepEstimate.InWords(needed, there));
@@ -37,7 +37,7 @@ public sealed class SweepEstimateTests
             config, FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)), SmallSweep.Options(1, config));
         estimate.RequireRoom(folder.Path);
         var refusal = Assert.Throws<ResultsFolderException>(() => (estimate with { Bytes = 1L << 62 }).RequireRoom(folder.Path));
-        MessageAssert.Names(refusal.Message, " 4194304.0 TiB", "disk");
+        MessageAssert.Names(refusal.Message, " 4096 PiB", "disk");
         Assert.Equal(FolderProblem.NoRoom, refusal.Problem);
     }
 

@@ -2,7 +2,7 @@ namespace WalSweep.Analysis.Text;
 
 /// <summary>Fits a table to a terminal. Headings wrap first, then text; columns that still do not fit continue in another block.</summary>
 /// <remarks>Numbers are aligned right and never wrap. <paramref name="headings"/> may be empty.</remarks>
-internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> rows, bool[] isNumber)
+internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> rows, bool[] isNumber)
 {
     private const string _gap = "   ";
     private const string _hanging = "  ";
@@ -11,7 +11,7 @@ internal sealed class TerminalTable(string[] headings, IReadOnlyList<string[]> r
     internal bool PrefersOneBlock { get; init; }
 
     internal static IEnumerable<string> List(IEnumerable<(string Name, string Text)> items, int width, bool isTerminal = false) =>
-        new TerminalTable([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width, isTerminal);
+        new TerminalLayout([], [.. items.Select(item => (string[])[item.Name, item.Text])], [false, false]).Lines(width, isTerminal);
 
     /// <summary>Breaks a text at spaces. Later lines keep its indentation and add <paramref name="hanging"/>.</summary>
     internal static List<string> Wrap(string text, int width, string hanging = "")
