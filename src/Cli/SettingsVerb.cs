@@ -1,6 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Choices;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Choices;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 

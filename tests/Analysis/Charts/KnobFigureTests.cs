@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Tests.Analysis.Counting;
-using WalSweep.Tests.Analysis.Knobs;
+using WalSweep.Tests.Analysis.Settings;
 
 namespace WalSweep.Tests.Analysis.Charts;
 

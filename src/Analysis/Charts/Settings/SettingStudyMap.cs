@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Choices;
+using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;

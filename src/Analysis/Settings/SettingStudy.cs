@@ -2,7 +2,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Choices;
+namespace WalSweep.Analysis.Knobs;
 
 /// <summary>
 /// Runs the same scenarios with every value of a config's choices. A sweep draws one value per scenario, so it needs far more scenarios

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Choices;
+namespace WalSweep.Analysis.Knobs;
 
 /// <summary>The result of one version with one value for each setting, over all scenarios of a study.</summary>
 internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)

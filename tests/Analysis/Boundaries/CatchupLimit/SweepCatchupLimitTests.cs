@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>The catch-up limit of real sweeps, in a case where algebra gives the answer.</summary>
-public sealed class SweepBoundaryTests(ITestOutputHelper output)
+public sealed class SweepCatchupLimitTests(ITestOutputHelper output)
 {
     private const int Seeds = 100;
 

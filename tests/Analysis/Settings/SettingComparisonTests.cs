@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Analysis.Knobs;
+namespace WalSweep.Tests.Analysis.Settings;
 
 public sealed class SettingComparisonTests
 {

@@ -1,6 +1,6 @@
 using WalSweep.Tests.Analysis.Counting;
 
-namespace WalSweep.Tests.Analysis.Knobs;
+namespace WalSweep.Tests.Analysis.Settings;
 
 public sealed class KnobPairTests
 {

@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Analysis.Choices;
+namespace WalSweep.Tests.Analysis.Settings;
 
 /// <summary>Checks the answers in docs/questions.md on fewer, different scenarios. They must not depend on the sample.</summary>
 public sealed class QuestionTests

@@ -1,7 +1,7 @@
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 
-namespace WalSweep.Tests.Analysis.Choices;
+namespace WalSweep.Tests.Analysis.Settings;
 
 /// <summary>Pictures of studies in which something is missing.</summary>
 public sealed class SettingStudyPictureTests
