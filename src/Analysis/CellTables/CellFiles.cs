@@ -3,7 +3,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
-using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.CellTables;
 
@@ -41,11 +40,10 @@ public static class CellFiles
                     TablesOf(config, counts, map).Select(table => (map.Map.Name + table.Suffix + _extension, map, table.Table))),
             ];
         var files = OwnFiles.Begin(folder, tables.Select(table => table.Name));
-        var contents = InParallel.Map(tables, table => table.Table.ToParquet(MetadataOf(config, table.Map, scenarios)), stop);
-        foreach (var (table, content) in tables.Zip(contents))
+        foreach (var (name, map, table) in tables)
         {
             stop.ThrowIfCancellationRequested();
-            files.Write(table.Name, content);
+            files.Write(name, table.ToParquet(MetadataOf(config, map, scenarios)));
         }
 
         files.RemoveOthers();

@@ -22,7 +22,7 @@ public interface ITally
     /// <summary>Saves the counts since <see cref="Clear"/>: up to some hundred thousand bytes.</summary>
     byte[] Save();
 
-    /// <summary>Adds saved counts, so that a large sweep can store one sum for many parts.</summary>
+    /// <summary>Adds saved counts, so that threads can share a part, and a large sweep can store one sum for many parts.</summary>
     /// <returns>False if adding is unsupported.</returns>
     /// <exception cref="InvalidDataException">The saved counts are damaged.</exception>
     bool TryAdd(byte[] saved) => false;

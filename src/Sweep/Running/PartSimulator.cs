@@ -86,6 +86,7 @@ internal sealed class PartSimulator
         content = default;
         _rows ??= new PartRows(_job);
         _rows.Begin(part.Part.FirstScenario, output);
+        bool hasAllCounts = true;
         try
         {
             part.Open(_rows);
@@ -100,7 +101,7 @@ internal sealed class PartSimulator
         {
             while (part.TakeCounts() is { } counts)
             {
-                _tally.TryAdd(counts);
+                hasAllCounts &= _tally.TryAdd(counts);
             }
         }
 
@@ -109,29 +110,36 @@ internal sealed class PartSimulator
             return false;
         }
 
+        if (!hasAllCounts)
+        {
+            throw new InvalidOperationException("the tally added empty counts, but refused those of another thread");
+        }
+
         var (rows, bytes) = _rows.End();
         content = new PartContent(rows, bytes, _tally.Save());
         return true;
     }
 
     /// <summary>Helps with another thread's part until all its scenarios are claimed. The owner reports any failure.</summary>
-    public void Help(SharedPart part, CancellationToken cancel)
+    /// <returns>False if the part was dropped. Another thread may then still be reading this one's batch, so it must do no more.</returns>
+    public bool TryHelp(SharedPart part, CancellationToken cancel)
     {
         if (!part.TryJoin())
         {
-            return;
+            return true;
         }
 
         try
         {
             Work(part, cancel);
-            part.Leave(_tally.Save());
+            return part.Leave(_tally.Save());
         }
 #pragma warning disable CA1031 // Nothing is hidden: the owner rethrows it.
         catch (Exception failure)
 #pragma warning restore CA1031
         {
             part.Fail(ExceptionDispatchInfo.Capture(failure));
+            return false;
         }
     }
 
@@ -146,8 +154,9 @@ internal sealed class PartSimulator
         var (length, done, wasSlow) = (1, 0L, false);
         while (part.TryClaim(_batch, length, out long from, out long to))
         {
-            // Always simulate a few scenarios, so that even the shortest measurement has a result.
             long eventsBefore = _events;
+
+            // Fast trials ignore a cancellation for the first milliseconds, so that even the shortest measurement has a result.
             if ((cancel.IsCancellationRequested && (wasSlow || done >= _mostScenariosPerBatch)) || !TrySimulateBatch(from, to, cancel))
             {
                 part.Drop();

@@ -56,8 +56,8 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
         }
     }
 
-    /// <inheritdoc cref="PartSimulator.Help"/>
-    public void Help(SharedPart shared, CancellationToken cancel) => _simulator.Help(shared, cancel);
+    /// <inheritdoc cref="PartSimulator.TryHelp"/>
+    public bool TryHelp(SharedPart shared, CancellationToken cancel) => _simulator.TryHelp(shared, cancel);
 
     /// <summary>Waits until all parts are published.</summary>
     /// <exception cref="StorageException">Publishing the last part failed.</exception>

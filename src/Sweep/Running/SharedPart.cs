@@ -107,14 +107,15 @@ internal sealed class SharedPart(Part part)
         }
     }
 
-    /// <summary>A helper leaves, and hands in what it counted.</summary>
-    public void Leave(byte[] counts)
+    /// <summary>A helper leaves, and hands in what it counted. Returns false if the part was dropped.</summary>
+    public bool Leave(byte[] counts)
     {
         lock (_gate)
         {
             _helpers--;
             _helpersCounts.Enqueue(counts);
             Monitor.PulseAll(_gate);
+            return !_isDropped;
         }
     }
 
@@ -166,23 +167,23 @@ internal sealed class SharedPart(Part part)
     /// <summary>One thread at a time stores rows, outside the lock, so the others can go on.</summary>
     private void StoreReadyBatches()
     {
-        for (bool hasStored = false; NextToStore(hasStored) is { } claim; hasStored = true)
+        while (BeginStoring() is { } claim)
         {
             _rows!.Add(claim.Batch, claim.From);
-        }
-    }
-
-    private Claim? NextToStore(bool hasStoredFirst)
-    {
-        lock (_gate)
-        {
-            if (hasStoredFirst)
+            lock (_gate)
             {
                 _unstored.RemoveAt(0);
                 _isStoring = false;
                 Monitor.PulseAll(_gate);
             }
+        }
+    }
 
+    /// <summary>The oldest claim, if it is ready and no other thread is storing it.</summary>
+    private Claim? BeginStoring()
+    {
+        lock (_gate)
+        {
             if (_isStoring || _isDropped || _rows is null || _unstored is not [{ IsReady: true } first, ..])
             {
                 return null;

@@ -127,7 +127,10 @@ internal sealed class Workers : IDisposable
 
             while (_sharesParts && !_stop.IsCancellationRequested && FindPartToHelp() is { } part)
             {
-                writer.Help(part, _stop.Token);
+                if (!writer.TryHelp(part, _stop.Token))
+                {
+                    break;
+                }
             }
 
             writer.Finish();

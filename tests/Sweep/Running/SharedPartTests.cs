@@ -114,13 +114,29 @@ public sealed class SharedPartTests
             throw new ModelViolationException("a rule is broken");
         });
         var part = new SharedPart(new Part(0, 0, Count));
-        var helping = Task.Run(() => helper.Help(part, CancellationToken.None));
+        var helping = Task.Run(() => helper.TryHelp(part, CancellationToken.None));
         var failure = Assert.Throws<TrialFailedException>(() => owner.TryWrite(part, Stream.Null, CancellationToken.None, out _));
-        await helping;
+        Assert.False(await helping);
         Assert.Contains("a rule is broken", failure.Message, StringComparison.Ordinal);
 
         PartSimulator Simulator(Action atFirstTrial) =>
             new(new SweepJob(config, options with { CreateTally = () => new FirstTrialTally(atFirstTrial) }, rowsEvery: 1));
+    }
+
+    [Fact]
+    public async Task A_tally_that_refuses_the_counts_of_a_helper_fails_the_part()
+    {
+        var config = SmallSweep.Config(Count);
+        using var bothHaveWork = new Barrier(2);
+        var options = SmallSweep.Options(2, config) with
+        {
+            CreateTally = () => new FirstTrialTally(() => bothHaveWork.SignalAndWait(_patience)) { CanAdd = false },
+        };
+        var job = new SweepJob(config, options, rowsEvery: 1);
+        var part = new SharedPart(new Part(0, 0, Count));
+        var helping = Task.Run(() => new PartSimulator(job).TryHelp(part, CancellationToken.None));
+        Assert.Throws<InvalidOperationException>(() => new PartSimulator(job).TryWrite(part, Stream.Null, CancellationToken.None, out _));
+        Assert.True(await helping);
     }
 
     private static RunRecord Run(
@@ -139,6 +155,8 @@ public sealed class SharedPartTests
 
         public string Format => format;
 
+        public bool CanAdd { get; init; } = true;
+
         public void Clear()
         {
         }
@@ -154,7 +172,7 @@ public sealed class SharedPartTests
 
         public byte[] Save() => [];
 
-        public bool TryAdd(byte[] saved) => true;
+        public bool TryAdd(byte[] saved) => CanAdd;
     }
 
     private sealed class FullDisk : MemoryStream
