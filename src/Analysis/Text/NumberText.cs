@@ -72,8 +72,26 @@ public static class NumberText
     /// <summary>The time that something still takes, at least a second until it is done. "?" if unknown.</summary>
     internal static string TimeLeft(double seconds) => seconds < TimeSpan.MaxValue.TotalSeconds ? Duration(Math.Ceiling(seconds)) : "?";
 
-    /// <summary>A duration of whole seconds, rounded up, in the form of <see cref="Duration"/>. "?" if unknown.</summary>
-    public static string DurationInTwoUnits(double seconds) => TimeLeft(seconds);
+    /// <summary>
+    /// Seconds, rounded up, in their two largest units: 14s, 3m14s, 2h05m, 3d04h. "?" if unknown. Kept for other programs: WalSweep itself
+    /// prints <see cref="Duration"/>.
+    /// </summary>
+    public static string DurationInTwoUnits(double seconds)
+    {
+        if (!double.IsFinite(seconds) || seconds > TimeSpan.MaxValue.TotalSeconds / 2)
+        {
+            return "?";
+        }
+
+        var time = TimeSpan.FromSeconds(Math.Ceiling(seconds));
+        return time switch
+        {
+            { TotalMinutes: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Seconds}s"),
+            { TotalHours: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Minutes}m{time.Seconds:00}s"),
+            { TotalDays: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.Hours}h{time.Minutes:00}m"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalDays}d{time.Hours:00}h"),
+        };
+    }
 
     /// <summary>A count with its noun, such as 1 thread or 2 threads.</summary>
     /// <param name="count">How many.</param>

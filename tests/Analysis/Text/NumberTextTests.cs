@@ -108,7 +108,17 @@ public sealed class NumberTextTests
     [InlineData(double.NaN, "?")]
     [InlineData(1e300, "?")]
     public void Waiting_times_are_whole_seconds_in_the_usual_form(double seconds, string expected) =>
-        Assert.Equal(expected, Plain(NumberText.DurationInTwoUnits(seconds)));
+        Assert.Equal(expected, Plain(NumberText.TimeLeft(seconds)));
+
+    [Theory]
+    [InlineData(13.2, "14s")]
+    [InlineData(60, "1m00s")]
+    [InlineData(7500, "2h05m")]
+    [InlineData(273_600, "3d04h")]
+    [InlineData(double.NaN, "?")]
+    [InlineData(1e300, "?")]
+    public void Other_programs_still_get_durations_in_two_units(double seconds, string expected) =>
+        Assert.Equal(expected, NumberText.DurationInTwoUnits(seconds));
 
     [Theory]
     [InlineData(0, "0 threads")]
