@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Knobs;
@@ -53,8 +54,8 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
             [.. from version in config.Protocols
                 from combination in Enumerable.Range(0, (int)combinations)
                 select new SettingResult(version, ValuesOf(settings, combination), (int)config.Count)];
-        Parallel.ForEach(results, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, result =>
-            result.Run(With(config, settings, result.Values), stop));
+        InParallel.For(results.Length, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, index =>
+            results[index].Run(With(config, settings, results[index].Values), stop));
         foreach (var (index, result) in results.Index())
         {
             result.Compare(results[index - (index % settings[0].Values.Count)]);
