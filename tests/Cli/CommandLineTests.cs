@@ -101,14 +101,14 @@ public sealed class CommandLineTests
 
     [Fact]
     [Heavy]
-    public void Plan_assumes_no_more_threads_than_the_run_will_use()
+    public void Plan_uses_every_thread_for_a_single_part()
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Stormy(folder, 1_000_000, "{\"every\": 100}");
         var (exitCode, output, _) = Run("plan", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, exitCode);
         Assert.Contains("rows        30,000 in 1 part\n", output, StringComparison.Ordinal);
-        Assert.Contains(" on 1 thread, ", output, StringComparison.Ordinal);
+        Assert.Contains(" on 2 threads, ", output, StringComparison.Ordinal);
     }
 
     [Fact]

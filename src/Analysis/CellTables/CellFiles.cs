@@ -40,10 +40,11 @@ public static class CellFiles
                     TablesOf(config, counts, map).Select(table => (map.Map.Name + table.Suffix + _extension, map, table.Table))),
             ];
         var files = OwnFiles.Begin(folder, tables.Select(table => table.Name));
+        var group = new List<CellRow>();
         foreach (var (name, map, table) in tables)
         {
             stop.ThrowIfCancellationRequested();
-            files.Write(name, table.ToParquet(MetadataOf(config, map, scenarios)));
+            files.Write(name, table.ToParquet(MetadataOf(config, map, scenarios), group));
         }
 
         files.RemoveOthers();

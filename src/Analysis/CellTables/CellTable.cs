@@ -1,4 +1,3 @@
-using System.Buffers;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 
@@ -13,45 +12,45 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
     internal IEnumerable<RowColumn> Columns => columns.Select(column => column.Column);
 
     /// <summary>The table as a Parquet file, with file-level metadata. Equal counts give equal bytes.</summary>
-    internal byte[] ToParquet(IEnumerable<KeyValuePair<string, string>> metadata)
+    /// <param name="metadata">Ordered pairs with distinct keys.</param>
+    /// <param name="group">Room for a row group, which several tables can reuse.</param>
+    internal byte[] ToParquet(IEnumerable<KeyValuePair<string, string>> metadata, List<CellRow> group)
     {
         var schema = new TableSchema(Columns.Select(column => column.ToColumn()));
         var writer = ITableWriter.For(schema);
         using var file = new MemoryStream();
         writer.Begin(file, [.. metadata, .. Columns.Select(column => column.Metadata)]);
         RowGroupBuffer? buffer = null;
-        var pooled = ArrayPool<CellRow>.Shared.Rent(_groupRows);
         using var next = rows.GetEnumerator();
-        for (var group = NextGroup(next, pooled); !group.IsEmpty; group = NextGroup(next, pooled))
+        while (TryFill(group, next))
         {
             // The first group is the largest, so its buffer fits all.
-            buffer ??= new RowGroupBuffer(schema, group.Length);
+            buffer ??= new RowGroupBuffer(schema, group.Count);
             foreach (var (index, column) in columns.Index())
             {
-                for (var row = 0; row < group.Length; row++)
+                for (var row = 0; row < group.Count; row++)
                 {
                     column.Put(buffer.Columns[index], row, column.Of(group[row]));
                 }
             }
 
-            buffer.RowCount = group.Length;
+            buffer.RowCount = group.Count;
             writer.WriteRowGroup(buffer);
         }
 
-        ArrayPool<CellRow>.Shared.Return(pooled);
         writer.End();
         return file.ToArray();
     }
 
-    private static Span<CellRow> NextGroup(IEnumerator<CellRow> next, CellRow[] room)
+    private static bool TryFill(List<CellRow> group, IEnumerator<CellRow> next)
     {
-        var count = 0;
-        while (count < _groupRows && next.MoveNext())
+        group.Clear();
+        while (group.Count < _groupRows && next.MoveNext())
         {
-            room[count++] = next.Current;
+            group.Add(next.Current);
         }
 
-        return room.AsSpan(0, count);
+        return group.Count > 0;
     }
 }
 

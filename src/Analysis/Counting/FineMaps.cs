@@ -29,15 +29,13 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
 
     /// <summary>The layer for each retention cell, or −1. Index 0 is for values outside the axis.</summary>
     private readonly int[] _layerOf = [];
-    private readonly double[] _values;
-    private readonly int[] _columns, _rows, _layers;
+    private double[] _values = [];
+    private int[] _columns = [], _rows = [], _layers = [];
 
     internal FineMaps(SweepConfig config)
     {
         var (maps, protocols) = (new MapPlan(config).Maps, config.Protocols);
         Map = maps.FirstOrDefault(map => !map.IsOfKnobs && map.Name != MapPlan.Plane);
-        var capacity = Map is null ? 0 : SweepTally.BatchScenarios(protocols.Count);
-        (_values, _columns, _rows, _layers) = (new double[capacity], new int[capacity], new int[capacity], new int[capacity]);
         var (main, older) = (MainVersion(protocols), protocols.ToList().IndexOf(ProtocolVersion.V15));
 
         // V1 has no catch-up limit worth the space in every receipt.
@@ -98,6 +96,11 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         if (Map is null)
         {
             return;
+        }
+
+        if (batch.ScenarioCapacity is var capacity && capacity > _values.Length)
+        {
+            (_values, _columns, _rows, _layers) = (new double[capacity], new int[capacity], new int[capacity], new int[capacity]);
         }
 
         var values = _values.AsSpan(0, batch.ScenarioCount);

@@ -17,7 +17,7 @@ public sealed class SweepAccumulator : CountGroup
     private readonly ProtocolTotals[] _totals;
     private readonly PairCounts[] _pairs;
     private readonly MapCounts[] _maps;
-    private readonly BatchPlaces _found;
+    private BatchPlaces _found;
 
     /// <summary>Makes empty counts.</summary>
     /// <param name="maps">The maps to count.</param>
@@ -29,7 +29,7 @@ public sealed class SweepAccumulator : CountGroup
         _totals = [.. Enumerable.Range(0, protocolCount).Select(_ => new ProtocolTotals())];
         _pairs = [.. pairs.Select(_ => new PairCounts())];
         _maps = [.. maps.Select(map => new MapCounts(map, protocolCount, pairs))];
-        _found = new BatchPlaces(maps, protocolCount, SweepTally.BatchScenarios(protocolCount));
+        _found = new BatchPlaces(maps, protocolCount);
     }
 
     /// <summary>The maps, in the given order.</summary>
@@ -88,6 +88,12 @@ public sealed class SweepAccumulator : CountGroup
         for (var pair = 0; pair < _pairs.Length; pair++)
         {
             _pairs[pair].Add(batch, Pairs[pair]);
+        }
+
+        // Only a running sweep has larger batches, and their scratch space takes megabytes.
+        if (batch.ScenarioCapacity > _found.ScenarioCapacity)
+        {
+            _found = new BatchPlaces(_maps.Select(map => map.Map), _totals.Length, batch.ScenarioCapacity);
         }
 
         _found.Find(batch);

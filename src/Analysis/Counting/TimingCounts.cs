@@ -24,10 +24,10 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
     private readonly (SweepMap Map, CellNumbers Cells, CountTable Counts)[] _maps;
 
     /// <summary>The times of a batch, by trial.</summary>
-    private readonly double[] _timesS;
+    private double[] _timesS = [];
 
     /// <summary>The scenarios of a batch that differ clearly under one pair, each as scenario × <see cref="_kindCount"/> + kind.</summary>
-    private readonly int[] _differing;
+    private int[] _differing = [];
 
     internal TimingCounts(SweepConfig config, IEnumerable<SweepMap> maps)
     {
@@ -40,8 +40,6 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
                let cells = new CellNumbers(map.X.Axis, map.Y.Axis)
                select (map, cells, new CountTable(_totals.Length * cells.PerProtocol)),
         ];
-        var capacity = _pairs.Length == 0 ? 0 : SweepTally.BatchScenarios(config.Protocols.Count);
-        (_timesS, _differing) = (new double[capacity * config.Protocols.Count], new int[capacity]);
     }
 
     public long Scenarios => _scenarios[0];
@@ -66,6 +64,11 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
     public void Add(TrialBatch batch, BatchPlaces found)
     {
         _scenarios[0] += batch.ScenarioCount;
+        if (_pairs.Length > 0 && batch.ScenarioCapacity > _differing.Length)
+        {
+            (_timesS, _differing) = (new double[batch.ScenarioCapacity * batch.ProtocolCount], new int[batch.ScenarioCapacity]);
+        }
+
         var timesS = _timesS.AsSpan(0, _pairs.Length == 0 ? 0 : batch.TrialCount);
         for (var row = 0; row < timesS.Length; row++)
         {

@@ -26,6 +26,7 @@ public sealed class BatchPlaces
 
     internal BatchPlaces(IEnumerable<SweepMap> maps, int protocolCount, int capacity)
     {
+        ScenarioCapacity = capacity;
         var rows = capacity * protocolCount;
         _batch = new TrialBatch(protocolCount, 0);
         _quantities = [.. maps.SelectMany(map => new[] { map.X, map.Y }).Distinct()];
@@ -33,6 +34,8 @@ public sealed class BatchPlaces
         (_values, _slots, _pinned, _cells) = (new double[rows], new byte[rows], new long[rows], new int[rows]);
         _recoveredSlots = new byte[maps.Any(map => map.IsOfKnobs) ? rows : 0];
     }
+
+    internal int ScenarioCapacity { get; }
 
     /// <summary>The slots of the recovery times.</summary>
     public ReadOnlySpan<byte> RecoverySlots => _slots.AsSpan(0, _batch.TrialCount);

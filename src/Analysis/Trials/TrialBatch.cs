@@ -154,6 +154,8 @@ public sealed class TrialBatch
         SetTrials(row, new(in outcome));
     }
 
+    internal int ScenarioCapacity => Modes.Length;
+
     internal bool HasRoomFor(int scenarios) => ScenarioCount + scenarios < Modes.Length;
 
     /// <summary>
