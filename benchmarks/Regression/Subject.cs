@@ -157,8 +157,8 @@ internal sealed class Subject
     }
 
     /// <summary>
-    /// Gives the probe the runtime settings that this revision's program has in a long sweep. Those always include PGO,
-    /// although Release 2 turns it on only for such sweeps.
+    /// Gives the probe the runtime settings of this revision's program when it is not precompiled. PGO is always on, so that revisions
+    /// compare alike: Release 2 turns it on only for long sweeps.
     /// </summary>
     private void ConfigureProbe()
     {
