@@ -3,7 +3,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Cli;
 
-public sealed class SummaryTableTests
+public sealed class VersionTableTests
 {
     private static readonly SweepSummary _summary = new(
     [

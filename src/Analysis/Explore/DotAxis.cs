@@ -23,7 +23,7 @@ internal sealed record DotAxis(string Key, MapQuantity Quantity)
 
     internal Axis Axis { get; } = Quantity.Axis.CutEvenly(1);
 
-    /// <summary>The parameters that vary, with those first that show the boundary best.</summary>
+    /// <summary>The parameters that vary, with those first that show the catch-up limit best.</summary>
     internal static List<DotAxis> Of(SweepConfig config)
     {
         var plan = new MapPlan(config);

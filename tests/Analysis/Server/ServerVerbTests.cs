@@ -8,7 +8,7 @@ public sealed class ServerVerbTests
 {
     private const string Clean = "name,size,write_rate\na,1.5GB,2000/s\nb,20GiB,0/s\n";
 
-    /// <summary>An independent prototype gave 51 min, 39.5 and 32.7 volumes as they come, and 9.6 min, 7.1 and 0.3 otherwise.</summary>
+    /// <summary>A separate prototype gave 51 min, 39.5 and 32.7 volumes as they come, and 9.6 min, 7.1 and 0.3 otherwise.</summary>
     [Fact]
     public void The_shipped_config_gives_the_reference_times_and_the_picture_in_the_docs()
     {
