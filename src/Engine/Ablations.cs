@@ -75,8 +75,8 @@ internal readonly struct V2SharedControl : IProtocol
     static FencingRule IProtocol.Fencing => ProtocolV2.Fencing;
     static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         ProtocolV2.PromotionPolicy(reports, in view);
-    static bool IProtocol.JudgesByGain => false;
-    static bool IProtocol.RecoversInTurn => false;
+    static bool IProtocol.JudgesByGain => ProtocolV2.JudgesByGain;
+    static bool IProtocol.RecoversInTurn => ProtocolV2.RecoversInTurn;
     static bool IProtocol.WatchesForCopy => false;
     static bool IProtocol.PacesWrites => false;
     static bool IProtocol.GivesUpReplicas => true;

@@ -48,9 +48,7 @@ public interface IProtocol
     /// <summary>Whether replicas recover one at a time; otherwise they share the rates.</summary>
     static virtual bool RecoversInTurn => false;
 
-    /// <summary>
-    /// Whether a replay that is judged by gain is also asked again when <see cref="ReplayView.CanCopyNow"/> changes.
-    /// </summary>
+    /// <summary>Whether a replay that is judged by gain is also asked again when <see cref="ReplayView.CanCopyNow"/> changes.</summary>
     static virtual bool WatchesForCopy => false;
 
     /// <summary>

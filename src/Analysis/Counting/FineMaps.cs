@@ -98,7 +98,8 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
             return;
         }
 
-        if (batch.ScenarioCapacity is var capacity && capacity > _values.Length)
+        var capacity = batch.ScenarioCapacity;
+        if (capacity > _values.Length)
         {
             (_values, _columns, _rows, _layers) = (new double[capacity], new int[capacity], new int[capacity], new int[capacity]);
         }

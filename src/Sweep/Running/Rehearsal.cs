@@ -33,7 +33,7 @@ internal static class Rehearsal
                 stop.Cancel();
                 workers.Wait(Timeout.InfiniteTimeSpan);
                 workers.ThrowIfFailed();
-                return EstimateS(looks, audit.Missing.Sum(part => (long)part.ScenarioCount));
+                return EstimateS(looks, audit.Missing.Sum(part => part.ScenarioCount));
             }
         }
 

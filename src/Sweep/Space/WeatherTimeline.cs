@@ -155,7 +155,6 @@ internal ref struct WeatherTimeline
     }
 
     /// <summary>Every scenario draws for the first restart; later ones draw on demand.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly FaultKind Restart(int outageIndex, int node, double changeProbability)
     {
         var ordinal = (outageIndex * ScenarioParameters.MaxReplicas) + node - 1;
