@@ -22,6 +22,12 @@ internal static class Branchless
     public static double Max(double a, double b) =>
         Sse2.IsSupported ? Sse2.MaxScalar(Vector128.CreateScalarUnsafe(a), Vector128.CreateScalarUnsafe(b)).ToScalar() : MaxByMask(a, b);
 
+    /// <summary>The same as <c>a &lt; b ? then : otherwise</c>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static double IfLess(double a, double b, double then, double otherwise) => Vector128.ConditionalSelect(
+        Vector128.LessThan(Vector128.CreateScalarUnsafe(a), Vector128.CreateScalarUnsafe(b)),
+        Vector128.CreateScalarUnsafe(then), Vector128.CreateScalarUnsafe(otherwise)).ToScalar();
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double MinByMask(double a, double b)
     {

@@ -55,18 +55,16 @@ internal struct BestRecovery
     }
 
     /// <summary>Advances both recoveries to a time. The head must have had this one motion since the previous call.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Follow(double untilS, in Motion head, double barrierEntries)
     {
         var fromS = _followedS;
         var bestS = _canCatchUp ? MeetsAtS(_catchup, in head, barrierEntries, fromS) : double.PositiveInfinity;
+
+        // A rebuild ends with its copy if the copy is within one barrier of the head. Otherwise it must replay the rest.
         var copiedS = Branchless.Max(fromS, _startS + _copyS);
-
-        // The rebuild cannot end before its copy does.
-        if (copiedS <= Branchless.Min(bestS, untilS))
-        {
-            bestS = Branchless.Min(bestS, _behind <= barrierEntries ? copiedS : MeetsAtS(_rebuild, in head, barrierEntries, copiedS));
-        }
-
+        var replayedS = MeetsAtS(_rebuild, in head, barrierEntries, copiedS);
+        bestS = Branchless.Min(bestS, Branchless.IfLess(barrierEntries, _behind, replayedS, copiedS));
         if (bestS <= untilS)
         {
             DurationS = bestS - _startS;
@@ -94,6 +92,7 @@ internal struct BestRecovery
     {
         var ahead = head.At(fromS) - barrierEntries - (position + (_ratePerS * (fromS - _followedS)));
         var closingPerS = _ratePerS - head.RatePerS;
-        return ahead <= 0 ? fromS : closingPerS > 0 ? fromS + (ahead / closingPerS) : double.PositiveInfinity;
+        var meetsS = Branchless.IfLess(0, closingPerS, fromS + (ahead / closingPerS), double.PositiveInfinity);
+        return Branchless.IfLess(0, ahead, meetsS, fromS);
     }
 }

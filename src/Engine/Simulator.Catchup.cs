@@ -114,6 +114,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static void EndWait(ref Replica replica) => replica.Stage = SessionStage.None;
 
     /// <summary>Ends the present stage; a replay or a copy stops where it is.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void EndStage(int node, ref Replica replica)
     {
         var stage = replica.Stage;
@@ -197,6 +198,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// Ends a round, and the following ones while nothing else is due. Half of V2's events are round ends, and this keeps them out of the
     /// event loop.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void EndRounds(int node, ref Replica replica)
     {
         var undisturbedUntilS = Branchless.Min(replica.Interrupt.AtS, OthersDueS(node));
@@ -241,6 +243,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         replica.Position.SinceS = _s.NowS;
     }
 
+    /// <summary>The remainder that the live stream carries at a rate of the head.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private double BarrierEntries(double headPerS) => Branchless.Max(_s.Parameters.BarrierEntries, headPerS * _s.RoundTripS);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BeginFinalBarrier(int node, ref Replica replica)
     {
         EndStage(node, ref replica);

@@ -22,6 +22,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// Decides whether commits advance. While they do, the committed LSN trails the head and is not tracked. It is computed when commits
     /// stall, or when the replica set changes during a stall. No decision needs it earlier.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void UpdateCommitting()
     {
         if (_s.Parameters.Durability == Durability.BestEffort || !Serves)
@@ -110,6 +111,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double CommittedNow() => Committing ? Branchless.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired())) : _s.CommittedLsn;
 
     /// <summary>The position that the required replicas have acknowledged; −∞ if there are too few.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double AcknowledgedByRequired()
     {
         var required = RequiredAcknowledgements;
@@ -117,6 +119,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>The position that <paramref name="required"/> replicas have acknowledged; −∞ if there are too few.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double AcknowledgedBy(int required, bool onlyInSync)
     {
         var positions = new Ranking();
@@ -132,10 +135,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return positions.NthLargest(required);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double AcknowledgedEntries(in Replica replica) =>
         replica.Live ? HeadAt(AcknowledgedSentS(in replica)) : replica.AcknowledgedLsn;
 
     /// <summary>The time up to which a live replica has acknowledged everything sent.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double AcknowledgedSentS(in Replica replica) =>
         SentByS(in replica, SentByS(in replica, _s.NowS) - _s.Parameters.FsyncS);
 
@@ -220,8 +225,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         if (PinnedReplicas != 0)
         {
+            // The first two tests mean that nothing is scheduled yet. They save a comparison that the CPU cannot predict.
             var fullAtS = DeviceIsFull ? NextHolderS() : DeviceFullS();
-            if (fullAtS < _s.VolumeAtS)
+            if (Committing || Blocked || fullAtS < _s.VolumeAtS)
             {
                 _s.VolumeAtS = fullAtS;
                 _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalFull);
@@ -250,6 +256,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     /// <summary>When a shrinking distance reaches 0: now if it is already negative, never if it does not shrink.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double CrossingS(double distance, double closingPerS) =>
-        distance < 0 ? _s.NowS : closingPerS > 0 ? _s.NowS + (distance / closingPerS) : double.PositiveInfinity;
+    private double CrossingS(double distance, double closingPerS)
+    {
+        var crossesS = Branchless.IfLess(0, closingPerS, _s.NowS + (distance / closingPerS), double.PositiveInfinity);
+        return Branchless.IfLess(distance, 0, _s.NowS, crossesS);
+    }
 }

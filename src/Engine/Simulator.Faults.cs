@@ -151,6 +151,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         BecomePresent(node, ref replica);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BecomePresent(int node, ref Replica replica)
     {
         if (replica.Present)
@@ -299,6 +300,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>Schedules the timeout for the first message sent at or after a time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ExpectOverdue(ref Replica replica, double sentFromS)
     {
         var sentS = sentFromS;

@@ -50,6 +50,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.Outcome.BacklogEntries = _s.Outcome.RecoveryS = _s.Outcome.HoldS = double.NaN;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void EndEpisode(int node, ref Replica replica)
     {
         var recoveryS = _s.NowS - replica.ReachableAgainS;
@@ -162,6 +163,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>Advances the best recovery along the head's current motion.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void FollowBest(double untilS)
     {
         if (_s.Best.Open)

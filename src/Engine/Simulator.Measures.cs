@@ -86,18 +86,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     {
         var (excess, growsPerS) = ExcessOf(in replica);
         var excessAfter = excess + (growsPerS * lengthS);
-        if (excess >= 0 && excessAfter >= 0)
-        {
-            AddExcess(excess, excessAfter, lengthS);
-        }
-        else if (excessAfter > 0)
-        {
-            AddExcess(0, excessAfter, lengthS + (excess / growsPerS));
-        }
-        else if (excess > 0)
-        {
-            AddExcess(excess, 0, excess / -growsPerS);
-        }
+
+        // Only the time above 0 counts: after the zero crossing, before it, or all of it. A pin that stays below 0 adds nothing.
+        var zeroAfterS = -(excess / growsPerS);
+        var positiveS = Branchless.IfLess(excess, 0, lengthS - zeroAfterS, Branchless.IfLess(excessAfter, 0, zeroAfterS, lengthS));
+        (excess, excessAfter) = (Branchless.Max(excess, 0), Branchless.Max(excessAfter, 0));
+        AddExcess(excess, excessAfter, Branchless.IfLess(0, excess + excessAfter, positiveS, 0));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -217,6 +211,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return behind <= 0 ? 0 : replica.Position.RatePerS > 0 ? behind / replica.Position.RatePerS : double.PositiveInfinity;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Finish()
     {
         for (var node = FirstNode; node <= LastNode; node++)
@@ -274,6 +269,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             : RecoveryPath.None;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Cause FirstReason()
     {
         if (!Serves && _s.NobodyEligible && !_s.FirstIsOver && _s.Outcome.Ended != Ending.EventBudget

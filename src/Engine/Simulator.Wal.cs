@@ -41,6 +41,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Unpin(int node, ref Replica replica)
     {
         replica.PinExpiresS = double.PositiveInfinity;
@@ -204,11 +205,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             ref var replica = ref ReplicaAt(FirstOf(pinned));
             var growsPerS = HeadRatePerS - replica.Position.RatePerS;
-            if (growsPerS > 0)
-            {
-                var room = _s.CapacityEntries - (_s.HeadEntries - replica.Position.At(_s.NowS));
-                atS = Branchless.Min(atS, _s.NowS + (Branchless.Max(0, room) / growsPerS));
-            }
+            var room = _s.CapacityEntries - (_s.HeadEntries - replica.Position.At(_s.NowS));
+            atS = Branchless.Min(atS, Branchless.IfLess(0, growsPerS, _s.NowS + (Branchless.Max(0, room) / growsPerS), atS));
         }
 
         return atS;

@@ -52,6 +52,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void RunTrial(in Scenario scenario)
     {
         _s.Begin(in scenario.Parameters);
@@ -66,6 +67,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         Finish();
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Begin(ReadOnlySpan<Fault> timeline)
     {
         var replicas = _s.ReplicaCount;
@@ -117,7 +119,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.Outcome.BacklogEntries = _s.Outcome.RecoveryS = _s.Outcome.HoldS = _s.Outcome.WorstRecoveryS = double.NaN;
     }
 
-    // Not inlined: a method's inlining budget is limited, and the small methods called here need it.
+    // Not inlined, because this loop uses nearly all of the JIT's inlining budget. Inlining one more large method into it, such as
+    // ApplyFault, makes the JIT call the small ones instead, and a trial takes 13 to 30 % longer.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
@@ -391,8 +394,4 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.NowS = untilS;
         return _s.HeadEntries = _s.HeadMotion.At(untilS);
     }
-
-    /// <summary>The remainder that the live stream carries at a rate of the head.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private double BarrierEntries(double headPerS) => Branchless.Max(_s.Parameters.BarrierEntries, headPerS * _s.RoundTripS);
 }

@@ -204,6 +204,7 @@ public partial struct TrialState
     [UnscopedRef]
     public readonly ref readonly Outcome Result => ref Outcome;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal void Begin(in ScenarioParameters parameters)
     {
         Blocks.Copy(in parameters, ref Parameters);

@@ -16,6 +16,16 @@ public sealed class BranchlessTests
     [Fact]
     public void Min_and_max_by_mask_match_a_comparison_bit_for_bit() => AssertMatchComparison(Branchless.MinByMask, Branchless.MaxByMask);
 
+    [Fact]
+    public void If_less_matches_a_comparison_bit_for_bit()
+    {
+        foreach (var (a, b, then, otherwise) in
+            from a in _numbers from b in _numbers from then in _numbers from otherwise in _numbers select (a, b, then, otherwise))
+        {
+            Assert.Equal(Bits(a < b ? then : otherwise), Bits(Branchless.IfLess(a, b, then, otherwise)));
+        }
+    }
+
     internal static void AssertMatchComparison(Func<double, double, double> min, Func<double, double, double> max)
     {
         foreach (double a in _numbers)
