@@ -76,18 +76,10 @@ public sealed class Distribution
     private static int FirstAtLeast(double[] ascending, double u)
     {
         int low = 0;
-        int high = ascending.Length - 1;
-        while (low < high)
+        for (int length = ascending.Length; length > 1; length -= length / 2)
         {
-            int middle = (low + high) >> 1;
-            if (ascending[middle] < u)
-            {
-                low = middle + 1;
-            }
-            else
-            {
-                high = middle;
-            }
+            // Multiplies, because a branch would be mispredicted.
+            low += (ascending[low + (length / 2) - 1] < u ? 1 : 0) * (length / 2);
         }
 
         return low;

@@ -30,11 +30,14 @@ internal sealed class LogUniformBatch
 
     /// <summary>Replaces uniforms with samples. Allocates nothing.</summary>
     /// <param name="draws">At least <see cref="Length"/> long. The padding is overwritten with garbage.</param>
-    public void Sample(Span<double> draws)
+    public void Sample(Span<double> draws) => Sample(draws, Length);
+
+    /// <summary>Samples only the first distributions, up to the next multiple of four.</summary>
+    public void Sample(Span<double> draws, int count)
     {
-        draws = draws[..Length];
-        ref var draw = ref MemoryMarshal.GetReference(draws);
-        foreach (ref readonly var four in _fours.AsSpan())
+        var fours = _fours.AsSpan(0, (count + Vector256<double>.Count - 1) / Vector256<double>.Count);
+        ref var draw = ref MemoryMarshal.GetReference(draws[..(fours.Length * Vector256<double>.Count)]);
+        foreach (ref readonly var four in fours)
         {
             four.Sample(Vector256.LoadUnsafe(ref draw)).StoreUnsafe(ref draw);
             draw = ref Unsafe.Add(ref draw, Vector256<double>.Count);

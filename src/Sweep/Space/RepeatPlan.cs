@@ -13,6 +13,9 @@ internal sealed class RepeatPlan
     private readonly long[]? _mix;
     private readonly int _drawsEach;
 
+    /// <summary>Samples all repeats at once; null unless they are all log-uniform.</summary>
+    private readonly LogUniformBatch? _logUniforms;
+
     public RepeatPlan(ulong seed, long[]? mix, IEnumerable<SampleStep> steps, int most)
     {
         (_seed, _mix) = (seed, mix);
@@ -26,11 +29,17 @@ internal sealed class RepeatPlan
             _purposes[i] = drawn[i % _drawsEach];
             _ordinals[i] = (uint)(1 + (i / _drawsEach));
         }
+
+        var distributions = _steps.Select(step => step.Distribution).OfType<Distribution>().ToList();
+        if (distributions.All(LogUniformBatch.Takes))
+        {
+            _logUniforms = new LogUniformBatch([.. Enumerable.Repeat(distributions, most - 1).SelectMany(repeat => repeat)]);
+        }
     }
 
     /// <summary>
     /// Draws for all repeats at once. One by one, the outages of a configs/extremes.json scenario took about 1,400 instructions instead of
-    /// 700.
+    /// 700. The draws are uniforms, or finished samples if all are log-uniform.
     /// </summary>
     [SkipLocalsInit]
     public void Draw(long scenario, int count, out RepeatDraws draws)
@@ -42,6 +51,8 @@ internal sealed class RepeatPlan
         {
             SamplePlan.Remix(_seed, scenario, _mix, _purposes.AsSpan(0, length), _ordinals, draws);
         }
+
+        _logUniforms?.Sample(draws, _drawsEach * (count - 1));
     }
 
     /// <summary>Restores the values of the first outage or loss.</summary>
@@ -59,12 +70,15 @@ internal sealed class RepeatPlan
         var next = _drawsEach * (index - 1);
         foreach (ref readonly var step in _steps.AsSpan())
         {
-            step.Set(step.Distribution is null ? step.Factor : step.Distribution.Sample(draws[next++]), ref values);
+            var value = step.Distribution is null ? step.Factor
+                : _logUniforms is null ? step.Distribution.Sample(draws[next++])
+                : draws[next++];
+            step.Set(value, ref values);
         }
     }
 }
 
-/// <summary>The uniforms for the length and gap of each outage or primary loss after the first, in whole batches.</summary>
+/// <summary>The draws for the length and gap of each outage or primary loss after the first, in whole batches.</summary>
 [InlineArray(2 * WeatherParameters.MaxOutages)]
 internal struct RepeatDraws
 {

@@ -174,6 +174,7 @@ internal ref struct WeatherTimeline
     private readonly bool Happens(int purpose, double probability) => _draws[purpose - DrawPurposes.First] < probability;
 
     /// <summary>A stable insertion by time. Faults arrive nearly in order, so little is moved.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Add(Fault fault)
     {
         var at = Count++;

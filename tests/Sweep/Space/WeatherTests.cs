@@ -135,6 +135,31 @@ public class WeatherTests
         MessageAssert.Names(string.Join('\n', Configs.ErrorsOf(With(lastS))), "horizon", "last fault");
     }
 
+    /// <summary>Repeats that are all log-uniform are sampled as a batch, so they need a test of their own.</summary>
+    [Fact]
+    public void Log_uniform_outages_and_gaps_match_single_draws()
+    {
+        var scene = new Scene(Configs.With("""
+            "seed": 20240917,
+            "weather": {
+              "outages": {"uniform": [1, 16]}, "outage_start": "0s", "restart_probability": 0,
+              "outage": {"log_uniform": ["1s", "1min"]}, "outage_gap": {"log_uniform": ["2s", "3min"]}
+            }
+            """));
+        for (var scenario = 0; scenario < 500; scenario++)
+        {
+            var (expected, beginS) = (new List<double>(), 0.0);
+            for (var k = 0; k < Distribution.Uniform(1, 16).ToWhole().Sample(U(scenario, 41)); k++)
+            {
+                expected.AddRange(beginS, beginS + Distribution.LogUniform(1, 60).Sample(U(scenario, 42, k)));
+                beginS = expected[^1] + Distribution.LogUniform(2, 180).Sample(U(scenario, 43, k));
+            }
+
+            scene.Draw(scenario);
+            Assert.Equal(expected, scene.Timeline.ToArray().Select(fault => fault.TimeS));
+        }
+    }
+
     /// <summary>A literal implementation of docs/config-format.md: one draw at a time, a list, and a stable sort.</summary>
     private static Fault[] Expected(long scenario, out double totalS)
     {
