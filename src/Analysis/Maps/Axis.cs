@@ -156,11 +156,7 @@ public sealed class Axis
         cells = cells[..values.Length];
         if (_listed is not null)
         {
-            for (int index = 0; index < values.Length; index++)
-            {
-                cells[index] = _listed.CellOf(values[index]);
-            }
-
+            _listed.FindCells(values, cells);
             return;
         }
 

@@ -20,6 +20,15 @@ public sealed class ChoiceAxisTests
         Assert.Equal([0, 10, 11, 600], Ticks.Choose(_axis, 400, 11, isVertical: false).Select(tick => tick.Value));
     }
 
+    /// <summary>Eleven values make two whole vectors and a rest.</summary>
+    [Fact]
+    public void A_batch_of_values_finds_the_listed_cells_despite_rounding()
+    {
+        var cells = new int[11];
+        _axis.FindCells([600, 10.5, 0, 11, double.NaN, Math.BitIncrement(10), double.PositiveInfinity, 600.001, 11, 12, 0], cells);
+        Assert.Equal([3, -1, 0, 2, -1, 1, -1, -1, 2, -1, 0], cells);
+    }
+
     [Fact]
     public void A_value_is_in_the_middle_of_its_cell_and_anything_between_values_is_on_the_edge()
     {
