@@ -2,7 +2,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -131,36 +130,5 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     {
         Counts.Add(Batch);
         Batch.Clear();
-    }
-}
-
-/// <summary>
-/// Sums the counts in the receipts of finished parts. The sum is the same after a resume or an extension, and covers scenarios without
-/// stored rows too.
-/// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
-{
-    /// <summary>The sum, in the folder's own cells, which an earlier release may have chosen.</summary>
-    public SweepAccumulator Counts { get; } = SweepTally.CountsOf(config.CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat));
-
-    /// <summary>How many scenarios were counted.</summary>
-    public long Scenarios { get; private set; }
-
-    /// <summary>Adds a finished part, whose tally must be a <see cref="SweepTally"/>.</summary>
-    /// <exception cref="DamagedResultsException">Its tally is damaged.</exception>
-    public void Add(PartReceipt receipt)
-    {
-        try
-        {
-            Counts.AddSaved(receipt.Tally);
-        }
-        catch (InvalidDataException damage)
-        {
-            string single = layout.ReceiptPath(receipt.Part);
-            throw new DamagedResultsException(File.Exists(single) ? single : layout.BundlePath(ReceiptBundle.Of(receipt.Part)), damage);
-        }
-
-        Scenarios += receipt.Scenarios;
     }
 }

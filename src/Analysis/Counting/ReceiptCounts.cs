@@ -1,0 +1,83 @@
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Counting;
+
+/// <summary>
+/// Sums the counts in the receipts of finished parts. The sum is the same after a resume or an extension, and covers scenarios without
+/// stored rows too.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
+{
+    /// <summary>About 40 receipts of <c>quickstart</c>. With fewer, further threads would cost more than they save.</summary>
+    private const int _bytesPerRound = 16 << 20;
+
+    /// <summary>Each thread needs a sum of its own, of 15 MB or more.</summary>
+    private const int _mostThreads = 8;
+
+    /// <summary>The sum, in the folder's own cells, which an earlier release may have chosen.</summary>
+    public SweepAccumulator Counts { get; } = SweepTally.CountsOf(config.CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat));
+
+    /// <summary>How many scenarios were counted.</summary>
+    public long Scenarios { get; private set; }
+
+    /// <summary>Adds a finished part, whose tally must be a <see cref="SweepTally"/>.</summary>
+    /// <exception cref="DamagedResultsException">Its tally is damaged.</exception>
+    public void Add(PartReceipt receipt)
+    {
+        try
+        {
+            Counts.AddSaved(receipt.Tally);
+        }
+        catch (InvalidDataException damage)
+        {
+            string single = layout.ReceiptPath(receipt.Part);
+            throw new DamagedResultsException(File.Exists(single) ? single : layout.BundlePath(ReceiptBundle.Of(receipt.Part)), damage);
+        }
+
+        Scenarios += receipt.Scenarios;
+    }
+
+    /// <summary>Runs an audit and adds the receipts that it visits. A large sweep has thousands, so threads share them.</summary>
+    /// <exception cref="DamagedResultsException">A tally is damaged.</exception>
+    internal TAudit AddVisited<TAudit>(Func<Action<PartReceipt>, TAudit> audit) =>
+        AddVisited(audit, Math.Min(Environment.ProcessorCount, _mostThreads), _bytesPerRound);
+
+    /// <inheritdoc cref="AddVisited{TAudit}(Func{Action{PartReceipt}, TAudit})"/>
+    internal TAudit AddVisited<TAudit>(Func<Action<PartReceipt>, TAudit> audit, int threads, int bytesPerRound)
+    {
+        var sums = new ReceiptCounts?[threads];
+        sums[0] = this;
+        var (waiting, waitingBytes) = (new List<PartReceipt>(), 0);
+        var found = audit(receipt =>
+        {
+            waiting.Add(receipt);
+            waitingBytes += receipt.Tally.Length;
+            if (waitingBytes >= bytesPerRound)
+            {
+                InParallel.For(threads, new ParallelOptions(), AddShare);
+                waiting.Clear();
+                waitingBytes = 0;
+            }
+        });
+
+        waiting.ForEach(Add);
+        foreach (var sum in sums.Skip(1).OfType<ReceiptCounts>())
+        {
+            Counts.AddSaved(sum.Counts.Save());
+            Scenarios += sum.Scenarios;
+        }
+
+        return found;
+
+        void AddShare(int thread)
+        {
+            for (int index = thread; index < waiting.Count; index += threads)
+            {
+                (sums[thread] ??= new ReceiptCounts(config, layout)).Add(waiting[index]);
+            }
+        }
+    }
+}
