@@ -32,6 +32,17 @@ internal static class Prefetch
         }
     }
 
+    /// <summary>Prefetches only the first cache line of a value.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static unsafe void FirstLine<T>(ref readonly T value)
+        where T : unmanaged
+    {
+        if (Sse.IsSupported)
+        {
+            Sse.Prefetch0(Unsafe.AsPointer(in value));
+        }
+    }
+
     /// <summary>Reads a byte of each cache line of a value. Unlike a hint, a load can fault, so it never reads past the value.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int ReadEachLine<T>(ref readonly T value)

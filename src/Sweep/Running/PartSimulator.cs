@@ -219,8 +219,14 @@ internal sealed class PartSimulator
     private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<DrawnScenario> order, CancellationToken cancel)
     {
         bool isBuiltIn = ProtocolVersion.All.Contains(version);
+        bool hasManyPages = order.Length > _mostScenariosPerBatch / 2;
         for (int turn = 0; turn < order.Length; turn++)
         {
+            if (hasManyPages && turn % ScenarioBatch.TrialsPerPageLookup == 0)
+            {
+                _batch.LookUpPages(order[Math.Min(turn + 2, order.Length)..], _protocolIndex);
+            }
+
             ref readonly var drawn = ref order[turn];
             _scenario = from + drawn.Place;
             RunTrial(version, in drawn);

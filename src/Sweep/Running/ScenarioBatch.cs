@@ -13,6 +13,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     /// <summary>Scenarios that are stored or counted together, so that their outcomes stay in the fast caches.</summary>
     public const int SliceLength = 64;
 
+    /// <summary>The trials that one call of <see cref="LookUpPages"/> covers.</summary>
+    public const int TrialsPerPageLookup = 16;
+
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
     private const int _possibleGroups = 1 << 11;
 
@@ -91,6 +94,20 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         Prefetch.Value(in _parameters[drawn.Place], ref _prefetched);
         Prefetch.Value(in _faults[drawn.FirstFault], ref _prefetched);
         Prefetch.Value(in OutcomeAt(drawn.Place, protocolIndex), ref _prefetched);
+    }
+
+    /// <summary>
+    /// Makes the processor look up the memory pages of the next trials. A long batch has more pages than its TLB holds. Lookups overlap
+    /// here, but <see cref="PrefetchTrial"/> would wait for each.
+    /// </summary>
+    public void LookUpPages(ReadOnlySpan<DrawnScenario> next, int protocolIndex)
+    {
+        foreach (ref readonly var drawn in next[..Math.Min(TrialsPerPageLookup, next.Length)])
+        {
+            Prefetch.FirstLine(in _parameters[drawn.Place]);
+            Prefetch.FirstLine(in _faults[drawn.FirstFault]);
+            Prefetch.FirstLine(in OutcomeAt(drawn.Place, protocolIndex));
+        }
     }
 
     public SimulatedScenarios Slice(int place, int count) => new(
