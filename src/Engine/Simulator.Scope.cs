@@ -13,6 +13,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private static bool HasSpikes => !TScope.OneFaultyReplica;
 
+    /// <summary>Writes are held back by stalled commits, a full device or pacing. A setting that slows them gets the full scope.</summary>
+    private static bool CanStayThrottled
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => CommitsCanRest || !Reserves || TProtocol.PacesWrites;
+    }
+
     private readonly int Primary
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -381,7 +381,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         var lengthS = untilS - _s.NowS;
-        if (IsThrottled && _s.OfferedPerS > 0)
+        if (CanStayThrottled && IsThrottled && _s.OfferedPerS > 0)
         {
             _s.Outcome.BlockedS += (1 - (HeadRatePerS / _s.OfferedPerS)) * lengthS;
         }

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 
 namespace WalSweep.Engine;
 
@@ -209,11 +210,11 @@ public partial struct TrialState
     {
         Blocks.Copy(in parameters, ref Parameters);
         ReplicaCount = parameters.Replicas;
-        KeepEntries = Branchless.Max(parameters.CheckpointWindowBytes, parameters.RetentionBytes) / parameters.EntryBytes;
-        CapacityEntries = parameters.WalCapacityBytes / parameters.EntryBytes;
+        var keepBytes = Branchless.Max(parameters.CheckpointWindowBytes, parameters.RetentionBytes);
+        (KeepEntries, CapacityEntries) = DivideBoth(keepBytes, parameters.WalCapacityBytes, parameters.EntryBytes);
         UncommittedEntries = Branchless.Min(parameters.InflightEntries, CapacityEntries);
-        ReservationEntries = parameters.ReservationBytes / parameters.EntryBytes;
-        RebuildReservationEntries = parameters.RebuildReservationBytes / parameters.EntryBytes;
+        (ReservationEntries, RebuildReservationEntries) =
+            DivideBoth(parameters.ReservationBytes, parameters.RebuildReservationBytes, parameters.EntryBytes);
         SnapshotLagEntries = parameters.SnapshotLagBytes / parameters.EntryBytes;
         RoundTripS = ScenarioParameters.RoundTripS(parameters.LatencyS, parameters.FsyncS);
         PromisedCopies = parameters.Durability switch
@@ -222,6 +223,14 @@ public partial struct TrialState
             Durability.SyncQuorum => ((ReplicaCount + 1) / 2) + 1,
             _ => ReplicaCount + 1,
         };
+    }
+
+    /// <summary>Two divisions in the time of one, with the same bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static (double, double) DivideBoth(double one, double other, double divisor)
+    {
+        var quotients = Vector128.Create(one, other) / divisor;
+        return (quotients[0], quotients[1]);
     }
 
     /// <summary>A node by its number, 0..R.</summary>
