@@ -32,14 +32,15 @@ internal static class Prefetch
         }
     }
 
-    /// <summary>Prefetches only the first cache line of a value.</summary>
+    /// <summary>Prefetches cache lines from a value on. They may lie past its array, so except on x86 this does nothing.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static unsafe void FirstLine<T>(ref readonly T value)
+    public static unsafe void Lines<T>(ref readonly T first, int count)
         where T : unmanaged
     {
-        if (Sse.IsSupported)
+        var start = (byte*)Unsafe.AsPointer(in first);
+        for (int line = 0; Sse.IsSupported && line < count; line++)
         {
-            Sse.Prefetch0(Unsafe.AsPointer(in value));
+            Sse.Prefetch0(start + (line * _lineBytes));
         }
     }
 

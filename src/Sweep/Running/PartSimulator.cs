@@ -30,6 +30,7 @@ internal sealed class PartSimulator
 
     private readonly SweepJob _job;
     private readonly ITally _tally;
+    private readonly bool _checks;
     private ScenarioBatch _batch;
     private ScenarioBatch? _spareBatch;
     private PartRows? _rows; // A thread that only helps others needs none.
@@ -46,7 +47,7 @@ internal sealed class PartSimulator
 
     public PartSimulator(SweepJob job)
     {
-        _job = job;
+        (_job, _checks) = (job, job.Options.Check);
         _tally = job.Options.CreateTally();
         _batch = NewBatch();
     }
@@ -269,7 +270,7 @@ internal sealed class PartSimulator
     private void RunTrial(ProtocolVersion version, in DrawnScenario drawn)
     {
         var scenario = _batch.ScenarioOf(in drawn);
-        if (_job.Options.Check)
+        if (_checks)
         {
             _invariants.Reset();
             Simulation.Run(version, in scenario, ref _state, ref _invariants);

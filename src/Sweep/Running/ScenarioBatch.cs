@@ -19,6 +19,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
     private const int _possibleGroups = 1 << 11;
 
+    /// <summary>About as many as fit the two cache lines that every trial prefetches.</summary>
+    private const int _faultsAlwaysFetched = 4;
+
     private readonly int _variedCount = source.VariedCount;
     private readonly DrawnScenario[] _drawn = new DrawnScenario[capacity];
     private readonly ScenarioParameters[] _parameters = [.. Enumerable.Repeat(source.ConstantParameters, capacity)];
@@ -44,6 +47,10 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     {
         int place = Count++;
         var timeline = _faults.AsSpan(_faultCount);
+
+        // Prefetches roughly where the scenario after the next one will go.
+        Prefetch.Value(in _parameters[Math.Min(place + 2, _parameters.Length - 1)], ref _prefetched);
+        Prefetch.Lines(in timeline[16], count: 4);
         int faults = source.DrawOver(
             number, ref _values, ref _parameters[place], timeline, _varied.AsSpan(place * _variedCount, _variedCount), out _weather[place]);
         var scenario = new Scenario(in _parameters[place], timeline[..faults]);
@@ -94,6 +101,11 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         Prefetch.Value(in _parameters[drawn.Place], ref _prefetched);
         Prefetch.Value(in _faults[drawn.FirstFault], ref _prefetched);
         Prefetch.Value(in OutcomeAt(drawn.Place, protocolIndex), ref _prefetched);
+        if (drawn.FaultCount > _faultsAlwaysFetched)
+        {
+            // A fixed length, because the processor could not predict the end of a loop over the faults.
+            Prefetch.Lines(in _faults[drawn.FirstFault + _faultsAlwaysFetched], count: 8);
+        }
     }
 
     /// <summary>
@@ -104,9 +116,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     {
         foreach (ref readonly var drawn in next[..Math.Min(TrialsPerPageLookup, next.Length)])
         {
-            Prefetch.FirstLine(in _parameters[drawn.Place]);
-            Prefetch.FirstLine(in _faults[drawn.FirstFault]);
-            Prefetch.FirstLine(in OutcomeAt(drawn.Place, protocolIndex));
+            Prefetch.Lines(in _parameters[drawn.Place], count: 1);
+            Prefetch.Lines(in _faults[drawn.FirstFault], count: 1);
+            Prefetch.Lines(in OutcomeAt(drawn.Place, protocolIndex), count: 1);
         }
     }
 
