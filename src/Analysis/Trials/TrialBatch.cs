@@ -186,20 +186,38 @@ public sealed class TrialBatch
 
     private void SetTrials(int row, ReadOnlySpan<Outcome> outcomes)
     {
-        var fields = new Fields<Outcome>(outcomes, row);
-        ref readonly var first = ref outcomes[0];
-        fields.Copy(in first.BacklogEntries, BacklogEntries);
-        fields.Copy(in first.RecoveryS, RecoveryS);
-        fields.Copy(in first.BlockedS, BlockedS);
-        fields.Copy(in first.ExposedS, ExposedS);
-        fields.Copy(in first.WalPinnedByteS, PinnedByteS);
-        fields.Copy(in first.TransferredBytes, TransferredBytes);
+        CopyNumbers(row, outcomes);
         DeriveColumns(row, outcomes);
         if (_writesFailover)
         {
+            var fields = new Fields<Outcome>(outcomes, row);
+            ref readonly var first = ref outcomes[0];
             fields.Copy(in first.UnavailableS, UnavailableS);
             fields.Copy(in first.LostEntries, LostEntries);
             fields.Copy(in first.LeakedEntries, LeakedEntries);
+        }
+    }
+
+    /// <summary>For so few columns, one pass over the outcomes is faster than one for each.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void CopyNumbers(int row, ReadOnlySpan<Outcome> outcomes)
+    {
+        var count = outcomes.Length;
+        Span<double> backlogs = RowsOf(BacklogEntries), recoveryS = RowsOf(RecoveryS), blockedS = RowsOf(BlockedS);
+        Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), transferred = RowsOf(TransferredBytes);
+        for (var index = 0; index < count; index++)
+        {
+            ref readonly var outcome = ref outcomes[index];
+            (backlogs[index], recoveryS[index], blockedS[index]) = (outcome.BacklogEntries, outcome.RecoveryS, outcome.BlockedS);
+            (exposedS[index], pinned[index], transferred[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.TransferredBytes);
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        Span<double> RowsOf(double[] column)
+        {
+            var rows = column.AsSpan(row, count);
+            Prefetch.NextBlock<double>(rows);
+            return rows;
         }
     }
 
