@@ -47,6 +47,7 @@ internal sealed class RunVerb : Verb
         });
         command.SetAction(result =>
         {
+            ResultsJson.WarmUp();
             bool canStartOver = result.GetValue(folder) is null && result.GetValue(shard) is null;
             var sweep = config.LoadToRun(result, result.GetValue(folder), canStartOver, streams);
             CommandFiles.Current.RequireNoInputIn(new(sweep.Root));

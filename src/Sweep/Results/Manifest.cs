@@ -68,4 +68,8 @@ public sealed record ManifestPart(string File, long FirstScenario, long Scenario
 [JsonSerializable(typeof(ReceiptBundle))]
 [JsonSerializable(typeof(Manifest))]
 [JsonSerializable(typeof(RunRecord))]
-internal sealed partial class ResultsJson : JsonSerializerContext;
+internal sealed partial class ResultsJson : JsonSerializerContext
+{
+    /// <summary>Prepares these types on another thread. That takes 0.1 s, which a run would otherwise wait for.</summary>
+    public static void WarmUp() => _ = Task.Run(() => (Default.Manifest, Default.PartReceipt, Default.RunRecord));
+}
