@@ -32,7 +32,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
         var page = request.Report ? InParallel.Begin(report.Page) : null;
         var slides = request.Report && request.Slides ? PngPictures.BeginSlides(report) : null;
-        var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, stop);
+        int threadsForCells = request.Report ? 1 : Math.Min(Environment.ProcessorCount, 4);
+        var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, threadsForCells, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();
         var files = written is null ? null : ReportFiles.Write(layout.ReportFolder, written, stop);
         files = slides is null ? files : PngPictures.WriteSlides(files!, slides, streams, stop);

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.CellTables;
 
@@ -32,7 +33,13 @@ public static class CellFiles
     /// <exception cref="StorageException">A file could not be written.</exception>
     /// <exception cref="OperationCanceledException">A stop was requested.</exception>
     public static IReadOnlyList<string> Write(
-        string folder, SweepConfig config, SweepAccumulator counts, long scenarios, CancellationToken stop = default)
+        string folder, SweepConfig config, SweepAccumulator counts, long scenarios, CancellationToken stop = default) =>
+        Write(folder, config, counts, scenarios, threads: 1, stop);
+
+    /// <summary>Encodes the tables on several threads, each of which needs memory for a row group.</summary>
+    /// <inheritdoc cref="Write(string, SweepConfig, SweepAccumulator, long, CancellationToken)"/>
+    internal static IReadOnlyList<string> Write(
+        string folder, SweepConfig config, SweepAccumulator counts, long scenarios, int threads, CancellationToken stop)
     {
         (string Name, MapCounts Map, CellTable Table)[] tables =
             [
@@ -40,11 +47,14 @@ public static class CellFiles
                     TablesOf(config, counts, map).Select(table => (map.Map.Name + table.Suffix + _extension, map, table.Table))),
             ];
         var files = OwnFiles.Begin(folder, tables.Select(table => table.Name));
-        var group = new List<CellRow>();
-        foreach (var (name, map, table) in tables)
+        var contents = new byte[tables.Length][];
+        InParallel.For(
+            tables.Length, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, () => new List<CellRow>(),
+            (group, index) => contents[index] = tables[index].Table.ToParquet(MetadataOf(config, tables[index].Map, scenarios), group));
+        foreach (var (table, content) in tables.Zip(contents))
         {
             stop.ThrowIfCancellationRequested();
-            files.Write(name, table.ToParquet(MetadataOf(config, map, scenarios), group));
+            files.Write(table.Name, content);
         }
 
         files.RemoveOthers();
