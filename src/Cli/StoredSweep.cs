@@ -56,7 +56,7 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
     {
         var config = ConfigOf(layout);
         var counted = new ReceiptCounts(config, layout);
-        return (counted.AddVisited(visit => Look(layout, config, visit, streams, stop)), counted);
+        return (counted.AuditAndAdd(visit => Look(layout, config, visit, streams, stop)), counted);
     }
 
     /// <summary>

@@ -13,6 +13,9 @@ namespace WalSweep.Cli;
 /// <param name="Page">The report's page; null if only cells were written.</param>
 internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, ReportPage? Page)
 {
+    /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
+    private const int _mostThreadsForCells = 4;
+
     /// <summary>Writes the cells, and the report if requested. Waits if another process is writing them.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static WrittenReport Write(ResultsLayout layout, ReportRequest request, Streams streams, CancellationToken stop)
@@ -32,7 +35,9 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         // Page and slides each take a fraction of a second of CPU time, so build them while the cells are written.
         var page = request.Report ? InParallel.Begin(report.Page) : null;
         var slides = request.Report && request.Slides ? PngPictures.BeginSlides(report) : null;
-        int threadsForCells = request.Report ? 1 : Math.Min(Environment.ProcessorCount, 4);
+
+        // More threads beside those two would raise the peak memory.
+        int threadsForCells = request.Report ? 1 : Math.Min(Environment.ProcessorCount, _mostThreadsForCells);
         var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, threadsForCells, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();
         var files = written is null ? null : ReportFiles.Write(layout.ReportFolder, written, stop);

@@ -225,7 +225,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         if (PinnedReplicas != 0)
         {
-            // The first two tests mean that nothing is scheduled yet. They save a comparison that the CPU cannot predict.
+            // If committing or blocked, nothing is scheduled yet, so skip a comparison that the CPU cannot predict.
             var fullAtS = DeviceIsFull ? NextHolderS() : DeviceFullS();
             if (Committing || Blocked || fullAtS < _s.VolumeAtS)
             {

@@ -88,8 +88,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         var excessAfter = excess + (growsPerS * lengthS);
 
         // Only the time above 0 counts: after the zero crossing, before it, or all of it. A pin that stays below 0 adds nothing.
-        var zeroAfterS = -(excess / growsPerS);
-        var positiveS = Branchless.IfLess(excess, 0, lengthS - zeroAfterS, Branchless.IfLess(excessAfter, 0, zeroAfterS, lengthS));
+        var untilZeroS = -(excess / growsPerS);
+        var positiveS = Branchless.IfLess(excess, 0, lengthS - untilZeroS, Branchless.IfLess(excessAfter, 0, untilZeroS, lengthS));
         (excess, excessAfter) = (Branchless.Max(excess, 0), Branchless.Max(excessAfter, 0));
         AddExcess(excess, excessAfter, Branchless.IfLess(0, excess + excessAfter, positiveS, 0));
     }

@@ -13,7 +13,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private static bool HasSpikes => !TScope.OneFaultyReplica;
 
-    /// <summary>Writes are held back by stalled commits, a full device or pacing. A setting that slows them gets the full scope.</summary>
+    /// <summary>Whether stalled commits, a full device or pacing can throttle writes. Slowing them needs the full scope.</summary>
     private static bool CanStayThrottled
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

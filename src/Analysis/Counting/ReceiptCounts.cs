@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Counting;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 {
-    /// <summary>About 40 receipts of <c>quickstart</c>. With fewer, further threads would cost more than they save.</summary>
+    /// <summary>Tally bytes to collect before adding them in parallel: about 40 parts of <c>quickstart</c>.</summary>
     private const int _bytesPerRound = 16 << 20;
 
     /// <summary>Each thread needs a sum of its own, of 15 MB or more.</summary>
@@ -40,13 +40,13 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
         Scenarios += receipt.Scenarios;
     }
 
-    /// <summary>Runs an audit and adds the receipts that it visits. A large sweep has thousands, so threads share them.</summary>
+    /// <summary>Runs an audit and adds up its receipts: on several threads for a large sweep, on one for a small sweep.</summary>
     /// <exception cref="DamagedResultsException">A tally is damaged.</exception>
-    internal TAudit AddVisited<TAudit>(Func<Action<PartReceipt>, TAudit> audit) =>
-        AddVisited(audit, Math.Min(Environment.ProcessorCount, _mostThreads), _bytesPerRound);
+    internal TAudit AuditAndAdd<TAudit>(Func<Action<PartReceipt>, TAudit> audit) =>
+        AuditAndAdd(audit, Math.Min(Environment.ProcessorCount, _mostThreads), _bytesPerRound);
 
-    /// <inheritdoc cref="AddVisited{TAudit}(Func{Action{PartReceipt}, TAudit})"/>
-    internal TAudit AddVisited<TAudit>(Func<Action<PartReceipt>, TAudit> audit, int threads, int bytesPerRound)
+    /// <inheritdoc cref="AuditAndAdd{TAudit}(Func{Action{PartReceipt}, TAudit})"/>
+    internal TAudit AuditAndAdd<TAudit>(Func<Action<PartReceipt>, TAudit> audit, int threads, int bytesPerRound)
     {
         var sums = new ReceiptCounts?[threads];
         sums[0] = this;

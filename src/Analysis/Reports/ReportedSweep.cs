@@ -73,7 +73,7 @@ public sealed class ReportedSweep
 
             using var reportLock = ReportLock.Take(folder.Layout, () => { }, stop);
             var counted = new ReceiptCounts(folder.Config, folder.Layout);
-            counted.AddVisited(runner.Audit);
+            counted.AuditAndAdd(runner.Audit);
             CellFiles.Write(folder.Layout.CellsFolder, folder.Config, counted.Counts, counted.Scenarios, stop);
             var page = new SweepReport(folder.Config, counted.Scenarios, counted.Counts).Page();
             return new ReportedSweep(page, ReportFiles.Write(folder.Layout.ReportFolder, page, stop).Paths[^1], earlierResults);

@@ -32,7 +32,7 @@ internal static class Prefetch
         }
     }
 
-    /// <summary>Prefetches cache lines from a value on. They may lie past its array, so except on x86 this does nothing.</summary>
+    /// <summary>Prefetches consecutive cache lines. Does nothing on ARM, where a load instead of a hint could overrun the array.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static unsafe void Lines<T>(ref readonly T first, int count)
         where T : unmanaged

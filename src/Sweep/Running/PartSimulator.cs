@@ -28,9 +28,14 @@ internal sealed class PartSimulator
     /// <summary>Cancellation is checked at least this often.</summary>
     private const int _mostScenariosPerBatch = 4096;
 
+    private const int _scenariosThatFitTlb = 2048;
+
+    /// <summary>How far ahead to prefetch. With 1, the data arrives too late, and trials take 10 % longer.</summary>
+    private const int _trialsAhead = 2;
+
     private readonly SweepJob _job;
     private readonly ITally _tally;
-    private readonly bool _checks;
+    private readonly bool _checksInvariants;
     private ScenarioBatch _batch;
     private ScenarioBatch? _spareBatch;
     private PartRows? _rows; // A thread that only helps others needs none.
@@ -47,7 +52,7 @@ internal sealed class PartSimulator
 
     public PartSimulator(SweepJob job)
     {
-        (_job, _checks) = (job, job.Options.Check);
+        (_job, _checksInvariants) = (job, job.Options.Check);
         _tally = job.Options.CreateTally();
         _batch = NewBatch();
     }
@@ -220,12 +225,12 @@ internal sealed class PartSimulator
     private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<DrawnScenario> order, CancellationToken cancel)
     {
         bool isBuiltIn = ProtocolVersion.All.Contains(version);
-        bool hasManyPages = order.Length > _mostScenariosPerBatch / 2;
+        bool exceedsTlb = order.Length > _scenariosThatFitTlb;
         for (int turn = 0; turn < order.Length; turn++)
         {
-            if (hasManyPages && turn % ScenarioBatch.TrialsPerPageLookup == 0)
+            if (exceedsTlb && turn % ScenarioBatch.TrialsPerTlbWarmUp == 0)
             {
-                _batch.LookUpPages(order[Math.Min(turn + 2, order.Length)..], _protocolIndex);
+                _batch.WarmTlb(order[Math.Min(turn + _trialsAhead, order.Length)..], _protocolIndex);
             }
 
             ref readonly var drawn = ref order[turn];
@@ -233,7 +238,7 @@ internal sealed class PartSimulator
             RunTrial(version, in drawn);
 
             // Prefetching here gives the trial's last stores time to finish before they are copied.
-            _batch.PrefetchTrial(in order[Math.Min(turn + 2, order.Length - 1)], _protocolIndex);
+            _batch.PrefetchTrial(in order[Math.Min(turn + _trialsAhead, order.Length - 1)], _protocolIndex);
             Blocks.Copy(in _state.Result, ref _batch.OutcomeAt(drawn.Place, _protocolIndex));
             if (!isBuiltIn && _scenario % _scenariosPerRepeat == 0)
             {
@@ -270,7 +275,7 @@ internal sealed class PartSimulator
     private void RunTrial(ProtocolVersion version, in DrawnScenario drawn)
     {
         var scenario = _batch.ScenarioOf(in drawn);
-        if (_checks)
+        if (_checksInvariants)
         {
             _invariants.Reset();
             Simulation.Run(version, in scenario, ref _state, ref _invariants);

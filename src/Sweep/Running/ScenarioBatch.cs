@@ -13,14 +13,20 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
     /// <summary>Scenarios that are stored or counted together, so that their outcomes stay in the fast caches.</summary>
     public const int SliceLength = 64;
 
-    /// <summary>The trials that one call of <see cref="LookUpPages"/> covers.</summary>
-    public const int TrialsPerPageLookup = 16;
+    /// <summary>The trials that one call of <see cref="WarmTlb"/> covers.</summary>
+    public const int TrialsPerTlbWarmUp = 16;
 
     /// <summary>More than any number of <see cref="GroupOf"/>.</summary>
     private const int _possibleGroups = 1 << 11;
 
     /// <summary>About as many as fit the two cache lines that every trial prefetches.</summary>
     private const int _faultsAlwaysFetched = 4;
+
+    /// <summary>Cache lines for about 20 more faults.</summary>
+    private const int _linesOfLongTimeline = 8;
+
+    /// <summary>Roughly the faults in a scenario of <c>overnight</c>, and the cache lines that they touch.</summary>
+    private const int _typicalFaults = 8, _linesOfTypicalFaults = 4;
 
     private readonly int _variedCount = source.VariedCount;
     private readonly DrawnScenario[] _drawn = new DrawnScenario[capacity];
@@ -50,7 +56,7 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
 
         // Prefetches roughly where the scenario after the next one will go.
         Prefetch.Value(in _parameters[Math.Min(place + 2, _parameters.Length - 1)], ref _prefetched);
-        Prefetch.Lines(in timeline[16], count: 4);
+        Prefetch.Lines(in timeline[2 * _typicalFaults], _linesOfTypicalFaults);
         int faults = source.DrawOver(
             number, ref _values, ref _parameters[place], timeline, _varied.AsSpan(place * _variedCount, _variedCount), out _weather[place]);
         var scenario = new Scenario(in _parameters[place], timeline[..faults]);
@@ -104,17 +110,16 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
         if (drawn.FaultCount > _faultsAlwaysFetched)
         {
             // A fixed length, because the processor could not predict the end of a loop over the faults.
-            Prefetch.Lines(in _faults[drawn.FirstFault + _faultsAlwaysFetched], count: 8);
+            Prefetch.Lines(in _faults[drawn.FirstFault + _faultsAlwaysFetched], _linesOfLongTimeline);
         }
     }
 
     /// <summary>
-    /// Makes the processor look up the memory pages of the next trials. A long batch has more pages than its TLB holds. Lookups overlap
-    /// here, but <see cref="PrefetchTrial"/> would wait for each.
+    /// Warms the TLB for the next trials, so that their misses overlap. <see cref="PrefetchTrial"/> would wait for each miss in turn.
     /// </summary>
-    public void LookUpPages(ReadOnlySpan<DrawnScenario> next, int protocolIndex)
+    public void WarmTlb(ReadOnlySpan<DrawnScenario> next, int protocolIndex)
     {
-        foreach (ref readonly var drawn in next[..Math.Min(TrialsPerPageLookup, next.Length)])
+        foreach (ref readonly var drawn in next[..Math.Min(TrialsPerTlbWarmUp, next.Length)])
         {
             Prefetch.Lines(in _parameters[drawn.Place], count: 1);
             Prefetch.Lines(in _faults[drawn.FirstFault], count: 1);

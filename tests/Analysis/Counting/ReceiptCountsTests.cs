@@ -3,7 +3,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Counting;
 
-/// <summary>Several threads add up the receipts of a large sweep. Here, a few receipts count as many.</summary>
+/// <summary>Several threads add up the receipts of a large sweep. Here, a small round size forces that.</summary>
 public sealed class ReceiptCountsTests
 {
     [Theory]
@@ -33,7 +33,7 @@ public sealed class ReceiptCountsTests
         Assert.Contains(layout.ReceiptPath(receipts[1].Part), failure.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Repeats the receipts of a stored folder, so that there are enough for two rounds and a rest.</summary>
+    /// <summary>Repeats the receipts of a stored folder, so that there are enough for about two rounds and a remainder.</summary>
     private static (SweepConfig Config, ResultsLayout Layout, List<PartReceipt> Receipts) Open(string name, TemporaryFolder folder)
     {
         StoredFolder.Copy(name, folder.Path);
@@ -45,7 +45,7 @@ public sealed class ReceiptCountsTests
         return (config, layout, [.. Enumerable.Range(0, 11).Select(index => receipts[index % receipts.Count])]);
     }
 
-    private static void Add(ReceiptCounts sum, List<PartReceipt> receipts) => sum.AddVisited(
+    private static void Add(ReceiptCounts sum, List<PartReceipt> receipts) => sum.AuditAndAdd(
         visit =>
         {
             receipts.ForEach(visit);
