@@ -29,18 +29,10 @@ internal static class Branchless
         Vector128.CreateScalarUnsafe(then), Vector128.CreateScalarUnsafe(otherwise)).ToScalar();
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static double MinByMask(double a, double b)
-    {
-        Vector128<double> first = Vector128.CreateScalarUnsafe(a), second = Vector128.CreateScalarUnsafe(b);
-        return Vector128.ConditionalSelect(Vector128.LessThan(first, second), first, second).ToScalar();
-    }
+    internal static double MinByMask(double a, double b) => IfLess(a, b, a, b);
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal static double MaxByMask(double a, double b)
-    {
-        Vector128<double> first = Vector128.CreateScalarUnsafe(a), second = Vector128.CreateScalarUnsafe(b);
-        return Vector128.ConditionalSelect(Vector128.GreaterThan(first, second), first, second).ToScalar();
-    }
+    internal static double MaxByMask(double a, double b) => IfLess(b, a, a, b);
 }
 
 /// <summary>The largest few numbers in order, without branches. There is one slot per replica; an empty slot is −∞.</summary>
