@@ -155,6 +155,26 @@ public sealed class EncodingTests
         }
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [InlineData(12)]
+    public void A_repeated_value_is_traced_to_its_predecessor_or_else_to_the_run_before(int runLength)
+    {
+        var random = new Random(runLength);
+        for (int length = 1; length < 100; length++)
+        {
+            // The values differ only in their upper half.
+            ulong[] values = [.. Enumerable.Range(0, length).Select(_ => (ulong)random.Next(4) << 40)];
+            int[] sources = new int[length];
+            ColumnScan.FindSources(values, runLength, sources);
+            var expected = values.Select((value, row) => value == 0
+                ? length
+                : new[] { row - 1, row - runLength, row }.Select(other => Math.Max(other, 0)).First(other => values[other] == value));
+            Assert.Equal(expected, sources);
+        }
+    }
+
     private static int[] Codes(Random random, int width)
     {
         int length = random.Next(0, 300), value = 0, left = 0;

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -102,6 +103,7 @@ internal static class BitPacker
     }
 
     /// <summary>Packs eight values of up to 16 bits, four per word. With an odd width, the second word starts mid-byte.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void PackEight(ReadOnlySpan<int> values, int width, Span<byte> target)
     {
         ulong low = (uint)values[0] | (ulong)(uint)values[1] << width | (ulong)(uint)values[2] << (2 * width)
@@ -115,6 +117,7 @@ internal static class BitPacker
     }
 
     /// <summary>Closes the gaps in three steps: 8×1, 4×2, 2×4, 1×8.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ulong PackEight(ulong eight, int width)
     {
         eight = (eight & 0x00FF00FF00FF00FF) | (eight & 0xFF00FF00FF00FF00) >> (8 - width);

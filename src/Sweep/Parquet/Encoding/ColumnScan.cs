@@ -24,14 +24,7 @@ internal static class ColumnScan
         ref double to = ref MemoryMarshal.GetReference(target);
         Vector256<double> lows = Vector256.Create(double.PositiveInfinity), highs = -lows, ordered = Vector256<double>.AllBitsSet;
         Vector256<long> same = default;
-        (min, max, repeats) = (double.PositiveInfinity, double.NegativeInfinity, 0);
-        bool hasNaN = false;
-        int i = 0;
-        for (; i < Math.Min(runLength, count); i++)
-        {
-            TakeOne(source, target, i, runLength, ref min, ref max, ref repeats, ref hasNaN);
-        }
-
+        int head = Math.Min(runLength, count), i = head;
         for (; i + 4 <= count; i += 4)
         {
             Vector256<double> values = Vector256.LoadUnsafe(ref from, (nuint)i) + Vector256<double>.Zero;
@@ -45,19 +38,56 @@ internal static class ColumnScan
             values.StoreUnsafe(ref to, (nuint)i);
         }
 
+        // The vectors are used up before any call. Otherwise the compiler would keep them in memory, even in the loop above.
+        min = Branchless.Min(Branchless.Min(lows[0], lows[1]), Branchless.Min(lows[2], lows[3]));
+        max = Branchless.Max(Branchless.Max(highs[0], highs[1]), Branchless.Max(highs[2], highs[3]));
+        repeats = (int)Vector256.Sum(same);
+        bool hasNaN = ordered.AsInt64() != Vector256<long>.AllBitsSet;
         for (; i < count; i++)
         {
             TakeOne(source, target, i, runLength, ref min, ref max, ref repeats, ref hasNaN);
         }
 
-        for (int lane = 0; lane < 4; lane++)
+        for (i = 0; i < head; i++)
         {
-            min = Math.Min(min, lows[lane]);
-            max = Math.Max(max, highs[lane]);
+            TakeOne(source, target, i, runLength, ref min, ref max, ref repeats, ref hasNaN);
         }
 
-        repeats += (int)Vector256.Sum(same);
-        return !hasNaN && ordered.AsInt64() == Vector256<long>.AllBitsSet;
+        return !hasNaN;
+    }
+
+    /// <summary>
+    /// Finds the row that each value repeats: its predecessor, or else the row one run earlier. A new value gets its own row, and a zero
+    /// the number of rows.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void FindSources(ReadOnlySpan<ulong> values, int runLength, Span<int> sources)
+    {
+        ref ulong first = ref MemoryMarshal.GetReference(values);
+        int head = Math.Min(runLength, values.Length), row = head;
+        var (rows, run, ofZero) = (Vector256.CreateSequence(row, 1), Vector256.Create(runLength), Vector256.Create(values.Length));
+        for (; row + 8 <= values.Length; row += 8, rows += Vector256.Create(8))
+        {
+            var (low, high) = (Vector256.LoadUnsafe(ref first, (nuint)row), Vector256.LoadUnsafe(ref first, (nuint)row + 4));
+            var found = rows - (run & Match(low, high, ref Unsafe.Add(ref first, row - runLength)));
+            found = Vector256.ConditionalSelect(Match(low, high, ref Unsafe.Add(ref first, row - 1)), rows - Vector256<int>.One, found);
+            var isZero = Vector256.Narrow(Vector256.Equals(low, Vector256<ulong>.Zero), Vector256.Equals(high, Vector256<ulong>.Zero));
+            Vector256.ConditionalSelect(isZero.AsInt32(), ofZero, found).CopyTo(sources[row..]);
+        }
+
+        for (; row < values.Length; row++)
+        {
+            sources[row] = SourceOf(values, row, runLength);
+        }
+
+        for (row = 0; row < head; row++)
+        {
+            sources[row] = SourceOf(values, row, runLength);
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        static Vector256<int> Match(Vector256<ulong> low, Vector256<ulong> high, ref ulong others) => Vector256.Narrow(
+            Vector256.Equals(low, Vector256.LoadUnsafe(ref others)), Vector256.Equals(high, Vector256.LoadUnsafe(ref others, 4))).AsInt32();
     }
 
     /// <summary>Needs at least one value.</summary>
@@ -120,6 +150,13 @@ internal static class ColumnScan
             offsets[i] = byte.CreateTruncating(values[i] - min);
         }
     }
+
+    /// <summary>In the first run, row 0 stands in for the row one run earlier.</summary>
+    private static int SourceOf(ReadOnlySpan<ulong> values, int row, int runLength) =>
+        values[row] == 0 ? values.Length
+        : row > 0 && values[row] == values[row - 1] ? row - 1
+        : Math.Max(row - runLength, 0) is var before && values[row] == values[before] ? before
+        : row;
 
     private static void TakeOne(
         ReadOnlySpan<double> source, Span<double> target, int i, int runLength, ref double min, ref double max, ref int repeats,

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -81,29 +82,31 @@ internal static class HybridEncoder
     private static int FindRun<T>(ReadOnlySpan<T> codes, int minRun, out int run)
         where T : unmanaged, IBinaryInteger<T>
     {
-        for (int start = 0; start + minRun <= codes.Length; start += 8)
+        // Each candidate is checked from its end, so that a mismatch also rules out every later start up to there.
+        for (int start = 0; start + minRun <= codes.Length;)
         {
-            T first = codes[start];
-            int end = start;
-            while (end + 8 <= codes.Length && AreAll(codes.Slice(end, 8), first))
+            int end = start + minRun, equalFrom = end;
+            T last = codes[end - 1];
+            while (equalFrom > start && AreAll(codes.Slice(equalFrom - 8, 8), last))
             {
-                end += 8;
+                equalFrom -= 8;
             }
 
-            if (end - start >= minRun)
+            if (equalFrom == start)
             {
-                int beyond = codes[end..].IndexOfAnyExcept(first);
+                int beyond = codes[end..].IndexOfAnyExcept(last);
                 run = (beyond < 0 ? codes.Length : end + beyond) - start;
                 return start;
             }
 
-            start = Math.Max(start, end - 8);
+            start = equalFrom;
         }
 
         run = 0;
         return codes.Length;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool AreAll<T>(ReadOnlySpan<T> eight, T value)
         where T : unmanaged, IBinaryInteger<T> => typeof(T) == typeof(byte)
             ? MemoryMarshal.Read<ulong>(MemoryMarshal.AsBytes(eight)) == 0x0101_0101_0101_0101 * ulong.CreateTruncating(value)

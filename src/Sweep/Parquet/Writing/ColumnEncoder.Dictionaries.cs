@@ -123,31 +123,25 @@ internal sealed partial class ColumnEncoder
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private ReadOnlySpan<int> FindRepeats(ReadOnlySpan<ulong> values)
     {
-        Span<int> indices = ByteBuffer.Sized(ref _indices, values.Length);
-        Span<ulong> entries = MemoryMarshal.Cast<byte, ulong>(Dictionary.Append((values.Length + 2) * sizeof(ulong)));
-        entries[0] = 0;
-        ulong last = entries[1] = values[0];
-        int lastIndex = indices[0] = last == 0 ? 0 : 1;
-        int count = 1 + lastIndex;
-        for (int i = 1, runLength = _runLength; i < values.Length; i++)
+        // Each row's source is replaced by its index, in order. Zeros take theirs from an extra row at the end.
+        Span<int> indices = ByteBuffer.Sized(ref _indices, values.Length + 1);
+        Span<ulong> entries = MemoryMarshal.Cast<byte, ulong>(Dictionary.Append((values.Length + 1) * sizeof(ulong)));
+        ColumnScan.FindSources(values, _runLength, indices);
+        (entries[0], indices[^1]) = (0, 0);
+        int count = 1;
+        for (int row = 0; row < values.Length; row++)
         {
-            // Masks avoid mispredicted branches, and whether a value is new does not depend on the previous index.
-            ulong value = values[i];
-            int before = Math.Max(i - runLength, 0);
-            int isZero = Mask(value == 0), isLast = Mask(value == last), isBefore = Mask(value == values[before]);
-            int index = (lastIndex & isLast) | (Select(isBefore, indices[before], count) & ~(isZero | isLast));
-            entries[count] = value;
-            count += ~(isZero | isLast | isBefore) & 1;
-            indices[i] = index;
-            (last, lastIndex) = (value, index);
+            // Every value is written as a new entry, but only a new one is kept. A branch would often be mispredicted.
+            ref int index = ref indices[row];
+            int source = index;
+            entries[count] = values[row];
+            index = count;
+            index = indices[source];
+            count += source == row ? 1 : 0;
         }
 
         DictionaryCount = count;
         Dictionary.Truncate(count * sizeof(ulong));
-        return indices;
+        return indices[..^1];
     }
-
-    private static int Mask(bool condition) => -Unsafe.BitCast<bool, byte>(condition);
-
-    private static int Select(int mask, int yes, int no) => no ^ ((no ^ yes) & mask);
 }
