@@ -50,20 +50,26 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
     {
         var sums = new ReceiptCounts?[threads];
         sums[0] = this;
-        var (waiting, waitingBytes) = (new List<PartReceipt>(), 0);
-        var found = audit(receipt =>
+        var (waiting, waitingBytes, round) = (new List<PartReceipt>(), 0, Task.CompletedTask);
+        TAudit found;
+        try
         {
-            waiting.Add(receipt);
-            waitingBytes += receipt.Tally.Length;
-            if (waitingBytes >= bytesPerRound)
-            {
-                InParallel.For(threads, new ParallelOptions(), AddShare);
-                waiting.Clear();
-                waitingBytes = 0;
-            }
-        });
+            found = audit(Collect);
+        }
+        finally
+        {
+            // Damage in a round comes earlier in the folder than anything that the audit has found since.
+            EndRound();
+        }
 
-        waiting.ForEach(Add);
+        bool isSmallSweep = round == Task.CompletedTask;
+        if (isSmallSweep)
+        {
+            waiting.ForEach(Add);
+            return found;
+        }
+
+        AddInParallel(waiting);
         foreach (var sum in sums.Skip(1).OfType<ReceiptCounts>())
         {
             Counts.AddSaved(sum.Counts.Save());
@@ -72,12 +78,27 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 
         return found;
 
-        void AddShare(int thread)
+        // The audit reads on while a round is added.
+        void Collect(PartReceipt receipt)
         {
-            for (int index = thread; index < waiting.Count; index += threads)
+            waiting.Add(receipt);
+            waitingBytes += receipt.Tally.Length;
+            if (waitingBytes >= bytesPerRound)
             {
-                (sums[thread] ??= new ReceiptCounts(config, layout)).Add(waiting[index]);
+                EndRound();
+                var receipts = waiting;
+                (waiting, waitingBytes, round) = ([], 0, Task.Run(() => AddInParallel(receipts)));
             }
         }
+
+        void EndRound() => round.GetAwaiter().GetResult();
+
+        void AddInParallel(List<PartReceipt> receipts) => InParallel.For(threads, new ParallelOptions(), thread =>
+        {
+            for (int index = thread; index < receipts.Count; index += threads)
+            {
+                (sums[thread] ??= new ReceiptCounts(config, layout)).Add(receipts[index]);
+            }
+        });
     }
 }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Rows;
@@ -20,6 +21,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 
     private readonly SweepConfig _config;
     private readonly ModeOfScenario _mode;
+    private readonly CountWriter _writer = new();
 
     /// <summary>Makes a tally for a sweep. Its counters take many megabytes, so they are allocated when first used.</summary>
     public SweepTally(SweepConfig config) => (_config, _mode, Format) = (config, new ModeOfScenario(config), FormatOf(config));
@@ -95,7 +97,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     public byte[] Save()
     {
         Count();
-        return Counts.Save();
+        return Counts.SaveReusing(_writer);
     }
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using WalSweep.Sweep.Parquet;
+using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Statistics;
 
@@ -32,9 +33,12 @@ public abstract class CountGroup : ICounts
     }
 
     /// <summary>Saves all counts, followed by a CRC-32: a damaged byte would otherwise read as a valid count.</summary>
-    public byte[] Save()
+    public byte[] Save() => SaveReusing(new CountWriter());
+
+    /// <inheritdoc cref="Save()"/>
+    internal byte[] SaveReusing(CountWriter writer)
     {
-        var writer = new CountWriter();
+        writer.Clear();
         Save(writer);
         foreach (var part in LaterParts)
         {
@@ -176,21 +180,26 @@ public sealed class CountTable(int length) : ICounts
     /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
-        for (var at = reader.SkipZeros(_beingAdded.Length); at < _beingAdded.Length; at += reader.SkipZeros(_beingAdded.Length - at))
+        // A table is larger than the caches, and the processor cannot guess which of its counters comes next.
+        const int BlockLength = 1024;
+        for (var start = 0; start < _beingAdded.Length; start += BlockLength)
         {
-            var count = reader.Read();
-            if (count <= _room)
+            var block = _beingAdded.AsSpan(start, Math.Min(BlockLength, _beingAdded.Length - start));
+            Prefetch.NextBlock<int>(block);
+            for (var at = reader.SkipZeros(block.Length); at < block.Length; at += 1 + reader.SkipZeros(block.Length - at - 1))
             {
-                _beingAdded[at] += (int)count;
-                _room -= (int)count;
+                var count = reader.Read();
+                if (count <= _room)
+                {
+                    block[at] += (int)count;
+                    _room -= (int)count;
+                }
+                else
+                {
+                    Widen();
+                    _added[start + at] += count;
+                }
             }
-            else
-            {
-                Widen();
-                _added[at] += count;
-            }
-
-            at++;
         }
     }
 

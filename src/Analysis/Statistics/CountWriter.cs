@@ -70,6 +70,13 @@ public sealed class CountWriter
         return _bytes.WrittenSpan.ToArray();
     }
 
+    /// <summary>Starts again, in the same buffer.</summary>
+    internal void Clear()
+    {
+        _bytes.ResetWrittenCount();
+        _zeros = 0;
+    }
+
     /// <summary>Skips long runs of zeros with vector instructions, and encodes the rest in blocks without a call per count.</summary>
     private void WriteAll<T>(ReadOnlySpan<T> counts)
         where T : struct, IBinaryInteger<T>

@@ -94,19 +94,12 @@ public sealed class LogHistogram : ICounts
     /// <summary>Adds all numbers of another histogram.</summary>
     public void Merge(LogHistogram other)
     {
-        if (other.Count == 0)
-        {
-            return;
-        }
-
         for (int i = 0; i < _slots.Length; i++)
         {
             _slots[i] += other._slots[i];
         }
 
-        Count += other.Count;
-        Min = Min <= other.Min ? Min : other.Min;
-        Max = Max >= other.Max ? Max : other.Max;
+        Include(other.Count, other.Min, other.Max);
     }
 
     /// <inheritdoc/>
@@ -127,26 +120,35 @@ public sealed class LogHistogram : ICounts
     /// <inheritdoc/>
     public void AddSaved(ref CountReader reader)
     {
-        var saved = new LogHistogram();
-        reader.AddTo(saved._slots);
-        var count = (Int128)0;
-        foreach (var slot in saved._slots)
+        // A copy of the reader checks everything first, so that damaged bytes add nothing.
+        var ahead = reader;
+        var (count, first, last) = (0L, _slotCount, -1);
+        for (var slot = ahead.SkipZeros(_slotCount); slot < _slotCount; slot += 1 + ahead.SkipZeros(_slotCount - slot - 1))
         {
-            count += slot;
+            var inSlot = ahead.Read();
+            if (inSlot > long.MaxValue - Count - count)
+            {
+                throw new InvalidDataException("the saved histogram has more numbers than can be counted");
+            }
+
+            if (inSlot > 0)
+            {
+                (count, first, last) = (count + inSlot, Math.Min(first, slot), slot);
+            }
         }
 
-        if (count > long.MaxValue - Count)
-        {
-            throw new InvalidDataException("the saved histogram has more numbers than can be counted");
-        }
-
-        (saved.Count, saved.Min, saved.Max) = ((long)count, reader.ReadDouble(), reader.ReadDouble());
-        if (!saved.HasItsEnds())
+        var (min, max) = (ahead.ReadDouble(), ahead.ReadDouble());
+        var hasItsEnds = count == 0
+            ? double.IsNaN(min) && double.IsNaN(max)
+            : min >= 0 && min <= max && double.IsFinite(max) && SlotOf(min) == first && SlotOf(max) == last;
+        if (!hasItsEnds)
         {
             throw new InvalidDataException("the saved histogram has ends that its numbers cannot have");
         }
 
-        Merge(saved);
+        reader.AddTo(_slots);
+        reader = ahead;
+        Include(count, min, max);
     }
 
     /// <summary>
@@ -240,10 +242,14 @@ public sealed class LogHistogram : ICounts
         }
     }
 
-    /// <summary>Whether the minimum and maximum lie in the first and last non-empty slots.</summary>
-    private bool HasItsEnds() => Count == 0
-        ? double.IsNaN(Min) && double.IsNaN(Max)
-        : Min >= 0 && Min <= Max && double.IsFinite(Max) && SlotOf(Min) == SlotAtRank(1) && SlotOf(Max) == SlotAtRank(Count);
+    /// <summary>Updates the count and the ends for numbers that were added to the slots.</summary>
+    private void Include(long count, double min, double max)
+    {
+        if (count > 0)
+        {
+            (Count, Min, Max) = (Count + count, Min <= min ? Min : min, Max >= max ? Max : max);
+        }
+    }
 
     private static int SlotOf(double value) => (int)SlotsOf(Vector256.Create(value))[0];
 

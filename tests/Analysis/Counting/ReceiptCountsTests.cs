@@ -33,6 +33,22 @@ public sealed class ReceiptCountsTests
         Assert.Contains(layout.ReceiptPath(receipts[1].Part), failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void If_the_audit_fails_during_a_round_the_round_is_finished_first()
+    {
+        using var folder = new TemporaryFolder();
+        var (config, layout, receipts) = Open("counts-10", folder);
+        var sum = new ReceiptCounts(config, layout);
+        Assert.Throws<OperationCanceledException>(() => sum.AuditAndAdd<int>(
+            visit =>
+            {
+                receipts.ForEach(visit);
+                throw new OperationCanceledException();
+            },
+            threads: 1, bytesPerRound: receipts.Sum(receipt => receipt.Tally.Length)));
+        Assert.Equal(receipts.Sum(receipt => receipt.Scenarios), sum.Scenarios);
+    }
+
     /// <summary>Repeats the receipts of a stored folder, so that there are enough for about two rounds and a remainder.</summary>
     private static (SweepConfig Config, ResultsLayout Layout, List<PartReceipt> Receipts) Open(string name, TemporaryFolder folder)
     {

@@ -2,10 +2,13 @@ namespace WalSweep.Tests.Analysis.Statistics;
 
 public sealed class CountTableTests
 {
-    [Fact]
-    public void Saved_counts_add_up_exactly_beyond_32_bits()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1020)]
+    [InlineData(5000)]
+    public void Saved_counts_add_up_exactly_beyond_32_bits(int leadingZeros)
     {
-        long[] counts = [0, 1_500_000_000, 0, 0, 7, 1L << 40, 0];
+        long[] counts = [.. new long[leadingZeros], 0, 1_500_000_000, 0, 0, 7, 1L << 40, 0];
         var writer = new CountWriter();
         writer.Write(counts);
         byte[] saved = writer.ToArray();

@@ -135,6 +135,33 @@ public sealed class LogHistogramTests
         Assert.Equal(2 * LogHistogram.Highest, histogram.Max);
     }
 
+    [Theory]
+    [InlineData(2, 100)]
+    [InlineData(3, 200)]
+    [InlineData(100, 3)]
+    [InlineData(double.NaN, double.NaN)]
+    public void A_saved_histogram_with_impossible_ends_is_refused_and_adds_nothing(double min, double max)
+    {
+        var histogram = new LogHistogram();
+        histogram.AddEvery(1, [3, 100]);
+        byte[] saved = Save(histogram);
+        byte[] forged = [.. saved[..^(2 * sizeof(double))], .. BitConverter.GetBytes(min), .. BitConverter.GetBytes(max)];
+        Assert.Throws<InvalidDataException>(() =>
+        {
+            var reader = new CountReader(forged);
+            histogram.AddSaved(ref reader);
+        });
+        Assert.Equal(saved, Save(histogram));
+        Assert.Equal(2, histogram.Count);
+
+        static byte[] Save(LogHistogram counts)
+        {
+            var writer = new CountWriter();
+            counts.Save(writer);
+            return writer.ToArray();
+        }
+    }
+
     [Fact]
     public void Without_values_there_is_no_quantile_and_merging_nothing_changes_nothing()
     {
