@@ -58,8 +58,8 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
         }
         finally
         {
-            // Damage in a round comes earlier in the folder than anything that the audit has found since.
-            EndRound();
+            // If both fail, report the round's error: its receipts were read first.
+            WaitForRound();
         }
 
         bool isSmallSweep = round == Task.CompletedTask;
@@ -78,20 +78,20 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
 
         return found;
 
-        // The audit reads on while a round is added.
+        // The audit keeps reading while a round is added.
         void Collect(PartReceipt receipt)
         {
             waiting.Add(receipt);
             waitingBytes += receipt.Tally.Length;
             if (waitingBytes >= bytesPerRound)
             {
-                EndRound();
+                WaitForRound();
                 var receipts = waiting;
                 (waiting, waitingBytes, round) = ([], 0, Task.Run(() => AddInParallel(receipts)));
             }
         }
 
-        void EndRound() => round.GetAwaiter().GetResult();
+        void WaitForRound() => round.GetAwaiter().GetResult();
 
         void AddInParallel(List<PartReceipt> receipts) => InParallel.For(threads, new ParallelOptions(), thread =>
         {

@@ -138,10 +138,10 @@ public sealed class LogHistogram : ICounts
         }
 
         var (min, max) = (ahead.ReadDouble(), ahead.ReadDouble());
-        var hasItsEnds = count == 0
+        var isRangeValid = count == 0
             ? double.IsNaN(min) && double.IsNaN(max)
             : min >= 0 && min <= max && double.IsFinite(max) && SlotOf(min) == first && SlotOf(max) == last;
-        if (!hasItsEnds)
+        if (!isRangeValid)
         {
             throw new InvalidDataException("the saved histogram has ends that its numbers cannot have");
         }
@@ -242,7 +242,7 @@ public sealed class LogHistogram : ICounts
         }
     }
 
-    /// <summary>Updates the count and the ends for numbers that were added to the slots.</summary>
+    /// <summary>Updates Count, Min and Max for numbers that were added to the slots.</summary>
     private void Include(long count, double min, double max)
     {
         if (count > 0)

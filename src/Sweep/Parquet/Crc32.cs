@@ -45,7 +45,7 @@ public static class Crc32
         // x^(512 + 32) and x^(512 − 32) modulo the polynomial. They move the two halves of each lane on by one block.
         var shifts = Vector512.Create(Vector128.Create(0x1_5444_2BD4UL, 0x1_C6E4_1596UL));
 
-        // This CRC inverts the first four bytes. The library will do so again, so it is undone below.
+        // CRC-32 inverts the first four bytes. The library does too, so undo ours before calling it.
         var inversion = Vector512.CreateScalar((ulong)uint.MaxValue);
         var folded = Vector512.Create(bytes).AsUInt64() ^ inversion;
         for (bytes = bytes[_blockBytes..]; bytes.Length >= _blockBytes; bytes = bytes[_blockBytes..])

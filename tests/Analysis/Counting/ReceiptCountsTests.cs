@@ -34,19 +34,18 @@ public sealed class ReceiptCountsTests
     }
 
     [Fact]
-    public void If_the_audit_fails_during_a_round_the_round_is_finished_first()
+    public void A_damaged_tally_is_reported_even_if_the_audit_fails_while_it_is_being_added()
     {
         using var folder = new TemporaryFolder();
         var (config, layout, receipts) = Open("counts-10", folder);
-        var sum = new ReceiptCounts(config, layout);
-        Assert.Throws<OperationCanceledException>(() => sum.AuditAndAdd<int>(
+        receipts[^1] = receipts[^1] with { Tally = receipts[^1].Tally[1..] };
+        Assert.Throws<DamagedResultsException>(() => new ReceiptCounts(config, layout).AuditAndAdd<int>(
             visit =>
             {
                 receipts.ForEach(visit);
-                throw new OperationCanceledException();
+                throw new IOException("the next receipt cannot be read");
             },
-            threads: 1, bytesPerRound: receipts.Sum(receipt => receipt.Tally.Length)));
-        Assert.Equal(receipts.Sum(receipt => receipt.Scenarios), sum.Scenarios);
+            threads: 3, bytesPerRound: receipts.Sum(receipt => receipt.Tally.Length)));
     }
 
     /// <summary>Repeats the receipts of a stored folder, so that there are enough for about two rounds and a remainder.</summary>

@@ -140,7 +140,7 @@ public sealed class LogHistogramTests
     [InlineData(3, 200)]
     [InlineData(100, 3)]
     [InlineData(double.NaN, double.NaN)]
-    public void A_saved_histogram_with_impossible_ends_is_refused_and_adds_nothing(double min, double max)
+    public void A_saved_histogram_with_a_wrong_min_or_max_is_refused_and_adds_nothing(double min, double max)
     {
         var histogram = new LogHistogram();
         histogram.AddEvery(1, [3, 100]);

@@ -38,7 +38,7 @@ internal static class ColumnScan
             values.StoreUnsafe(ref to, (nuint)i);
         }
 
-        // The vectors are used up before any call. Otherwise the compiler would keep them in memory, even in the loop above.
+        // Reduce the vectors before any call, or the JIT spills them to the stack inside the loop.
         min = Branchless.Min(Branchless.Min(lows[0], lows[1]), Branchless.Min(lows[2], lows[3]));
         max = Branchless.Max(Branchless.Max(highs[0], highs[1]), Branchless.Max(highs[2], highs[3]));
         repeats = (int)Vector256.Sum(same);
@@ -57,8 +57,8 @@ internal static class ColumnScan
     }
 
     /// <summary>
-    /// Finds the row that each value repeats: its predecessor, or else the row one run earlier. A new value gets its own row, and a zero
-    /// the number of rows.
+    /// Finds the row that each value repeats: its predecessor, or else the row one run earlier. A new value maps to its own row.
+    /// Zero maps to <c>values.Length</c>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void FindSources(ReadOnlySpan<ulong> values, int runLength, Span<int> sources)

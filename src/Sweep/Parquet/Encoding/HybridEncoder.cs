@@ -82,7 +82,7 @@ internal static class HybridEncoder
     private static int FindRun<T>(ReadOnlySpan<T> codes, int minRun, out int run)
         where T : unmanaged, IBinaryInteger<T>
     {
-        // Each candidate is checked from its end, so that a mismatch also rules out every later start up to there.
+        // Check backwards, so that the search can resume after a mismatch.
         for (int start = 0; start + minRun <= codes.Length;)
         {
             int end = start + minRun, equalFrom = end;

@@ -123,7 +123,7 @@ internal sealed partial class ColumnEncoder
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private ReadOnlySpan<int> FindRepeats(ReadOnlySpan<ulong> values)
     {
-        // Each row's source is replaced by its index, in order. Zeros take theirs from an extra row at the end.
+        // Replace each source row with its dictionary index. Zeros point to an extra last element, which holds 0.
         Span<int> indices = ByteBuffer.Sized(ref _indices, values.Length + 1);
         Span<ulong> entries = MemoryMarshal.Cast<byte, ulong>(Dictionary.Append((values.Length + 1) * sizeof(ulong)));
         ColumnScan.FindSources(values, _runLength, indices);
@@ -132,6 +132,7 @@ internal sealed partial class ColumnEncoder
         for (int row = 0; row < values.Length; row++)
         {
             // Every value is written as a new entry, but only a new one is kept. A branch would often be mispredicted.
+            // A new value is its own source, so it reads back the count.
             ref int index = ref indices[row];
             int source = index;
             entries[count] = values[row];
