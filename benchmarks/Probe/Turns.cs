@@ -101,8 +101,9 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
             Directory.Delete(results, recursive: true);
         }
 
-        // Otherwise only some sweeps would pay for collecting the buffers of earlier ones.
-        GC.Collect();
+        // Each sweep starts with fresh pages, as in a new process. After a plain collection, the runtime keeps more pages for the revision
+        // that allocates more, which then has fewer page faults and looks faster.
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         using var folder = SweepFolder.Open(results, config);
         var runner = new SweepRunner(folder, new RunOptions { Origin = results, Threads = 1, CreateTally = () => new SweepTally(config) });
         var audit = runner.Audit();
