@@ -17,6 +17,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         get => ref _s.Estimates ? ref _s.Believed : ref _s.Parameters;
     }
 
+    /// <summary>Bit 0 is set while any replica replays, and bit 1 while any copies.</summary>
+    private readonly int WorkUnderWay
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => (_s.Replaying != 0 ? 1 : 0) + (_s.Copying != 0 ? 2 : 0);
+    }
+
     /// <summary>What hooks take a true rate of a replica to be.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly double BelievedPerS(double replayPerS) => replayPerS * _s.ReplayEstimate;
@@ -38,6 +45,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     {
         _s.CopyEstimate = _s.Parameters.RateEstimate;
         _s.ReplayKnownAtS = _s.CopyKnownAtS = double.PositiveInfinity;
+        _s.WatchedWork = 0;
         Blocks.Copy(in _s.Parameters, ref _s.Believed);
         _s.Believed.RateEstimate = 1;
         UpdateBeliefs();
@@ -57,13 +65,17 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void WatchProgress()
     {
-        var fromNowS = _s.NowS + _watchS;
-        _s.ReplayKnownAtS = _s.Replaying != 0 && _s.ReplayEstimate != 1 ? Math.Min(_s.ReplayKnownAtS, fromNowS) : double.PositiveInfinity;
-        _s.CopyKnownAtS = _s.Copying != 0 && _s.CopyEstimate != 1 ? Math.Min(_s.CopyKnownAtS, fromNowS) : double.PositiveInfinity;
+        _s.WatchedWork = WorkUnderWay;
+        _s.ReplayKnownAtS = KnownAtS(_s.Replaying, _s.ReplayEstimate, _s.ReplayKnownAtS);
+        _s.CopyKnownAtS = KnownAtS(_s.Copying, _s.CopyEstimate, _s.CopyKnownAtS);
         var atS = Branchless.Min(_s.ReplayKnownAtS, _s.CopyKnownAtS);
         _s.VolumeDirty |= atS != _s.RateKnownAtS;
         _s.RateKnownAtS = atS;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private readonly double KnownAtS(int sessions, double estimate, double plannedS) =>
+        sessions != 0 && estimate != 1 ? Branchless.Min(plannedS, _s.NowS + _watchS) : double.PositiveInfinity;
 
     private void LearnRates(bool ofReplay, bool ofCopy)
     {
@@ -73,6 +85,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         (_s.ReplayEstimate, _s.CopyEstimate) = (ofReplay ? 1 : _s.ReplayEstimate, ofCopy ? 1 : _s.CopyEstimate);
+        _s.WatchedWork = -1;
         UpdateBeliefs();
         AskAllAgain();
         for (var node = FirstNode; node <= LastNode && TProtocol.JudgesByGain; node++)

@@ -248,7 +248,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             WatchForNeed();
         }
 
-        if (_s.Estimates)
+        if (_s.Estimates && _s.WatchedWork != WorkUnderWay)
         {
             WatchProgress();
         }

@@ -108,8 +108,9 @@ public partial struct TrialState
     internal bool HasJustRefused;
 
     // Whether the trial began with wrong estimates, the replay rate that hooks see as a multiple of the true one, and when the next
-    // true rate becomes known.
+    // true rate becomes known. WatchedWork is the work for which that time was found, or −1 after a rate was learned.
     internal bool Estimates;
+    internal int WatchedWork;
     internal double ReplayEstimate;
     internal double RateKnownAtS;
 
