@@ -31,7 +31,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 
     private SweepAccumulator Counts => field ??= CountsOf(_config);
 
-    private TrialBatch Batch => field ??= new(_config, BatchScenarios(_config.Protocols.Count));
+    private TrialBatch Batch => field ??= new(_config, BatchScenariosOf(_config));
 
     private int[] OwnColumns => field ??= SweepColumns.OwnColumnsOf(SweepColumns.SchemaOf(_config));
 
@@ -44,8 +44,15 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     /// <summary>The version of a sweep's counts. A folder keeps the one with which it began.</summary>
     internal static int VersionOf(SweepConfig config) => Math.Min(_version, SweepConfig.CountsVersionOf(config.StoredTally) ?? _version);
 
-    /// <summary>Batches are large because the maps' counters exceed the CPU caches: each should be used several times per fetch.</summary>
-    internal static int BatchScenarios(int protocolCount) => Math.Max(TrialBatch.Capacity, 98_304 / Math.Max(1, protocolCount));
+    /// <summary>
+    /// Batches are large because the maps' counters exceed the CPU caches: each should be used several times per fetch. A short sweep gets
+    /// smaller ones, which saves memory on many threads.
+    /// </summary>
+    private static int BatchScenariosOf(SweepConfig config)
+    {
+        var largest = Math.Max(TrialBatch.Capacity, 98_304 / Math.Max(1, config.Protocols.Count));
+        return (int)Math.Min(largest, Math.Max(8 * TrialBatch.Capacity, config.Count / 64));
+    }
 
     /// <summary>Empty counts of the kind that the tally of this sweep saves.</summary>
     public static SweepAccumulator CountsOf(SweepConfig config)
