@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using WalSweep.Analysis.Sizing;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;

@@ -1,4 +1,4 @@
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Results;
 
 namespace WalSweep.Cli;

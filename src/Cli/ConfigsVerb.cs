@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Cli;
 

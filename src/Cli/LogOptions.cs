@@ -1,6 +1,7 @@
 using System.CommandLine;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 
 namespace WalSweep.Cli;
 
@@ -15,7 +16,7 @@ internal sealed class LogOptions
         ("where", "NAME=TEXT", "Selects rows, such as Event=Down, instance=db-1 or 'duration>5min'."),
         ("time", "NAME", "The column with the time of each check, event or sample."),
         ("host", "NAME", "The column with the host names, or 'none' for a single host."),
-        Detail("zone"), Detail("dates"), Detail("decimal"), Detail("repeats"),
+        Detail("zone"), Detail("dates"), Detail("decimal"), Detail("totals"), Detail("repeats"),
     ];
 
     private readonly Dictionary<string, Option> _options = [];
@@ -47,15 +48,19 @@ internal sealed class LogOptions
         ("end", "NAME", "The column with the end times."),
         ("state", "NAME", "The column that says whether a host is up, or 'none'."),
         ("down", "STATE", "A state that means down. Can be repeated. All others mean up."),
-        Detail("totals"),
+        Detail("gaps"), Detail("ongoing"), Detail("reversed"),
     ]);
 
     public static LogOptions OfWrites() => new("--writes-",
     [
         ("column", "NAME", "The column with the writes."),
-        ("are", "rate|bytes|counter|files", "Rates, the bytes of each period, a running total, or the sizes of log files."),
+        ("are", "rate|bytes|counter|files|segments", "Rates, the bytes of each period, a running total, file sizes, or a row per segment."),
         ("unit", "UNIT", "The unit of values that have none, such as MB, MB/s or 512B/s."),
         ("time-unit", "UNIT", "The unit of times that count from the start, such as s."),
+        ("interval", "NAME", "The column with the time that each row covers, or 'none'."),
+        ("gaps", "idle|held", "Whether a gap between rows has no writes, or keeps the rate of its row."),
+        ("jumps", "keep|skip", "What to do with the rows in which a counter jumps and comes back."),
+        ("rounding", "keep|spread", "What to do with the steps of a counter's last digit."),
     ]);
 
     public ColumnChoice Read(ParseResult result)
@@ -85,6 +90,12 @@ internal sealed class LogOptions
             Decimal = One("decimal"),
             Totals = One("totals"),
             Repeats = One("repeats"),
+            Gaps = One("gaps"),
+            Jumps = One("jumps"),
+            Rounding = One("rounding"),
+            Interval = One("interval"),
+            Ongoing = One("ongoing"),
+            Reversed = One("reversed"),
             State = One("state"),
             Down = All("down"),
             Host = All("host"),

@@ -1,5 +1,5 @@
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 

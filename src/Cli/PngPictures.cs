@@ -1,7 +1,7 @@
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
+using WalSweep.Readers.Files;
 using WalSweep.Slides;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Sizing;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
-using WalSweep.Sweep.Logs;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Space;
 

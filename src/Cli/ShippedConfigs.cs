@@ -1,6 +1,6 @@
 using System.Text.Json;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Cli;

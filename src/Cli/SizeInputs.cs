@@ -1,7 +1,7 @@
 using WalSweep.Analysis.Sizing;
 using WalSweep.Analysis.Text;
+using WalSweep.Readers;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Logs;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
@@ -9,15 +9,22 @@ namespace WalSweep.Cli;
 /// <summary>Another way to read the files of <c>size</c>: what it means, its answer, and the request that chooses it.</summary>
 internal sealed record SizeOffer(string Meaning, Answer Answer, SizeRequest Request)
 {
+    /// <summary>What is read.</summary>
+    public string Subject { get; init; } = "the file";
+
     public string Command => CommandText.Of(Request.Words);
 }
 
 /// <summary>The files of <c>size</c> have several readings with different answers.</summary>
-internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers)
-    : UsageException(string.Join('\n', offers.Select(offer => $"\n  Read {offer.Meaning}: {offer.Answer.Text}\n    {offer.Command}")
-        .Prepend($"{doubt}. Run the command that fits:")))
+internal sealed class SizeQuestion(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore)
+    : UsageException(Text(doubt, offers, hasMore))
 {
     public IReadOnlyList<SizeOffer> Offers => offers;
+
+    private static string Text(string doubt, IReadOnlyList<SizeOffer> offers, bool hasMore) =>
+        $"{doubt}. Run the command that fits:"
+        + string.Concat(offers.Select(offer => $"\n\n  Read {offer.Meaning}: {offer.Answer.Text}\n    {offer.Command}"))
+        + (hasMore ? $"\n\nThese are the likeliest readings. For another, change their options: see {CommandText.Of("help", "size")}" : "");
 }
 
 /// <summary>The outage log and the write history of <c>size</c>, with the rival readings that the user must be warned of.</summary>
@@ -26,38 +33,86 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
     private const int _starts = 500;
 
     public IEnumerable<string> Warnings => Rivals.Select(rival =>
-        $"Warning: the file can also be read {rival.Meaning}: {rival.Answer.Text}. If that fits, run:\n    {rival.Command}");
+        $"Warning: {rival.Subject} can also be read {rival.Meaning}: {rival.Answer.Text}. If that fits, run:\n    {rival.Command}");
+
+    /// <summary>What was understood of the files, in figures by which a person can spot a misreading; null without files.</summary>
+    public string? Understood
+    {
+        get
+        {
+            List<string> parts = [];
+            if (History is { } history)
+            {
+                var (mean, peak) = (ClusterAdvice.Rate(history.MeanPerS), ClusterAdvice.Rate(history.Peak.BytesPerS));
+                parts.Add($"The history has writes of {mean} on average, and {peak} at the peak.");
+            }
+
+            if (Log is { Values: [_, ..] lengthsS })
+            {
+                var median = SizeText.Duration(lengthsS.Order().ElementAt(lengthsS.Count / 2));
+                var longest = SizeText.Duration(lengthsS.Max());
+                parts.Add(lengthsS.Count == 1
+                    ? $"The log has one outage, of {longest}."
+                    : $"The log has {NumberText.Count(lengthsS.Count)} outages: the median lasts {median}, and the longest {longest}.");
+            }
+
+            return parts.Count > 0 ? string.Join(' ', parts) : null;
+        }
+    }
 
     /// <exception cref="ConfigException">A file is refused.</exception>
     /// <exception cref="SizeQuestion">The user must choose a reading.</exception>
     public static SizeInputs Read(SizeRequest request)
     {
-        SizeOffer OfLog(Offer offer) => new(offer.Meaning, offer.Answer, request with { Columns = offer.Choice });
-        SizeOffer OfWrites(Offer offer) => new(offer.Meaning, offer.Answer, request with { WritesChoice = offer.Choice });
-        var log = request.Log is not { } logPath ? null : Asking(
-            logPath, () => OutageLog.Decide(logPath, request.Columns, read => AnswerOf(request, read)), offer => Completed(OfLog(offer)));
-        var outageS = log is null ? request.OutageS : DecidingS(request, log.Value);
-        var writes = request.WritesPath is not { } path ? null : Asking(path, () => OutageLog.Guard(path, () =>
-        {
-            var choice = request.WritesChoice with { Spell = (option, value) => OutageLog.OnCommandLine($"writes-{option}", value) };
-            return new Readings<WriteHistory>(WriteHistoryReader.For(path), one => AnswerOf(request, one, outageS)).Decide(path, choice);
-        }), offer => [OfWrites(offer)]);
-        return new(
-            log?.Value, writes?.Value, [.. log?.Notes ?? [], .. writes?.Notes ?? []],
-            [.. log?.Rivals.Select(OfLog) ?? [], .. writes?.Rivals.Select(OfWrites) ?? []]);
+        var log = ReadLog(request);
+        var outageS = log.Log is null ? request.OutageS : DecidingS(request, log.Log);
+        var writes = ReadWrites(request, outageS);
+        SizeOffer[] rivals = [.. log.Rivals, .. writes.Rivals, .. InKibibytes(request, outageS)];
+        return new(log.Log, writes.History, [.. log.Notes, .. writes.Notes], rivals);
     }
 
-    private static Verdict<T> Asking<T>(string path, Func<Verdict<T>> decide, Func<Offer, IEnumerable<SizeOffer>> offersOf)
+    private static SizeInputs ReadLog(SizeRequest request)
     {
-        try
+        if (request.Log is not { } path)
         {
-            return decide();
+            return new(null, null, [], []);
         }
-        catch (OpenQuestion open)
+
+        SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { Columns = offer.Choice });
+        var verdict = OutageLog.Decide(path, request.Columns, read => AnswerOf(request, read));
+        if (verdict.IsDecided)
         {
-            var doubt = new ConfigError(new(path, open.Doubt.LineNumber), open.Doubt.Column, open.Message);
-            throw new SizeQuestion(doubt.ToString(), [.. open.Offers.SelectMany(offersOf)]);
+            return new(verdict.Value, null, verdict.Notes, [.. verdict.Rivals.Select(ToCommand)]);
         }
+
+        // The likeliest pairs of readings are those that pass over the fewest likelier ones.
+        var pairs = verdict.Question.Offers.Select(ToCommand).SelectMany((offer, rank) =>
+            Completed(offer).Select((both, next) => (Offer: both, Rank: rank + next))).OrderBy(pair => pair.Rank).ToList();
+        var hasMore = verdict.Question.HasMore || pairs.Count > FileQuestion.MostOffers;
+        throw Ask(path, verdict.Question, pairs.Take(FileQuestion.MostOffers).Select(pair => pair.Offer), hasMore);
+    }
+
+    private static SizeInputs ReadWrites(SizeRequest request, double outageS)
+    {
+        if (request.WritesPath is not { } path)
+        {
+            return new(null, null, [], []);
+        }
+
+        SizeOffer ToCommand(Offer offer) => new(offer.Meaning, offer.Answer, request with { WritesChoice = offer.Choice });
+        var choice = request.WritesChoice with { Spell = (option, value) => OutageLog.OnCommandLine($"writes-{option}", value) };
+        var segmentBytes = request.Cluster.System?.SegmentBytes;
+        var verdict =
+            OutageLog.Guard(path, () => FileReader.ReadWrites(path, choice, segmentBytes, one => AnswerOf(request, one, outageS)));
+        return verdict.IsDecided
+            ? new(null, verdict.Value, verdict.Notes, [.. verdict.Rivals.Select(ToCommand)])
+            : throw Ask(path, verdict.Question, verdict.Question.Offers.Select(ToCommand), verdict.Question.HasMore);
+    }
+
+    private static SizeQuestion Ask(string path, FileQuestion question, IEnumerable<SizeOffer> offers, bool hasMore)
+    {
+        var (line, message, column, _) = question.Problem;
+        return new(new ConfigError(new(path, line), column, message).ToString(), [.. offers], hasMore);
     }
 
     /// <summary>A command for the log must also settle the write history, or it would end in the next question.</summary>
@@ -72,6 +127,26 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
         {
             return next.Offers.Select(both => both with { Meaning = $"{offer.Meaning}, and the writes {both.Meaning}" });
         }
+    }
+
+    /// <summary>Elsewhere kbps are kilobits, but Redis' INFO reports KiB/s under that name.</summary>
+    private static IEnumerable<SizeOffer> InKibibytes(SizeRequest request, double outageS)
+    {
+        var words = request.OtherWords.ToList();
+        var at = words.IndexOf("--write-rate") + 1;
+        if (request.Cluster.System?.Store != LogStore.Memory || at == 0 || !words[at].EndsWith("kbps", StringComparison.OrdinalIgnoreCase)
+            || SizeValues.Parse($"{words[at][..^"kbps".Length].Trim()}KiB/s", UnitKind.ByteRate) is not var (rate, _))
+        {
+            yield break;
+        }
+
+        words[at] = rate;
+        var other = request with { OtherWords = words, Cluster = request.Cluster with { WriteRate = rate } };
+        var trials = new OutageTrials(other.Cluster);
+        var answer = outageS > 0
+            ? About(trials, trials.Size(new(outageS)).Bytes, trials.WriteBytesPerS * outageS)
+            : new($"{ClusterAdvice.Rate(trials.WriteBytesPerS)} written");
+        yield return new("as KiB/s, which INFO calls kbps", answer, other) { Subject = "--write-rate" };
     }
 
     /// <summary>The length of the outage that decides the size.</summary>

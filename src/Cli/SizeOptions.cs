@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using WalSweep.Analysis.Sizing;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;

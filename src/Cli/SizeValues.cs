@@ -1,7 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Sizing;
+using WalSweep.Readers;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;

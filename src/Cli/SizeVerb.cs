@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Sizing;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Space;
 using NumberText = WalSweep.Analysis.Text.NumberText;
 
@@ -89,6 +90,14 @@ internal sealed class SizeVerb : Verb
             throw new UsageException("Add the rate at which the log grows. For example: --write-rate 20MB/s");
         }
 
+        if (request.Cluster.System is { SlotSetting: { } slots } && request.Retention?.Trim(' ', '\'') == "-1")
+        {
+            streams.Say($"A {slots} of -1 sets no limit: a slot then covers any outage, until its WAL fills the disk.");
+            request = request.OutageText is not null || request.Log is not null
+                ? request with { Retention = null }
+                : throw new UsageException("To find a limit, add --outage or --outages.");
+        }
+
         var inputs = SizeInputs.Read(request);
         (var log, request) = (inputs.Log, request with { Cluster = request.Cluster with { History = inputs.History } });
         Explain(inputs, request, streams);
@@ -97,7 +106,7 @@ internal sealed class SizeVerb : Verb
         var advice = new ClusterAdvice(trials, unit, isDecimal);
         if (log is null && request.OutageText is null)
         {
-            WithoutOutage(request, advice, today, streams);
+            WithoutOutage(request, inputs, advice, today, streams);
             return;
         }
 
@@ -119,7 +128,7 @@ internal sealed class SizeVerb : Verb
         }
 
         NameDecidingLines(inputs, answer.Deciding, trials, streams);
-        Give(request, new(advice, answer, today), json, streams);
+        Give(request, new(advice, answer, today) { Understood = inputs.Understood }, json, streams);
 
         var picture = new SizePicture(request, unit, isDecimal, streams);
         if (steadyLog is null)
@@ -138,7 +147,7 @@ internal sealed class SizeVerb : Verb
     }
 
     /// <summary>Reports how long a retention or a disk lasts, or how much WAL a rebuild needs.</summary>
-    private static void WithoutOutage(SizeRequest request, ClusterAdvice advice, KeptToday? today, Streams streams)
+    private static void WithoutOutage(SizeRequest request, SizeInputs inputs, ClusterAdvice advice, KeptToday? today, Streams streams)
     {
         var (json, lines) = (new JsonObject(), new List<string>());
         if (today is not null)
@@ -154,7 +163,7 @@ internal sealed class SizeVerb : Verb
             lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.WhyNot(beyond).Take(1) : []);
         }
 
-        Give(request, new(advice, lines, today), json, streams);
+        Give(request, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);
         var usual = (ConstantSpec)WeatherParameters.Outage.Default;
         var kept = advice.Worst(usual.Value) is { Bytes: < double.PositiveInfinity } brief
             ? brief with { Bytes = Math.Max(brief.Bytes, today?.Bytes ?? 0) }
@@ -164,6 +173,11 @@ internal sealed class SizeVerb : Verb
 
     private static void Give(SizeRequest request, ClusterAnswer answer, JsonObject json, Streams streams)
     {
+        if (request.AsJson && answer.Understood is { } understood)
+        {
+            streams.Say(understood);
+        }
+
         SizingJson.AddCluster(json, answer);
         streams.Give(request.AsJson ? [SizingJson.Text(json)] : [.. answer.Lines()]);
     }

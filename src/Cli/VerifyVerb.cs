@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using WalSweep.Analysis.Text;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 

@@ -2,8 +2,8 @@ using System.CommandLine;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Analysis.Why;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Replay;
 
 namespace WalSweep.Cli;

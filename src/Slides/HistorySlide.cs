@@ -1,7 +1,7 @@
 using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Sweep.Logs;
+using WalSweep.Readers;
 
 namespace WalSweep.Slides;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using WalSweep.Tests.Sweep.Logs.Generated;
+using WalSweep.Tests.Readers.Generated;
 using WalSweep.Tests.Sweep.Running;
 using static System.FormattableString;
 

@@ -5,11 +5,13 @@ namespace WalSweep.Tests.Cli;
 /// <summary><c>size</c>: its answers for an outage, a log and a config, and what it refuses.</summary>
 public sealed class SizeVerbTests
 {
+    private const string Reconnect = "The size includes 1 s to reconnect.";
+
     [Fact]
     public void One_outage_gets_a_short_answer() => AssertAnswer(
         """
         Keep 801 MiB of WAL to get through an outage of 40 s without copying the volume.
-        It includes 1 s to reconnect. The catch-up takes 11.2 s.
+        The size includes 1 s to reconnect. The catch-up takes 11.2 s.
         The 256 MiB you keep lasts 12.1 s: a longer outage may need a full copy.
 
         Assumed: 20.5 MB/s written (5k entries of 4 KiB a second), steadily; replay 5 × as fast (a guess: --catchup-rate).
@@ -19,9 +21,9 @@ public sealed class SizeVerbTests
 
     [Fact]
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
-        """
+        $"""
         More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. It gives up and copies the volume.
-        Replay has to reach 25.8 MB/s. Then keep 783 MiB for an outage of 40 s. It includes 1 s to reconnect. The catch-up takes 2.37 min.
+        Replay has to reach 25.8 MB/s. Then keep 783 MiB for an outage of 40 s. {Reconnect} The catch-up takes 2.37 min.
 
         Assumed: 20 MB/s written (4.88k entries of 4 KiB a second), steadily; replay 1.1 × as fast.
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
@@ -51,7 +53,8 @@ public sealed class SizeVerbTests
         Assert.StartsWith(
             $"""
             Keep 602 MB of WAL: all 4 outages in log.csv then end in catch-up.
-            It includes 1 s to reconnect. The catch-up takes up to 2.52 min.
+            The log has 4 outages: the median lasts 40 s, and the longest 10 min.
+            The size includes 1 s to reconnect. The catch-up takes up to 2.52 min.
             One outage of 10 min needs that; 41.1 MB is enough for the other 3.
             4 outages cannot establish 99 %: {Confidence}. 99 % needs 299 outages.
             At 8 outages a month that leaves up to 4.24 rebuilds.
@@ -94,7 +97,8 @@ public sealed class SizeVerbTests
         Assert.StartsWith(
             """
             Keep 244 MiB of WAL: 2 of 3 outages in log.csv then end in catch-up.
-            It includes 1 s to reconnect. The catch-up takes up to 13.7 s.
+            The log has 3 outages: the median lasts 50 s, and the longest 1.66 h.
+            The size includes 1 s to reconnect. The catch-up takes up to 13.7 s.
             More WAL does not help V2.1: after an outage of more than 4.34 min it copies the volume, because that looks faster.
             At 3 outages a month that leaves 1 rebuild.
             """,

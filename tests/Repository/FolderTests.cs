@@ -35,6 +35,33 @@ public sealed partial class FolderTests
         }
     }
 
+    /// <summary>Other projects may use the types at the top of the readers' folder, and the helpers in Files and Cells.</summary>
+    [Fact]
+    public void Other_projects_use_the_readers_only_through_their_door()
+    {
+        var inner = FoldersOf("src/Readers").Except(["Files", "Cells"]).SelectMany(folder => SourcesIn($"src/Readers/{folder}"))
+            .SelectMany(text => DeclaredType().Matches(text)).Select(match => match.Value).ToHashSet();
+        var outside = FoldersOf("src").Except(["Readers"]).SelectMany(project => SourcesIn($"src/{project}")).ToList();
+        inner.ExceptWith(outside.SelectMany(text => DeclaredType().Matches(text)).Select(match => match.Value));
+        var used = outside.Where(text => text.Contains("using WalSweep.Readers;", StringComparison.Ordinal))
+            .SelectMany(text => UsedType().Matches(text)).Select(match => match.Value);
+
+        Assert.Contains("LogTable", inner);
+        Assert.Empty(used.Intersect(inner));
+    }
+
+    private static IEnumerable<string> SourcesIn(string path) => Directory.GetFiles(Golden.PathOf(path), "*.cs")
+        .Concat(FoldersOf(path).SelectMany(folder =>
+            Directory.GetFiles(Golden.PathOf($"{path}/{folder}"), "*.cs", SearchOption.AllDirectories)))
+        .Select(File.ReadAllText);
+
+    [GeneratedRegex(@"(?<=^internal [\w ]*(class|record|struct|enum|interface) )[A-Z]\w+", RegexOptions.Multiline)]
+    private static partial Regex DeclaredType();
+
+    /// <summary>A name before a member, arguments or a variable, outside comments.</summary>
+    [GeneratedRegex(@"(?<!//.*|\.)\b[A-Z]\w+(?=[.(<]| [a-z]\w*[,;) ])")]
+    private static partial Regex UsedType();
+
     /// <summary>The public types for settings were released in the namespace <c>Knobs</c>, so it must stay.</summary>
     private static string NamespaceOf(string folder) => folder == "Settings" ? "Knobs" : folder;
 

@@ -4,8 +4,8 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Space;
 

@@ -175,9 +175,8 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             $"{NumberText.Plain(trials.Parameters.WriteRatePerS)} entries of {NumberText.Bytes(trials.Parameters.EntryBytes)} a second";
         var writes = trials.Cluster.History is { } history
             ? $"Read {history.Reading}: {SizeText.Duration(history.SpanS)} from {history.TimeAt(0)}, "
-                + $"mean {Rate(history.MeanPerS)}, "
-                + $"busiest {Rate(history.Peak.BytesPerS)} for {SizeText.Duration(history.Peak.LengthS)} "
-                + $"from {history.TimeAt(history.Peak.StartS)}. Replay at {Rate(trials.ReplayBytesPerS)}{guess}."
+                + $"with its peak for {SizeText.Duration(history.Peak.LengthS)} from {history.TimeAt(history.Peak.StartS)}. "
+                + $"Replay at {Rate(trials.ReplayBytesPerS)}{guess}."
             : $"Assumed: {Rate(trials.WriteBytesPerS)} written{(System is null ? $" ({entries})" : "")}, steadily; "
                 + $"replay {NumberText.Plain(trials.ReplayBytesPerS / trials.WriteBytesPerS)} × as fast{guess}.";
         var (volume, copyRate) = (SizeText.Exact(trials.Parameters.VolumeBytes), SizeText.Exact(trials.Parameters.RebuildRateBytesPerS));
@@ -202,8 +201,8 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     {
         var headroom = System is { } system ? $" and {NumberText.ExactPercent(system.Headroom)} headroom" : "";
         var includes = System is null && outage.Bytes <= trials.Parameters.CheckpointWindowBytes
-            ? "That is the checkpoint window, which is always kept (--checkpoint-window)."
-            : $"It includes {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
+            ? "The size is the checkpoint window, which is always kept (--checkpoint-window)."
+            : $"The size includes {SizeText.Duration(trials.ReconnectS)} to reconnect{headroom}.";
         var time = $"{includes} The catch-up takes {(isOneOfMany ? "up to " : "")}{SizeText.Duration(outage.CatchUpS)}.";
         return trials.SizesDevice && outage.HeldBackS > 0
             ? $"{time} Meanwhile writes are slowed, as much as by a full stop of {SizeText.Duration(outage.HeldBackS)}."

@@ -35,6 +35,9 @@ internal sealed class ClusterAnswer
 
     public DiskAdvice? Disk { get; }
 
+    /// <summary>What was understood of the user's files. It follows the first sentence, where a misreading is seen at once.</summary>
+    public string? Understood { get; init; }
+
     public IReadOnlyList<string> Lines()
     {
         string[] paste = [.. ForSystem?.LinesToPaste() ?? []], assumed = [.. Advice.Assumptions()];
@@ -43,6 +46,11 @@ internal sealed class ClusterAnswer
             .. ForSystem?.AlreadyEnough() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(_today),
             .. ForSystem?.Notes() ?? [], .. Disk is null ? [] : new[] { Disk.Line() },
         ];
+        if (Understood is not null)
+        {
+            prose.Insert(Math.Min(1, prose.Count), Understood);
+        }
+
         while (paste.Length + prose.Count + assumed.Length > _mostLines)
         {
             // Nothing is left out: the two shortest neighbours share a line. The first sentence stays on its own.

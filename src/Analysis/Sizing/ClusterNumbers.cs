@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using WalSweep.Readers;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Logs;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;

@@ -1,3 +1,4 @@
+using WalSweep.Readers;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
@@ -43,7 +44,7 @@ internal static class SizeText
     public static string Exact(double bytes) => Spaced(InConfig(bytes));
 
     /// <summary>A config's value for people: 12.2h becomes 12.2 h.</summary>
-    public static string Spaced(string inConfig) => inConfig.Insert(Units.NumberLength(inConfig), UnitText.Space);
+    public static string Spaced(string inConfig) => inConfig.Insert(DecimalNumber.LengthOf(inConfig), UnitText.Space);
 
     /// <summary>A size in config syntax, in whole bytes: 7.07GiB if that round-trips.</summary>
     public static string InConfig(double bytes)

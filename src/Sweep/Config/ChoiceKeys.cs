@@ -1,8 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Files;
-using WalSweep.Sweep.Logs;
+using WalSweep.Readers;
 using static WalSweep.Sweep.Config.EmpiricalReader;
 
 namespace WalSweep.Sweep.Config;
@@ -20,6 +19,9 @@ internal sealed class ChoiceKeys(ErrorList errors)
         ("decimal", [ColumnChoice.Point, ColumnChoice.Comma], "The decimal mark of numbers such as 1,205."),
         ("totals", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row that is the sum of others."),
         ("repeats", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row that repeats another."),
+        ("gaps", [ColumnChoice.AsUp, ColumnChoice.AsDown], "The state during a gap in the checks. By default, the last state lasts."),
+        ("ongoing", [ColumnChoice.Keep, ColumnChoice.Skip], "What to do with a row without an end. If kept, it ends with the log."),
+        ("reversed", [ColumnChoice.Skip, ColumnChoice.Swap], "What to do with a row that ends before it starts."),
     ];
 
     /// <summary>A choice as the keys of a spec.</summary>
@@ -44,12 +46,14 @@ internal sealed class ChoiceKeys(ErrorList errors)
     public static string Offered(Offer offer, ColumnChoice given)
     {
         var keys = ToJson(offer.Choice).Where(key => !JsonNode.DeepEquals(key.Value, ToJson(given)[key.Key]))
-            .Select(key => $"\"{key.Key}\": {key.Value!.ToJsonString(_plain)}");
+            .Select(key => Spell(key.Key, key.Value!));
         return $"{offer.Meaning}: {offer.Answer.Text}. For that, set {string.Join(", ", keys)}";
     }
 
     /// <summary>Formats an option in config syntax.</summary>
-    public static string Spell(string option, string value) => $"\"{option}\": {JsonValue.Create(value).ToJsonString(_plain)}";
+    public static string Spell(string option, string value) => Spell(option, JsonValue.Create(value));
+
+    public static string Spell(string option, JsonNode value) => $"\"{option}\": {value.ToJsonString(_plain)}";
 
     /// <summary>Reads which rows and columns to use; null on errors.</summary>
     public ColumnChoice? Read(LocatedValue value, string? unit)
@@ -105,6 +109,9 @@ internal sealed class ChoiceKeys(ErrorList errors)
             Decimal = Detail("decimal"),
             Totals = Detail("totals"),
             Repeats = Detail("repeats"),
+            Gaps = Detail("gaps"),
+            Ongoing = Detail("ongoing"),
+            Reversed = Detail("reversed"),
             State = Name(State),
             Down = Texts(Down),
             Host = Texts(Host),
@@ -115,7 +122,7 @@ internal sealed class ChoiceKeys(ErrorList errors)
     }
 
     /// <summary>Columns, each with a text, a list of texts, or comparisons such as { ">": 60 }.</summary>
-    private List<RowFilter>? ReadWhere(LocatedValue where)
+    public List<RowFilter>? ReadWhere(LocatedValue where)
     {
         var wanted = new List<RowFilter>();
         var isValid = where.Members.Count > 0;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
-using WalSweep.Sweep.Files;
-using WalSweep.Sweep.Logs;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
@@ -8,7 +8,7 @@ namespace WalSweep.Sweep.Config;
 /// <summary>Reads measured values. The config lock embeds them, so a sweep can be resumed and replayed without their file.</summary>
 internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, string folder)
 {
-    public const int MaxObservations = LogReader.MaxValues;
+    public const int MaxObservations = ObservedValues.MaxValues;
 
     public const string File = "file";
     public const string Column = "column";
@@ -154,9 +154,16 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
                 return [.. stored.Values];
             }
 
-            var request = new LogRequest(unit.Kind, definition.IsWhole, SubjectOf(definition)) { NameDecides = true };
-            var verdict = new Readings<ObservedValues>(
-                each => LogReader.Read(place, each, request), one => one.Summary(unit.Kind)).Decide(place, choice);
+            var request = RequestFor(definition, unit.Kind);
+            var verdict = FileReader.ReadValues(place, choice, request, one => Summary(one, unit.Kind));
+            if (!verdict.IsDecided)
+            {
+                var (problem, offers, _) = verdict.Question;
+                var listed = string.Concat(offers.Select(offer => $"\n  Read {ChoiceKeys.Offered(offer, choice)}"));
+                errors.Add(value, $"{new TextPlace(shown, problem.LineNumber)}: {problem.Message}.{listed}");
+                return null;
+            }
+
             var read = verdict.Value;
             if (request.AreOutages && value.Find(Max) is null
                 && 2 * read.Values.Count(length => length > definition.Max) < read.Values.Count)
@@ -174,29 +181,49 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         {
             errors.Add(file, $"{QuotedText.Of(shown)} cannot be read: {BoundedFile.ReasonOf(refusal)}");
         }
-        catch (OpenQuestion open)
-        {
-            var offers = open.Offers.Select(offer => $"\n  Read {ChoiceKeys.Offered(offer, choice)}");
-            errors.Add(value, $"{new TextPlace(shown, open.Doubt.LineNumber)}: {open.Message}.{string.Concat(offers)}");
-        }
         catch (LogException refusal)
         {
-            foreach (var (lineNumber, message, column, option) in refusal.Problems)
-            {
-                // If an option can fix the problem, blame the config, not the log.
-                var line = new TextPlace(shown, lineNumber);
-                if (option is null)
-                {
-                    errors.Add(line, column, message);
-                }
-                else
-                {
-                    errors.Add(value.Find(option) ?? value, $"{line}: {message}");
-                }
-            }
+            AddErrors(refusal, shown, value);
         }
 
         return null;
+    }
+
+    /// <summary>If an option can fix a problem, the error blames the config, not the log.</summary>
+    private void AddErrors(LogException refusal, string file, LocatedValue value)
+    {
+        foreach (var (lineNumber, message, column, option) in refusal.Problems)
+        {
+            var line = new TextPlace(file, lineNumber);
+            if (option is null)
+            {
+                errors.Add(line, column, message);
+            }
+            else
+            {
+                errors.Add(value.Find(option) ?? value, $"{line}: {message}");
+            }
+        }
+    }
+
+    /// <summary>A sweep draws from all values, so readings agree only if their mean and their largest value do.</summary>
+    internal static Answer Summary(ObservedValues read, UnitKind kind)
+    {
+        if (read.Values is not [_, ..] values)
+        {
+            return new("no values", 0, 0);
+        }
+
+        var text = FormattableString.Invariant($"{values.Count:N0} values of up to {Units.Format(values.Max(), kind)}");
+        return new(text, values.Average(), values.Max());
+    }
+
+    private static LogRequest RequestFor(ParameterDefinition definition, UnitKind kind)
+    {
+        double? Parse(string text, string? suffix) =>
+            (suffix is null ? Units.TryParse(text, kind, out var number) : Units.TryParse(text, suffix, kind, out number)) ? number : null;
+        var numbers = kind == UnitKind.Duration ? null : new NumberSyntax(Parse, definition.IsWhole);
+        return new(SubjectOf(definition)) { NameDecides = true, Numbers = numbers };
     }
 
     /// <summary>Empty for a file that is too large, which the reader refuses.</summary>
@@ -205,7 +232,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         InputFiles.Note(path);
         BoundedFile.RequireRegular(path);
         using var bytes = SharedFile.OpenRead(path);
-        return bytes.Length > TableFile.MaxBytes ? "" : Convert.ToHexStringLower(SHA256.HashData(bytes));
+        return bytes.Length > FileReader.MaxBytes ? "" : Convert.ToHexStringLower(SHA256.HashData(bytes));
     }
 
     private static LogSubject SubjectOf(ParameterDefinition definition) =>

@@ -1,4 +1,4 @@
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;

@@ -1,5 +1,5 @@
 using System.Buffers;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Config;
 

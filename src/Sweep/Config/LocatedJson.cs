@@ -1,5 +1,5 @@
 using System.Text.Json;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Config;
 

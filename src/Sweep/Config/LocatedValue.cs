@@ -1,4 +1,4 @@
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Config;
 

@@ -1,5 +1,4 @@
-using WalSweep.Sweep.Files;
-using WalSweep.Sweep.Logs;
+using WalSweep.Readers;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
@@ -9,13 +8,11 @@ internal static class OutageLog
 {
     /// <summary>Takes the reading of a log. Messages quote the path as given.</summary>
     /// <exception cref="ConfigException">The file cannot be read; each error names the file and its line.</exception>
-    /// <exception cref="OpenQuestion">The user must choose a reading.</exception>
-    public static Verdict<ObservedValues> Decide(string path, ColumnChoice choice, Func<ObservedValues, Answer> answerOf) =>
-        Guard(path, () => new Readings<ObservedValues>(each => ReadOne(path, each), answerOf).Decide(path, choice));
-
-    /// <summary>Takes the reading whose outages agree with those of all others.</summary>
-    public static ObservedValues Read(string path, ColumnChoice choice) =>
-        Decide(path, choice, read => read.Summary(UnitKind.Duration)).Value;
+    public static Verdict<ObservedValues> Decide(string path, ColumnChoice choice, Func<ObservedValues, Answer> answerOf)
+    {
+        var request = new LogRequest(LogSubject.Outages) { WhyImpossible = WhyImpossible };
+        return Guard(path, () => FileReader.ReadValues(path, choice with { Spell = OnCommandLine }, request, answerOf));
+    }
 
     /// <summary>Converts read errors into a <see cref="ConfigException"/> that names the file.</summary>
     public static T Guard<T>(string path, Func<T> read)
@@ -38,13 +35,17 @@ internal static class OutageLog
     /// <summary>Formats an option for the command line.</summary>
     public static string OnCommandLine(string option, string value) => $"--{option} {ShellText.Quote(value)}";
 
-    private static ObservedValues ReadOne(string path, ColumnChoice choice)
+    private static string? WhyImpossible(ObservedValues log)
     {
-        var read = LogReader.Read(path, choice with { Spell = OnCommandLine }, new(UnitKind.Duration, IsWhole: false, LogSubject.Outages));
+        if (log.Values.Count == 0)
+        {
+            return $"there are no outages in it. {string.Join(' ', log.Notes)}".TrimEnd();
+        }
+
         var longest = WeatherParameters.Outage.Max;
-        return read.Values.Count == 0 ? throw LogException.RuleOut($"there are no outages in it. {string.Join(' ', read.Notes)}".TrimEnd())
-            : 2 * read.Values.Count(outageS => outageS > longest) <= read.Values.Count ? read
-            : throw LogException.RuleOut($"most outages last more than {Units.Format(longest, UnitKind.Duration)}, "
-                + "the longest that can be simulated. If the unit is wrong, give it with --unit.");
+        return 2 * log.Values.Count(outageS => outageS > longest) <= log.Values.Count
+            ? null
+            : $"most outages last more than {Units.Format(longest, UnitKind.Duration)}, "
+                + "the longest that can be simulated. If the unit is wrong, give it with --unit.";
     }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;

@@ -1,4 +1,4 @@
-using WalSweep.Sweep.Files;
+using WalSweep.Readers;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
@@ -29,7 +29,7 @@ internal static class Quantity
             return true;
         }
 
-        var (length, amount) = (Units.NumberLength(text), text.Split('/')[0].TrimEnd());
+        var (length, amount) = (DecimalNumber.LengthOf(text), text.Split('/')[0].TrimEnd());
         if (kind == UnitKind.EntryRate && PeriodOf(text) is { } periodS && Units.TryParse(amount, UnitKind.Count, out var entries))
         {
             value = entries / periodS;

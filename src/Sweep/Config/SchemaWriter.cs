@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
@@ -88,6 +88,7 @@ internal static class SchemaWriter
             Described(meaning, AnyOf(value(), Form(SpecReader.Choice, List(value(), least: 1))));
         var reading = Members(VolumeFileReader.Keys, key => key.Name, key => key.Words.Length > 0 ? OneOf(key.Words) : AnyText());
         reading.Insert(0, ServerSpec.FileKey, AnyText());
+        reading[EmpiricalReader.Where] = Filters();
         var file = Closed(reading, ServerSpec.FileKey);
         var keys = new JsonObject
         {
@@ -174,11 +175,7 @@ internal static class SchemaWriter
                 ? "Name or number of the column with the durations. Default: the only one that can hold them."
                 : "Name or number of the column."),
             [EmpiricalReader.Unit] = OneOf(isDuration ? UnitWord.Names : Suffixes(unit)),
-            [EmpiricalReader.Where] = Described("Takes only rows with these texts in these columns, such as { \"Event\": \"Down\" }.", new()
-            {
-                ["type"] = "object",
-                ["additionalProperties"] = AnyOf(Texts(), Closed(Members(RowFilter.Operators, sign => sign, _ => Texts()))),
-            }),
+            [EmpiricalReader.Where] = Filters(),
             [EmpiricalReader.Min] = Value(unit),
             [EmpiricalReader.Max] = Value(unit),
         };
@@ -206,6 +203,14 @@ internal static class SchemaWriter
         return AnyOf(
             Closed(fromFile, isDuration ? [EmpiricalReader.File] : [EmpiricalReader.File, EmpiricalReader.Column, .. needed]),
             Closed(given, [SpecReader.Values, .. needed]));
+    }
+
+    private static JsonObject Filters()
+    {
+        var condition = AnyOf(Texts(), Closed(Members(RowFilter.Operators, sign => sign, _ => Texts())));
+        return Described(
+            "Takes only rows with these texts in these columns, such as { \"Event\": \"Down\" }.",
+            new() { ["type"] = "object", ["additionalProperties"] = condition });
     }
 
     /// <summary>A text or a number, or a list of them.</summary>

@@ -1,4 +1,4 @@
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Sampling;
 using WalSweep.Sweep.Space;
 

@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Text.Unicode;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Config;
 

@@ -1,5 +1,5 @@
-using WalSweep.Sweep.Files;
-using WalSweep.Sweep.Logs;
+using WalSweep.Readers;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
@@ -15,6 +15,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         ("decimal", choice => choice.Decimal, [ColumnChoice.Point, ColumnChoice.Comma]),
         ("totals", choice => choice.Totals, [ColumnChoice.Keep, ColumnChoice.Skip]),
         ("repeats", choice => choice.Repeats, [ColumnChoice.Keep, ColumnChoice.Skip]),
+        ("nested", choice => choice.Nested, [ColumnChoice.Keep, ColumnChoice.Skip]),
     ];
 
     private readonly LocatedValue _file = value.Find(ServerSpec.FileKey) ?? value;
@@ -38,7 +39,15 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         {
             // A path from the command line is relative to the current folder.
             var path = _file.Place.LineNumber == 0 ? _file.Text : PathText.Resolve(folder, _file.Text);
-            var (list, _, notes, rivals) = new Readings<ListedVolumes>(choice => ReadList(path, choice), AnswerOf).Decide(path, given);
+            var verdict = FileReader.ReadVolumes(path, given, new(_entryBytes, ServerSpec.MostVolumes, EntryRateOf), AnswerOf);
+            if (!verdict.IsDecided)
+            {
+                var (problem, offers, _) = verdict.Question;
+                errors.Add(new(Shown, problem.LineNumber), "", $"{problem.Message}. It can be read{Listed(offers)}");
+                return [];
+            }
+
+            var (list, notes, rivals) = (verdict.Value, verdict.Notes, verdict.Rivals);
             var usual = Units.Format(specs.Support(VolumeParameters.WriteRate).Min, UnitKind.EntryRate);
             string[] unset = hasWriteRate || list.All[0].WritesPerS is not null ? []
                 : [$"The config sets no {VolumeParameters.WriteRate.Path}, so each volume has the default of {usual}."];
@@ -66,10 +75,6 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         {
             errors.Add(new(Shown, refusal.Problems[0].LineNumber), refusal.Problems[0].Column, refusal.Message);
         }
-        catch (OpenQuestion question)
-        {
-            errors.Add(new(Shown, question.Doubt.LineNumber), "", $"{question.Message}. It can be read{Listed(question.Offers)}");
-        }
 
         return [];
     }
@@ -78,7 +83,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
     private ColumnChoice? ReadChoice()
     {
         if (value.Kind == JsonKind.Object
-            && !errors.CheckKeys(value, [ServerSpec.FileKey, .. Keys.Select(key => key.Name)], required: [ServerSpec.FileKey]))
+            && !errors.CheckKeys(value, [ServerSpec.FileKey, EmpiricalReader.Where, .. Keys.Select(key => key.Name)], [ServerSpec.FileKey]))
         {
             return null;
         }
@@ -103,6 +108,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
             errors.Add(per, $"expected a unit such as /s or MB/s, found {per.Describe()}");
         }
 
+        var where = value.Find(EmpiricalReader.Where) is { } filters ? new ChoiceKeys(errors).ReadWhere(filters) : [];
         return !errors.IsEmpty ? null : new()
         {
             Sheet = value.Find("sheet")?.Text,
@@ -113,22 +119,13 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
             Decimal = value.Find("decimal")?.Text,
             Totals = value.Find("totals")?.Text,
             Repeats = value.Find("repeats")?.Text,
+            Nested = value.Find("nested")?.Text,
+            Where = where ?? [],
             Spell = ChoiceKeys.Spell,
         };
     }
 
-    private ListedVolumes ReadList(string path, ColumnChoice choice)
-    {
-        const int Most = ServerSpec.MostVolumes;
-
-        // Reading stops early in a huge file, but leaves room for a subtotal of each volume.
-        var list = TableFile.Read(path, choice, table => new VolumeList(table, _entryBytes).Read(mostRows: 3 * Most));
-        return list.All.Count > Most
-                ? throw new LogException(0, FormattableString.Invariant($"a server can have at most {Most:N0} volumes"))
-            : list.All.Exists(one => one.WritesPerS is double.NaN)
-                ? throw new LogException(0, "bytes per second need a fixed entry_bytes, and in this config it varies")
-            : list;
-    }
+    private static double? EntryRateOf(string text) => Units.TryParse(text, UnitKind.EntryRate, out var rate) ? rate : null;
 
     /// <summary>Null if a volume cannot be simulated. The rules are bounds, so the extreme volumes tell.</summary>
     private Answer? AnswerOf(ListedVolumes list)
@@ -146,6 +143,11 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
     private string Listed(IEnumerable<Offer> offers) => ":" + string.Concat(offers.Select(offer =>
     {
         var members = Keys.Where(key => key.Of(offer.Choice) is not null).Select(key => ChoiceKeys.Spell(key.Name, key.Of(offer.Choice)!));
+        if (ChoiceKeys.ToJson(offer.Choice)[EmpiricalReader.Where] is { } where)
+        {
+            members = members.Append(ChoiceKeys.Spell(EmpiricalReader.Where, where));
+        }
+
         var json = string.Join(", ", members.Prepend(ChoiceKeys.Spell(ServerSpec.FileKey, Shown)));
         json = OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(json) : json;
         var setting = $"{ServerSpec.Key}.{ServerSpec.VolumesKey}={{{json}}}";

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Files;
 
 namespace WalSweep.Sweep.Results;
 

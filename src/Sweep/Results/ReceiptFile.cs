@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Results;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Results;
 
 namespace WalSweep.Sweep.Running;

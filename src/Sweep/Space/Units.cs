@@ -1,4 +1,4 @@
-using System.Text.RegularExpressions;
+using WalSweep.Readers;
 
 namespace WalSweep.Sweep.Space;
 
@@ -7,7 +7,7 @@ namespace WalSweep.Sweep.Space;
 /// units move the decimal point before the number is read, so "0.1ms" is the double nearest to 0.0001.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class Units
+public static class Units
 {
     /// <summary>The word for "without limit".</summary>
     public const string None = "none";
@@ -20,7 +20,6 @@ public static partial class Units
     internal const double Day = 24 * Hour;
     internal const double Year = 365 * Day;
 
-    private const int _longestNumber = 40;
     private const int _mostDigitsWithoutExponent = 15;
 
     private static readonly Unit[] _durations =
@@ -87,12 +86,7 @@ public static partial class Units
         }
 
         value = 0;
-        var numberLength = NumberLength(text);
-        if (numberLength is 0 or > _longestNumber)
-        {
-            return false;
-        }
-
+        var numberLength = DecimalNumber.LengthOf(text);
         var suffix = text.AsSpan(numberLength);
         if (suffix.Length > 1 && suffix[0] == ' ')
         {
@@ -103,8 +97,9 @@ public static partial class Units
         {
             if (suffix.SequenceEqual(unit.Suffix))
             {
-                value = Scale(text.AsSpan(0, numberLength), unit);
-                return double.IsFinite(value);
+                var scaled = DecimalNumber.Parse(text.AsSpan(0, numberLength), unit.PowerOfTen) * (unit.PowerOfTen == 0 ? unit.Size : 1);
+                value = double.IsNaN(scaled) ? 0 : scaled;
+                return double.IsFinite(scaled);
             }
         }
 
@@ -116,13 +111,13 @@ public static partial class Units
     public static bool TryParse(string number, string suffix, UnitKind kind, out double value)
     {
         value = 0;
-        return NumberLength(number) == number.Length && TryParse(number + suffix, kind, out value);
+        return DecimalNumber.LengthOf(number) == number.Length && TryParse(number + suffix, kind, out value);
     }
 
     /// <summary>Guesses a misspelt unit: "64mib" and "64M" give 64MiB, "5min." and "5m" give 5min, and the rate "5k" gives 5k/s.</summary>
     internal static string? Nearest(string text, UnitKind kind)
     {
-        var number = text[..NumberLength(text)];
+        var number = text[..DecimalNumber.LengthOf(text)];
         var suffix = text[number.Length..].Trim();
         bool BeginAlike(string unit) =>
             unit.StartsWith(suffix, StringComparison.OrdinalIgnoreCase) || suffix.StartsWith(unit, StringComparison.OrdinalIgnoreCase);
@@ -168,43 +163,6 @@ public static partial class Units
     }
 
     private static Unit[] PerSecond(Unit[] units) => [.. units.Select(unit => unit with { Suffix = unit.Suffix + "/s" })];
-
-    /// <summary>The length of the leading number, or 0.</summary>
-    internal static int NumberLength(string text)
-    {
-        foreach (var match in Number().EnumerateMatches(text))
-        {
-            return match.Length;
-        }
-
-        return 0;
-    }
-
-    [GeneratedRegex(@"^(?>[0-9]+)(?:\.[0-9]+|(?!\.))(?:[eE][+-]?[0-9]+)?")]
-    private static partial Regex Number();
-
-    private static double Scale(ReadOnlySpan<char> number, Unit unit)
-    {
-        var exponentAt = number.IndexOfAny('e', 'E');
-        if (exponentAt < 0 && unit.PowerOfTen == 0)
-        {
-            return double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var plain)
-                ? plain * unit.Size
-                : double.NaN;
-        }
-
-        var mantissa = exponentAt < 0 ? number : number[..exponentAt];
-        var exponent = 0;
-        if (exponentAt >= 0
-            && !int.TryParse(number[(exponentAt + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out exponent))
-        {
-            return double.NaN;
-        }
-
-        var text = string.Create(CultureInfo.InvariantCulture, $"{mantissa}E{(long)exponent + unit.PowerOfTen}");
-        var isNumber = double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
-        return isNumber ? value * (unit.PowerOfTen == 0 ? unit.Size : 1.0) : double.NaN;
-    }
 }
 
 /// <summary>What a parameter measures, and so which <see cref="Units"/> a config may use.</summary>

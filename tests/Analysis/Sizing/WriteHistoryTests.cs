@@ -54,10 +54,11 @@ public sealed class WriteHistoryTests : IDisposable
         var path = Write(Table("time,wal (B/s)", hour => hour == 30 ? "20000000" : "500000"));
         var lines = Lines("--outage 1h --retention 10GB --out", _folder["slide"], "--writes", path);
         Assert.Equal("Keep 72.1 GB of WAL to get through an outage of 1 h at the worst start, 2026-03-03 06:00:00.", lines[0]);
-        Assert.StartsWith("The 10 GB you keep lasts 8.31 min", lines[2], StringComparison.Ordinal);
+        Assert.Equal("The history has writes of 907 kB/s on average, and 20 MB/s at the peak.", lines[1]);
+        Assert.StartsWith("The 10 GB you keep lasts 8.31 min", lines[3], StringComparison.Ordinal);
         Assert.StartsWith(
-            "Read \"wal (B/s)\" as rates: 2 d from 2026-03-02 00:00:00, mean 907 kB/s, busiest 20 MB/s for 1 h from 2026-03-03 06:00:00.",
-            lines[4],
+            "Read \"wal (B/s)\" as rates: 2 d from 2026-03-02 00:00:00, with its peak for 1 h from 2026-03-03 06:00:00.",
+            lines[5],
             StringComparison.Ordinal);
         Assert.True(new FileInfo(Path.Combine(_folder["slide"], "sizing.png")).Length > 10_000);
     }

@@ -1,6 +1,6 @@
 using System.Numerics;
 using Microsoft.Win32.SafeHandles;
-using WalSweep.Sweep.Files;
+using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Parquet;
 

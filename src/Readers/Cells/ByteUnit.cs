@@ -1,0 +1,115 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>A size or a rate as people and dashboards write it: MB, Gi, MiB/s, GB/day, MB/15min, Mbit/s, 512B/s.</summary>
+/// <param name="Bytes">The size.</param>
+/// <param name="PerS">A rate's time unit in seconds; null for a plain size.</param>
+internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
+{
+    private const string _prefixes = "KMGTP";
+
+    private static readonly string[] _usualSizes =
+        ["B", "kB", "MB", "GB", "TB", "KiB", "MiB", "16MiB", "64MiB", "GiB", "TiB", "bit", "kbit", "Mbit", "Gbit"];
+
+    /// <summary>The size as an option would give it, such as MB or 512B.</summary>
+    public string SizeName => Array.Find(_usualSizes, HasSize) ?? FormattableString.Invariant($"{Bytes:0}B");
+
+    /// <summary>Null for an unknown unit. A lowercase b is ambiguous, so it is accepted only in "bit" and "bps".</summary>
+    public static ByteUnit? Parse(string text)
+    {
+        if (Unit().Match(text) is not { Success: true, Groups: var parts })
+        {
+            return null;
+        }
+
+        double Number(string group) => parts[group].Success ? double.Parse(parts[group].Value, CultureInfo.InvariantCulture) : 1;
+        var bytes = Number("count") * SizeOf(parts["prefix"].Value.ToUpperInvariant());
+        if (parts["bits"].Success)
+        {
+            bytes /= 8;
+        }
+
+        if (!parts["time"].Success)
+        {
+            return new(bytes, parts["perSecond"].Success ? 1 : null);
+        }
+
+        return UnitWord.TryParse(parts["time"].Value, out var time) ? new(bytes, Number("times") * time.Seconds) : null;
+    }
+
+    /// <summary>
+    /// The unit in a column name such as "wal_mb", "Written (MiB/s)" or sysstat's "wkB/s"; null if it has none or an unclear one.
+    /// </summary>
+    public static ByteUnit? InName(string name)
+    {
+        // By the manuals of iostat and sar, their kB and MB are binary, and a block or sector has 512 bytes.
+        if (Sysstat().Match(name) is { Success: true } column)
+        {
+            var bytes = column.Groups["size"].Value.ToUpperInvariant() switch { "KB" => 1024, "MB" => 1024 * 1024, _ => 512 };
+            return new(bytes, column.Groups["perSecond"].Success ? 1 : null);
+        }
+
+        var words = BetweenWords().Replace(Labels().Replace(name == "1K-blocks" ? "KiB" : name, ""), " ");
+        words = Prefix().Replace(words, prefix => prefix.Value[..1] + (prefix.Groups["binary"].Success ? "i" : ""));
+        words = Octets().Replace(words, "${prefix}B");
+        var found = InText().Matches(words).Select(match => Parse(
+            match.Groups["prefix"].Value + (match.Groups["bits"].Success ? "bit" : "B")
+            + (match.Groups["time"].Success ? $"/{match.Groups["time"].Value}" : "")));
+        return IsScaled(name) ? null : found.LastOrDefault();
+    }
+
+    public static bool IsOfSysstat(string name) => Sysstat().IsMatch(name);
+
+    /// <summary>Whether a name hints at an unclear factor: "x / 1024", "(10 kB)", or bits or bytes in "Mb/s".</summary>
+    public static bool IsScaled(string name) => Scaling().IsMatch(Labels().Replace(name, ""));
+
+    /// <summary>The factor of a prefix such as K or MI.</summary>
+    private static double SizeOf(string prefix)
+    {
+        if (prefix.Length == 0)
+        {
+            return 1;
+        }
+
+        var (step, power) = (prefix.Length == 2 ? 1024.0 : 1000.0, _prefixes.IndexOf(prefix[0], StringComparison.Ordinal) + 1);
+        return Enumerable.Repeat(step, power).Aggregate((product, factor) => product * factor);
+    }
+
+    private bool HasSize(string name) => Parse(name)?.Bytes == Bytes;
+
+    [GeneratedRegex(@"\{[^}]*\}")]
+    private static partial Regex Labels();
+
+    /// <summary>French names bytes "octets": ko, Mo, Gio.</summary>
+    [GeneratedRegex(@"(?<!\p{L})(?<prefix>[kKMG]i?)o(?=/|\))")]
+    private static partial Regex Octets();
+
+    [GeneratedRegex(@"_|(?<=\p{Ll}{2})(?=\p{Lu})(?!B(?![yi]))")]
+    private static partial Regex BetweenWords();
+
+    [GeneratedRegex(@"(kilo|mega|giga|tera|(?<binary>kibi|mebi|gibi|tebi)|(?<!\p{L})[kmgt]) ?(?=bytes?|bits?)", RegexOptions.IgnoreCase)]
+    private static partial Regex Prefix();
+
+    [GeneratedRegex("""
+        [*/×]\ *\(?(?>[0-9.]+)(?!\ ?(s|sec|m|min|h|d)\b) | [(\[]\ *x?\ *[0-9]+\ *(?i:[kmg]?i?b) | (?<!\p{L})(x\ ?1[0-9]{2}|[KMG]b\ ?/)
+        | (?<!\p{L})[kmg]bps | (?i:thousand|million) | [0-9]\ *\*
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Scaling();
+
+    [GeneratedRegex("""
+        ^((?<count>[1-9][0-9]{0,9})\ ?)?(?<prefix>(?i:[kmgtp]i?))?(B|(?i:bytes?)|(?<bits>bits?|b(?=ps))|(?<=[KMGTP]i))
+        ((?<perSecond>p?s)|(\s*/\s*|\ per\ )((?<times>[1-9][0-9]{0,9})\ ?)?(?<time>\p{L}+))?$
+        """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Unit();
+
+    [GeneratedRegex("""
+        ((?<!\p{L})(?<prefix>[kmgt]i?)?((?<bits>bits?|(?-i:b)(?=ps))|bytes?|b(?=/|ps))|(?<!\p{L})(?<prefix>[kmgt]i?)b|bytes)
+        (p(?<time>s)|(\ (written|wal))?\ ?(/|per)\ ?(?<time>[0-9]*\ ?\p{L}+)|\ (?<time>s|sec))?(?!\p{L})
+        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex InText();
+
+    [GeneratedRegex(
+        @"(?<!\p{L})(w(?<size>kB|MB|sec)|(?<size>kB|MB|Blk)_wr(tn)?|bwrtn|wr_sec)(?<perSecond>/s)?(?![\p{L}/_])", RegexOptions.IgnoreCase)]
+    private static partial Regex Sysstat();
+}

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>A length of time in the name of a column, such as "hourly" or the "5m" of "sum_5m".</summary>
+/// <param name="Seconds">Its length.</param>
+/// <param name="Text">The same as a unit would give it, such as 5min.</param>
+/// <param name="IsWord">Whether the name says "per" or "hourly", and not just a length.</param>
+internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsWord)
+{
+    private static readonly Dictionary<string, string> _adjectives = new()
+    {
+        ["minutely"] = "1min",
+        ["hourly"] = "1h",
+        ["stündlich"] = "1h",
+        ["daily"] = "1d",
+        ["täglich"] = "1d",
+        ["weekly"] = "7d",
+        ["monthly"] = "30d",
+    };
+
+    /// <summary>The window of Prometheus' <c>increase(x[1m])</c>; null for other names.</summary>
+    public static NamedPeriod? OfIncrease(string name) => Parse(Increase().Match(name).Groups[1].Value, isWord: false);
+
+    /// <summary>Null if there is none. The windows of Prometheus' <c>rate(x[5m])</c> and <c>:rate5m</c> do not count.</summary>
+    public static NamedPeriod? In(string name)
+    {
+        name = name.Split('{')[0];
+        var words = LogTable.Words(name);
+        if (words.Find(_adjectives.ContainsKey) is { } adjective)
+        {
+            return Parse(_adjectives[adjective], isWord: true);
+        }
+
+        var after = words.SkipWhile(word => word is not ("per" or "pro" or "each")).Skip(1).FirstOrDefault("");
+        if (Length().Match(name) is { Success: true } length)
+        {
+            return Parse(length.Value, isWord: after.Length > 0);
+        }
+
+        return UnitWord.TryParse(after, out var unit) && unit.Seconds > 1 ? Parse($"1{unit.Name}", isWord: true) : null;
+    }
+
+    private static NamedPeriod? Parse(string text, bool isWord) =>
+        DurationText.TryParse(text, CellFormat.Any, null, out var seconds) && seconds > 0
+            ? new(seconds, text.Replace(" ", "", StringComparison.Ordinal), isWord)
+            : null;
+
+    [GeneratedRegex(@"\b(?:increase|delta)\(.*\[([0-9a-z]+)[:\]]")]
+    private static partial Regex Increase();
+
+    [GeneratedRegex(@"(?<![\[0-9.]|rate)[1-9][0-9]{0,3} ?(s|sec|m|min|mins|minutes?|h|hr|hours?|d|days?)(?![\p{L}0-9])")]
+    private static partial Regex Length();
+}

@@ -1,0 +1,124 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>A unit of time as people and programs write it.</summary>
+/// <param name="Suffix">The nearest unit that a config knows: d, h, min, s, ms or us.</param>
+/// <param name="Times">The multiple of that unit.</param>
+internal readonly partial record struct UnitWord(string Suffix, double Times = 1)
+{
+    private const int _longestShortWord = 3;
+
+    private static readonly (UnitWord Unit, string Words)[] _table =
+    [
+        (new("d", 7), "w wk week weeks woche wochen semaine semaines semana semanas"),
+        (new("d"), "d day days tag tage tagen jour jours dia dias día días"),
+        (new("h"), "h hr hrs hour hours std stunde stunden heure heures hora horas"),
+        (new("min"), "min m mins minute minutes minuten minuto minutos"),
+        (new("s"), "s sec secs second seconds sek sekunde sekunden seconde secondes segundo segundos"),
+        (new("ms"), "ms msec msecs milli millis millisecond milliseconds millisekunde millisekunden"),
+        (new("us"), "us µs usec usecs micro micros microsecond microseconds mikrosekunden"),
+        (new("us", 1e-3), "ns nsec nano nanos nanosecond nanoseconds"),
+    ];
+
+    public static IEnumerable<string> Names => _table.Select(row => row.Unit.Name);
+
+    private static readonly Dictionary<string, UnitWord> _words =
+        _table.SelectMany(row => row.Words.Split(' ').Select(word => (word, row.Unit))).ToDictionary(
+            pair => pair.word, pair => pair.Unit, StringComparer.OrdinalIgnoreCase);
+
+    private static readonly Dictionary<string, UnitWord>.AlternateLookup<ReadOnlySpan<char>> _spans =
+        _words.GetAlternateLookup<ReadOnlySpan<char>>();
+
+    /// <summary>The unit's short name, such as min.</summary>
+    public string Name => Array.Find(_table, Equals).Words.Split(' ')[0];
+
+    public double Seconds { get; } = Times * Suffix switch
+    {
+        "d" => TimeSpan.SecondsPerDay,
+        "h" => TimeSpan.SecondsPerHour,
+        "min" => TimeSpan.SecondsPerMinute,
+        "ms" => 1e-3,
+        "us" => 1e-6,
+        _ => 1,
+    };
+
+    public static bool TryParse(ReadOnlySpan<char> word, out UnitWord unit) => _spans.TryGetValue(word.TrimEnd('.'), out unit);
+
+    /// <summary>The unit that an option names; null if the option is not given.</summary>
+    /// <exception cref="LogException">The unit is unknown.</exception>
+    public static UnitWord? OfOption(string? given)
+    {
+        if (given is null)
+        {
+            return null;
+        }
+
+        return TryParse(given, out var unit)
+            ? unit
+            : throw new LogException(0, $"expected a unit such as s, min or h, found {QuotedText.Of(given)}", option: "unit");
+    }
+
+    /// <summary>
+    /// The unit in a column name such as "Duration (in mins.)", "Dauer (s)" or "duration_ms"; null unless there is exactly one.
+    /// </summary>
+    public static UnitWord? InName(string name)
+    {
+        name = Multiple().Replace(name, "");
+        var opened = name.IndexOfAny(['(', '[']);
+        if (opened > 0 && InWords(LogTable.Words(name[opened..]), isLastOnly: false) is { } bracketed)
+        {
+            return bracketed;
+        }
+
+        return InWords(LogTable.Words(opened > 0 ? name[..opened] : name), isLastOnly: true);
+    }
+
+    /// <summary>Offers each usual unit of time for bare numbers.</summary>
+    public static IEnumerable<Alternative> Alternatives(params string[] words) =>
+        words.Select(word => new Alternative($"in {word}", choice => choice with { Unit = _words[word].Name }));
+
+    /// <summary>Converts a number in this unit, to the same bits as a config would.</summary>
+    public bool TryScale(string number, out double seconds)
+    {
+        seconds = Times * Suffix switch
+        {
+            "ms" => DecimalNumber.Parse(number, powerOfTen: -3),
+            "us" => DecimalNumber.Parse(number, powerOfTen: -6),
+            _ => DecimalNumber.Parse(number, powerOfTen: 0) * (Seconds / Times),
+        };
+        return double.IsFinite(seconds);
+    }
+
+    /// <summary>The unit of "downtime_24h" is not hours, and that of "duration (100ms)" is not milliseconds.</summary>
+    [GeneratedRegex(@"(?<![\p{L}0-9])(?!1\p{L})[0-9]{1,4}\p{L}+|(?<=[(\[])[0-9]+ \p{L}+")]
+    private static partial Regex Multiple();
+
+    private bool Equals((UnitWord Unit, string Words) row) => row.Unit == this;
+
+    /// <summary>Short words count only at the end of a name: "min_duration" is a minimum. A one-letter name is not a unit.</summary>
+    private static UnitWord? InWords(List<string> words, bool isLastOnly)
+    {
+        UnitWord? found = null;
+        if (isLastOnly && words is [{ Length: 1 }])
+        {
+            return null;
+        }
+
+        for (var index = 0; index < words.Count; index++)
+        {
+            if (TryParse(words[index], out var unit)
+                && (!isLastOnly || words[index].Length > _longestShortWord || index == words.Count - 1))
+            {
+                if (found is not null && found != unit)
+                {
+                    return null;
+                }
+
+                found = unit;
+            }
+        }
+
+        return found;
+    }
+}

@@ -1,0 +1,246 @@
+namespace WalSweep.Readers;
+
+/// <summary>A column with times.</summary>
+/// <param name="Column">Its number.</param>
+/// <param name="Date">The column with the date, if it has only the time of day; otherwise −1.</param>
+internal sealed record TimeColumn(int Column, int Date = -1)
+{
+    public IEnumerable<int> Columns => new[] { Column, Date }.Where(column => column >= 0);
+
+    public bool IsMissingIn(LogRows row) => CellText.IsMissing(In(row, Column)) || (Date >= 0 && CellText.IsMissing(In(row, Date)));
+
+    public string TextIn(LogRows row) => $"{TimeText.WithoutMidnight(In(row, Date))} {In(row, Column)}".TrimStart();
+
+    private static ReadOnlySpan<char> In(LogRows row, int column) => column < 0 ? [] : row[column];
+}
+
+/// <summary>Reads a table's times as ticks. It scans all rows first, since 01/02/2026, 600 or CST alone is ambiguous.</summary>
+/// <param name="table">The table.</param>
+/// <param name="columns">Columns whose times are compared with each other. The first decides the origin of numeric times.</param>
+/// <param name="unit">The unit of numbers that count from the start of a trace, if the user gave one.</param>
+internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> columns, UnitWord? unit)
+{
+    private const int _months = 12;
+    private const int _mostZones = 100;
+
+    /// <summary>The Cloud Uptime Archive counts seconds from the start of each trace, and does not say so in its files.</summary>
+    private static readonly string[] _uptimeArchive = ["start_time", "end_time", "status", "service"];
+
+    private readonly TimeColumn[] _columns = [.. columns];
+    private readonly FormatFinder _numbers = new(string.Join(" and ", columns.Select(column => table.NameOf(column.Column))));
+    private readonly HashSet<string> _zones = [];
+    private Evidence? _dayFirst, _monthFirst, _smallNumber;
+    private bool _hasOrder, _hasFractions, _areSerialDays = true;
+
+    /// <summary>For each of the two numbers in dates without a year: bit 1 if it was ever below 3, and bit 2 if it was ever not.</summary>
+    private int _firstsWithoutYear, _secondsWithoutYear;
+    private char _decimalMark = '.';
+
+    /// <summary>The unit of numbers that count from the start of a trace; null if the times are dates.</summary>
+    public UnitWord? RelativeUnit { get; private set; }
+
+    /// <summary>Whether 01/02/2026 is in February; null if unknown.</summary>
+    public bool? IsDayFirst
+    {
+        get
+        {
+            if (_dayFirst is not null || !_hasOrder)
+            {
+                return true;
+            }
+
+            if (_monthFirst is not null)
+            {
+                return false;
+            }
+
+            return table.Choice.Dates is { } order ? order == ColumnChoice.DayFirst : null;
+        }
+    }
+
+    /// <summary>Whether the times are as a clock showed them, without a zone.</summary>
+    public bool AreLocal => _zones.Count == 0 && RelativeUnit is null && !table.Has(_columns[0].Column, 0.5, IsUnixTime);
+
+    /// <summary>Whether there are only times of day, without dates.</summary>
+    public bool HasNoDates { get; } = columns[0].Date < 0 && table.Has(columns[0].Column, LogTable.Most, TimeText.IsTimeOfDay);
+
+    /// <summary>What a time should look like, for messages.</summary>
+    public string Example => RelativeUnit is null ? "2026-12-31 23:59:59" : "600.5";
+
+    public void LookAt(LogRows row)
+    {
+        foreach (var column in _columns)
+        {
+            var cell = row[column.Column];
+            if (TimeText.IsNumber(cell) || IsSmallWithExponent(cell))
+            {
+                LookAtNumber(cell, row.LineNumber, isFirst: column == _columns[0]);
+                continue;
+            }
+
+            LookAtOrder(column.Date < 0 ? cell : row[column.Date], row.LineNumber);
+            if (TimeText.HasWords(cell) && _zones.Count < _mostZones && ZoneText.NameIn(cell.ToString()) is { } zone)
+            {
+                _zones.Add(zone);
+            }
+            else if (cell is [.., 'Z'] or [.., ':', _, _, '+' or '-', _, _, ':', _, _]
+                || (cell.Length > 19 && cell[^8..].ContainsAny('+', '-')))
+            {
+                _zones.Add(ZoneText.Utc);
+            }
+        }
+    }
+
+    /// <summary>Decides how to read the times, unless they contradict each other or their unit is unknown.</summary>
+    public Doubt? Finish()
+    {
+        if (_dayFirst is not null && _monthFirst is not null)
+        {
+            return _numbers.Contradiction(_dayFirst, _monthFirst, "have day and month in different order; write dates as 2026-12-31");
+        }
+
+        // Without years, neither a leap day nor the turn of the year can be told.
+        if (IsDayFirst is { } isDayFirst && (isDayFirst ? _secondsWithoutYear : _firstsWithoutYear) == 3)
+        {
+            return Doubt.Refuse(0, "the dates span New Year or the end of February, so they need their year", _numbers.Name);
+        }
+
+        if (ZoneText.FindUnclear(_zones) is { } zone)
+        {
+            var message = $"time zone {QuotedText.Of(zone)} is ambiguous or unknown; write its offset, such as +05:30";
+            return Doubt.Refuse(0, message, _numbers.Name);
+        }
+
+        var known = unit ?? UnitInHeader();
+        if (_smallNumber is not { } number || (known is null && _areSerialDays && _hasFractions))
+        {
+            return null;
+        }
+
+        if (known is null)
+        {
+            return Doubt.Suggest(
+                number.LineNumber, $"{QuotedText.Of(number.Text)} counts from the start of a trace, but has no unit",
+                UnitWord.Alternatives("seconds", "milliseconds", "minutes", "hours", "days"));
+        }
+
+        RelativeUnit = known;
+        return _numbers.FindDecimalMark(table).TryGet(out _decimalMark, out var doubt) ? null : doubt;
+    }
+
+    public bool TryRead(LogRows row, TimeColumn column, bool isDayFirst, out long ticks)
+    {
+        var cell = row[column.Column];
+        if (RelativeUnit is { } relative)
+        {
+            var isNumber = DurationText.TryParse(cell, new(_decimalMark, true), relative, out var seconds);
+            ticks = (long)Math.Round(seconds * TimeSpan.TicksPerSecond);
+            return isNumber && ticks <= DateTime.MaxValue.Ticks;
+        }
+
+        var text = cell;
+        if (column.Date >= 0)
+        {
+            text = column.TextIn(row);
+        }
+        else if (HasNoDates)
+        {
+            text = $"{TimeText.AnyDate} {cell}";
+        }
+
+        // Among serial days with a time of day, a whole number is midnight.
+        var isTime = TimeText.TryParse(text, isDayFirst, out var time)
+            || (_hasFractions && TimeText.IsSerialDay(text) && TimeText.TryParse($"{text}.0", isDayFirst, out time));
+        ticks = time.Ticks;
+        return isTime;
+    }
+
+    /// <summary>Reads a start and an end. An end that shares the start's date and has an earlier time is on the next day.</summary>
+    public bool TryRead(LogRows row, TimeColumn start, TimeColumn end, bool isDayFirst, out (long Start, long End) ticks)
+    {
+        ticks = default;
+        if (!TryRead(row, start, isDayFirst, out ticks.Start) || !TryRead(row, end, isDayFirst, out ticks.End))
+        {
+            return false;
+        }
+
+        var hasOneDate = HasNoDates || (end.Date >= 0 && (end.Date == start.Date || end.Date == start.Column));
+        if (hasOneDate && ticks.End < ticks.Start)
+        {
+            ticks.End += TimeSpan.TicksPerDay;
+        }
+
+        return true;
+    }
+
+    /// <summary>A time for messages.</summary>
+    public string Spell(long ticks) => RelativeUnit is { } relative
+        ? FormattableString.Invariant($"{ticks / (double)TimeSpan.TicksPerSecond / relative.Seconds:0.####} {relative.Name}")
+        : TimeText.Spell(new(ticks), HasNoDates);
+
+    /// <summary>For dates whose order matters but is unknown.</summary>
+    public static Doubt AskForOrder(int lineNumber) => Doubt.Ask(
+        lineNumber, "the dates could be day-first or month-first",
+        [
+            new("with the day first", choice => choice with { Dates = ColumnChoice.DayFirst }),
+            new("with the month first", choice => choice with { Dates = ColumnChoice.MonthFirst }),
+        ]);
+
+    private static int SideOf(int month) => month < 3 ? 1 : 2;
+
+    private static bool IsUnixTime(string cell) => TimeText.IsNumber(cell) && TimeText.IsEpoch(cell) && cell.Length is not (12 or 14);
+
+    /// <summary>A spreadsheet that writes Unix time as 1.77241E+09 has dropped digits, so such large values are rejected.</summary>
+    private static bool IsSmallWithExponent(ReadOnlySpan<char> cell) => cell.ContainsAny('e', 'E')
+        && double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && number < 1e8;
+
+    private UnitWord? UnitInHeader()
+    {
+        if (table.Header.SequenceEqual(_uptimeArchive, StringComparer.OrdinalIgnoreCase))
+        {
+            return new("s");
+        }
+
+        return _columns.Select(column => UnitWord.InName(table.NameOf(column.Column))).FirstOrDefault(one => one is not null);
+    }
+
+    private void LookAtNumber(ReadOnlySpan<char> cell, int lineNumber, bool isFirst)
+    {
+        if (TimeText.IsNumber(cell) && TimeText.IsEpoch(cell))
+        {
+            return;
+        }
+
+        _numbers.LookAt(cell, lineNumber);
+        if (isFirst)
+        {
+            _smallNumber ??= new(lineNumber, cell.ToString());
+            _areSerialDays &= TimeText.IsSerialDay(cell);
+        }
+
+        _hasFractions |= cell.ContainsAny('.', ',');
+    }
+
+    private void LookAtOrder(ReadOnlySpan<char> cell, int lineNumber)
+    {
+        if (!TimeText.TryGetOrder(cell, out var first, out var second))
+        {
+            return;
+        }
+
+        _hasOrder = true;
+        if (TimeText.LacksYear(cell))
+        {
+            (_firstsWithoutYear, _secondsWithoutYear) = (_firstsWithoutYear | SideOf(first), _secondsWithoutYear | SideOf(second));
+        }
+
+        if (first > _months)
+        {
+            _dayFirst ??= new(lineNumber, cell.ToString());
+        }
+        else if (second > _months)
+        {
+            _monthFirst ??= new(lineNumber, cell.ToString());
+        }
+    }
+}

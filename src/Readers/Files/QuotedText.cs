@@ -1,0 +1,28 @@
+namespace WalSweep.Readers.Files;
+
+/// <summary>Quotes file content for messages.</summary>
+internal static class QuotedText
+{
+    private const int _longest = 40;
+
+    /// <summary>Quotes and shortens text, escaping characters that a terminal would hide or interpret.</summary>
+    public static string Of(string text)
+    {
+        var quoted = new StringBuilder("\"");
+        var written = 0;
+        foreach (var rune in text.EnumerateRunes())
+        {
+            if (written++ == _longest)
+            {
+                return quoted.Append("…\"").ToString();
+            }
+
+            var isPlain =
+                Rune.GetUnicodeCategory(rune) is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator
+                    or UnicodeCategory.ParagraphSeparator or UnicodeCategory.OtherNotAssigned or UnicodeCategory.PrivateUse);
+            quoted.Append(isPlain ? rune.ToString() : string.Create(CultureInfo.InvariantCulture, $"\\u{rune.Value:x4}"));
+        }
+
+        return quoted.Append('"').ToString();
+    }
+}

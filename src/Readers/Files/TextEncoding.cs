@@ -1,0 +1,32 @@
+namespace WalSweep.Readers.Files;
+
+/// <summary>Tells UTF-8 from UTF-16, with or without a BOM.</summary>
+internal static class TextEncoding
+{
+    public const int JudgedBytes = 4096;
+
+    private static readonly Encoding _utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+
+    /// <summary>The legacy encoding of Western editions of Windows.</summary>
+    public static Encoding Windows1252 { get; } = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
+
+    /// <summary>The encoding of a text. The UTF-8 decoder throws <see cref="DecoderFallbackException"/> on invalid bytes.</summary>
+    public static Encoding Find(ReadOnlySpan<byte> start)
+    {
+        if (start.StartsWith<byte>([0xFF, 0xFE]) || start.StartsWith<byte>([0xFE, 0xFF]))
+        {
+            return start[0] == 0xFF ? Encoding.Unicode : Encoding.BigEndianUnicode;
+        }
+
+        // In UTF-16, nearly every other byte is zero: the odd ones if it is little-endian.
+        var (even, odd) = (0, 0);
+        var judged = Math.Min(start.Length, JudgedBytes);
+        for (var at = 0; at < judged; at++)
+        {
+            even += start[at] == 0 && at % 2 == 0 ? 1 : 0;
+            odd += start[at] == 0 && at % 2 == 1 ? 1 : 0;
+        }
+
+        return Math.Max(even, odd) * 4 < judged || judged == 0 ? _utf8 : odd > even ? Encoding.Unicode : Encoding.BigEndianUnicode;
+    }
+}

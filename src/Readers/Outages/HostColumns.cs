@@ -1,0 +1,173 @@
+using System.Runtime.InteropServices;
+
+namespace WalSweep.Readers;
+
+/// <summary>
+/// Finds the columns that identify hosts, and numbers the hosts. Without such a column, services or incidents stand in for hosts. The
+/// rows of a host may have several sources: one for each check, or for each value in a column of unknown meaning.
+/// </summary>
+internal sealed class HostColumns
+{
+    private static readonly string[] _hostWords =
+        ["host", "hostname", "node", "nodename", "server", "instance", "machine", "device", "replica", "standby", "pod", "vm", "ip",
+         "address", "target", "url", "endpoint", "fqdn", "rechner", "knoten", "gerät", "serveur", "hôte", "servidor"];
+
+    private static readonly string[] _serviceWords =
+        ["service", "monitor", "component", "check", "sensor", "job", "series", "metric", "alertname", "system", "app", "application",
+            "dienst"];
+
+    private static readonly string[] _groupWords = ["cluster", "namespace", "env", "environment", "vendor", "provider", "rack"];
+
+    /// <summary>In a series, these may say where the check came from.</summary>
+    private static readonly string[] _placeWords = ["region", "dc", "datacenter", "site", "location"];
+
+    /// <summary>These may tell apart the replicas on one host.</summary>
+    private static readonly string[] _processWords =
+        ["port", "slot", "shard", "db", "database", "datname", "process", "container", "member"];
+
+    private static readonly string[] _incidentWords = ["incident", "ticket", "outage", "alert", "problem", "issue", "vorfall", "störung"];
+
+    /// <summary>Columns that differ between the rows of one outage, and so say nothing about its host.</summary>
+    private static readonly string[] _remarkWords =
+        ["status", "state", "stage", "phase", "severity", "impact", "level", "priority", "message", "msg", "note", "notes", "comment",
+         "reason", "cause", "description", "desc", "details", "update", "type", "kind", "class", "count", "error", "output", "version",
+         "event", "time", "date", "interval", "period", "duration", "text", "summary", "body", "author", "user", "result", "code",
+         "latency"];
+
+    private readonly LogTable _table;
+    private readonly Numbering _hosts, _known, _sources;
+    private readonly int[] _free, _unclear = [];
+
+    /// <summary>Ignores the <paramref name="used"/> columns. The ID of a period may name an incident; that of an event cannot.</summary>
+    public HostColumns(LogTable table, IReadOnlyCollection<int> used, bool arePeriods = false)
+    {
+        _table = table;
+        _free = [.. table.Columns.Except(used).Where(column => !table.IsNamed(column, _remarkWords))];
+        int[] Named(string[] words) => [.. _free.Where(column => table.IsNamed(column, words) && !HasTimes(column))];
+        var (services, incidents) =
+            (Named(_serviceWords), _incidentWords.Select(word => Named([word])).FirstOrDefault(found => found.Length > 0, []));
+
+        // An incident's URL is that of its page.
+        var hosts = Named(incidents.Length > 0 ? [.. _hostWords.Except(["url"])] : _hostWords);
+        var (groups, places) = (Named(arePeriods ? [.. _groupWords, .. _placeWords] : _groupWords), arePeriods ? [] : Named(_placeWords));
+        var processes = Named(_processWords).Where(column => !table.NameOf(column).Any(char.IsAsciiDigit) && !MayBeState(column));
+        var given = table.Choice.Host;
+        if (given.Count > 0)
+        {
+            hosts = [.. given.Where(name => name != ColumnChoice.None).Select(name => table.Require(name, "host"))];
+            (services, incidents) = ([], []);
+        }
+        else if (hosts.Length > 0)
+        {
+            (hosts, _unclear) = ([.. hosts.Union(groups)], [.. places.Union(processes).Except(hosts)]);
+        }
+        else
+        {
+            hosts = [.. (services.Length > 0 ? services : incidents).Union(groups)];
+            var ids =
+                _free.Where(column => table.WordsOf(column) is ["id" or "key" or "uuid" or "nr" or "no" or "number" or "ref"]).ToArray();
+            HasRowIds = arePeriods && services.Length + incidents.Length == 0 && ids.Length > 0;
+            hosts = [.. hosts.Union(HasRowIds ? ids : [])];
+            var others = _free.Except(hosts).Except(arePeriods ? ids : [])
+                .Where(column => !table.IsNamed(column, [.. _incidentWords, "url", "link"]));
+            _unclear = [.. (services.Length > 0 ? places : others.Where(MayNameHost)).Union(processes).Except(hosts)];
+        }
+
+        int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
+        (_hosts, _known, _sources) = (new(hosts, arePeriods), new(known, arePeriods), new([.. known.Union(_unclear)], arePeriods));
+    }
+
+    public IEnumerable<int> Columns => _sources.Columns;
+
+    /// <summary>The columns that tell hosts apart, in quotes; empty if there are none.</summary>
+    public string Names => string.Join(" and ", _hosts.Columns.Select(_table.Quote));
+
+    /// <summary>Whether only a bare ID distinguishes hosts. It may number rows rather than incidents.</summary>
+    public bool HasRowIds { get; }
+
+    /// <summary>Whether a column that might name the host varies within one presumed host.</summary>
+    public bool IsUnclear => _unclear.Length > 0 && _sources.Count > _known.Count;
+
+    public int HostOf(LogRows row) => _hosts.Of(row);
+
+    public int SourceOf(LogRows row)
+    {
+        if (_unclear.Length > 0)
+        {
+            _known.Of(row);
+        }
+
+        return _sources.Of(row);
+    }
+
+    /// <summary>The columns that identify nothing so far, but have a few names or whole numbers that repeat.</summary>
+    public IEnumerable<int> Unused() => _free.Except(Columns).Where(column => _table.Choice.Host.Count == 0 && !HasTimes(column)
+        && !MayBeState(column) && _table.Repeats(column)
+        && _table.Has(column, 1, cell => cell.All(char.IsAsciiDigit) || CellText.KindOf(cell) == CellKind.Text));
+
+    /// <summary>The reading in which one more column tells hosts apart.</summary>
+    public Alternative AlsoBy(int column) => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column]);
+
+    /// <summary>Asks whether an unknown column names the host.</summary>
+    public Doubt Question() =>
+        Question(_unclear.Where(column => _table.CountValues(column) > 1).ToArray() is [_, ..] some ? some : _unclear);
+
+    public Doubt Question(IReadOnlyList<int> unclear) => Doubt.Ask(
+        _table.HeaderLine, $"cannot tell whether column {string.Join(" or ", unclear.Select(_table.Quote))} names the host",
+        [.. unclear.Select(AlsoBy), ColumnOffers.Hosts(_table, _hosts.Columns)]);
+
+    /// <summary>Asks whether rows with different IDs are pieces of one outage.</summary>
+    public Doubt QuestionOnIds() => Doubt.Ask(
+        _table.HeaderLine, $"many rows begin where another ends, but differ in {Names}",
+        _unclear.Select(one => new[] { one }).Append([]).Append(_hosts.Columns).Select(hosts => ColumnOffers.Hosts(_table, hosts)));
+
+    private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
+
+    private bool HasTimes(int column) => UnitWord.InName(_table.NameOf(column)) is not null
+        || _table.Has(
+            column, LogTable.Most, cell => !TimeText.IsNumber(cell) && CellText.KindOf(cell) is CellKind.Time or CellKind.Duration);
+
+    /// <summary>Texts, and numbers that repeat under a name such as "box_id".</summary>
+    private bool MayNameHost(int column) => _table.WordsOf(column) is [_, .., "id"]
+        ? _table.CountValues(column) < _table.SampleCount
+        : _table.MayHaveWords(column)
+            && _table.Has(column, 0.5, cell => CellText.KindOf(cell) == CellKind.Text && !bool.TryParse(cell, out _));
+
+    /// <summary>Numbers distinct values from 0. With <paramref name="fillsDown"/>, empty cells repeat those above.</summary>
+    private sealed class Numbering(int[] columns, bool fillsDown)
+    {
+        private readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> _numbers =
+            new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase).GetAlternateLookup<ReadOnlySpan<char>>();
+
+        private readonly List<char> _key = [];
+        private int _last = -1;
+
+        public int[] Columns => columns;
+
+        public int Count => _numbers.Dictionary.Count;
+
+        public int Of(LogRows row)
+        {
+            _key.Clear();
+            foreach (var column in columns)
+            {
+                _key.AddRange(row[column]);
+                _key.Add('\n');
+            }
+
+            var key = CollectionsMarshal.AsSpan(_key);
+            if (fillsDown && _last >= 0 && key.Length == columns.Length)
+            {
+                return _last;
+            }
+
+            if (!_numbers.TryGetValue(key, out var number))
+            {
+                LogReader.RequireRoom(Count + 1);
+                _numbers[key] = number = Count;
+            }
+
+            return _last = number;
+        }
+    }
+}

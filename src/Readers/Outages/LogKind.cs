@@ -1,0 +1,128 @@
+namespace WalSweep.Readers;
+
+/// <summary>What the rows of a log are.</summary>
+internal abstract record RowKind;
+
+/// <summary>Each row is a check or an event at a time.</summary>
+internal sealed record SeriesRows(TimeColumn Time) : RowKind;
+
+/// <summary>Each row has a value, or a start and an end. <paramref name="States"/> may say that some rows are no outages.</summary>
+internal sealed record PeriodRows(List<StateColumn> States) : RowKind
+{
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+}
+
+/// <summary>Finds out whether the rows of an outage log are periods, or checks and events.</summary>
+internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateColumn> states)
+{
+    private const string _doubt = "cannot tell whether the rows are checks or outages";
+
+    private readonly TimeFinder _times = new(table);
+    private readonly PeriodRows _periods = new(states);
+
+    public OrDoubt<RowKind> Find()
+    {
+        var choice = table.Choice;
+        if (choice.Time is { } given)
+        {
+            return !choice.NamesPeriods
+                ? new SeriesRows(_times.At(table.Require(given, "time")))
+                : throw new LogException(0, "time is for checks and events, and does not go with column, start or end", option: "time");
+        }
+
+        if (choice.NamesPeriods || choice.State == ColumnChoice.None || _times.Pairs().Count > 0)
+        {
+            return _periods;
+        }
+
+        // Rows with a duration need no time.
+        var moments = _times.Moments();
+        moments.RemoveAll(moment => _times.IsUnreadable(moment.Column) && columns.PossibleLengths().Any());
+        if (moments.Count == 0)
+        {
+            return _periods;
+        }
+
+        var used = moments.SelectMany(moment => moment.Columns).Concat(StateColumn.ColumnsOfHosts(table));
+        var lengths = table.SampleColumn is null ? columns.PossibleLengths().Except(used).ToList() : [];
+        return (states.Count, lengths.Count) switch
+        {
+            (0, 0) => _periods,
+            (0, _) => WithoutStates(moments[0], lengths[0]),
+            (_, 0) => WithoutLengths(moments),
+            _ => WithStatesAndLengths(moments[0], lengths[0]),
+        };
+    }
+
+    /// <summary>Outages do not come at regular times. Checks do, and then the duration is the time that a check took.</summary>
+    private OrDoubt<RowKind> WithoutStates(TimeColumn time, int length)
+    {
+        var steps = SampleSteps.Of(table, state: null, time, length);
+        if (!steps.AreChecks || steps.AgreeWithDurations)
+        {
+            return _periods;
+        }
+
+        Alternative AsChecks(int state) => ColumnOffers.Time(table, time.Column).And(ColumnOffers.State(table, state));
+        var others = table.Columns.Except([.. time.Columns, length]).ToList();
+        var likely = others.FindAll(column => StateColumn.HasErrors(table, column)
+            || (StateColumn.HasStates(table, column) && table.Repeats(column)));
+        if (likely.Count > 0)
+        {
+            return Doubt.Ask(table.HeaderLine, _doubt, [.. likely.Select(AsChecks), ColumnOffers.Length(table, length)]);
+        }
+
+        if (!steps.AreFrequentChecks)
+        {
+            return _periods;
+        }
+
+        var warning = $"Warning: the rows come at regular times, like checks. If they are checks, {table.Quote(length)} is no outage: "
+            + $"name the column that says up or down with {table.Choice.Spell("state", "NAME")}.";
+        var possible = others.Except(new HostColumns(table, [.. time.Columns, length]).Columns)
+            .Where(column => table.Repeats(column) && table.CountValues(column) <= 4);
+        return _periods with { Warnings = [warning], Rivals = [.. possible.Select(AsChecks)] };
+    }
+
+    /// <summary>A column that never says "up" may be no state at all, and then a second time is the end of each outage.</summary>
+    private OrDoubt<RowKind> WithoutLengths(List<TimeColumn> moments)
+    {
+        var dated = table.Columns.Where(_times.HasDates).Select(_times.At).Distinct().ToList();
+        var spans = new List<Alternative>();
+        if (dated.Count > 1 && !states[0].ShowsWhatIsUp && !SampleSteps.Of(table, states[0], moments[0], null).AreChecks)
+        {
+            spans.AddRange(ColumnOffers.Spans(table, dated).Select(span => span.And(StateColumn.EveryRow)));
+        }
+
+        if (moments is [var only] && spans.Count == 0)
+        {
+            return new SeriesRows(only);
+        }
+
+        var message = spans.Count > 0
+            ? _doubt
+            : $"{string.Join(" and ", moments.Select(moment => table.Quote(moment.Column)))} can be the time of a check or event";
+        return Doubt.Ask(table.HeaderLine, message, [.. spans, .. moments.Select(moment => ColumnOffers.Time(table, moment.Column))]);
+    }
+
+    /// <summary>Rows with a duration may still be checks or events. It may be the time that a check took, or a delay.</summary>
+    private OrDoubt<RowKind> WithStatesAndLengths(TimeColumn time, int length)
+    {
+        var steps = SampleSteps.Of(table, states[0], time, length);
+        if (steps.AgreeWithDurations || !(steps.RepeatUp || steps.Alternate || steps.AreFrequentChecks))
+        {
+            return steps.RepeatUp ? new SeriesRows(time) : _periods;
+        }
+
+        var measuresSomethingElse = !table.IsNamed(length, [.. ColumnFinder.DurationWords, .. ColumnFinder.OutageWords])
+            && UnitWord.InName(table.NameOf(length)) is not null && table.WordsOf(length).Count > 1;
+        if (measuresSomethingElse && !steps.AreFrequentChecks && table.Choice.Where.Count == 0)
+        {
+            return new SeriesRows(time);
+        }
+
+        return Doubt.Ask(table.HeaderLine, _doubt, [ColumnOffers.Time(table, time.Column), ColumnOffers.Length(table, length)]);
+    }
+}

@@ -1,0 +1,95 @@
+namespace WalSweep.Readers;
+
+/// <summary>
+/// Reads the measured values of a file in three steps: <see cref="TableFile"/> makes a table of its bytes, <see cref="LogKind"/> finds
+/// what its rows are, and <see cref="PeriodReader"/> or <see cref="SeriesReader"/> turns them into values.
+/// </summary>
+internal sealed class LogReader(string path, LogRequest request)
+{
+    /// <summary>Among more outages than this, a few hardly move the answer, so rivals that change only a few are not tried.</summary>
+    public const int MostChecked = 10_000;
+
+    /// <summary>The last series that was read. Choices that differ only in their gaps share its rows.</summary>
+    private (string Key, SeriesReader Series)? _last;
+
+    /// <exception cref="LogException">There are too many values.</exception>
+    public static void RequireRoom(int count)
+    {
+        if (count > ObservedValues.MaxValues)
+        {
+            throw new LogException(0, FormattableString.Invariant($"expected at most {ObservedValues.MaxValues:N0} values, found more"));
+        }
+    }
+
+    /// <exception cref="LogException">The file is refused.</exception>
+    public OrDoubt<ObservedValues> Read(ColumnChoice choice)
+    {
+        var read = _last is var (key, series) && key == KeyOf(choice) ? series.Outages(choice.Gaps) : TableFile.Read(path, choice, Read);
+        return read.TryGet(out var values, out _) && request.WhyImpossible(values) is { } reason ? Doubt.RuleOut(reason) : read;
+    }
+
+    private static string KeyOf(ColumnChoice choice) => (choice with { Gaps = null }).Key;
+
+    /// <summary>A row with too many fields puts cells in the wrong columns, and may be the only cause of a doubt.</summary>
+    private static void RefuseWideRows(LogTable table)
+    {
+        var remarks = new RowRemarks();
+        using var row = table.Open([.. table.AllColumns]);
+        for (var count = 0; count < TableHead.SampleRows && row.MoveNext(); count++)
+        {
+            if (row.IsWiderThan(table.Width))
+            {
+                remarks.RefuseWidth(row, table.Width);
+            }
+        }
+
+        remarks.ThrowIfRefused();
+    }
+
+    private OrDoubt<ObservedValues> Read(LogTable table)
+    {
+        _last = null;
+        var read = ReadByKind(table);
+        if (table.HasTotals && read.Doubt is { Alternatives.Count: > 0 } or { NeedsConsent: true })
+        {
+            RefuseWideRows(table);
+        }
+
+        return read;
+    }
+
+    private OrDoubt<ObservedValues> ReadByKind(LogTable table)
+    {
+        var columns = new ColumnFinder(table, request);
+        if (request.Subject == LogSubject.Values)
+        {
+            return PeriodReader.Read(table, request, columns, new PeriodRows([]));
+        }
+
+        columns.RefuseTotals();
+        var states = StateColumn.FindAll(table);
+        if (!request.AreOutages)
+        {
+            return PeriodReader.Read(table, request, columns, new PeriodRows(states));
+        }
+
+        if (!new LogKind(table, columns, states).Find().TryGet(out var kind, out var doubt))
+        {
+            return doubt;
+        }
+
+        if (kind is PeriodRows periods)
+        {
+            return PeriodReader.Read(table, request, columns, periods);
+        }
+
+        if (!SeriesReader.Read(table, request, ((SeriesRows)kind).Time, states).TryGet(out var series, out doubt))
+        {
+            return doubt;
+        }
+
+        var outages = series.Outages(table.Choice.Gaps);
+        _last = outages.Doubt is null ? (KeyOf(table.Choice), series) : null;
+        return outages;
+    }
+}

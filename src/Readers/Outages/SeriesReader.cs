@@ -1,0 +1,333 @@
+namespace WalSweep.Readers;
+
+/// <summary>
+/// Reads a log in which each row has a time and a state: checks, or events. An outage lasts from the first row that says down
+/// to the next that says up. Rows may be in any order.
+/// </summary>
+internal sealed class SeriesReader
+{
+    private readonly LogTable _table;
+    private readonly LogRequest _request;
+    private readonly TimeColumn _time;
+    private readonly TimeReader _times;
+
+    /// <summary>The column with the state, or one for each host.</summary>
+    private readonly StateColumn[] _states;
+    private readonly List<string> _down;
+    private readonly RowSelection _selection;
+    private readonly HostColumns _hosts;
+    private readonly int[] _needed;
+    private readonly RowRemarks _remarks = new();
+    private readonly List<Alternative> _rivals = [];
+
+    /// <summary>One for each source and state column; null if it has no rows.</summary>
+    private readonly List<StateTrack?> _tracks = [];
+    private long _rowCount;
+    private bool _hasRepeats;
+
+    private SeriesReader(
+        LogTable table, LogRequest request, TimeColumn time, StateColumn[] states, List<string> down, RowSelection selection)
+    {
+        (_table, _request, _time, _states, _down, _selection) = (table, request, time, states, down, selection);
+        _times = new(table, [time], UnitWord.OfOption(table.Choice.Unit));
+        int[] used = [.. time.Columns, .. states.Select(state => state.Column)];
+        _hosts = new HostColumns(table, used);
+        _needed = [.. used.Union(selection.Columns).Union(_hosts.Columns)];
+    }
+
+    private string Name => _table.NameOf(_time.Column);
+
+    /// <summary>Reads all rows. <paramref name="candidates"/> are the columns that may have the state.</summary>
+    /// <exception cref="LogException">The log is refused.</exception>
+    public static OrDoubt<SeriesReader> Read(LogTable table, LogRequest request, TimeColumn time, List<StateColumn> candidates)
+    {
+        candidates = candidates.FindAll(state => !time.Columns.Contains(state.Column));
+        if (!ChooseStates(table, time, candidates).TryGet(out var states, out var doubt))
+        {
+            return doubt;
+        }
+
+        // A filter on the state defines what is down. Dropping the other rows would leave outages without an end.
+        var choice = table.Choice;
+        var onState = choice.Where.Where(filter => states is [var state] && table.Require(filter.Column, "where") == state.Column).ToList();
+        if (onState.Exists(filter => filter.Operator != RowFilter.Equal))
+        {
+            var message =
+                $"the rows are checks or events, so all states are needed; replace the filter on {table.Quote(states[0].Column)} "
+                + $"by the states that mean down, with {choice.Spell("down", "STATE")}";
+            throw new LogException(0, message, option: "where");
+        }
+
+        if (!RowSelection.Of(table, choice.Where.Except(onState), UnitWord.OfOption(choice.Unit)).TryGet(out var selection, out doubt))
+        {
+            return doubt;
+        }
+
+        var reader = new SeriesReader(table, request, time, states, [.. choice.Down, .. onState.Select(one => one.Text.Trim())], selection);
+        reader.Survey();
+        doubt = reader.DecideOnStates() ?? reader.FinishTimes() ?? reader.CheckUnusedColumns() ?? reader.ReadRows() ?? reader.PutInOrder();
+        return doubt is null ? reader : doubt;
+    }
+
+    /// <param name="gaps">What a gap in the checks counts as; null for the state before it.</param>
+    public OrDoubt<ObservedValues> Outages(string? gaps)
+    {
+        var tracks = _tracks.OfType<StateTrack>().ToList();
+        var found = new TrackFindings(tracks.Select(track => track.LastTicks).DefaultIfEmpty().Max());
+        tracks.ForEach(track => track.FindOutages(found, gaps));
+        if (found.MixedAt is { } mixed)
+        {
+            return AskForHosts(mixed);
+        }
+
+        var outages = Period.Join(found.Outages, outage => outage.Host).OrderBy(outage => outage.StartTicks).ToList();
+        string[] notes =
+        [
+            Rule(), .. _remarks.AccountFor(_request, _rowCount - _remarks.LeftOut),
+            .. Period.DescribeJoined(outages, "outages", _hosts.Names), .. found.Notes(_times, gaps), .. _remarks.Notes,
+        ];
+        var first = outages.Take(ObservedValues.Shown).Select(outage => new ObservedValue(_times.Spell(outage.StartTicks), outage.LengthS));
+        var choice = _table.Choice with { Time = _table.KeyOf(_time.Column), Gaps = gaps };
+        var changes = choice.Zone is null && _times.AreLocal ? Period.ClockChanges(outages) : [];
+        return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
+        {
+            Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals],
+            LinesOf = index => outages[index].LinesText,
+        };
+    }
+
+    private static OrDoubt<StateColumn[]> ChooseStates(LogTable table, TimeColumn time, List<StateColumn> candidates)
+    {
+        var best = candidates.FindAll(state => state.Rank == candidates[0].Rank);
+
+        // A column "up" beside a column "planned" is one host.
+        string[] plain = ["is", .. StateWords.Names, .. StateWords.LooseNames, .. StateWords.UpNames, .. StateWords.DownNames];
+        if (StateColumn.ColumnsOfHosts(table).Count > 1 && (best.Count > 1 || table.WordsOf(best[0].Column).Except(plain).Any()))
+        {
+            return candidates.OrderBy(state => state.Column).ToArray();
+        }
+
+        const string Message = "cannot tell which column says up or down";
+        var others = table.AllColumns.Except(time.Columns).Where(table.Repeats);
+        return best.Count switch
+        {
+            0 => Doubt.Suggest(table.HeaderLine, Message, others.Select(column => ColumnOffers.State(table, column))),
+            1 => best.ToArray(),
+            _ => Doubt.Ask(table.HeaderLine, Message, best.Select(state => ColumnOffers.State(table, state.Column))),
+        };
+    }
+
+    private string Rule()
+    {
+        var state = _states is [var only] ? only.Rule : $"one of {_states.Length} columns says down";
+        var hosts = _hosts.Names.Length > 0 ? $", for each {_hosts.Names}" : "";
+        var rule = $"The rows are checks or events, timed by {_table.Quote(_time.Column)}. "
+            + $"An outage lasts from the first row in which {state} to the next that is up{hosts}.";
+        if (_times.RelativeUnit is { } unit)
+        {
+            return $"{rule} The times count from the start of the trace, in {unit.Name}.";
+        }
+
+        return _table.Choice.Zone is not null && _times.AreLocal ? $"{rule} The times below are in UTC." : rule;
+    }
+
+    /// <summary>An alert that is sent twice looks like two faults, and the other way round. Nobody knows the state during a gap.</summary>
+    private IEnumerable<Alternative> RivalsOn(TrackFindings found, ColumnChoice choice)
+    {
+        if (choice.Repeats is null && _hasRepeats)
+        {
+            yield return Alternative.Repeats(ColumnChoice.Keep, "with each repeated row as a fault of its own");
+        }
+
+        if (choice.Repeats is null && found.HasOverlaps)
+        {
+            yield return Alternative.Repeats(ColumnChoice.Skip, "with each start during an open fault as a reminder");
+        }
+
+        if (choice.Gaps is null && found.HasGaps.WhileUp)
+        {
+            yield return Alternative.Gaps(ColumnChoice.AsDown, "with every gap in the checks as downtime");
+        }
+
+        if (choice.Gaps is null && found.HasGaps.WhileDown)
+        {
+            yield return Alternative.Gaps(ColumnChoice.AsUp, "with no gap in the checks as downtime");
+        }
+    }
+
+    private void Survey()
+    {
+        foreach (var row in _table.Open(_needed))
+        {
+            if (WhyLeftOut(row) is not null)
+            {
+                continue;
+            }
+
+            _times.LookAt(row);
+            foreach (var state in _states)
+            {
+                state.LookAt(row);
+            }
+        }
+
+        _selection.RequireSome();
+    }
+
+    private Doubt? DecideOnStates()
+    {
+        var areChecks = _table.SampleColumn is not null || SampleSteps.Of(_table, _states[0], _time, null).AreRegular;
+        var doubt = _states.Select(state => state.DecideForSeries(_down, _states, areChecks)).FirstOrDefault(one => one is not null);
+        if (doubt is null && _table.Choice.Down.Count == 0 && _down.Count > 0)
+        {
+            doubt = _states[0].CheckFilter();
+        }
+
+        if (doubt is not null || Array.Exists(_states, state => state.HasBothStates) || _table.Choice.Gaps is not null)
+        {
+            return doubt;
+        }
+
+        var found = _states[0].DownValues is { Length: > 0 } down
+            ? $"every row is down ({down}), so no outage has an end; export the rows that are up too"
+            : $"no row is down, so there are no outages in it; column {_table.Quote(_states[0].Column)} has {_states[0].Values}";
+        return Doubt.Refuse(0, $"the rows are checks or events, and {found}", "");
+    }
+
+    private Doubt? FinishTimes()
+    {
+        const string NoDates = "the checks or events have times of day but no dates; export them with their dates";
+        return _times.Finish() ?? (_times.HasNoDates ? Doubt.Refuse(0, NoDates, Name) : null);
+    }
+
+    /// <summary>
+    /// An unused column may tell hosts apart if each of its values has an orderly series. That is likely if the rows are not orderly
+    /// without it, and otherwise a rival.
+    /// </summary>
+    private Doubt? CheckUnusedColumns()
+    {
+        bool AreOrderly(int? splitBy) => SampleSteps.Of(_table, _states[0], _time, null, splitBy).AreOrderly;
+        var splitting = _hosts.Unused().Except(_selection.Columns).Where(column => AreOrderly(column)).ToList();
+        if (splitting.Count > 0 && !AreOrderly(splitBy: null))
+        {
+            return _hosts.Question(splitting);
+        }
+
+        _rivals.AddRange(splitting.Select(_hosts.AlsoBy));
+        return null;
+    }
+
+    /// <summary>Fast path: a row whose time starts with a digit is neither a header nor a total.</summary>
+    private string? WhyLeftOut(LogRows row) =>
+        (row[_time.Column] is [>= '0' and <= '9', ..] ? null : _selection.WhyNoData(row)) ?? _selection.WhyFiltered(row);
+
+    private Doubt? ReadRows()
+    {
+        if (_times.IsDayFirst is not { } isDayFirst)
+        {
+            return TimeReader.AskForOrder(0);
+        }
+
+        // Repeats matter only where faults are counted.
+        int[] compared = _table.Choice.Repeats != ColumnChoice.Keep && _states is [{ HasNestedFaults: true }]
+            ? [.. _table.AllColumns.Where(_table.MayHaveWords).Union(_needed)]
+            : [];
+        var seen = new HashSet<long>();
+        foreach (var row in _table.Open([.. _needed.Union(compared)]))
+        {
+            _rowCount++;
+            if (WhyLeftOut(row) is { } reason)
+            {
+                _remarks.LeaveOut(row, reason);
+            }
+            else if (compared.Length > 0 && !seen.Add(RowSelection.HashOf(row, compared)))
+            {
+                _remarks.LeaveOut(row, "the same as an earlier row");
+                _hasRepeats = true;
+            }
+            else if (ReadTime(row, isDayFirst) is { } ticks && Add(row, ticks) is { } doubt)
+            {
+                return doubt;
+            }
+        }
+
+        _remarks.ThrowIfRefused();
+        return null;
+    }
+
+    private Doubt? PutInOrder()
+    {
+        var (tracks, zone) = (_tracks.OfType<StateTrack>().ToList(), LocalTimes.Find(_table.Choice.Zone));
+        var doubt = _times.AreLocal ? StateTrack.SettleClockChanges(tracks, zone) : null;
+        tracks.ForEach(track => track.Sort());
+        return doubt;
+    }
+
+    private Doubt AskForHosts(long mixedTicks)
+    {
+        var message =
+            $"many rows say both up and down at the same time, such as {_times.Spell(mixedTicks)}, so they are about several hosts";
+        var others = _table.AllColumns.Except(_needed).Where(_table.Repeats);
+        return _table.Choice.Host.Count > 0
+            ? Doubt.RuleOut(message)
+            : Doubt.Suggest(0, message, others.Select(column => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column])));
+    }
+
+    private long? ReadTime(LogRows row, bool isDayFirst)
+    {
+        if (row.IsWiderThan(_table.Width))
+        {
+            _remarks.RefuseWidth(row, _table.Width);
+        }
+        else if (_times.TryRead(row, _time, isDayFirst, out var ticks))
+        {
+            return ticks;
+        }
+        else if (_time.IsMissingIn(row) || Array.TrueForAll(_states, state => state.IsDown(row) is null))
+        {
+            _remarks.LeaveOut(row, "no time");
+        }
+        else
+        {
+            _remarks.Refuse(row, Name, $"expected a time such as {_times.Example}", QuotedText.Of(_time.TextIn(row)));
+        }
+
+        return null;
+    }
+
+    private Doubt? Add(LogRows row, long ticks)
+    {
+        var first = _hosts.SourceOf(row) * _states.Length;
+        while (_tracks.Count < first + _states.Length)
+        {
+            _tracks.Add(null);
+        }
+
+        for (var index = 0; index < _states.Length; index++)
+        {
+            if (_states[index].IsDown(row) is not { } isDown)
+            {
+                if (_states.Length == 1)
+                {
+                    _remarks.LeaveOut(row, "no state");
+                }
+
+                continue;
+            }
+
+            if (_tracks[first + index] is null)
+            {
+                var countsFaults = _states[index].HasNestedFaults && _table.Choice.Repeats != ColumnChoice.Skip;
+                _tracks[first + index] = new((_hosts.HostOf(row) * _states.Length) + index, countsFaults);
+                if (_hosts.IsUnclear)
+                {
+                    return _hosts.Question();
+                }
+            }
+
+            _tracks[first + index]!.Add(ticks, isDown, row.LineNumber);
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,203 @@
+using System.Runtime.InteropServices;
+
+namespace WalSweep.Readers;
+
+/// <summary>The states of one host over time, in twelve bytes a row.</summary>
+/// <param name="host">The host's number.</param>
+/// <param name="hasNestedFaults">Whether each start of a fault has an end of its own.</param>
+internal sealed class StateTrack(int host, bool hasNestedFaults)
+{
+    private const int _leastSteps = 3;
+    private const int _judgedSteps = 1000;
+    private const double _stepTolerance = 0.2;
+    private const double _leastRegularShare = 0.7;
+
+    /// <summary>A pause longer than this many steps is a gap in the checks.</summary>
+    private const int _gapSteps = 3;
+
+    /// <summary>Twice the ticks, plus 1 if the host is down.</summary>
+    private readonly List<long> _rows = [];
+    private readonly List<int> _lines = [];
+    private int _rises, _falls;
+
+    public long LastTicks => _rows.Max() / 2;
+
+    /// <summary>Converts local times to UTC if their zone is known. The order of the rows tells the two passes of an hour apart.</summary>
+    /// <returns>A doubt if the rows are in order, except in an hour that repeats when the clocks go back.</returns>
+    public static Doubt? SettleClockChanges(List<StateTrack> tracks, TimeZoneInfo? zone)
+    {
+        var turns = tracks.ConvertAll(track => track.CountSteps());
+        var (rises, falls) = (tracks.Sum(track => (long)track._rises), tracks.Sum(track => (long)track._falls));
+        var (isReversed, isOrdered) = (falls > rises, Math.Min(rises, falls) <= (1 - LogTable.Most) * (rises + falls));
+        if (zone is not null)
+        {
+            tracks.ForEach(track => track.Convert(zone, isReversed, isOrdered));
+        }
+        else if (isOrdered && turns.SelectMany(all => all).FirstOrDefault(turn => turn.IsFall != isReversed) is { } turn)
+        {
+            return Doubt.Ask(turn.Line, "time runs backwards, as when the clocks change", [LocalTimes.In(turn.Zone)]);
+        }
+
+        return null;
+    }
+
+    public void Add(long ticks, bool isDown, int line)
+    {
+        _rows.Add((2 * ticks) + (isDown ? 1 : 0));
+        _lines.Add(line);
+    }
+
+    public void Sort() => CollectionsMarshal.AsSpan(_rows).Sort(CollectionsMarshal.AsSpan(_lines));
+
+    /// <summary>The rows must be sorted. A gap in the checks keeps the last state, unless <paramref name="gaps"/> gives it one.</summary>
+    public void FindOutages(TrackFindings found, string? gaps)
+    {
+        var rows = CollectionsMarshal.AsSpan(_rows);
+        var (step, countsFaults) = (StepOf(rows), hasNestedFaults && IsBalanced(rows));
+        var (open, since, before, moments, mixedAt) = (0, (Ticks: 0L, Line: 0), rows[0] / 2, 0, (long?)null);
+        for (var at = 0; at < rows.Length; moments++)
+        {
+            var (first, (ticks, downs, ups)) = (at, ReadMoment(rows, ref at));
+            if (step > 0 && ticks - before > _gapSteps * step)
+            {
+                var missed = (before + step, _lines[first - 1]);
+                found.AddGap(before, ticks, wasDown: open > 0);
+                if (gaps == ColumnChoice.AsUp && open > 0 && !countsFaults)
+                {
+                    found.Add(host, since, missed);
+                    open = 0;
+                }
+                else if (gaps == ColumnChoice.AsDown && open == 0 && !countsFaults)
+                {
+                    (open, since) = (1, missed);
+                }
+            }
+
+            // Simultaneous down and up rows leave the state unchanged, so row order does not matter.
+            var next = (downs, ups) switch
+            {
+                _ when countsFaults => open + downs - ups,
+                (_, 0) => 1,
+                (0, _) => 0,
+                _ => open,
+            };
+            if (open == 0)
+            {
+                since = (ticks, _lines[at - 1]);
+            }
+
+            found.HasOverlaps |= next > 1;
+            if (next == 0 && (open > 0 || downs > 0))
+            {
+                found.Add(host, since, (ticks, _lines[first]));
+            }
+
+            if (downs > 0 && ups > 0)
+            {
+                mixedAt ??= ticks;
+            }
+
+            (open, before) = (next, ticks);
+        }
+
+        // One host's checks hardly ever share a time, not even when the clocks go back.
+        if (step > 0 && !countsFaults && 3 * moments < 2 * rows.Length)
+        {
+            found.MixedAt ??= mixedAt;
+        }
+
+        if (open > 0)
+        {
+            found.AddUnfinished(host, since, step > 0 ? before + step : null, _lines[^1]);
+        }
+    }
+
+    /// <summary>Reads all rows with the same time.</summary>
+    private static (long Ticks, int Downs, int Ups) ReadMoment(ReadOnlySpan<long> rows, ref int at)
+    {
+        var (ticks, first, downs) = (rows[at] / 2, at, 0);
+        for (; at < rows.Length && rows[at] / 2 == ticks; at++)
+        {
+            downs += (int)(rows[at] % 2);
+        }
+
+        return (ticks, downs, at - first - downs);
+    }
+
+    /// <summary>Whether every fault that starts also ends. Otherwise a start may be a reminder.</summary>
+    private static bool IsBalanced(ReadOnlySpan<long> rows)
+    {
+        var open = 0;
+        for (var at = 0; at < rows.Length && open >= 0;)
+        {
+            var (_, downs, ups) = ReadMoment(rows, ref at);
+            open += downs - ups;
+        }
+
+        return open == 0;
+    }
+
+    /// <summary>The usual time between checks; 0 if the rows are events.</summary>
+    private static long StepOf(ReadOnlySpan<long> rows)
+    {
+        var steps = new List<long>();
+        var hasRepeats = false;
+        for (var at = 1; at < rows.Length && steps.Count < _judgedSteps; at++)
+        {
+            hasRepeats |= rows[at] % 2 == rows[at - 1] % 2;
+            if (rows[at] / 2 > rows[at - 1] / 2)
+            {
+                steps.Add((rows[at] / 2) - (rows[at - 1] / 2));
+            }
+        }
+
+        var median = steps.Count < _leastSteps || !hasRepeats ? 0 : steps.Order().ElementAt(steps.Count / 2);
+        return steps.Count(step => Math.Abs(step - median) <= _stepTolerance * median) >= _leastRegularShare * steps.Count ? median : 0;
+    }
+
+    /// <summary>Counts the steps forwards and backwards, and returns those within an hour that repeats in some zone.</summary>
+    private List<Turn> CountSteps()
+    {
+        var turns = new List<Turn>();
+        for (var at = 1; at < _rows.Count; at++)
+        {
+            var (from, to) = (_rows[at - 1] / 2, _rows[at] / 2);
+            if (from != to && LocalTimes.Repeating(from, to) is { } zone)
+            {
+                turns.Add(new(_lines[at], zone, to < from));
+            }
+            else if (to > from)
+            {
+                _rises++;
+            }
+            else if (to < from)
+            {
+                _falls++;
+            }
+        }
+
+        return turns;
+    }
+
+    private void Convert(TimeZoneInfo zone, bool isReversed, bool isOrdered)
+    {
+        if (!isOrdered)
+        {
+            Sort();
+        }
+        else if (isReversed)
+        {
+            _rows.Reverse();
+            _lines.Reverse();
+        }
+
+        // A repeated row is not the same time an hour later.
+        var (toUtc, last) = (LocalTimes.ToUtc(zone), -1L);
+        for (var at = 0; at < _rows.Count; at++)
+        {
+            (_rows[at], last) = (_rows[at] == last ? _rows[at - 1] : (2 * toUtc(_rows[at] / 2)) + (_rows[at] % 2), _rows[at]);
+        }
+    }
+
+    private sealed record Turn(int Line, TimeZoneInfo Zone, bool IsFall);
+}

@@ -1,0 +1,70 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace WalSweep.Readers;
+
+/// <summary>What a reader made of a file.</summary>
+internal interface IReading
+{
+    /// <summary>Other readings that also fit the file: those without a repair, and those that use what this one leaves unused.</summary>
+    IReadOnlyList<Alternative> Rivals { get; }
+}
+
+/// <summary>One way to settle a doubt.</summary>
+/// <param name="Meaning">A phrase that follows "read", such as "in minutes".</param>
+/// <param name="Apply">Adds the options that say so.</param>
+internal sealed record Alternative(string Meaning, Func<ColumnChoice, ColumnChoice> Apply)
+{
+    public static Alternative Repeats(string keepOrSkip, string meaning) => new(meaning, choice => choice with { Repeats = keepOrSkip });
+
+    public static Alternative Totals(string keepOrSkip, string meaning) => new(meaning, choice => choice with { Totals = keepOrSkip });
+
+    public static Alternative Gaps(string countAs, string meaning) => new(meaning, choice => choice with { Gaps = countAs });
+
+    public Alternative And(Alternative next) => new($"{Meaning}, {next.Meaning}", choice => next.Apply(Apply(choice)));
+}
+
+/// <summary>Why a reader cannot go on. Readers never guess: where evidence is missing, they return the alternatives.</summary>
+/// <param name="Problem">What is in doubt.</param>
+/// <param name="Alternatives">The likeliest first. Each must settle the doubt. Without any, the reading is refused.</param>
+internal sealed record Doubt(LogProblem Problem, IReadOnlyList<Alternative> Alternatives)
+{
+    /// <summary>Unlikely alternatives. If the others agree, these are only a warning.</summary>
+    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+
+    /// <summary>Whether the truth may be none of the alternatives, so that the user must confirm even the only one.</summary>
+    public bool NeedsConsent { get; private init; }
+
+    /// <summary>Whether the data show that this reading is wrong. Any other refusal may be a typo under the right reading.</summary>
+    public bool RulesOut { get; private init; }
+
+    public static Doubt Ask(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>
+        new(new(lineNumber, message), [.. alternatives]);
+
+    /// <summary>Like <see cref="Ask"/>, for alternatives that the file allows but gives no evidence for.</summary>
+    public static Doubt Suggest(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>
+        Ask(lineNumber, message, alternatives) with { NeedsConsent = true };
+
+    public static Doubt RuleOut(string message) => Ask(0, message, []) with { RulesOut = true };
+
+    public static Doubt Refuse(int lineNumber, string message, string column) => new(new(lineNumber, message, column), []);
+}
+
+/// <summary>The result of a step of reading, or the doubt that stopped it. A step without a result returns a doubt or null.</summary>
+internal readonly struct OrDoubt<T>
+{
+    private readonly T? _value;
+
+    private OrDoubt(T? value, Doubt? doubt) => (_value, Doubt) = (value, doubt);
+
+    public Doubt? Doubt { get; }
+
+    public static implicit operator OrDoubt<T>(T value) => new(value, null);
+
+    public static implicit operator OrDoubt<T>(Doubt doubt) => new(default, doubt);
+
+    public bool TryGet([MaybeNullWhen(false)] out T value, [NotNullWhen(false)] out Doubt? doubt)
+    {
+        (value, doubt) = (_value!, Doubt);
+        return doubt is null;
+    }
+}

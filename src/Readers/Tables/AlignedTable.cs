@@ -1,0 +1,104 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>
+/// Columns aligned with spaces, as kubectl and lvs print them. Cells may be empty or contain spaces, so a column can end only at a
+/// gutter: a place between two words of the header that is blank in every line of the file.
+/// </summary>
+internal static partial class AlignedTable
+{
+    /// <summary>A rule, or a footer such as "(80 rows)".</summary>
+    [GeneratedRegex(@"^\s*([-+]*---[-+ ]*|\([0-9]+ rows?\))\s*$")]
+    public static partial Regex Decoration();
+
+    /// <summary>Null unless the lines have two or more columns that can be told apart.</summary>
+    public static LogTable? TryRead(IEnumerable<(int LineNumber, string Text)> lines)
+    {
+        lines = lines.Where(line => !Decoration().IsMatch(line.Text));
+        var filled = lines.Skip(1).SelectMany(line => Enumerable.Range(0, line.Text.Length).Where(at => line.Text[at] != ' ')).ToHashSet();
+        string[] sample = [.. lines.Take(TableHead.SampleRows).Select(line => line.Text)];
+        if (filled.Count == 0 || FindCuts(sample[0], sample[1..], filled) is not { } cuts)
+        {
+            return null;
+        }
+
+        var rows = lines.Select(line => (line.LineNumber, cuts.Zip(cuts.Skip(1), (from, to) => Cell(line.Text, from, to)).ToArray()));
+        var table = new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], [])) { HasTotals = true };
+        return table.Columns.Count(column => table.Has(column, 1, _ => true)) > 1 ? table : null;
+    }
+
+    /// <summary>Where each column begins, and the last one ends. Null if a cell runs under the next name, or could belong to it.</summary>
+    private static List<int>? FindCuts(string header, string[] rows, HashSet<int> filled)
+    {
+        var places = header.PadRight(filled.Max() + 2).Select((letter, at) => filled.Contains(at) ? '#' : letter);
+        var (gutters, words) = (Spaces().Matches(string.Concat(places) + " "), Word().Matches(header));
+        var gaps = words.Zip(words.Skip(1), (left, right) => new Gap(
+            right, right.Index > End(left) + 1, [.. gutters.Where(gutter => gutter.Index > left.Index && gutter.Index < right.Index)]))
+            .ToList();
+
+        // kubectl leaves three spaces between columns, so ACCESS MODES is one name. lvs leaves one, so Pool and Origin are two.
+        var isRoomy = gaps.Where(gap => gap.IsWide).Min(gap => gap.Gutters.Max(gutter => (int?)gutter.Length)) > 1;
+        List<int> cuts = [0];
+        foreach (var gap in gaps.Where(gap => gap.IsWide || gap.Gutters.Count > 0))
+        {
+            var (from, to) = (cuts[^1], gutters.First(gutter => gutter.Index > gap.Next.Index).Index);
+            List<(string, string)> CutAt(int at) => [.. rows.Select(row => (Cell(row, from, at), Cell(row, at, to)))];
+            if ((gap.IsWide ? CutsOfWide(gap, CutAt) : CutsOfNarrow(gap.Next, CutAt(gap.Next.Index), isRoomy)) is not { } found)
+            {
+                return null;
+            }
+
+            cuts.AddRange(found);
+        }
+
+        return [.. cuts, int.MaxValue];
+    }
+
+    /// <summary>A wide gap always ends a column, at its best gutter. Null if there is no single best one.</summary>
+    private static int[]? CutsOfWide(Gap gap, Func<int, List<(string Left, string Right)>> cutAt)
+    {
+        // The widest gutter wins, then the one that keeps times and durations whole, then the one that the next name starts at.
+        static int Whole(string cell) => CellText.KindOf(cell) == CellKind.Text ? 0 : cell.Length;
+        (int, int, bool) Merit(Match gutter) =>
+            (gutter.Length, cutAt(gutter.Index).Sum(pair => Whole(pair.Left) + Whole(pair.Right)), End(gutter) == gap.Next.Index);
+        return gap.Gutters.GroupBy(Merit).MaxBy(equals => equals.Key)?.ToList() is [var best] ? [best.Index] : null;
+    }
+
+    /// <summary>A single space may be within a name, which gives no cut. Null if the cells below it leave that open.</summary>
+    private static int[]? CutsOfNarrow(Match next, List<(string Left, string Right)> cells, bool isRoomy)
+    {
+        var areOneValue = cells.Where(pair => pair.Left != "" && pair.Right != "").Select(pair => IsOneValue(pair.Left, pair.Right));
+        var hasEmptySide = cells.TrueForAll(pair => pair.Left == "") || cells.TrueForAll(pair => pair.Right == "");
+        return areOneValue.Distinct().ToList() switch
+        {
+            [] when hasEmptySide && (isRoomy || IsUnit(next.Value)) => [],
+            [true] => [],
+            [] or [false] => [next.Index],
+            _ => null,
+        };
+    }
+
+    /// <summary>Whether two texts with a space between them are one cell; null if they could be either, like 1h and 5m.</summary>
+    private static bool? IsOneValue(string left, string right) => (CellText.KindOf(left), CellText.KindOf($"{left} {right}")) switch
+    {
+        (CellKind.Number, _) when CellText.KindOf(right) != CellKind.Text => false,
+        (CellKind.Duration, CellKind.Duration) => null,
+        (var first, var both) => both != CellKind.Text || (first == CellKind.Number && IsUnit(right)),
+    };
+
+    private static bool IsUnit(string word) => word[0] is '(' or '[' || ByteUnit.Parse(word) is not null || UnitWord.TryParse(word, out _);
+
+    private static string Cell(string line, int from, int to) => line[Math.Min(from, line.Length)..Math.Min(to, line.Length)].Trim();
+
+    private static int End(Match match) => match.Index + match.Length;
+
+    [GeneratedRegex(" +")]
+    private static partial Regex Spaces();
+
+    [GeneratedRegex("[^ ]+")]
+    private static partial Regex Word();
+
+    /// <summary>The place between two words of the header. It is wide if it has more than one space.</summary>
+    private sealed record Gap(Match Next, bool IsWide, List<Match> Gutters);
+}

@@ -1,0 +1,156 @@
+using nietras.SeparatedValues;
+
+namespace WalSweep.Readers;
+
+/// <summary>A text file whose delimiter and header line are detected. Printed tables are handed on to their readers.</summary>
+internal sealed class CsvTable(string path, Encoding encoding, char delimiter, TableHead head) : LogTable(head)
+{
+    private const int _headLength = 64 * 1024;
+
+    /// <summary>Samples the first lines, looking for a header with the given names.</summary>
+    /// <exception cref="LogException">There is no table in it.</exception>
+    public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
+    {
+        var (text, names) = (ReadHead(path, encoding, out var isWhole), choice.Names);
+        var lines = SharedFile.ReadLines(path, encoding).Select((line, index) => (LineNumber: index + 1, Text: line))
+            .Where(line => !string.IsNullOrWhiteSpace(line.Text));
+        if (text.StartsWith(SysstatTable.HeaderStart, StringComparison.Ordinal)
+            || text.Contains($"\n{SysstatTable.HeaderStart}", StringComparison.Ordinal))
+        {
+            return SysstatTable.ReadText(lines, choice);
+        }
+
+        SysstatTable.RefuseScreenOutput(text);
+        TableFile.RequireNoSheet(choice);
+        var delimiters = Delimiter.Rank(text);
+        var delimiter = delimiters.FirstOrDefault(mark => TableHead.FindNamed(ReadSample(text, mark, isWhole), names) >= 0, delimiters[0]);
+        var rows = ReadSample(text, delimiter, isWhole);
+        if (rows.Count == 0)
+        {
+            throw new LogException(0, "expected a line with the names of the columns, found an empty file");
+        }
+
+        // Trying the first lines saves a pass over a long file of another kind.
+        var isAligned = rows[0].Cells.Length == 1 && 2 * rows.Count(row => row.Cells[0].Contains(' ')) > rows.Count
+            && AlignedTable.TryRead(lines.Take(TableHead.SampleRows)) is not null;
+        if (isAligned && AlignedTable.TryRead(lines) is { } aligned)
+        {
+            return aligned;
+        }
+
+        var spaced = rows.Count(row => row.Cells is [var line] && line.Contains(' ') && line.Any(char.IsAsciiDigit));
+        if (isAligned || (2 * spaced >= rows.Count && rows.TrueForAll(row => CellText.KindOf(row.Cells[0]) == CellKind.Text)))
+        {
+            throw new LogException(0, "cannot tell where the columns end; align them under one line of names, or put commas between them");
+        }
+
+        return new CsvTable(path, encoding, delimiter, TableHead.Of(rows, names)) { HasPointDecimals = delimiter == ',', HasTotals = true };
+    }
+
+    public override LogRows Open(IReadOnlyCollection<int> columns) =>
+        new CsvRows(Split(SharedFile.OpenText(path, encoding), delimiter), delimiter, Head.DataLine);
+
+    // Lines may differ in length, because many tables have titles above and notes below.
+    private static SepReader Split(TextReader text, char delimiter) =>
+        new SepReaderOptions(new(delimiter)) { HasHeader = false, Unescape = true, Trim = SepTrim.All, DisableColCountCheck = true }
+            .From(text);
+
+    private static string ReadHead(string path, Encoding encoding, out bool isWhole)
+    {
+        using var reader = SharedFile.OpenText(path, encoding);
+        var buffer = new char[_headLength];
+        var length = reader.ReadBlock(buffer);
+        var head = new string(buffer, 0, length);
+        isWhole = length < _headLength;
+        return !isWhole && head.LastIndexOfAny(['\n', '\r']) is > 0 and var end ? head[..(end + 1)] : head;
+    }
+
+    private static List<(int LineNumber, string[] Cells)> ReadSample(string head, char delimiter, bool isWhole)
+    {
+        var sample = new List<(int, string[])>();
+        using var rows = new CsvRows(Split(new StringReader(head), delimiter), delimiter);
+        try
+        {
+            sample.AddRange(rows.ReadSample());
+        }
+        catch (LogException) when (!isWhole && !rows.MoveNext())
+        {
+            // The sample ends within a quoted field.
+        }
+
+        return sample;
+    }
+}
+
+/// <summary>Rows of a CSV file. Quoted fields may contain line breaks.</summary>
+internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 1) : LogRows(reader)
+{
+    // Sep starts at 2 if there is no header.
+    public override int LineNumber => reader.Current.RowIndex == 0 ? 1 : reader.Current.LineNumberFrom;
+
+    public override int Count => reader.Current.ColCount;
+
+    public override ReadOnlySpan<char> this[int column] => column < Count ? reader.Current[column].Span.Trim() : [];
+
+    public override bool MoveNext()
+    {
+        try
+        {
+            while (reader.MoveNext())
+            {
+                var row = reader.Current;
+                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !AreQuotesSound(row.Span))
+                {
+                    throw new LogException(
+                        LineNumber,
+                        "a quote opens in this line and does not close at the end of its field; "
+                            + "write two quotes (\"\") for one within a field");
+                }
+
+                if (LineNumber >= firstLine && FindFilled() >= 0 && !(Count == 1 && IsDecoration(this[0])))
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
+        catch (NotSupportedException)
+        {
+            throw new LogException(LineNumber + 1, "a row is longer than 16 million characters; close the quote that opens in it");
+        }
+    }
+
+    private static bool IsDecoration(ReadOnlySpan<char> line) => line[0] is '-' or '+' or '(' && AlignedTable.Decoration().IsMatch(line);
+
+    /// <summary>
+    /// Whether all quotes enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
+    /// </summary>
+    private bool AreQuotesSound(ReadOnlySpan<char> row)
+    {
+        var isOpen = false;
+        for (var at = 0; at < row.Length; at++)
+        {
+            if (row[at] != '"')
+            {
+                continue;
+            }
+
+            if (isOpen && at + 1 < row.Length && row[at + 1] == '"')
+            {
+                at++;
+                continue;
+            }
+
+            var beside = isOpen ? row[(at + 1)..].TrimStart(' ') : row[..at].TrimEnd(' ');
+            if (!beside.IsEmpty && (isOpen ? beside[0] : beside[^1]) != delimiter)
+            {
+                return false;
+            }
+
+            isOpen = !isOpen;
+        }
+
+        return !isOpen;
+    }
+}

@@ -1,0 +1,162 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>
+/// A JSON list of records, or JSON Lines. Nested keys become columns such as <c>fault.kind</c>. A Prometheus <c>query_range</c> response
+/// becomes one row per sample, with its series' labels.
+/// </summary>
+internal sealed partial class JsonTable(string path, Encoding encoding, string? list, JsonColumns columns, TableHead head) : LogTable(head)
+{
+    private const string _prometheusList = "data.result";
+
+    /// <summary>Whether the file starts like JSON. A bracket is not enough: a CSV file may start with "[Report]".</summary>
+    public static bool IsJson(string path, Encoding encoding)
+    {
+        using var reader = SharedFile.OpenText(path, encoding);
+        var start = new char[1024];
+        return JsonStart().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
+    }
+
+    /// <exception cref="LogException">It is not valid JSON, or has no list of records.</exception>
+    public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
+    {
+        if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path, encoding) is not { } lists)
+        {
+            TableFile.RequireNoSheet(choice);
+            return ReadList(path, encoding, list: null);
+        }
+
+        if (lists is [SysstatTable.JsonList])
+        {
+            return SysstatTable.ReadJson(path, encoding);
+        }
+
+        return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, encoding, list));
+    }
+
+    public override LogRows Open(IReadOnlyCollection<int> wanted) => new JsonRows(new(path, encoding), list, columns);
+
+    /// <summary>Reads the whole file once, since a key may be missing from the first records.</summary>
+    private static JsonTable ReadList(string path, Encoding encoding, string? list)
+    {
+        var columns = new JsonColumns();
+        using var rows = new JsonRows(new(path, encoding), list, columns);
+        var sample = rows.ReadSample().ToList();
+        while (rows.MoveNext())
+        {
+            // Finds the remaining columns.
+        }
+
+        string[] header = [.. columns.Names];
+        if (sample is [var only] && columns.Names.Contains("errorType") && columns.Names.IndexOf("error") is >= 0 and var error)
+        {
+            throw new LogException(0, $"Prometheus answered with an error instead of samples: {QuotedText.Of(only.Cells[error])}");
+        }
+
+        if (columns.Metrics.Count == 1 && columns.Names.IndexOf(JsonRows.Value) is >= 0 and var value)
+        {
+            header[value] = columns.Metrics.Single();
+        }
+
+        if (sample.Count == 0)
+        {
+            throw new LogException(0, "the file has no rows");
+        }
+
+        return new(path, encoding, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
+        {
+            SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
+        };
+    }
+
+    /// <summary>The paths of the non-empty lists in a single-object file; null if the records are at the top level.</summary>
+    private static List<string>? FindLists(string path, Encoding encoding)
+    {
+        using var tokens = new JsonTokens(path, encoding);
+        var (records, numbers, keys) = (new List<string>(), new List<string>(), new JsonPath());
+        if (!tokens.MoveNext() || tokens.Kind != JsonTokenType.StartObject)
+        {
+            return null;
+        }
+
+        while (tokens.MoveNext() && tokens.Depth > 0)
+        {
+            if (keys.ListAt(tokens) is { } list && tokens.Depth is var depth && tokens.MoveNext())
+            {
+                if (list == _prometheusList)
+                {
+                    return tokens.Kind == JsonTokenType.EndArray ? [] : [list];
+                }
+
+                if (tokens.Kind is JsonTokenType.StartObject or JsonTokenType.StartArray)
+                {
+                    records.Add(list);
+                }
+                else if (tokens.Kind is JsonTokenType.Number)
+                {
+                    numbers.Add(list);
+                }
+
+                tokens.SkipTo(depth);
+            }
+        }
+
+        // More tokens after the first object mean JSON Lines.
+        var lists = records.Count > 0 ? records : numbers;
+        return tokens.MoveNext() || lists.Count == 0 ? null : lists;
+    }
+
+    [GeneratedRegex("""^(\s|//.*\n|```.*\n)*(\{\s*["}/]|\[\s*([\[{"\]/]|-?[0-9.]+\s*(,|\]\s*$)))""")]
+    private static partial Regex JsonStart();
+}
+
+/// <summary>Follows the keys that lead to a token through nested objects.</summary>
+internal sealed class JsonPath
+{
+    private readonly List<string> _keys = [];
+
+    /// <summary>Call for each token outside lists. Returns the path, such as <c>data.result</c>, when a list begins.</summary>
+    public string? ListAt(JsonTokens tokens)
+    {
+        if (tokens.Kind == JsonTokenType.PropertyName)
+        {
+            _keys.RemoveRange(tokens.Depth - 1, _keys.Count - tokens.Depth + 1);
+            _keys.Add(tokens.Text.ToString());
+        }
+
+        return tokens.Kind == JsonTokenType.StartArray ? string.Join('.', _keys.Take(tokens.Depth)) : null;
+    }
+}
+
+/// <summary>The columns of a JSON file, numbered as they first occur.</summary>
+internal sealed class JsonColumns
+{
+    private const int _most = 1000;
+
+    private readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> _numbers =
+        new Dictionary<string, int>().GetAlternateLookup<ReadOnlySpan<char>>();
+
+    public List<string> Names { get; } = [];
+
+    /// <summary>The names of Prometheus' metrics.</summary>
+    public HashSet<string> Metrics { get; } = [];
+
+    /// <exception cref="LogException">There are too many columns.</exception>
+    public int NumberOf(ReadOnlySpan<char> name)
+    {
+        if (!_numbers.TryGetValue(name, out var number))
+        {
+            if (Names.Count == _most)
+            {
+                throw new LogException(0, $"expected a list of records with at most {_most} different keys, found more keys");
+            }
+
+            _numbers[name] = number = Names.Count;
+            Names.Add(name.ToString());
+        }
+
+        return number;
+    }
+}

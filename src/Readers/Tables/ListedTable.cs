@@ -1,0 +1,26 @@
+namespace WalSweep.Readers;
+
+/// <summary>A table whose format is simplest to read as a sequence of rows, which is enumerated anew for each pass.</summary>
+internal sealed class ListedTable(IEnumerable<(int LineNumber, string[] Cells)> rows, TableHead head) : LogTable(head)
+{
+    /// <summary>A table whose header is known.</summary>
+    public static ListedTable Under(string[] header, int line, IEnumerable<(int LineNumber, string[] Cells)> rows, bool hasPointDecimals) =>
+        new(rows, new(header, line, line + 1, header.Length, [.. rows.Take(TableHead.SampleRows).Select(row => row.Cells)]))
+        {
+            HasPointDecimals = hasPointDecimals,
+        };
+
+    public override LogRows Open(IReadOnlyCollection<int> columns) =>
+        new Rows(rows.Where(row => row.LineNumber >= Head.DataLine).GetEnumerator());
+
+    private sealed class Rows(IEnumerator<(int LineNumber, string[] Cells)> rows) : LogRows(rows)
+    {
+        public override int LineNumber => rows.Current.LineNumber;
+
+        public override int Count => rows.Current.Cells.Length;
+
+        public override ReadOnlySpan<char> this[int column] => column < Count ? rows.Current.Cells[column] : [];
+
+        public override bool MoveNext() => rows.MoveNext();
+    }
+}

@@ -1,0 +1,200 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>A table of texts that can be read several times.</summary>
+internal abstract partial class LogTable(TableHead head, IDisposable? source = null) : IDisposable
+{
+    /// <summary>The share of cells that determines a column's kind, tolerating a total or a typo.</summary>
+    public const double Most = 0.9;
+
+    private readonly Dictionary<int, IReadOnlyList<string>> _samples = [];
+
+    /// <summary>The names of the columns; empty if the first row has data.</summary>
+    public string[] Header => Head.Header;
+
+    /// <summary>The line of the header; 0 if there is none.</summary>
+    public int HeaderLine => Head.HeaderLine;
+
+    public int Width => Head.Width;
+
+    /// <summary>The columns under the header; none if there is no header.</summary>
+    public IEnumerable<int> Columns => Enumerable.Range(0, Header.Length);
+
+    public IEnumerable<int> AllColumns => Enumerable.Range(0, Width);
+
+    /// <summary>The size of the sample: the first rows, used to classify columns.</summary>
+    public virtual int SampleCount => Head.Rows.Count;
+
+    /// <summary>Whether the point in 1.205 is known to be decimal, as in comma-separated files.</summary>
+    public bool HasPointDecimals { get; init; } = true;
+
+    /// <summary>Whether there may be totals and short rows, as in hand-edited tables.</summary>
+    public bool HasTotals { get; init; }
+
+    /// <summary>The value column of a Prometheus response; otherwise null.</summary>
+    public int? SampleColumn { get; init; }
+
+    /// <summary>The options with which it is read.</summary>
+    public ColumnChoice Choice { get; set; } = new();
+
+    protected TableHead Head { get; } = head;
+
+    /// <summary>Opens the data rows for reading the given columns.</summary>
+    public abstract LogRows Open(IReadOnlyCollection<int> columns);
+
+    public LogRows OpenSample() => new SampleRows(this);
+
+    public IReadOnlyList<string> SampleOf(int column) =>
+        _samples.TryGetValue(column, out var cells) ? cells : _samples[column] = ReadSample(column);
+
+    /// <summary>How many different values a column has in the sample.</summary>
+    public int CountValues(int column) => SampleOf(column).Distinct().Count();
+
+    /// <summary>Whether a column has several values that recur, as names of hosts and states do.</summary>
+    public bool Repeats(int column) => CountValues(column) is > 1 and var count && count < SampleCount;
+
+    /// <summary>Whether at least this share of a column's sampled values match. False if it has none.</summary>
+    public bool Has(int column, double share, Func<string, bool> isOfKind)
+    {
+        var cells = SampleOf(column).Where(cell => !CellText.IsMissing(cell)).ToList();
+        return cells.Count > 0 && cells.Count(isOfKind) >= cells.Count * share;
+    }
+
+    public bool Has(int column, double share, params CellKind[] kinds) => Has(column, share, cell => kinds.Contains(CellText.KindOf(cell)));
+
+    /// <summary>False if a column's type rules out words, which saves reading it.</summary>
+    public virtual bool MayHaveWords(int column) => true;
+
+    /// <summary>The words of a column's name, without the labels in <c>up{job="db"}</c>.</summary>
+    public List<string> WordsOf(int column) => column < Header.Length ? Words(Header[column].Split('{')[0]) : [];
+
+    public bool IsNamed(int column, IEnumerable<string> words) => WordsOf(column).Intersect(words).Any();
+
+    /// <summary>The words of a name, in lower case: "DurationMs" and "duration_ms" have two.</summary>
+    public static List<string> Words(string name) =>
+        [.. BetweenWords().Split(name).Where(word => word.Length > 0).Select(word => word.ToLowerInvariant())];
+
+    public void Dispose() => source?.Dispose();
+
+    public string Quote(int column) => QuotedText.Of(NameOf(column));
+
+    /// <summary>A column's name, or its number if it has none.</summary>
+    public string NameOf(int column) => column < Header.Length && Header[column].Length > 0 ? Header[column] : NumberOf(column);
+
+    /// <summary>How to refer to a column: by name, or by number if the name is ambiguous or awkward in a filter.</summary>
+    public string KeyOf(int column) =>
+        NameOf(column) is var name && Find(Header, name) == column && !name.Any(letter => char.IsControl(letter) || "=<>".Contains(letter))
+            ? name
+            : NumberOf(column);
+
+    /// <summary>Resolves an option's column name or 1-based number.</summary>
+    /// <exception cref="LogException">There is no such column, or there are several.</exception>
+    public int Require(string name, string option)
+    {
+        var found = Find(Header, name);
+        if (found >= 0)
+        {
+            return found;
+        }
+
+        if (IsNumber(name, out var number) && number <= Width)
+        {
+            return number - 1;
+        }
+
+        var message = (found, Header.Length) switch
+        {
+            (-2, _) => $"the file has more than one column {QuotedText.Of(name)}; give the number of the column, from 1",
+            (_, 0) => "the first row looks like data, so the columns have no names; give the number of the column, from 1",
+            _ => $"the file has no column {QuotedText.Of(name)}{NearestKey.Hint(name, Header)}",
+        };
+        throw new LogException(Math.Max(1, HeaderLine), message, option: option);
+    }
+
+    /// <summary>Finds a column by exact name, then ignoring case and spacing. Returns −1 for no match and −2 for several.</summary>
+    public static int Find(string[] header, string name)
+    {
+        int[] same = [.. Enumerable.Range(0, header.Length).Where(column => header[column] == name)];
+        if (same.Length == 0)
+        {
+            var plain = Plain(name);
+            same = [.. Enumerable.Range(0, header.Length).Where(column => Plain(header[column]) == plain)];
+        }
+
+        return same.Length switch { 0 => -1, 1 => same[0], _ => -2 };
+    }
+
+    public static bool IsNumber(string name, out int number) =>
+        int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number > 0;
+
+    protected virtual IReadOnlyList<string> ReadSample(int column) => [.. Head.Rows.Select(row => column < row.Length ? row[column] : "")];
+
+    private static string NumberOf(int column) => (column + 1).ToString(CultureInfo.InvariantCulture);
+
+    private static string Plain(string text) =>
+        string.Join(' ', text.Normalize().TrimStart('#').ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    [GeneratedRegex(@"\P{L}+|(?<=\p{Ll})(?=\p{Lu})")]
+    private static partial Regex BetweenWords();
+
+    private sealed class SampleRows(LogTable table) : LogRows
+    {
+        private int _row = -1;
+
+        public override int LineNumber => _row + 1;
+
+        public override int Count => table.Width;
+
+        public override ReadOnlySpan<char> this[int column] => table.SampleOf(column)[_row];
+
+        public override bool MoveNext() => ++_row < table.SampleCount;
+    }
+}
+
+/// <summary>The rows of a table, one at a time. In a <c>foreach</c> it is the current row too, so no row is allocated.</summary>
+internal abstract class LogRows(IDisposable? source = null) : IDisposable
+{
+    /// <summary>The 1-based line where the current row begins.</summary>
+    public abstract int LineNumber { get; }
+
+    public abstract int Count { get; }
+
+    public LogRows Current => this;
+
+    /// <summary>A trimmed cell of the current row; empty if the row is too short.</summary>
+    public abstract ReadOnlySpan<char> this[int column] { get; }
+
+    /// <summary>Goes to the next row that is not empty.</summary>
+    public abstract bool MoveNext();
+
+    public LogRows GetEnumerator() => this;
+
+    /// <summary>Whether the row has too many fields, as when a decimal comma splits a cell.</summary>
+    public bool IsWiderThan(int width) => Count > width && FindFilled(width) >= 0;
+
+    /// <summary>The index of the next non-empty cell, or −1.</summary>
+    public int FindFilled(int from = 0)
+    {
+        for (var column = from; column < Count; column++)
+        {
+            if (!this[column].IsEmpty)
+            {
+                return column;
+            }
+        }
+
+        return -1;
+    }
+
+    /// <summary>Copies the first rows, one at a time.</summary>
+    public IEnumerable<(int LineNumber, string[] Cells)> ReadSample()
+    {
+        for (var count = 0; count < TableHead.SampleRows && MoveNext(); count++)
+        {
+            yield return (LineNumber, [.. Enumerable.Range(0, Count).Select(column => this[column].ToString())]);
+        }
+    }
+
+    public void Dispose() => source?.Dispose();
+}

@@ -1,0 +1,126 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>The exports of sysstat: <c>sadf -d</c>, and the JSON of <c>iostat</c> and <c>sadf -j</c>.</summary>
+internal static partial class SysstatTable
+{
+    public const string HeaderStart = "# hostname;interval;timestamp;", JsonList = "sysstat.hosts";
+
+    /// <summary>The depth of the keys in <c>sysstat.hosts[].statistics[]</c>.</summary>
+    private const int _partDepth = 6;
+
+    /// <summary>Rates that <c>sadf -j</c> names without the "/s" that they have everywhere else.</summary>
+    private static readonly string[] _rates = ["bread", "bwrtn", "bdscd", "rd_sec", "wr_sec", "dc_sec", "rkB", "wkB", "dkB"];
+
+    /// <summary>Each activity has its own header, which is repeated after a restart. It is named by its first two columns.</summary>
+    public static OrDoubt<LogTable> ReadText(IEnumerable<(int LineNumber, string Text)> lines, ColumnChoice choice)
+    {
+        static string NameOf(string[] header) => string.Join(' ', header.Skip(3).Take(2));
+        var split = lines.Select(line => (line.LineNumber, Cells: line.Text.TrimStart('#', ' ').Split(';')));
+        var headers = split.Where(row => row.Cells is [_, "interval", ..]).DistinctBy(row => string.Join(';', row.Cells)).ToList();
+        var named = choice.Names.Count > 0 || choice.Sheet is not null
+            ? headers.FindAll(header => TableHead.FindNamed([header], choice.Names) == 0)
+            : headers.FindAll(header => _rates.Any(rate => header.Cells.Contains(rate + "/s")));
+        var activities = (named.Count > 0 ? named : headers).ConvertAll(header => NameOf(header.Cells));
+        return TableFile.OpenSheet(choice, activities, "activities", name =>
+        {
+            var (line, header) = headers.Find(one => NameOf(one.Cells) == name);
+            return ListedTable.Under(header, line, RowsUnder(header, split), hasPointDecimals: false);
+        });
+    }
+
+    /// <summary>What these tools print for the screen lacks dates, or has several tables for each time.</summary>
+    /// <exception cref="LogException">The text is the plain output of sar, iostat or vmstat.</exception>
+    public static void RefuseScreenOutput(string text)
+    {
+        const string Iostat = "S_TIME_FORMAT=ISO iostat -dxt -o JSON 60 1440 > writes.json";
+        if (SarHeader().IsMatch(text))
+        {
+            throw new LogException(0, "this is sar's output for the screen, whose rows have no dates. Export the same data with: "
+                + "sadf -d FILE -- -d > writes.csv, where FILE is sar's data file. Without FILE, it exports today");
+        }
+
+        if (IostatHeader().IsMatch(text))
+        {
+            throw new LogException(0, $"this is iostat's output for the screen, which is not one table. Record a day with: {Iostat}");
+        }
+
+        if (VmstatHeader().IsMatch(text))
+        {
+            throw new LogException(0, $"this is vmstat's output, which is not read. Record a day of writes for each disk with: {Iostat}");
+        }
+    }
+
+    /// <summary>A row for each disk and time, or for each time if there are only the totals of <c>sar -b</c>.</summary>
+    /// <exception cref="LogException">There are neither.</exception>
+    public static LogTable ReadJson(string path, Encoding encoding)
+    {
+        foreach (var part in (string[])["disk", "io"])
+        {
+            var columns = new JsonColumns();
+            if (RowsOf(part, path, encoding, columns) is var rows && rows.LastOrDefault().Cells is not null)
+            {
+                return ListedTable.Under([.. columns.Names], 0, rows, hasPointDecimals: true);
+            }
+        }
+
+        throw new LogException(0, "the file has no figures for disks; export them with iostat -d or sadf -j -- -d");
+    }
+
+    private static IEnumerable<(int, string[])> RowsUnder(string[] header, IEnumerable<(int LineNumber, string[] Cells)> lines)
+    {
+        var isUnderHeader = false;
+        foreach (var (number, cells) in lines)
+        {
+            // Restarts and comments have an interval of −1.
+            if (cells is [_, "interval", ..])
+            {
+                isUnderHeader = cells.SequenceEqual(header);
+            }
+            else if (isUnderHeader && cells is not [_, "-1", ..])
+            {
+                yield return (number, cells);
+            }
+        }
+    }
+
+    /// <summary>A time of day in front of the names of one of sar's reports.</summary>
+    [GeneratedRegex(@"(?m)^[0-9]{2}[:.][0-9]{2}[:.][0-9]{2}( [AP]M)? +(DEV +tps|tps +r|CPU +%|kbmemfree|IFACE +rx|pgpgin/s)")]
+    private static partial Regex SarHeader();
+
+    [GeneratedRegex(@"(?m)^Device:? +(tps|r/s|rrqm/s) |^avg-cpu: +%user")]
+    private static partial Regex IostatHeader();
+
+    [GeneratedRegex(@"(?m)^\s*(--)?procs[ -]+memory-|^ *r +b +swpd +free |^disk- +-+reads-")]
+    private static partial Regex VmstatHeader();
+
+    private static IEnumerable<(int LineNumber, string[] Cells)> RowsOf(string wanted, string path, Encoding encoding, JsonColumns columns)
+    {
+        using var tokens = new JsonTokens(path, encoding);
+        var (cells, key, part, reports) = (new Dictionary<int, string>(), "", "", 0);
+        while (tokens.MoveNext())
+        {
+            if (tokens.Kind == JsonTokenType.PropertyName)
+            {
+                key = tokens.Text.ToString();
+                if (tokens.Depth <= _partDepth)
+                {
+                    part = key;
+                }
+            }
+            else if (tokens.Kind is JsonTokenType.String or JsonTokenType.Number && (part == wanted || part is "nodename" or "timestamp"))
+            {
+                // The first report of iostat covers the whole time since the boot, so its figures are left out.
+                reports += key == "timestamp" ? 1 : 0;
+                var isSinceBoot = reports == 1 && tokens.Kind == JsonTokenType.Number;
+                cells[columns.NumberOf(_rates.Contains(key) ? key + "/s" : key)] = isSinceBoot ? "" : tokens.Text.ToString();
+            }
+            else if (tokens.Kind == JsonTokenType.EndObject && part == wanted && tokens.Depth == _partDepth + (part == "disk" ? 1 : 0))
+            {
+                yield return (tokens.LineNumber, [.. columns.Names.Select((_, column) => cells.GetValueOrDefault(column, ""))]);
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+namespace WalSweep.Readers;
+
+/// <summary>Opens a file as a table, detecting the format from its first bytes.</summary>
+internal static class TableFile
+{
+    /// <summary>Runs <paramref name="read"/> on a file's table, a second time if the text turns out not to be UTF-8.</summary>
+    /// <exception cref="LogException">The file is refused.</exception>
+    public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read)
+    {
+        OrDoubt<T> From(OrDoubt<LogTable> opened)
+        {
+            if (!opened.TryGet(out var table, out var doubt))
+            {
+                return doubt;
+            }
+
+            using (table)
+            {
+                table.Choice = choice;
+                return read(table);
+            }
+        }
+
+        var start = ReadStart(path);
+        if (start is [0x1F, 0x8B, ..])
+        {
+            throw new LogException(0, "the file is compressed; unpack it first");
+        }
+
+        if (start is [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
+        {
+            return From(ExcelTable.Read(path, choice));
+        }
+
+        if (start.AsSpan().StartsWith("PAR1"u8))
+        {
+            RequireNoSheet(choice);
+            return From(ParquetTable.Read(path));
+        }
+
+        var encoding = TextEncoding.Find(start);
+        try
+        {
+            return From(ReadText(path, encoding, choice));
+        }
+        catch (DecoderFallbackException) when (encoding is UTF8Encoding)
+        {
+            return From(ReadText(path, TextEncoding.Windows1252, choice));
+        }
+    }
+
+    /// <summary>Opens the sheet that was named, or the only one. <paramref name="plural"/> is the format's word for sheets.</summary>
+    /// <exception cref="LogException">There is no such sheet.</exception>
+    public static OrDoubt<LogTable> OpenSheet(ColumnChoice choice, List<string> sheets, string plural, Func<string, LogTable> open)
+    {
+        if (sheets.Count == 0)
+        {
+            throw new LogException(0, "the file has no rows", option: "sheet");
+        }
+
+        var names = string.Join(", ", sheets.Take(12).Select(QuotedText.Of));
+        if (choice.Sheet is { } given)
+        {
+            return open(sheets.Find(sheet => sheet.Equals(given, StringComparison.OrdinalIgnoreCase))
+                ?? throw new LogException(0, $"{QuotedText.Of(given)} is empty or missing; the {plural} are {names}", option: "sheet"));
+        }
+
+        if (sheets is [var only])
+        {
+            return open(only);
+        }
+
+        var each = sheets.Select(sheet => new Alternative($"from {QuotedText.Of(sheet)}", other => other with { Sheet = sheet }));
+        return Doubt.Ask(0, $"the file has several {plural} ({names})", each);
+    }
+
+    /// <exception cref="LogException">A sheet was named.</exception>
+    public static void RequireNoSheet(ColumnChoice choice)
+    {
+        if (choice.Sheet is { } given)
+        {
+            throw new LogException(0, $"the file is a single table; remove {choice.Spell("sheet", given)}", option: "sheet");
+        }
+    }
+
+    private static OrDoubt<LogTable> ReadText(string path, Encoding encoding, ColumnChoice choice) =>
+        JsonTable.IsJson(path, encoding) ? JsonTable.Read(path, encoding, choice) : CsvTable.Read(path, encoding, choice);
+
+    private static byte[] ReadStart(string path)
+    {
+        InputFiles.Note(path);
+        BoundedFile.RequireRegular(path);
+        using var file = SharedFile.OpenRead(path);
+        if (file.Length > FileReader.MaxBytes)
+        {
+            throw new LogException(0, $"expected at most {FileReader.MaxBytes >> 20} MiB, found a larger file");
+        }
+
+        var start = new byte[TextEncoding.JudgedBytes];
+        return start[..file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)];
+    }
+}

@@ -1,0 +1,61 @@
+namespace WalSweep.Readers;
+
+/// <summary>The top of a table that people may have edited: titles, the names of the columns, and the first rows.</summary>
+/// <param name="Header">The names of the columns; empty if there are none.</param>
+/// <param name="HeaderLine">Their line; 0 if there are none.</param>
+/// <param name="DataLine">The line of the first row of data.</param>
+/// <param name="Width">The number of columns.</param>
+/// <param name="Rows">The first rows of data.</param>
+internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, int Width, IReadOnlyList<string[]> Rows)
+{
+    public const int SampleRows = 200;
+
+    private const int _mostTitleRows = 50;
+
+    /// <summary>Finds the header, preferably one with the given names, among a file's first rows (at least one).</summary>
+    public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
+    {
+        var width = rows.GroupBy(row => row.Cells.Length).MaxBy(group => group.Count())!.Key;
+        var header = FindNamed(rows, names) is >= 0 and var named ? named : FindHeader(rows, width);
+        var (headerLine, cells) = header < 0 ? (0, []) : rows[header];
+        var first = header < 0 ? Math.Max(0, rows.FindIndex(row => row.Cells.Length == width)) : header + 1;
+        var dataLine = first < rows.Count ? rows[first].LineNumber : int.MaxValue;
+        return new(cells, headerLine, dataLine, Math.Max(width, cells.Length), [.. rows.Skip(first).Select(row => row.Cells)]);
+    }
+
+    /// <summary>The row with all these names; −1 if there is none. A number above the column count is treated as a name.</summary>
+    public static int FindNamed(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
+    {
+        var width = rows.Count > 0 ? rows.Max(row => row.Cells.Length) : int.MaxValue;
+        var wanted = names.Where(name => !LogTable.IsNumber(name, out var number) || number > width).ToList();
+        return wanted.Count == 0 ? -1
+            : rows.Take(_mostTitleRows).ToList().FindIndex(row => wanted.TrueForAll(name => LogTable.Find(row.Cells, name) != -1));
+    }
+
+    /// <summary>Titles above the header have fewer cells, or more empty ones. −1 if data come first.</summary>
+    private static int FindHeader(List<(int LineNumber, string[] Cells)> rows, int width)
+    {
+        static int Filled(string[] cells) => cells.Count(cell => cell.Length > 0);
+        var (header, mostFilled) = (-1, rows.Where(row => row.Cells.Length == width).Max(row => Filled(row.Cells)));
+        for (var index = 0; index < Math.Min(rows.Count, _mostTitleRows); index++)
+        {
+            var cells = rows[index].Cells;
+            if (cells.Length != width || Filled(cells) * 2 < mostFilled || Delimiter.IsDirective(cells[0]))
+            {
+                continue;
+            }
+
+            if (cells.Any(cell => CellText.KindOf(cell) != CellKind.Text))
+            {
+                break;
+            }
+
+            // A title in a narrow table is a single cell, so the last name before the data is the header. "<1m" and "n/a" are not names.
+            var name = Array.Find(cells, cell => cell.Length > 0)!;
+            var followsTitle = header >= 0 && Filled(rows[header].Cells) == 1 && char.IsLetter(name[0]) && !CellText.IsMissing(name);
+            header = header < 0 || followsTitle ? index : header;
+        }
+
+        return header;
+    }
+}

@@ -1,0 +1,44 @@
+using System.Diagnostics.CodeAnalysis;
+
+namespace WalSweep.Readers;
+
+/// <summary>The reading of a file that was taken, or else a question.</summary>
+internal sealed record Verdict<T>
+    where T : class
+{
+    public T? Value { get; init; }
+
+    public FileQuestion? Question { get; init; }
+
+    [MemberNotNullWhen(true, nameof(Value))]
+    [MemberNotNullWhen(false, nameof(Question))]
+    public bool IsDecided => Question is null;
+
+    /// <summary>Says which reading was taken, if there were several.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Less likely readings whose answers differ. The user must be warned of them.</summary>
+    public IReadOnlyList<Offer> Rivals { get; init; } = [];
+}
+
+/// <summary>A file has several readings with different answers.</summary>
+/// <param name="Problem">What is in doubt.</param>
+/// <param name="Offers">The likeliest first.</param>
+/// <param name="HasMore">Whether readings with yet other answers were left out.</param>
+internal sealed record FileQuestion(LogProblem Problem, IReadOnlyList<Offer> Offers, bool HasMore)
+{
+    public const int MostOffers = 4;
+}
+
+/// <summary>A reading that was worked out, and the choice that gives it without a question.</summary>
+/// <param name="Meaning">A phrase that follows "read", such as "in minutes".</param>
+/// <param name="Choice">The options.</param>
+/// <param name="Answer">What it leads to.</param>
+internal sealed record Offer(string Meaning, ColumnChoice Choice, Answer Answer);
+
+/// <summary>What a reading leads to, in words and in numbers. The first number says which answer is the largest.</summary>
+internal sealed record Answer(string Text, params double[] Numbers)
+{
+    public bool AgreesWith(Answer other) =>
+        Numbers.Zip(other.Numbers).All(pair => Math.Max(pair.First, pair.Second) <= 1.05 * Math.Min(pair.First, pair.Second));
+}

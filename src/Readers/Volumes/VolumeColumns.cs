@@ -1,0 +1,89 @@
+namespace WalSweep.Readers;
+
+/// <summary>The columns of a list of volumes: the size, and the write rate unless the config gives it.</summary>
+internal sealed record VolumeColumns(int Size, int? Rate)
+{
+    private static readonly string[] _sizeWords = ["size", "lsize", "capacity", "provisioned"];
+    private static readonly string[] _writeWords = ["write", "writes", "written", "w"], _rateWords = ["rate", "iops", "ops", "throughput"];
+
+    private static readonly string[] _notRateWords =
+        ["r", "read", "reads", "latency", "error", "errors", "limit", "max", "quota", "cap", "burst", "baseline", "qos", .. _sizeWords];
+
+    private static readonly Alternative _fromConfig =
+        new("with the config's write rate", choice => choice with { Rate = ColumnChoice.None });
+
+    public IReadOnlyList<Alternative> Rivals { get; private init; } = [];
+
+    public static OrDoubt<VolumeColumns> Find(LogTable table)
+    {
+        int[] numbers = [.. table.AllColumns.Where(column => table.SampleOf(column).Any(VolumeCells.IsAmount))];
+        if (!FindSize(table, numbers).TryGet(out var size, out var doubt))
+        {
+            return doubt;
+        }
+
+        return table.Choice.Rate switch
+        {
+            null => WithRate(table, size, [.. numbers.Where(column => column != size && !table.IsNamed(column, _notRateWords))]),
+            ColumnChoice.None => new VolumeColumns(size, null),
+            var name => new VolumeColumns(size, table.Require(name, "write_rate")),
+        };
+    }
+
+    private static OrDoubt<int> FindSize(LogTable table, int[] numbers)
+    {
+        if (table.Choice.Column is { } name)
+        {
+            return table.Require(name, "size");
+        }
+
+        int[] possible = [.. numbers.Where(column => !table.IsNamed(column, [.. _writeWords, .. _rateWords]))];
+        var named = Array.FindAll(possible, column => table.IsNamed(column, _sizeWords) || UnitOf(table, column) is { PerS: null });
+        if (named is [var only])
+        {
+            return only;
+        }
+
+        var each = (named.Length > 0 ? named : possible).Select(column =>
+            new Alternative($"with sizes from {table.Quote(column)}", choice => choice with { Column = table.KeyOf(column) }));
+        var message = possible.Length == 0 ? "the file lists no volumes with sizes" : "cannot tell which column has the sizes";
+        return Doubt.Ask(table.HeaderLine, message, each);
+    }
+
+    private static OrDoubt<VolumeColumns> WithRate(LogTable table, int size, int[] others)
+    {
+        Alternative From(int column) =>
+            new($"with write rates from {table.Quote(column)}", choice => choice with { Rate = table.KeyOf(column) });
+        var named = Array.FindAll(others, column => table.WordsOf(column) is ["iops"] || table.IsNamed(column, _writeWords));
+        if (named is [var only])
+        {
+            // Cloud providers list the IOPS that a volume may use, which are round numbers. Measured IOPS may include reads.
+            if (table.Has(only, 1, cell => CellText.NumberOf(cell) % 100 == 0) && !table.IsNamed(only, _writeWords))
+            {
+                return Doubt.Ask(table.HeaderLine, $"{table.Quote(only)} may be a limit, not a load", [_fromConfig, From(only)]);
+            }
+
+            return new VolumeColumns(size, only) { Rivals = table.IsNamed(only, _writeWords) ? [] : [_fromConfig] };
+        }
+
+        var possible = named.Length > 0 ? named : Array.FindAll(others, column => MayBeRate(table, column));
+        if (possible.Length == 0)
+        {
+            return new VolumeColumns(size, null);
+        }
+
+        // The config's rate must be among the few offers that are shown.
+        var offers = possible.Select(From).ToList();
+        offers.Insert(Math.Min(offers.Count, 2), _fromConfig);
+        return Doubt.Ask(table.HeaderLine, "cannot tell which column has the write rates", offers);
+    }
+
+    private static bool MayBeRate(LogTable table, int column)
+    {
+        static bool IsRate(string text) => text.Contains('/') || text.EndsWith("ps", StringComparison.Ordinal) || text.Contains("per_");
+        return table.HeaderLine == 0 || table.IsNamed(column, _rateWords) || UnitOf(table, column)?.PerS > 0
+            || table.SampleOf(column).Append(table.NameOf(column)).Any(IsRate);
+    }
+
+    private static ByteUnit? UnitOf(LogTable table, int column) => ByteUnit.InName(table.NameOf(column));
+}

@@ -1,0 +1,210 @@
+namespace WalSweep.Readers;
+
+/// <summary>A row of a list of volumes. <paramref name="Filter"/> says why the user's filters drop it, if they do.</summary>
+internal sealed record VolumeRow(int Line, string[] Cells, string? Filter);
+
+/// <summary>Reads a table with a row for each volume of a server.</summary>
+internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeColumns columns, RowSelection selection)
+{
+    private readonly RowRemarks _remarks = new();
+    private readonly List<Alternative> _rivals = [.. columns.Rivals];
+    private readonly Dictionary<string, int> _firstLines = [];
+
+    /// <summary>Includes the rows that a filter drops, because totals cover them too.</summary>
+    private readonly List<VolumeRow> _rows = [];
+
+    /// <exception cref="LogException">The list is refused.</exception>
+    public static OrDoubt<ListedVolumes> Read(LogTable table, VolumeRequest request)
+    {
+        if (!VolumeColumns.Find(table).TryGet(out var columns, out var doubt)
+            || !RowSelection.Of(table, table.Choice.Where).TryGet(out var selection, out doubt))
+        {
+            return doubt;
+        }
+
+        var list = new VolumeList(table, request, columns, selection);
+        return list.ReadRows() ?? list.ReadVolumes();
+    }
+
+    private Doubt? ReadRows()
+    {
+        // Reading stops early in a huge file, but leaves room for a subtotal or a few snapshots of each volume.
+        var (all, mostRows, taken) = (table.AllColumns.ToArray(), 10 * request.MostVolumes, 0);
+        foreach (var read in table.Open(all))
+        {
+            if (read.IsWiderThan(table.Width))
+            {
+                _remarks.RefuseWidth(read, table.Width);
+                _remarks.ThrowIfRefused();
+            }
+
+            var row = new VolumeRow(read.LineNumber, Array.ConvertAll(all, column => read[column].ToString()), selection.WhyFiltered(read));
+            if (WhyNoVolume(row) is { } reason)
+            {
+                _remarks.LeaveOut(row.Line, reason);
+            }
+            else if (row.Filter is not null && _rows.Count >= mostRows)
+            {
+                _remarks.LeaveOut(row.Line, row.Filter);
+            }
+            else if (AddUnlessRepeated(row) is { } doubt)
+            {
+                return doubt;
+            }
+
+            if (row.Filter is null && ++taken > mostRows)
+            {
+                throw TooMany();
+            }
+        }
+
+        selection.RequireSome();
+        return null;
+    }
+
+    private LogException TooMany() => new(0, FormattableString.Invariant($"a server can have at most {request.MostVolumes:N0} volumes"));
+
+    private string? WhyNoVolume(VolumeRow row)
+    {
+        var (name, size) = (row.Cells[0], row.Cells[columns.Size]);
+        var mayBeTotal = _rows.Count > 0 && table.HasTotals && table.Choice.Totals != ColumnChoice.Keep;
+        return row switch
+        {
+            _ when table.HeaderLine > 0 && size == table.NameOf(columns.Size) => "the header is repeated",
+            _ when mayBeTotal && (CellText.IsTotal(name) || CellText.IsAverage(name)) => "its name says that it sums up other rows",
+            _ when CellText.IsMissing(size) && CellText.IsMissing(row.Cells[columns.Rate ?? columns.Size]) => "it has no size",
+            _ => null,
+        };
+    }
+
+    /// <summary>Rows without a name may well be alike.</summary>
+    private Doubt? AddUnlessRepeated(VolumeRow row)
+    {
+        var text = string.Join('\n', row.Cells);
+        var hasName = table.AllColumns.Any(column => column != columns.Size && column != columns.Rate && row.Cells[column].Length > 0);
+        if (!hasName || row.Filter is not null || _firstLines.TryAdd(text, row.Line) || table.Choice.Repeats == ColumnChoice.Keep)
+        {
+            _rows.Add(row);
+            return null;
+        }
+
+        if (table.Choice.Repeats == ColumnChoice.Skip)
+        {
+            _remarks.LeaveOut(row.Line, "it repeats an earlier row");
+            return null;
+        }
+
+        Alternative[] both =
+        [
+            Alternative.Repeats(ColumnChoice.Skip, "without repeated rows"),
+            Alternative.Repeats(ColumnChoice.Keep, "with a volume for each repeated row"),
+        ];
+        return Doubt.Ask(row.Line, $"cannot tell whether this row repeats line {_firstLines[text]} or is another volume", both);
+    }
+
+    private OrDoubt<ListedVolumes> ReadVolumes()
+    {
+        RemovePools();
+        RemoveNested();
+        var cells = new VolumeCells(table, request, _rows);
+        List<double>? rates = null;
+        if (!cells.Sizes(columns.Size).TryGet(out var sizes, out var doubt)
+            || (columns.Rate is { } rate && !cells.Rates(rate).TryGet(out rates, out doubt)))
+        {
+            return doubt;
+        }
+
+        var (sums, volumes) = (SkippedSums(sizes, rates), new List<ListedVolume>());
+        foreach (var (index, row) in _rows.Index())
+        {
+            if ((sums.Contains(index) ? "it is the sum of other rows" : row.Filter) is { } reason)
+            {
+                _remarks.LeaveOut(row.Line, reason);
+            }
+            else
+            {
+                volumes.Add(new(row.Line, sizes[index], rates?[index]));
+            }
+        }
+
+        Check(volumes);
+        var rateSource = columns.Rate is { } column ? table.Quote(column) : "the config";
+        var note = $"Sizes are from {table.Quote(columns.Size)}, and write rates from {rateSource}.";
+        return new ListedVolumes(volumes, string.Join(' ', [note, _remarks.Account(volumes.Count), .. _remarks.Notes]), _rivals);
+    }
+
+    private void Check(List<ListedVolume> volumes)
+    {
+        if (volumes.Count == 0)
+        {
+            throw new LogException(0, "the file lists no volumes");
+        }
+
+        if (volumes.Count > request.MostVolumes)
+        {
+            throw TooMany();
+        }
+
+        if (volumes.Exists(volume => volume.WritesPerS is double.NaN))
+        {
+            throw new LogException(0, "bytes per second need a fixed entry_bytes, and in this config it varies");
+        }
+    }
+
+    /// <summary>lvs lists a thin pool beside the volumes in it.</summary>
+    private void RemovePools()
+    {
+        if (Array.IndexOf(table.Header, "Pool") is > 0 and var pool && table.Choice.Totals != ColumnChoice.Keep)
+        {
+            var pools = _rows.Select(row => row.Cells[pool]).Where(name => name.Length > 0).ToHashSet();
+            Remove(_rows.FindAll(row => pools.Contains(row.Cells[0])), "it is the pool that holds other volumes");
+        }
+    }
+
+    private void RemoveNested()
+    {
+        var nested = table.Choice.Nested == ColumnChoice.Keep ? [] : NestedRows.Find(table, _rows);
+        Remove(nested, "it is a snapshot or a partition");
+        if (nested.Count > 0 && table.Choice.Nested is null)
+        {
+            _rivals.Add(new("with snapshots and partitions as volumes", choice => choice with { Nested = ColumnChoice.Keep }));
+        }
+    }
+
+    private void Remove(List<VolumeRow> rows, string reason)
+    {
+        rows.ForEach(row => _remarks.LeaveOut(row.Line, reason));
+        _rows.RemoveAll(rows.ToHashSet().Contains);
+    }
+
+    /// <summary>The indexes of the rows that are left out as sums. Unless their names say so, the opposite is a rival.</summary>
+    private HashSet<int> SkippedSums(List<double> sizes, List<double>? rates)
+    {
+        var totals = new Totals();
+        foreach (var (index, row) in _rows.Index())
+        {
+            totals.Add(columns.Size == 0 || columns.Rate == 0 ? "" : row.Cells[0], sizes[index], rates?[index] ?? 0);
+        }
+
+        var (sums, areCertain, areNamed) = totals.Find();
+        if (sums.Count == 0 || table.Choice.Totals is not null)
+        {
+            return table.Choice.Totals == ColumnChoice.Skip ? [.. sums] : [];
+        }
+
+        var first = _rows[sums[0]];
+        if ((areCertain && areNamed) || CellText.IsTotal(first.Cells[0]))
+        {
+            return [.. sums];
+        }
+
+        if (areCertain)
+        {
+            _rivals.Add(Alternative.Totals(ColumnChoice.Keep, $"with line {first.Line} as a volume"));
+            return [.. sums];
+        }
+
+        _rivals.Add(Alternative.Totals(ColumnChoice.Skip, $"with line {first.Line} as a total"));
+        return [];
+    }
+}

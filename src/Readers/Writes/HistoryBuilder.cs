@@ -1,0 +1,170 @@
+namespace WalSweep.Readers;
+
+/// <summary>Adds up samples with different times, once their kind is known.</summary>
+internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, ColumnChoice choice)
+{
+    private readonly List<WriteSample> _all = samples.All;
+    private readonly (long Usual, long Longest, bool AreRegular) _steps = samples.Steps(kind);
+
+    /// <param name="rows">Where the samples come from.</param>
+    /// <param name="resolutionBytes">What the last digit of a value stands for.</param>
+    public WriteCurve Build(WriteRows rows, double resolutionBytes) => kind switch
+    {
+        SampleKind.Counter => CounterCurve.Of(samples, _steps.Usual, choice, resolutionBytes),
+        SampleKind.Files or SampleKind.Segments => OfFiles(),
+        _ => OfPeriods(rows),
+    };
+
+    private WriteCurve OfFiles()
+    {
+        var curve = new WriteCurve(_all, Math.Max(0, _all[0].Ticks - _steps.Usual), _steps.Usual);
+        foreach (var file in _all.Where(file => file.Ticks > curve.FirstTicks))
+        {
+            curve.AddUntil(file.Ticks, samples.Scale * file.Value);
+        }
+
+        return curve;
+    }
+
+    /// <summary>The rows of sysstat describe the period before their time. A column of intervals shows that for other files too.</summary>
+    private WriteCurve OfPeriods(WriteRows rows)
+    {
+        var looksBack = ByteUnit.IsOfSysstat(rows.Source.Name);
+        if (rows.Intervals is not { } intervals)
+        {
+            return AddPeriods(null, looksBack);
+        }
+
+        var (before, after) = intervals.AgreementWith(_all);
+        if (looksBack || choice.Interval is not null || Math.Max(before, after) >= 0.5)
+        {
+            return AddPeriods(intervals, looksBack || before > after);
+        }
+
+        var curve = AddPeriods(null, looksBack);
+        var meaning = $"with each row measured over the time in column {QuotedText.Of(intervals.Key)}";
+        curve.Rivals.Add(new(meaning, other => other with { Interval = intervals.Key, Gaps = other.Gaps ?? ColumnChoice.Held }));
+        return curve;
+    }
+
+    /// <summary>A sample lasts until the next one. Beside a gap it lasts its usual time, and the gap is idle unless it is held.</summary>
+    private WriteCurve AddPeriods(RowIntervals? intervals, bool looksBack)
+    {
+        var firstLength = LengthOf(0, intervals);
+        var curve = new WriteCurve(_all, looksBack ? Math.Max(0, _all[0].Ticks - firstLength) : _all[0].Ticks, _steps.Usual);
+        var (gaps, gapTicks) = (0, 0L);
+        for (var at = 0; at < _all.Count; at++)
+        {
+            var (ticks, length, neighbour) = (_all[at].Ticks, LengthOf(at, intervals), looksBack ? at - 1 : at);
+            var apart = HasNext(neighbour) ? TicksAfter(neighbour) : length;
+            var isGap = intervals is null ? IsGap(neighbour, apart) : 2 * apart > 3 * length;
+
+            // An amount belongs to the time between two rows, unless the row's own period is clearly another.
+            var measuredS = Period.SecondsOf(isGap || (intervals is not null && 3 * apart < 2 * length) ? length : apart);
+            var perS = samples.Scale * _all[at].Value / (kind == SampleKind.Rate ? 1 : measuredS);
+            if (isGap)
+            {
+                (gaps, gapTicks) = (gaps + 1, gapTicks + apart - length);
+            }
+
+            var idle = isGap && choice.Gaps != ColumnChoice.Held ? apart - length : 0;
+            var written = perS * Period.SecondsOf(apart - idle);
+            if (looksBack)
+            {
+                curve.AddIdle(ticks - apart, idle);
+                curve.AddUntil(ticks, written);
+            }
+            else
+            {
+                curve.AddUntil(ticks + apart - idle, written);
+                curve.AddIdle(ticks + apart - idle, idle);
+            }
+        }
+
+        ReportGaps(curve, gaps, gapTicks);
+        return curve;
+    }
+
+    private void ReportGaps(WriteCurve curve, int gaps, long gapTicks)
+    {
+        if (gaps == 0)
+        {
+            return;
+        }
+
+        var share = 100.0 * gapTicks / (_all[^1].Ticks + _steps.Usual - _all[0].Ticks);
+        var counted = (gaps == 1, choice.Gaps == ColumnChoice.Held) switch
+        {
+            (true, false) => "gap counts as idle",
+            (false, false) => "gaps count as idle",
+            (true, true) => "gap keeps the rate of its row",
+            (false, true) => "gaps keep the rate of their row",
+        };
+        curve.Notes.Add(FormattableString.Invariant($"{gaps:N0} {counted}: {share:0.#} % of the history."));
+        if (choice.Gaps is null)
+        {
+            curve.Rivals.Add(Alternative.Gaps(ColumnChoice.Held, "with each rate lasting from one row to the next, even across a gap"));
+        }
+    }
+
+    private long LengthOf(int at, RowIntervals? intervals) => intervals?.TicksOf(_all[at].Line) is > 0 and var own ? own : _steps.Usual;
+
+    private bool HasNext(int at) => at >= 0 && at + 1 < _all.Count;
+
+    private long TicksAfter(int at) => _all[at + 1].Ticks - _all[at].Ticks;
+
+    /// <summary>Dashboards may downsample older rates. Such longer steps repeat, unlike gaps.</summary>
+    private bool IsGap(int at, long apart)
+    {
+        bool IsLike(int other) => HasNext(other) && TicksAfter(other) == apart;
+        return apart > _steps.Longest && !(kind == SampleKind.Rate && (IsLike(at - 1) || IsLike(at + 1)));
+    }
+}
+
+/// <summary>The bytes written until each time, while they are added up, with the repairs that this took.</summary>
+/// <param name="samples">Those that it is made of.</param>
+/// <param name="firstTicks">The time at which it begins.</param>
+/// <param name="stepTicks">The usual time between samples.</param>
+internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, long stepTicks)
+{
+    public long FirstTicks => firstTicks;
+
+    public List<double> TimesS { get; } = new(samples.Count + 2) { 0 };
+
+    public List<double> Bytes { get; } = new(samples.Count + 2) { 0 };
+
+    /// <summary>A sentence on each repair.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>The readings without each repair.</summary>
+    public List<Alternative> Rivals { get; } = [];
+
+    /// <summary>How many samples were left out.</summary>
+    public int LeftOut { get; set; }
+
+    public void AddUntil(long ticks, double writtenBytes)
+    {
+        TimesS.Add(Period.SecondsOf(ticks - firstTicks));
+        Bytes.Add(Bytes[^1] + writtenBytes);
+    }
+
+    public void AddIdle(long fromTicks, long lengthTicks)
+    {
+        if (lengthTicks > 0)
+        {
+            AddUntil(fromTicks + lengthTicks, 0);
+        }
+    }
+
+    public WriteHistory ToHistory(Func<long, string> spell) => new(TimesS, Bytes, timeS => spell(TicksAt(timeS)))
+    {
+        StepS = Period.SecondsOf(stepTicks),
+        LinesBetween = (startS, endS) => (LineAt(startS), LineAt(endS)),
+    };
+
+    private long TicksAt(double timeS) => Math.Min(DateTime.MaxValue.Ticks, firstTicks + (long)Math.Round(timeS * TimeSpan.TicksPerSecond));
+
+    /// <summary>The line of the last sample at or before a time.</summary>
+    private int LineAt(double timeS) =>
+        samples[Math.Max(0, ~samples.BinarySearch(new(TicksAt(timeS), double.PositiveInfinity, 0)) - 1)].Line;
+}

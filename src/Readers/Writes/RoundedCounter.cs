@@ -1,0 +1,87 @@
+namespace WalSweep.Readers;
+
+/// <summary>A counter such as "2.01 TB" rises in steps of its last digit. Such a step is rounding, not a burst.</summary>
+internal static class RoundedCounter
+{
+    /// <summary>One digit is within 5 % of a rise by this many digits.</summary>
+    private const int _fineDigits = 20;
+
+    /// <summary>Spreads the steps if the counter mostly stands still. If they matter at all, the other reading is a rival.</summary>
+    /// <param name="curve">What the counter has added up to.</param>
+    /// <param name="digitBytes">What its last digit stands for.</param>
+    /// <param name="given">The user's choice.</param>
+    public static void Settle(WriteCurve curve, double digitBytes, string? given)
+    {
+        var (bytes, largest, still) = (curve.Bytes, 0.0, 0);
+        for (var at = 1; at < bytes.Count; at++)
+        {
+            largest = Math.Max(largest, bytes[at] - bytes[at - 1]);
+            still += bytes[at] == bytes[at - 1] ? 1 : 0;
+        }
+
+        if (given == ColumnChoice.Keep || largest == 0 || largest >= _fineDigits * digitBytes)
+        {
+            return;
+        }
+
+        if (given is null && (2 * still < bytes.Count || largest > 1.5 * digitBytes))
+        {
+            curve.Rivals.Add(With(ColumnChoice.Spread, "with the steps of the counter's last digit as rounding"));
+            return;
+        }
+
+        PullTaut(curve.TimesS, bytes, digitBytes / 2);
+        curve.Notes.Add("The counter is rounded, so the steps of its last digit are spread over time. Shorter bursts cannot be seen.");
+        if (given is null)
+        {
+            curve.Rivals.Add(With(ColumnChoice.Keep, "with each step of the counter as a burst"));
+        }
+    }
+
+    private static Alternative With(string rounding, string meaning) => new(meaning, choice => choice with { Rounding = rounding });
+
+    /// <summary>
+    /// Replaces a curve by the evenest one that stays within <paramref name="slack"/> of it: a string pulled taut between the two bounds.
+    /// </summary>
+    private static void PullTaut(List<double> timesS, List<double> bytes, double slack)
+    {
+        // The counter may have been about to tick at the start, and have just ticked at the end. With one tick, that leaves nothing.
+        var (last, inset) = (bytes.Count - 1, bytes[^1] > 3 * slack ? slack : 0);
+        bytes[last] -= inset;
+        for (var (from, height) = (0, inset); from < last;)
+        {
+            var (to, perS) = NextBend(timesS, bytes, slack, from, height);
+            for (var at = from + 1; at <= to; at++)
+            {
+                bytes[at] = height - inset + (perS * (timesS[at] - timesS[from]));
+            }
+
+            (from, height) = (to, bytes[to] + inset);
+        }
+    }
+
+    /// <summary>Where the string that starts at a point first touches a bound, and its slope until there. Its end is fixed.</summary>
+    private static (int At, double PerS) NextBend(List<double> timesS, List<double> bytes, double slack, int from, double height)
+    {
+        var (floor, ceiling) = ((At: from, PerS: double.NegativeInfinity), (At: from, PerS: double.PositiveInfinity));
+        for (var at = from + 1; at < bytes.Count; at++)
+        {
+            var (lengthS, room) = (timesS[at] - timesS[from], at + 1 < bytes.Count ? slack : 0);
+            var (least, most) = ((bytes[at] - room - height) / lengthS, (bytes[at] + room - height) / lengthS);
+            if (least > ceiling.PerS)
+            {
+                return ceiling;
+            }
+
+            if (most < floor.PerS)
+            {
+                return floor;
+            }
+
+            floor = least >= floor.PerS ? (at, least) : floor;
+            ceiling = most <= ceiling.PerS ? (at, most) : ceiling;
+        }
+
+        return floor;
+    }
+}

@@ -1,0 +1,207 @@
+namespace WalSweep.Readers;
+
+/// <summary>Finds the time and the value columns of a write history.</summary>
+internal sealed class WriteColumns(LogTable table)
+{
+    private static readonly string[] _timeWords = ["time", "timestamp", "ts", "t", "date", "datetime", "epoch", "clock", "zeit"];
+    private static readonly string[] _writeWords =
+        ["wal", "write", "writes", "written", "writ", "wrtn", "bwrtn", "wr", "wk", "w", "wsec", "xlog"];
+
+    private static readonly string[] _readWords = ["read", "reads", "bread", "r", "rk", "rd", "rsec", "fetched", "scanned", "gelesen"];
+
+    /// <summary>Quantities that monitors record beside the bytes written.</summary>
+    private static readonly string[] _otherQuantities =
+        ["dscd", "cpu", "mem", "memory", "util", "latency", "await", "lag", "net", "network", "rx", "tx", "free", "used", "capacity",
+         "connections", "sessions", "threads", .. _readWords];
+
+    private static readonly string[] _otherWords =
+        ["id", "label", "anomaly", "index", "count", "samplecount", "series", "port", "timeline", "interval", "iops", "ops", "tps", "wtps",
+         "records", "fpi", "name", "xact", .. _otherQuantities];
+
+    /// <summary>Quantities in bytes that are not writes. They compete with other columns, but alone they deserve a warning.</summary>
+    private static readonly string[] _otherBytes =
+        ["cache", "cached", "heap", "rss", "swap", "available", "avail", "usage", "temp", "backup", "delay", "behind", "queue", "limit",
+         "download", "downloaded", "upload", "uploaded", "inbound", "outbound", "ingress", "egress", "receive", "transmit", "discarded"];
+
+    private static readonly string[] _statistics = ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total"];
+
+    /// <summary>Galera's cache holds the write sets of this node and those of all others.</summary>
+    private static readonly string[] _galeraCounters = ["wsrep_replicated_bytes", "wsrep_received_bytes"];
+
+    /// <summary>How much speaks for a column as the writes, from least to most.</summary>
+    private enum Rank { Other, Unknown, Hint, Unit, WritesWithUnit }
+
+    /// <summary>Names of positions in a log, which are always counters of bytes.</summary>
+    public static string[] PositionWords { get; } = ["lsn", "offset", "position"];
+
+    public static bool IsNumber(string cell) => CellText.KindOf(cell) == CellKind.Number;
+
+    public static bool IsValue(string cell) => IsNumber(cell) || new WriteCells(null, '.').Fits(cell);
+
+    /// <summary>A column that has the look or the name of a time is never replaced by another, even if it cannot be parsed.</summary>
+    public OrDoubt<TimeColumn> FindTime()
+    {
+        var finder = new TimeFinder(table);
+        if (table.Choice.Time is { } given)
+        {
+            return finder.At(table.Require(given, "time"));
+        }
+
+        var found = PossibleTimes(finder).Select(finder.At).Distinct().ToList();
+        if (found is [var only])
+        {
+            return only;
+        }
+
+        if (found.Count > 0)
+        {
+            return Doubt.Ask(table.HeaderLine, "several columns have times", found.Select(time => TimesFrom(time.Column)));
+        }
+
+        var ordered = Fitting(column => table.Width > 1 && table.Has(column, 0.5, IsNumber) && IsInOrder(column));
+        var advice = ordered.Count > 0 ? "no column has dates" : $"no column has times; name one with {table.Choice.Spell("time", "NAME")}";
+        return Doubt.Suggest(table.HeaderLine, advice, ordered.Select(TimesFrom));
+    }
+
+    /// <summary>The column with the writes, or several that add up to them.</summary>
+    public OrDoubt<int[]> FindValues(TimeColumn time)
+    {
+        if (table.Choice.Column is { } given)
+        {
+            var names = LogTable.Find(table.Header, given) == -1 ? given.Split('+', StringSplitOptions.TrimEntries) : [given];
+            return Array.ConvertAll(names, name => table.Require(name, "column"));
+        }
+
+        var galera = Fitting(column =>
+            _galeraCounters.Any(name => table.NameOf(column).EndsWith(name, StringComparison.OrdinalIgnoreCase)));
+        if (galera is [var one, var other] && table.IsNamed(one, ["received"]) != table.IsNamed(other, ["received"]))
+        {
+            return galera.ToArray();
+        }
+
+        var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
+        if (likely.Count > 0 && likely.TrueForAll(column => table.IsNamed(column, _readWords) && !table.IsNamed(column, _writeWords)))
+        {
+            return Doubt.Suggest(
+                table.HeaderLine, $"column {table.Quote(likely[0])} seems to count reads, not writes", likely.Select(From));
+        }
+
+        return likely switch
+        {
+            [] => Doubt.Refuse(table.HeaderLine, "no column has rates, bytes or a counter", ""),
+            [var only] => new[] { only },
+            _ => Doubt.Ask(table.HeaderLine, "several columns could be the writes", likely.Select(From)) with { Rivals = Sums(likely) },
+        };
+    }
+
+    /// <summary>Warns if the name of the only possible column speaks of something else.</summary>
+    public IEnumerable<string> WarningsOn(int column)
+    {
+        var word = table.WordsOf(column).Find(word => _otherQuantities.Contains(word) || _otherBytes.Contains(word));
+        if (word is not null && table.Choice.Column is null)
+        {
+            yield return $"Warning: column {table.Quote(column)} may not be the writes, because its name says {QuotedText.Of(word)}. "
+                + $"If it is, confirm that with {table.Choice.Spell("column", table.KeyOf(column))}.";
+        }
+    }
+
+    private List<int> Fitting(Func<int, bool> fits) => [.. table.AllColumns.Where(fits)];
+
+    private Alternative TimesFrom(int column) =>
+        new($"with times from {table.Quote(column)}", choice => choice with { Time = table.KeyOf(column) });
+
+    private Alternative From(int column) =>
+        new($"from column {table.Quote(column)}", choice => choice with { Column = table.KeyOf(column) });
+
+    /// <summary>Any large number could be Unix time, so numbers under another name count only if no column is plainly the time.</summary>
+    private List<int> PossibleTimes(TimeFinder finder)
+    {
+        static bool IsTimeText(string cell) => !IsNumber(cell) && (TimeText.IsTime(cell) || TimeText.IsTimeOfDay(cell));
+        var found = Fitting(column => table.Has(column, 0.5, IsTimeText) || (table.IsNamed(column, _timeWords) && finder.HasDates(column))
+            || (table.WordsOf(column) is [var word] && _timeWords.Contains(word)));
+        if (found.Count == 0)
+        {
+            found = Fitting(column => !table.IsNamed(column, [.. _writeWords, .. PositionWords, .. _otherWords])
+                && (finder.HasDates(column) || finder.Moments().Contains(new(column)) || HasSerialDays(column)));
+        }
+
+        var varying = found.FindAll(column => table.CountValues(column) > 1);
+        return varying.Count > 0 ? varying : found;
+    }
+
+    private List<int> LikelyValues(TimeColumn time)
+    {
+        var ranked = table.AllColumns.Except(time.Columns).Where(column => table.Has(column, 0.5, IsValue))
+            .Select(column => (Column: column, Rank: RankOf(column))).OrderByDescending(one => one.Rank).ToList();
+
+        // If a column names both the writes and a unit, only columns with a unit compete with it. In a wide table, columns whose
+        // names say nothing do not compete either.
+        var least = ranked.FirstOrDefault().Rank switch
+        {
+            Rank.WritesWithUnit => Rank.Unit,
+            Rank.Other => Rank.Other,
+            > Rank.Unknown when ranked.Count(one => one.Rank == Rank.Unknown) > 3 => Rank.Hint,
+            _ => Rank.Unknown,
+        };
+        return [.. ranked.Where(one => one.Rank >= least).Select(one => one.Column)];
+    }
+
+    /// <summary>Different columns in the same unit may be parts of one log, such as the writes of two databases.</summary>
+    private Alternative[] Sums(List<int> likely)
+    {
+        var (unit, rank) = (ByteUnit.InName(table.NameOf(likely[0])), RankOf(likely[0]));
+        var parts =
+            likely.FindAll(column => ByteUnit.InName(table.NameOf(column)) == unit && RankOf(column) == rank && !IsPosition(column));
+        var shared = parts.Select(table.WordsOf).Aggregate(table.WordsOf(likely[0]), (words, next) => [.. words.Intersect(next)]);
+        parts.RemoveAll(column => table.IsNamed(column, _statistics.Except(shared)));
+        if (parts.DistinctBy(column => string.Join(' ', table.SampleOf(column))).Count() < Math.Max(2, parts.Count))
+        {
+            return [];
+        }
+
+        var key = string.Join('+', parts.Select(column => table.KeyOf(column).Contains('+') ? $"{column + 1}" : table.KeyOf(column)));
+        return [new($"from the sum of {string.Join(" and ", parts.Select(table.Quote))}", choice => choice with { Column = key })];
+    }
+
+    /// <summary>Whether a column may have a spreadsheet's whole days: 46200, 46201 and so on.</summary>
+    private bool HasSerialDays(int column)
+    {
+        if (!table.Has(column, LogTable.Most, cell => TimeText.IsSerialDay(cell)) || !IsInOrder(column))
+        {
+            return false;
+        }
+
+        var days = table.SampleOf(column).Select(CellText.NumberOf).Where(double.IsFinite).ToList();
+        return days.Max() - days.Min() <= 2 * days.Count;
+    }
+
+    /// <summary>Whether numbers rise, or fall, nearly all the way. A total or a broken row may be among them.</summary>
+    private bool IsInOrder(int column)
+    {
+        var numbers = table.SampleOf(column).Select(CellText.NumberOf).ToList();
+        var signs = numbers.Zip(numbers.Skip(1), (from, to) => to.CompareTo(from)).Where(sign => sign != 0).ToList();
+        return signs.Count > 0 && Math.Abs(signs.Sum()) >= 0.7 * signs.Count;
+    }
+
+    private bool IsPosition(int column) => table.IsNamed(column, PositionWords) || table.Has(column, LogTable.Most, WriteCells.IsLsn);
+
+    private Rank RankOf(int column)
+    {
+        var name = table.NameOf(column);
+        var hasUnit = IsPosition(column) || ByteUnit.InName(name) is not null || ByteUnit.IsScaled(name)
+            || !table.Has(column, LogTable.Most, IsNumber);
+        var isWritten = table.IsNamed(column, _writeWords) || (IsPosition(column) && table.WordsOf(column) is not ["offset" or "position"]);
+        if (table.IsNamed(column, _otherWords) || name.Contains('%', StringComparison.Ordinal) || RowIntervals.IsNamed(table, column))
+        {
+            return isWritten && hasUnit ? Rank.Hint : Rank.Other;
+        }
+
+        // iostat's kB_wrtn only repeats the rate beside it, and the size of a log is not its growth.
+        if (hasUnit && !table.Header.Contains($"{name}/s") && !table.IsNamed(column, ["size"]))
+        {
+            return isWritten ? Rank.WritesWithUnit : Rank.Unit;
+        }
+
+        return isWritten || hasUnit ? Rank.Hint : Rank.Unknown;
+    }
+}

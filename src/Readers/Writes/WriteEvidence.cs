@@ -1,0 +1,283 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>What the values of a write history are.</summary>
+/// <param name="Kind">Their kind.</param>
+/// <param name="PerS">For rates, the seconds in which a value is written.</param>
+/// <param name="Window">That time as a text, if it comes from the column's name and not from a unit.</param>
+internal sealed record ValueMeaning(SampleKind Kind, double PerS = 1, string? Window = null);
+
+/// <summary>Finds the kind and the unit of a write history's values, from the options, the column's name and the values.</summary>
+internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
+{
+    /// <summary>A log's peak rate is hardly ever outside this range, so readings beyond it are not taken without asking.</summary>
+    private const double _leastLikelyPerS = 2e3, _mostLikelyPerS = 2e10;
+
+    /// <summary>If values rise more often than this and never dip, they are a counter, and not by chance.</summary>
+    private const int _mostRisingByChance = 200;
+
+    private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps"];
+    private static readonly string[] _counterWords = ["counter", "cumulative", "wsrep", .. WriteColumns.PositionWords];
+    private static readonly string[] _periodWords = ["sum", "increase", "delta", "period"];
+    private static readonly string[] _usualUnits = ["B", "kB", "MB", "GB", "GiB"];
+    private static readonly string[] _rareUnits = ["bit", "kbit", "Mbit", "512B", "4KiB", "8KiB"];
+
+    /// <summary>Words for units whose size depends on the system, and their usual sizes.</summary>
+    private static readonly (string Words, string Sizes)[] _otherUnits =
+    [
+        ("block blocks blk blks sector sectors", "512B 1KiB 4KiB 8KiB"), ("page pages buffers", "8KiB 4KiB 16KiB"),
+        ("segment segments segs file files archived archives wals", "16MiB 64MiB 1MiB"),
+        ("records entries ops iops", "128B 512B 4KiB 8KiB"), ("count num", "16MiB 8KiB 4KiB 128B"),
+    ];
+
+    private readonly WriteSource _source = rows.Source;
+    private readonly string _name = QuotedText.Of(rows.Source.Name);
+
+    /// <summary>The unit of bare numbers; null if neither an option nor the file gives one.</summary>
+    public ByteUnit? Unit { get; } = choice.Unit is not { } given
+        ? ByteUnit.InName(rows.Source.UnitName)
+        : ByteUnit.Parse(given) ?? throw new LogException(0, $"expected a unit such as B, MB or 512B/s, found {QuotedText.Of(given)}");
+
+    public List<Alternative> Rivals { get; } = [];
+
+    public List<string> Notes { get; } = [];
+
+    private bool HasRateUnit => Unit?.PerS is not null || rows.Cells.HasRates;
+
+    private bool LacksUnit => rows.Cells.HasBareNumbers && Unit is null;
+
+    private double StepS => Period.SecondsOf(rows.Samples.Steps(SampleKind.Rate).Usual);
+
+    /// <exception cref="LogException">An option contradicts the file, or a counter has lost its digits.</exception>
+    public OrDoubt<ValueMeaning> FindMeaning()
+    {
+        // Prometheus' increase(x[1m]) is the bytes of one minute, whatever the step.
+        if (choice.Are != "rate" && !HasRateUnit && NamedPeriod.OfIncrease(_source.Name) is { } increase)
+        {
+            return new ValueMeaning(SampleKind.Rate, increase.Seconds, increase.Text);
+        }
+
+        if (!FindKind().TryGet(out var kind, out var doubt))
+        {
+            return doubt;
+        }
+
+        if (kind == SampleKind.Counter && rows.Cells.Rounded is { } rounded)
+        {
+            throw new LogException(0, $"the counter has lost digits, as in {rounded}; export it again without a spreadsheet");
+        }
+
+        if (kind == SampleKind.Counter && rows.SuccessiveHosts.Count > 0)
+        {
+            return Doubt.Ask(0, "the counters of several hosts follow each other", [SeriesLabel.OneSeries, .. rows.SuccessiveHosts]);
+        }
+
+        return kind == SampleKind.Rate ? MeaningOfRates() : new(kind);
+    }
+
+    /// <summary>Numbers without a unit are bytes only if nothing hints at another unit, and their peak rate is likely.</summary>
+    public Doubt? CheckUnit(ValueMeaning meaning, double peakPerS)
+    {
+        var per = meaning is { Kind: SampleKind.Rate, Window: null } ? "/s" : "";
+        if (rows.Cells.UnclearUnit is { } unclear && choice.Unit is null)
+        {
+            Alternative[] both = [In($"bit{per}") with { Meaning = "as bits" }, In($"B{per}") with { Meaning = "as bytes" }];
+            return Doubt.Ask(0, $"{QuotedText.Of(unclear)} may be bits or bytes", both);
+        }
+
+        if (!LacksUnit || peakPerS == 0 || meaning.Kind == SampleKind.Segments)
+        {
+            return null;
+        }
+
+        // Units that give an everyday rate, from 100 kB/s to 1 GB/s, are the likeliest.
+        var (sizes, isUnknown) = PossibleSizes();
+        double PeakIn(string size) => peakPerS * ByteUnit.Parse(size)!.Value.Bytes;
+        var likely = sizes.Where(size => size == sizes[0] || PeakIn(size) < _mostLikelyPerS)
+            .OrderBy(size => PeakIn(size) is < 1e5 or > 1e9);
+        if (isUnknown || rows.Cells.HasRates || rows.Cells.HasSizes || peakPerS < _leastLikelyPerS)
+        {
+            var message = isUnknown
+                ? $"the unit of {QuotedText.Of(_source.UnitName)} is unknown"
+                : $"column {_name} has numbers without a unit";
+            return Doubt.Suggest(0, message, likely.Select(size => In(size + per)));
+        }
+
+        if (!IsNamed(WriteColumns.PositionWords) && !_source.ListsFiles && peakPerS <= _mostLikelyPerS / 1e4)
+        {
+            Rivals.AddRange(likely.Except(["B"]).Select(size => In(size + per)));
+        }
+
+        return null;
+    }
+
+    /// <summary>A phrase such as "as a running total".</summary>
+    public string Describe(ValueMeaning meaning, double bytesEach) => meaning switch
+    {
+        { Window: { } window } => $"as the amount written in {window}",
+        { Kind: SampleKind.Segments } => $"as WAL segments of {new ByteUnit(bytesEach, null).SizeName} each",
+        _ => MeaningOf(meaning.Kind, LacksUnit ? "bytes" : null),
+    };
+
+    private static string MeaningOf(SampleKind kind, string? unit) => (kind, unit) switch
+    {
+        (SampleKind.Rate, null) => "as rates",
+        (SampleKind.Rate, _) => $"as {unit} a second",
+        (SampleKind.Bytes, _) => $"as {unit ?? "the amount"} written in each period",
+        (SampleKind.Counter, null) => "as a running total",
+        (SampleKind.Counter, _) => $"as a running total of {unit}",
+        (SampleKind.Segments, _) => "with each file as a whole WAL segment",
+        (_, null) => "as the sizes of files",
+        _ => $"as the sizes of files in {unit}",
+    };
+
+    private static Alternative As(SampleKind kind) =>
+        new(MeaningOf(kind, null), other => other with { Are = kind.ToString().ToLowerInvariant() });
+
+    private static Alternative In(string unit) => new($"in {unit}", other => other with { Unit = unit });
+
+    [GeneratedRegex(@"(/|per[ _]?)s(ec(ond)?)?[)\]]?$|[kmg]bps", RegexOptions.IgnoreCase)]
+    private static partial Regex PerSecond();
+
+    /// <summary>Brackets with a word, a ratio, or a lone prefix at the end of a name.</summary>
+    [GeneratedRegex(@"(?<=\s)[(\[][\p{L}/ ]+[)\]]$|\p{L}/\p{L}+\)?$|[ _][kKMG]i?$")]
+    private static partial Regex LikeAUnit();
+
+    private bool IsNamed(params string[] words) => LogTable.Words(_source.Name.Split('{')[0]).Intersect(words).Any();
+
+    private Alternative Per(string time) => new(
+        $"in {Unit?.SizeName ?? "B"}/{time}", other => other with { Are = null, Unit = $"{Unit?.SizeName ?? "B"}/{time}" });
+
+    /// <summary>"hourly_rate" is an amount per hour. In "rate_5m", the time is more likely that of the average.</summary>
+    private ValueMeaning MeaningOfRates()
+    {
+        if (HasRateUnit)
+        {
+            return new(SampleKind.Rate, rows.Cells.HasRates ? 1 : Unit?.PerS ?? 1);
+        }
+
+        switch (NamedPeriod.In(_source.Name))
+        {
+            case { IsWord: true } period when !PerSecond().IsMatch(_source.UnitName):
+                Rivals.Add(Per("s"));
+                return new(SampleKind.Rate, period.Seconds, period.Text);
+            case { IsWord: false } period:
+                Rivals.Add(Per(period.Text));
+                break;
+        }
+
+        return new(SampleKind.Rate);
+    }
+
+    private OrDoubt<SampleKind> FindKind()
+    {
+        SampleKind? given = choice.Are is null ? null : Enum.Parse<SampleKind>(choice.Are, ignoreCase: true);
+        if (rows.Cells.HasLsns || HasRateUnit)
+        {
+            var (kind, found) = rows.Cells.HasLsns ? (SampleKind.Counter, "LSNs") : (SampleKind.Rate, "rates");
+            return (given ?? kind) == kind
+                ? kind
+                : throw new LogException(0, $"column {_name} has {found}; remove {choice.Spell("are", choice.Are!)}");
+        }
+
+        if (_source.ListsFiles && given is null or SampleKind.Bytes)
+        {
+            return KindOfFiles();
+        }
+
+        return given ?? KindFromEvidence();
+    }
+
+    /// <summary>An archive has smaller files than the server wrote.</summary>
+    private SampleKind KindOfFiles()
+    {
+        if (_source is { SegmentNames: not null, AreCompressed: true })
+        {
+            return SampleKind.Segments;
+        }
+
+        if (_source.AreCompressed)
+        {
+            Notes.Add("Warning: the files are compressed, so the server wrote more than their sizes. List the uncompressed files.");
+        }
+        else if (_source.SegmentNames is not null && !double.IsPow2(rows.Samples.Largest))
+        {
+            Rivals.Add(As(SampleKind.Segments));
+        }
+
+        return SampleKind.Files;
+    }
+
+    /// <summary>The name must say what the values are, and the way they rise and fall must agree.</summary>
+    private OrDoubt<SampleKind> KindFromEvidence()
+    {
+        if (IsNamed(_rateWords) || PerSecond().IsMatch(_source.UnitName))
+        {
+            return SampleKind.Rate;
+        }
+
+        // A kind is offered only if it gives a likely rate.
+        var (stepS, period) = (StepS, NamedPeriod.In(_source.Name));
+        var largest = rows.Samples.Largest * (rows.Cells.HasSizes ? 1 : Unit?.Bytes ?? 1);
+        Alternative[] rate = largest < _mostLikelyPerS ? [As(SampleKind.Rate)] : [];
+        Alternative[] bytes = largest / stepS < _mostLikelyPerS ? [As(SampleKind.Bytes)] : [];
+        Alternative[] perPeriod = period is not null && !Period.AreAlike(period.Seconds, stepS) ? [Per(period.Text)] : [];
+
+        var (rises, falls, dips) = rows.Samples.Course();
+        var (isRising, hasBytes) = (rises > 1 && rises > 4 * falls, Unit is not null || rows.Cells.HasSizes);
+        var isOfCloudWatch = _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
+
+        // The total of a day may rise from day to day, but Prometheus' _total is sampled more often.
+        var isNamedCounter = IsNamed(_counterWords) || (IsNamed("total") && stepS < TimeSpan.SecondsPerDay);
+        var looksLikeCounter = isRising && dips == 0 && (IsNamed("total") || (hasBytes && !isOfCloudWatch));
+        if ((isNamedCounter && rises > 2 * falls) || looksLikeCounter)
+        {
+            Rivals.AddRange(isNamedCounter || rises > _mostRisingByChance ? [] : [.. perPeriod, .. bytes, .. rate]);
+            return SampleKind.Counter;
+        }
+
+        if (!isRising && (isOfCloudWatch || (hasBytes && IsNamed(_periodWords))))
+        {
+            Rivals.AddRange(perPeriod);
+            return SampleKind.Bytes;
+        }
+
+        // Prometheus drops a metric's name when it applies a function, and for writes that is nearly always rate.
+        if (!isRising && _source is { IsOfPrometheus: true, Name: JsonRows.Value })
+        {
+            Rivals.AddRange(bytes);
+            return SampleKind.Rate;
+        }
+
+        Alternative[] counter = rises >= 2 * falls || isNamedCounter || bytes.Length == 0 ? [As(SampleKind.Counter)] : [];
+        Alternative[] others = [.. perPeriod, .. bytes, .. rate];
+        var likeliestFirst = isRising ? counter.Concat(others) : others.Concat(counter);
+        return Doubt.Ask(0, $"cannot tell what the values in column {_name} are", likeliestFirst);
+    }
+
+    /// <summary>The units that bare numbers may have, and whether the name hints at one without saying which.</summary>
+    private (string[] Sizes, bool IsUnknown) PossibleSizes()
+    {
+        var (name, words) = (_source.UnitName, LogTable.Words(_source.UnitName));
+        if (Array.Find(_otherUnits, other => other.Words.Split(' ').Intersect(words).Any()).Sizes is { } named)
+        {
+            return (named.Split(' '), true);
+        }
+
+        var isUnknown = ByteUnit.IsScaled(name) || LikeAUnit().IsMatch(name) || !_source.Name.StartsWith(name, StringComparison.Ordinal);
+        bool HasPrefix(string letter) => words.Intersect([$"{letter}b", $"{letter}bps"], StringComparer.OrdinalIgnoreCase).Any();
+        var prefix = Array.Find(["k", "M", "G"], HasPrefix);
+        if (prefix is not null)
+        {
+            return ([$"{prefix}bit", $"{prefix}B"], isUnknown);
+        }
+
+        if (name.Contains("1024", StringComparison.Ordinal))
+        {
+            return (["KiB", "MiB", "GiB", "B"], isUnknown);
+        }
+
+        return (isUnknown ? [.. _usualUnits, .. _rareUnits] : _usualUnits, isUnknown);
+    }
+}

@@ -1,0 +1,181 @@
+namespace WalSweep.Readers;
+
+/// <summary>One series of a write history in the order of time, before the meaning of its values is known.</summary>
+internal sealed class WriteRows
+{
+    public const int MaxSamples = 20_000_000;
+
+    private readonly LogTable _table;
+    private readonly RowSelection _selection;
+    private readonly TimeReader _times;
+    private TimeZoneInfo? _zone;
+    private WriteScan _scan;
+
+    private WriteRows(LogTable table, WriteSource source, RowSelection selection)
+    {
+        (_table, Source, _selection) = (table, source, selection);
+        _times = new(table, [source.Time], UnitWord.OfOption(table.Choice.TimeUnit));
+        _scan = new(table, source, '.');
+    }
+
+    public WriteSource Source { get; }
+
+    public WriteSamples Samples => _scan.Samples;
+
+    public WriteCells Cells => _scan.Cells;
+
+    public RowIntervals? Intervals => _scan.Intervals;
+
+    /// <summary>The lines of the files that are not WAL segments.</summary>
+    public IReadOnlySet<int> OtherFiles => _scan.OtherFiles;
+
+    /// <summary>What the last digit of a value stands for, as a bare number and as a size.</summary>
+    public (double Bare, double Bytes) Resolution { get; private set; }
+
+    public List<Alternative> Rivals { get; } = [];
+
+    /// <summary>Hosts that follow each other, as in a failover. Their counters are unrelated.</summary>
+    public IReadOnlyList<Alternative> SuccessiveHosts { get; private set; } = [];
+
+    public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings);
+
+    /// <exception cref="LogException">The file is refused.</exception>
+    public static OrDoubt<WriteRows> Read(LogTable table)
+    {
+        if (!WriteSource.Of(table).TryGet(out var source, out var doubt)
+            || !RowSelection.Of(table, table.Choice.Where).TryGet(out var selection, out doubt))
+        {
+            return doubt;
+        }
+
+        var rows = new WriteRows(table, source, selection);
+        doubt = rows.ReadSamples() ?? rows.Order();
+        return doubt is null ? rows : doubt;
+    }
+
+    /// <summary>Writes the time of a sample as the file does.</summary>
+    public string Spell(long ticks) =>
+        _times.Spell(_zone is null ? ticks : ticks + _zone.GetUtcOffset(new DateTime(ticks, DateTimeKind.Utc)).Ticks);
+
+    /// <summary>One pass reads the rows in the formats of the sample, and checks these formats. Only wrong ones need a second.</summary>
+    private Doubt? ReadSamples()
+    {
+        var unit = UnitWord.OfOption(_table.Choice.TimeUnit);
+        var early = TimeFinder.ReaderOfSample(_table, [Source.Time], unit) ?? new(_table, [Source.Time], unit);
+        var numbers = new FormatFinder(Source.Name);
+        _scan.Read(_selection, early, row =>
+        {
+            _times.LookAt(row);
+            foreach (var column in Source.Values)
+            {
+                numbers.LookAt(row[column], row.LineNumber);
+            }
+        });
+        _selection.RequireSome();
+        if (FinishTimes() is { } unclear)
+        {
+            return unclear;
+        }
+
+        if (!numbers.FindDecimalMark(_table).TryGet(out var mark, out var doubt))
+        {
+            return doubt;
+        }
+
+        if (mark != '.' || _times.IsDayFirst != early.IsDayFirst || _times.RelativeUnit is not null)
+        {
+            _scan = new(_table, Source, mark);
+            _scan.Read(_selection, _times, look: null);
+        }
+
+        _scan.Remarks.ThrowIfRefused();
+        Resolution = _scan.ResolutionOfSample();
+        Rivals.AddRange(_scan.Rivals);
+        return null;
+    }
+
+    /// <summary>A write history has its own option for the unit of times.</summary>
+    private Doubt? FinishTimes()
+    {
+        var doubt = _times.Finish();
+        if (doubt is not { NeedsConsent: true })
+        {
+            return doubt;
+        }
+
+        string[] units = ["s", "d", "min", "ms", "h"];
+        return Doubt.Suggest(0, $"the times in column {Source.TimeName} have no unit", units.Select(unit =>
+            new Alternative($"with times in {unit}", choice => choice with { TimeUnit = unit })));
+    }
+
+    /// <summary>Sorts the samples, once it is clear that they are one series on one clock.</summary>
+    private Doubt? Order()
+    {
+        if (Samples.Count < 2)
+        {
+            throw new LogException(0, "a history needs at least two samples");
+        }
+
+        if (_times.HasNoDates)
+        {
+            throw new LogException(0, $"the times in column {Source.TimeName} have no dates; write them as 2026-12-31 23:59:59");
+        }
+
+        Samples.PutInOrder();
+        _zone = _times.AreLocal ? LocalTimes.Find(_table.Choice.Zone) : null;
+        var (repeating, skipping) = _times.AreLocal && _zone is null && !Source.ListsFiles ? Samples.FindClockChange() : default;
+        Samples.Sort(_zone);
+
+        // Within one day, the date matters only if the clocks may have changed.
+        if (_times.IsDayFirst is null && (!Samples.AreOfOneDay || Samples.WereOutOfOrder || Samples.Shared > 0))
+        {
+            return TimeReader.AskForOrder(0);
+        }
+
+        // An hour that repeats explains disorder and shared times.
+        if (AskForSeries(isMixed: repeating is null && Samples.WereOutOfOrder, repeating is null && Samples.ShareManyTimes) is { } doubt)
+        {
+            return doubt;
+        }
+
+        if (repeating is not null)
+        {
+            return Doubt.Ask(0, "an hour repeats, as when the clocks go back", [LocalTimes.In(repeating)]);
+        }
+
+        if (skipping is not null)
+        {
+            Rivals.Add(LocalTimes.In(skipping));
+        }
+
+        return null;
+    }
+
+    private Doubt? AskForSeries(bool isMixed, bool shareTimes)
+    {
+        if (_table.Choice.Host.Count > 0)
+        {
+            var several = _scan.Labels.Find(label => label.Count > 1);
+            return several is null ? null : Doubt.Ask(0, $"column {_table.Quote(several.Column)} has several series", several.Each);
+        }
+
+        var labels = _scan.Labels.Where(label => label.Varies && (shareTimes || (label.MayNameSeries && label.Column != Source.Units)))
+            .OrderBy(label => !label.HasNames).ThenBy(label => !label.IsNamed).ToList();
+        SuccessiveHosts = [.. labels.Find(label => label.IsNamed && !label.Overlaps)?.Each ?? []];
+        labels.RemoveAll(label => !label.Overlaps);
+        var likely = labels.Find(label => shareTimes || label.IsNamed || (label.HasNames && (label.Alternates || isMixed)));
+        if (likely is not null)
+        {
+            var message = $"column {_table.Quote(likely.Column)} may tell several series apart";
+            var sum = SeriesLabel.OneSeries.And(Alternative.Repeats(ColumnChoice.Keep, "with the rows of each time added up"));
+            return shareTimes
+                ? Doubt.Ask(0, message, likely.Each) with { Rivals = [sum] }
+                : Doubt.Ask(0, message, likely.Each.Take(FileQuestion.MostOffers - 1).Append(SeriesLabel.OneSeries)
+                    .Concat(likely.Each.Skip(FileQuestion.MostOffers - 1)));
+        }
+
+        var isIrregular = labels.Count > 0 && !Samples.Steps(SampleKind.Rate).AreRegular;
+        Rivals.AddRange(labels.Find(label => isIrregular || label.Alternates || isMixed)?.Each.Take(FileQuestion.MostOffers) ?? []);
+        return null;
+    }
+}

@@ -1,0 +1,188 @@
+namespace WalSweep.Readers;
+
+/// <summary>One pass over the rows of a write history, which collects its samples in the order of the file.</summary>
+internal sealed class WriteScan(LogTable table, WriteSource source, char decimalMark)
+{
+    private readonly HashSet<string> _files = [];
+
+    /// <summary>The rows with a time of day since the last row without one, which may be their total.</summary>
+    private (int Rows, double Sum) _day;
+
+    public WriteSamples Samples { get; } = new();
+
+    public WriteCells Cells { get; } = new(table.Choice.Unit, decimalMark);
+
+    public RowRemarks Remarks { get; } = new();
+
+    public RowIntervals? Intervals { get; } = RowIntervals.Find(table, source.Others);
+
+    /// <summary>The columns that the user named as hosts, or else all that may tell series apart.</summary>
+    public List<SeriesLabel> Labels { get; } = [.. LabelColumns(table, source).Select(column => new SeriesLabel(table, column))];
+
+    /// <summary>The lines of the files that are not WAL segments.</summary>
+    public HashSet<int> OtherFiles { get; } = [];
+
+    /// <summary>The readings that keep the rows which this one drops.</summary>
+    public HashSet<Alternative> Rivals { get; } = [];
+
+    private static Alternative KeepRepeats { get; } = Alternative.Repeats(ColumnChoice.Keep, "with a file for each repeated row");
+
+    private static Alternative KeepTotals { get; } = Alternative.Totals(ColumnChoice.Keep, "with the rows that look like totals of a day");
+
+    /// <param name="selection">The user's filters.</param>
+    /// <param name="times">Reads the times.</param>
+    /// <param name="look">Sees each row that passes the filters.</param>
+    public void Read(RowSelection selection, TimeReader times, Action<LogRows>? look)
+    {
+        var others = source.ListsFiles ? source.Others : Labels.Select(label => label.Column);
+        var optional = new[] { source.Units, Intervals?.Column }.OfType<int>();
+        var isDayFirst = times.IsDayFirst ?? true;
+        foreach (var row in table.Open([.. source.Time.Columns, .. source.Values, .. selection.Columns, .. others, .. optional]))
+        {
+            if (selection.WhyFiltered(row) is { } filter)
+            {
+                Remarks.LeaveOut(row, filter);
+                continue;
+            }
+
+            look?.Invoke(row);
+            var hasTime = times.TryRead(row, source.Time, isDayFirst, out var ticks);
+            if (row.IsWiderThan(table.Width))
+            {
+                Remarks.RefuseWidth(row, table.Width);
+            }
+            else if (!hasTime)
+            {
+                SkipWithoutTime(row, times);
+            }
+            else if (TryReadValue(row, out var value, out var isBare) && !IsListedTwice(row, ticks) && !IsTotalOfDay(row, value))
+            {
+                Add(row, new(ticks, value, row.LineNumber, isBare));
+            }
+        }
+    }
+
+    /// <summary>What the last digit of a value stands for. Dashboards drop trailing zeros, so the finest of each unit counts.</summary>
+    public (double Bare, double Bytes) ResolutionOfSample()
+    {
+        var (cells, finest) = (new WriteCells(table.Choice.Unit, decimalMark), new Dictionary<double, double>());
+        foreach (var row in table.OpenSample())
+        {
+            if (cells.LastDigitOf(row[source.Values[0]], UnitIn(row)) is var (unit, digit))
+            {
+                finest[unit] = Math.Min(digit, finest.GetValueOrDefault(unit, digit));
+            }
+        }
+
+        return (finest.GetValueOrDefault(0), finest.Select(pair => pair.Key * pair.Value).DefaultIfEmpty().Max());
+    }
+
+    private static IEnumerable<int> LabelColumns(LogTable table, WriteSource source) => table.Choice.Host.Count > 0
+        ? table.Choice.Host.Where(name => name != ColumnChoice.None).Select(name => table.Require(name, "host"))
+        : source.Others.Where(column => !source.ListsFiles && source.Repeats(column, share: 0.9));
+
+    private ReadOnlySpan<char> UnitIn(LogRows row) => source.Units is { } column ? row[column] : [];
+
+    private void SkipWithoutTime(LogRows row, TimeReader times)
+    {
+        if (CellText.IsMissing(row[source.Values[0]]) || !row[source.Time.Column].ContainsAnyInRange('0', '9'))
+        {
+            Remarks.LeaveOut(row, "no time");
+            return;
+        }
+
+        var found = QuotedText.Of(source.Time.TextIn(row));
+        Remarks.Refuse(row, table.NameOf(source.Time.Column), $"expected a time such as {times.Example}", found);
+    }
+
+    private bool TryReadValue(LogRows row, out double sum, out bool isBare)
+    {
+        (sum, isBare) = (0, false);
+        foreach (var column in source.Values)
+        {
+            var wasBare = isBare;
+            if (Cells.TryRead(row[column], UnitIn(row), out var value, out isBare) && (column == source.Values[0] || isBare == wasBare))
+            {
+                sum += value;
+                continue;
+            }
+
+            if (CellText.IsMissing(row[column]))
+            {
+                Remarks.LeaveOut(row, "no value");
+            }
+            else
+            {
+                var found = QuotedText.Of(row[column].ToString());
+                Remarks.Refuse(row, table.NameOf(column), "expected a value such as 500000, 20 MB/s or 16/B374D848", found);
+            }
+
+            return false;
+        }
+
+        return true;
+    }
+
+    private bool IsListedTwice(LogRows row, long ticks)
+    {
+        if (!source.ListsFiles || source.Others.Length == 0 || table.Choice.Repeats == ColumnChoice.Keep || IsNewFile(row, ticks))
+        {
+            return false;
+        }
+
+        Remarks.LeaveOut(row, "the file is listed twice");
+        if (table.Choice.Repeats is null)
+        {
+            Rivals.Add(KeepRepeats);
+        }
+
+        return true;
+    }
+
+    private bool IsNewFile(LogRows row, long ticks) => _files.Add($"{ticks} {string.Concat(source.Others.Select(at => $"{row[at]} "))}");
+
+    /// <summary>Only rows with a time of day can have a total that has just the date.</summary>
+    private bool IsTotalOfDay(LogRows row, double value)
+    {
+        if (row[source.Time.Column].Contains(':'))
+        {
+            _day = (_day.Rows + 1, _day.Sum + value);
+            return false;
+        }
+
+        var isTotal = source.Time.Date < 0 && _day.Rows > 2 && Math.Abs(value - _day.Sum) <= 0.01 * _day.Sum;
+        _day = default;
+        if (!isTotal || table.Choice.Totals == ColumnChoice.Keep)
+        {
+            return false;
+        }
+
+        Remarks.LeaveOut(row, "it is the sum of the day's rows");
+        if (table.Choice.Totals is null)
+        {
+            Rivals.Add(KeepTotals);
+        }
+
+        return true;
+    }
+
+    private void Add(LogRows row, WriteSample sample)
+    {
+        if (Samples.Count == WriteRows.MaxSamples)
+        {
+            throw new LogException(0, FormattableString.Invariant($"expected at most {WriteRows.MaxSamples:N0} samples, found more"));
+        }
+
+        Samples.All.Add(sample);
+        Intervals?.LookAt(row);
+        foreach (var label in Labels)
+        {
+            label.LookAt(row, sample);
+        }
+
+        if (source.SegmentNames is { } names && !WriteSource.IsSegment(row[names].ToString()))
+        {
+            OtherFiles.Add(row.LineNumber);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Readers;
+
+/// <summary>The columns of a write history, and what their names and first rows say.</summary>
+internal sealed partial class WriteSource
+{
+    private readonly LogTable _table;
+
+    private WriteSource(LogTable table, TimeColumn time, int[] values)
+    {
+        (_table, Time, Values) = (table, time, values);
+        Others = [.. table.AllColumns.Except([.. time.Columns, .. values])];
+        Name = string.Join('+', values.Select(table.NameOf));
+        (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
+        Warnings = [.. new WriteColumns(table).WarningsOn(values[0])];
+
+        // A unit from an option replaces a column that has only one.
+        var units = UnitColumn.Find(table, values[0], text => WriteCells.UnitIn(text) is not null);
+        var unitTexts = units is null ? [] : table.SampleOf(units.Column).Where(text => !CellText.IsMissing(text));
+        Units = units is { IsMixed: false } && table.Choice.Unit is not null ? null : units?.Column;
+        UnitName = unitTexts.FirstOrDefault(text => WriteCells.UnitIn(text) is null, table.NameOf(values[0]));
+
+        bool HasNames(int column, Func<string, bool> fits) => !Repeats(column, share: 0.5) && table.Has(column, 0.5, fits);
+        AreCompressed = Others.Any(column => HasNames(column, CompressedName().IsMatch));
+        var hasSizes = table.IsNamed(values[0], ["size", "length"])
+            && Others.Any(column => table.IsNamed(column, ["name", "file", "filename", "path", "key"]) && !Repeats(column, share: 0.5));
+        ListsFiles = hasSizes || AreCompressed || table.IsNamed(time.Column, ["modification", "modified", "mtime"]);
+        SegmentNames = Others.Where(column => ListsFiles && HasNames(column, IsSegment)).Cast<int?>().FirstOrDefault();
+    }
+
+    public TimeColumn Time { get; }
+
+    /// <summary>The column with the writes, or several that add up to them.</summary>
+    public int[] Values { get; }
+
+    /// <summary>All columns but those of the time and the values.</summary>
+    public int[] Others { get; }
+
+    /// <summary>The column with each row's unit.</summary>
+    public int? Units { get; }
+
+    /// <summary>The column with the names of PostgreSQL's WAL segments.</summary>
+    public int? SegmentNames { get; }
+
+    public string Name { get; }
+
+    public string TimeName { get; }
+
+    /// <summary>The text that may name the unit of bare numbers: the column's name, or an unknown unit in a column of units.</summary>
+    public string UnitName { get; }
+
+    public bool IsOfPrometheus { get; }
+
+    /// <summary>Whether each row is a file, with its size and the time of its last write.</summary>
+    public bool ListsFiles { get; }
+
+    /// <summary>Whether the names of the files say that they are compressed.</summary>
+    public bool AreCompressed { get; }
+
+    public IReadOnlyList<string> Warnings { get; }
+
+    public static OrDoubt<WriteSource> Of(LogTable table)
+    {
+        var columns = new WriteColumns(table);
+        if (!columns.FindTime().TryGet(out var time, out var doubt) || !columns.FindValues(time).TryGet(out var values, out doubt))
+        {
+            return doubt;
+        }
+
+        if (values.DistinctBy(column => ByteUnit.InName(table.NameOf(column))).Count() > 1)
+        {
+            throw new LogException(table.HeaderLine, "only columns with the same unit can be added up", option: "column");
+        }
+
+        return new WriteSource(table, time, values);
+    }
+
+    public static bool IsSegment(string name) => SegmentName().IsMatch(name);
+
+    /// <summary>Whether a column has at most this share of different values in the sample.</summary>
+    public bool Repeats(int column, double share) => _table.CountValues(column) <= share * _table.SampleCount;
+
+    /// <summary>24 hexadecimal digits. pgBackRest appends a checksum.</summary>
+    [GeneratedRegex(@"(?<![0-9A-Fa-f])[0-9A-F]{24}(-[0-9a-f]{40})?(\.(?!backup|history)[a-z][a-z0-9]*)*$")]
+    private static partial Regex SegmentName();
+
+    [GeneratedRegex(@"\.(gz|gzip|bz2|xz|lz4|lzo|lzma|zst|zstd|br|snappy|sz|zip)(\.[a-z]+)?$", RegexOptions.IgnoreCase)]
+    private static partial Regex CompressedName();
+}

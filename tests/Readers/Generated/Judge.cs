@@ -1,0 +1,140 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Readers.Generated;
+
+/// <summary>How the file of one seed was read.</summary>
+/// <param name="Seed">The seed.</param>
+/// <param name="Subject">What the file is about.</param>
+/// <param name="Form">Its traits.</param>
+/// <param name="IsDirect">Whether the first command gave the truth.</param>
+/// <param name="Fault">What went wrong; null if the truth was given or offered.</param>
+/// <param name="Story">The commands, their answers and the file; empty if the truth came directly.</param>
+internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDirect, string? Fault, string Story);
+
+/// <summary>Gives generated files to the program, and compares what it answers or offers with the truth.</summary>
+/// <param name="simulates">Whether <c>size</c> runs to its end. Otherwise it only reads its files.</param>
+internal sealed class Judge(bool simulates) : IDisposable
+{
+    /// <summary>5 %, and a little for the rounding of the file's numbers and of the answer.</summary>
+    private const double _tolerance = 0.055;
+
+    private const double _reconnectS = 1, _writeBytesPerS = 1e6;
+
+    private readonly TemporaryFolder _folder = new();
+
+    public Finding Try(int seed)
+    {
+        var form = new Form(seed);
+        var export = Export.Of(form);
+        string path = _folder["export" + export.File.Extension];
+        File.WriteAllText(path, export.File.Text);
+        var first = Run(export, CommandFor(export, path));
+        bool IsTrue(Result answer) => answer.Values.Length > 0
+            && answer.Values.Zip(export.Truth).All(pair => Math.Abs((pair.First / pair.Second) - 1) <= _tolerance);
+
+        var offered = first.Reply.Offers.ConvertAll(arguments => Run(export, arguments));
+        string? fault = first.Reply.ExitCode is not (ExitCode.Done or ExitCode.Usage) ? "a crash"
+            : offered.Exists(answer => answer.Reply.ExitCode != ExitCode.Done) ? "an offered command fails"
+            : IsTrue(first) || offered.Exists(IsTrue) ? null
+            : export.File.BrokenLine > 0 && first.Reply.RefusesLine(export.File.BrokenLine) ? null
+            : first.Reply.ExitCode == ExitCode.Done ? "A WRONG ANSWER"
+            : offered.Count > 0 ? "a question without the truth"
+            : "a refusal";
+        bool needsStory = fault is not null || (form.IsPlain && !IsTrue(first));
+        return new(seed, export.Subject, form, IsTrue(first), fault, needsStory ? Story(export, first, offered) : "");
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static string Figures(double[] values) =>
+        values.Length == 0 ? "nothing" : string.Join(" and ", values.Select(value => value.ToString("G4", CultureInfo.InvariantCulture)));
+
+    /// <summary>Runs <c>size</c> up to its simulation.</summary>
+    private static Result ReadOnly(Export export, string[] arguments)
+    {
+        using var errors = new StringWriter { NewLine = "\n" };
+        var streams = new Streams(TextWriter.Null, errors, false, false, 120, true);
+        var (options, command) = (new SizeOptions(), new Command("size"));
+        options.AddTo(command);
+        try
+        {
+            var call = CommandCall.Read([command], arguments);
+            if (call.Errors.Count > 0)
+            {
+                throw new UsageException(call.Errors[0].Message);
+            }
+
+            var inputs = SizeInputs.Read(options.Read(call));
+            inputs.Notes.Concat(inputs.Warnings).ToList().ForEach(streams.Say);
+            double value = inputs.History is not { } history ? inputs.Log!.Values.Max()
+                : history.SpanS >= export.OutageS ? history.BytesIn(history.BusiestStart(export.OutageS), export.OutageS)
+                : throw new UsageException("The history is shorter than the outage.");
+            return new(new(arguments, ExitCode.Done, "", errors.ToString()), [value]);
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            int exitCode = CommandLine.Explain(failure, new SizeVerb(), streams.Messages);
+            return new(new(arguments, exitCode, "", errors.ToString()), []);
+        }
+    }
+
+    private string[] CommandFor(Export export, string path)
+    {
+        if (export.Subject == Subject.Volumes)
+        {
+            File.WriteAllText(_folder["list.json"], VolumeExports.Config);
+            return ["server", _folder["list.json"], "--threads", "1", "--set", $"server.volumes={path}"];
+        }
+
+        return export.Subject == Subject.Writes
+            ? ["size", "--json", "--writes", path, "--outage", $"{export.OutageS}s"]
+            : ["size", "--json", "--write-rate", "1MB/s", "--outages", path];
+    }
+
+    private Result Run(Export export, string[] arguments)
+    {
+        if (export.Subject != Subject.Volumes && !simulates)
+        {
+            return ReadOnly(export, arguments);
+        }
+
+        var reply = Reply.To(arguments);
+        if (reply.ExitCode != ExitCode.Done)
+        {
+            return new(reply, []);
+        }
+
+        if (export.Subject == Subject.Volumes)
+        {
+            // The rates are not summed up if they are the config's.
+            var (count, bytes, bytesPerS) = reply.Volumes;
+            return new(reply, [bytes, double.IsNaN(bytesPerS) ? count * _writeBytesPerS : bytesPerS]);
+        }
+
+        // The size covers the reconnect too.
+        double size = (double?)JsonNode.Parse(reply.Output)!["retention_bytes"] ?? double.NaN;
+        double value = export.Subject == Subject.Writes
+            ? size * export.OutageS / (export.OutageS + _reconnectS)
+            : (size / _writeBytesPerS) - _reconnectS;
+        return new(reply with { Output = "" }, [value]);
+    }
+
+    private string Story(Export export, Result first, List<Result> offered)
+    {
+        string[] lines = export.File.Text.Split('\n');
+        string[] story =
+        [
+            $"truth: {Figures(export.Truth)}; came out: {Figures(first.Values)}",
+            .. export.File.BrokenLine is > 0 and int broken ? [$"line {broken} is {lines[broken - 1]}"] : Array.Empty<string>(),
+            $"{first.Reply}",
+            .. offered.Select((answer, at) => $"offer {at + 1} gives {(answer.Values.Length > 0 ? Figures(answer.Values) : answer.Reply)}"),
+            .. lines.Take(10).Select(line => "  | " + line[..Math.Min(line.Length, 200)].TrimEnd('\r')),
+        ];
+        return string.Join('\n', story).Replace(_folder.Path + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);
+    }
+
+    /// <summary>A reply, and its figures in the units of <see cref="Export.Truth"/>. A refusal has none.</summary>
+    private sealed record Result(Reply Reply, double[] Values);
+}
