@@ -70,8 +70,16 @@ internal static partial class TimeText
     }
 
     /// <summary>A time for messages, without placeholders.</summary>
-    public static string Spell(DateTime time, bool hasNoDate) => time.ToString(
-        hasNoDate ? "HH:mm:ss" : time.Year == AnyYear ? "d MMM HH:mm:ss" : "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);
+    public static string Spell(DateTime time, bool hasNoDate)
+    {
+        var format = time switch
+        {
+            _ when hasNoDate => "HH:mm:ss",
+            { Year: AnyYear } => "d MMM HH:mm:ss",
+            _ => "yyyy-MM-dd HH:mm:ss",
+        };
+        return time.ToString(format, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Whether it is a time with its date.</summary>
     public static bool IsTime(string text) => TryParse(text, isDayFirst: true, out _) || TryParse(text, isDayFirst: false, out _);

@@ -6,10 +6,12 @@ internal static class NearestKey
     private const int _longestKey = 64;
 
     /// <summary>A sentence for the end of a message: the likely key, or all of them if they are few.</summary>
-    public static string Hint(string key, IReadOnlyCollection<string> candidates) =>
-        Find(key, candidates) is { } nearest ? $"; did you mean {QuotedText.Of(nearest)}?"
-        : candidates.Count <= 15 ? $"; expected one of {string.Join(", ", candidates)}"
-        : "";
+    public static string Hint(string key, IReadOnlyCollection<string> candidates) => Find(key, candidates) switch
+    {
+        { } nearest => $"; did you mean {QuotedText.Of(nearest)}?",
+        _ when candidates.Count <= 15 => $"; expected one of {string.Join(", ", candidates)}",
+        _ => "",
+    };
 
     /// <summary>The closest candidate, or null if none is close.</summary>
     public static string? Find(string key, IReadOnlyCollection<string> candidates)

@@ -27,6 +27,11 @@ internal static class TextEncoding
             odd += start[at] == 0 && at % 2 == 1 ? 1 : 0;
         }
 
-        return Math.Max(even, odd) * 4 < judged || judged == 0 ? _utf8 : odd > even ? Encoding.Unicode : Encoding.BigEndianUnicode;
+        if (judged == 0 || Math.Max(even, odd) * 4 < judged)
+        {
+            return _utf8;
+        }
+
+        return odd > even ? Encoding.Unicode : Encoding.BigEndianUnicode;
     }
 }

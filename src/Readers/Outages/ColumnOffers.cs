@@ -30,7 +30,7 @@ internal static class ColumnOffers
         var (finder, all) = (new TimeFinder(table), table.AllColumns.ToList());
         var times = request.AreDurations ? all.Where(finder.HasDates).Select(finder.At).ToList() : [];
         var others = all.Except(times.SelectMany(time => time.Columns)).ToList();
-        var states = others.FindAll(column => StateColumn.HasStates(table, column) || StateColumn.HasErrors(table, column));
+        var states = others.FindAll(column => StateFinder.HasStates(table, column) || StateFinder.HasErrors(table, column));
         var maybeStates = states.Count > 0 || table.Header.Length == 0
             ? states
             : others.FindAll(column => table.Repeats(column) && table.CountValues(column) == 2);

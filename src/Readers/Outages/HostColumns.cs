@@ -49,7 +49,12 @@ internal sealed class HostColumns
 
         // An incident's URL is that of its page.
         var hosts = Named(incidents.Length > 0 ? [.. _hostWords.Except(["url"])] : _hostWords);
-        var (groups, places) = (Named(arePeriods ? [.. _groupWords, .. _placeWords] : _groupWords), arePeriods ? [] : Named(_placeWords));
+        var (groups, places) = (Named(_groupWords), Named(_placeWords));
+        if (arePeriods)
+        {
+            (groups, places) = ([.. groups.Union(places).Order()], []);
+        }
+
         var processes = Named(_processWords).Where(column => !table.NameOf(column).Any(char.IsAsciiDigit) && !MayBeState(column));
         var given = table.Choice.Host;
         if (given.Count > 0)

@@ -45,7 +45,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
             return _periods;
         }
 
-        var used = moments.SelectMany(moment => moment.Columns).Concat(StateColumn.ColumnsOfHosts(table));
+        var used = moments.SelectMany(moment => moment.Columns).Concat(StateFinder.ColumnsOfHosts(table));
         var lengths = table.SampleColumn is null ? columns.PossibleLengths().Except(used).ToList() : [];
         return (states.Count, lengths.Count) switch
         {
@@ -67,8 +67,8 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
 
         Alternative AsChecks(int state) => ColumnOffers.Time(table, time.Column).And(ColumnOffers.State(table, state));
         var others = table.Columns.Except([.. time.Columns, length]).ToList();
-        var likely = others.FindAll(column => StateColumn.HasErrors(table, column)
-            || (StateColumn.HasStates(table, column) && table.Repeats(column)));
+        var likely = others.FindAll(column => StateFinder.HasErrors(table, column)
+            || (StateFinder.HasStates(table, column) && table.Repeats(column)));
         if (likely.Count > 0)
         {
             return Doubt.Ask(table.HeaderLine, _doubt, [.. likely.Select(AsChecks), ColumnOffers.Length(table, length)]);

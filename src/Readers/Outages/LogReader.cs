@@ -67,7 +67,7 @@ internal sealed class LogReader(string path, LogRequest request)
         }
 
         columns.RefuseTotals();
-        var states = StateColumn.FindAll(table);
+        var states = StateFinder.FindAll(table);
         if (!request.AreOutages)
         {
             return PeriodReader.Read(table, request, columns, new PeriodRows(states));

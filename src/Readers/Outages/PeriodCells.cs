@@ -77,9 +77,16 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
     }
 
     /// <summary>The cells of the value, in quotes.</summary>
-    public string TextOf(LogRows row) => HasValue(row)
-        ? QuotedText.Of(columns.UnitColumn is { } units ? $"{row[columns.Length]} {row[units]}".Trim() : row[columns.Length].ToString())
-        : $"{QuotedText.Of(columns.Start!.TextIn(row))} to {QuotedText.Of(columns.End!.TextIn(row))}";
+    public string TextOf(LogRows row)
+    {
+        if (!HasValue(row))
+        {
+            return $"{QuotedText.Of(columns.Start!.TextIn(row))} to {QuotedText.Of(columns.End!.TextIn(row))}";
+        }
+
+        var unit = columns.UnitColumn is { } column ? row[column] : [];
+        return QuotedText.Of($"{row[columns.Length]} {unit}".Trim());
+    }
 
     public bool HasValue(LogRows row) => !columns.AreTimes && !CellText.IsMissing(row[columns.Length]);
 

@@ -102,7 +102,7 @@ internal sealed class SeriesReader
 
         // A column "up" beside a column "planned" is one host.
         string[] plain = ["is", .. StateWords.Names, .. StateWords.LooseNames, .. StateWords.UpNames, .. StateWords.DownNames];
-        if (StateColumn.ColumnsOfHosts(table).Count > 1 && (best.Count > 1 || table.WordsOf(best[0].Column).Except(plain).Any()))
+        if (StateFinder.ColumnsOfHosts(table).Count > 1 && (best.Count > 1 || table.WordsOf(best[0].Column).Except(plain).Any()))
         {
             return candidates.OrderBy(state => state.Column).ToArray();
         }

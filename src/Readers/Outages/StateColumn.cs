@@ -25,12 +25,12 @@ internal sealed class StateColumn
     /// <summary>Whether the cells are error messages, so that an empty one means up and any other down.</summary>
     private readonly bool _isEmptyUp;
 
-    private StateColumn(LogTable table, int column)
+    public StateColumn(LogTable table, int column)
     {
         (_table, Column, _bySpan) = (table, column, _values.GetAlternateLookup<ReadOnlySpan<char>>());
         var (isUp, isDown) = (table.IsNamed(column, StateWords.UpNames), table.IsNamed(column, StateWords.DownNames));
         _isOneUp = _isOneUpByName = isUp != isDown ? isUp != table.IsNamed(column, ["not"]) : InferUpFromLatency();
-        _isEmptyUp = table.Choice is { State: not null, Down: [] } && HasErrors(table, column);
+        _isEmptyUp = table.Choice is { State: not null, Down: [] } && StateFinder.HasErrors(table, column);
     }
 
     public static Alternative EveryRow { get; } = new("with every row as an outage", choice => choice with { State = ColumnChoice.None });
@@ -54,10 +54,14 @@ internal sealed class StateColumn
     public int Rank => (IsNamed, HasBits, HasWords) switch
     {
         (true, _, _) when _table.Choice.Where.Any(filter => _table.Require(filter.Column, "where") == Column) => 5,
-        (true, true, _) => IsNamedUpOrDown ? 4 : 2,
+        (true, true, _) when IsNamedUpOrDown => 4,
+        (true, true, _) => 2,
         (false, true, _) => 0,
-        (_, _, true) => 2 + (IsNamed ? 1 : 0) + (HasUpWord ? 1 : 0),
-        _ => IsNamed ? 1 : 0,
+        (true, _, true) when HasUpWord => 4,
+        (_, _, true) when IsNamed || HasUpWord => 3,
+        (_, _, true) => 2,
+        (true, _, _) => 1,
+        _ => 0,
     };
 
     /// <summary>Whether its name or its words show which rows are up. Otherwise it may be any flag.</summary>
@@ -75,59 +79,6 @@ internal sealed class StateColumn
     private bool HasWords => _table.Has(Column, 0.5, StateWords.IsState);
 
     private string Name => _table.Quote(Column);
-
-    /// <summary>The column that the user named, or all candidates, likeliest first.</summary>
-    public static List<StateColumn> FindAll(LogTable table)
-    {
-        if (table.Choice.State == ColumnChoice.None && LogTable.Find(table.Header, ColumnChoice.None) < 0)
-        {
-            return [];
-        }
-
-        if ((table.Choice.State is { } given ? table.Require(given, "state") : table.SampleColumn) is { } only)
-        {
-            return [new(table, only)];
-        }
-
-        var found = table.Columns.Where(column => IsCandidate(table, column)).ToList();
-        return [.. found.Union(ColumnsOfHosts(table)).Select(column => new StateColumn(table, column))
-            .OrderByDescending(state => state.Rank)];
-    }
-
-    /// <summary>Whether the cells of a column are states, whatever its name.</summary>
-    public static bool HasStates(LogTable table, int column) =>
-        table.Has(column, LogTable.Most, StateWords.IsBit) || table.Has(column, 0.5, StateWords.IsState);
-
-    /// <summary>Whether a column is empty in some rows, and has messages in the others. Under another name, most must be empty.</summary>
-    public static bool HasErrors(LogTable table, int column)
-    {
-        var cells = table.SampleOf(column);
-        var messages = cells.Where(cell => !CellText.IsMissing(cell)).ToList();
-        var isNamed = table.IsNamed(column, StateWords.ErrorNames);
-        return (isNamed ? messages.Count < cells.Count : messages.Count > 0 && 2 * messages.Count < cells.Count)
-            && !messages.Exists(cell => StateWords.IsBit(cell) || StateWords.Of(cell) is StateWord.Up or StateWord.Closed);
-    }
-
-    /// <summary>Grafana exports one column per host. Returns all non-time columns if they all contain states, otherwise none.</summary>
-    public static List<int> ColumnsOfHosts(LogTable table)
-    {
-        var times = new TimeFinder(table);
-        if (table.Choice.State is not null || (table.Choice.Column ?? table.Choice.Start) is not null || times.Pairs().Count > 0)
-        {
-            return [];
-        }
-
-        var time = table.Choice.Time is { } given ? times.At(table.Require(given, "time")) : times.Moments().FirstOrDefault();
-        var others = time is null ? [] : table.Columns.Except(time.Columns)
-            .Where(column => table.Header[column].Length > 0 && !table.IsNamed(column, StateWords.EarlierNames)).ToList();
-        bool IsState(string cell) =>
-            CellText.IsMissing(cell) || StateWords.IsBit(cell) || CellText.NumberOf(cell) is >= 0 and <= 1
-            || (cell.Any(char.IsLetter) && StateWords.Of(cell) is StateWord.Up or StateWord.Down);
-        return others.TrueForAll(column => !table.IsNamed(column, ColumnFinder.DurationWords) && table.SampleOf(column).All(IsState))
-            && others.Exists(column => table.Has(column, 0.5, cell => CellText.NumberOf(cell) is not (> 0 and < 1)))
-            ? others
-            : [];
-    }
 
     /// <summary>Whether a row of the sample may say that its host is up.</summary>
     public bool MayBeUp(LogRows row)
@@ -232,25 +183,6 @@ internal sealed class StateColumn
         var areStates = isNamed && (areCodes || (IsNamed && !areStages) || down.Exists(value => StateWords.IsPlainlyDown(value.Text)))
             && all.Count is > 1 and <= _mostValues && !all.Exists(value => CellText.NumberOf(value.Text) % 1 is > 0 or < 0);
         return !isChosen && areStates && unclear.Count > 0 ? AskWhichAreDown(unclear, isSeries: false) : null;
-    }
-
-    private static bool IsCandidate(LogTable table, int column)
-    {
-        if (table.IsNamed(column, [.. StateWords.OtherNames, .. StateWords.EarlierNames])
-            || UnitWord.InName(table.NameOf(column)) is not null)
-        {
-            return false;
-        }
-
-        if (table.IsNamed(column, StateWords.Names))
-        {
-            return !table.Has(column, 0.5, CellKind.Time, CellKind.Duration);
-        }
-
-        bool HasBits() => table.SampleOf(column).All(cell => CellText.IsMissing(cell) || StateWords.IsBit(cell));
-        return (table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames, .. StateWords.LooseNames]) && HasBits())
-            || (table.WordsOf(column) is ["type"] && table.SampleOf(column).Distinct().Order().SequenceEqual(["1", "2"]))
-            || (table.MayHaveWords(column) && table.SampleOf(column).Any(cell => cell.Any(char.IsLetter) && StateWords.IsState(cell)));
     }
 
     private static string Quote(IEnumerable<Value> values) =>

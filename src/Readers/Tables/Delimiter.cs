@@ -31,7 +31,12 @@ internal static partial class Delimiter
             .. _known.Select(mark => (Mark: mark, Lines: MostAlike(mark))).Where(pair => pair.Lines > 0)
                 .OrderByDescending(pair => pair.Lines).Select(pair => pair.Mark),
         ];
-        return ranked.Length == 0 ? [','] : ranked is [','] && AreCommasInValues(head) ? [';'] : ranked;
+        return ranked switch
+        {
+            [] => [','],
+            [','] when AreCommasInValues(head) => [';'],
+            _ => ranked,
+        };
     }
 
     /// <summary>Whether the file is one named column of values such as 31,5 or "2 hrs, 5 mins".</summary>

@@ -101,9 +101,12 @@ internal sealed class JsonTokens : IDisposable
         {
             _lineNumber += hasLines ? _bytes.AsSpan(counted..(int)reader.TokenStartIndex).Count((byte)'\n') : 0;
             counted = (int)reader.TokenStartIndex;
-            var length = reader.TokenType is < JsonTokenType.PropertyName or JsonTokenType.Null ? 0
-                : reader.ValueIsEscaped ? reader.CopyString(_text.AsSpan(written))
-                : _strictUtf8.GetChars(reader.ValueSpan, _text.AsSpan(written));
+            var length = reader.TokenType switch
+            {
+                < JsonTokenType.PropertyName or JsonTokenType.Null => 0,
+                _ when reader.ValueIsEscaped => reader.CopyString(_text.AsSpan(written)),
+                _ => _strictUtf8.GetChars(reader.ValueSpan, _text.AsSpan(written)),
+            };
             _tokens.Add(new(reader.TokenType, reader.CurrentDepth, _lineNumber, written, length));
             written += length;
         }

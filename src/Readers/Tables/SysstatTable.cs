@@ -115,7 +115,8 @@ internal static partial class SysstatTable
                 // The first report of iostat covers the whole time since the boot, so its figures are left out.
                 reports += key == "timestamp" ? 1 : 0;
                 var isSinceBoot = reports == 1 && tokens.Kind == JsonTokenType.Number;
-                cells[columns.NumberOf(_rates.Contains(key) ? key + "/s" : key)] = isSinceBoot ? "" : tokens.Text.ToString();
+                var name = _rates.Contains(key) ? key + "/s" : key;
+                cells[columns.NumberOf(name)] = isSinceBoot ? "" : tokens.Text.ToString();
             }
             else if (tokens.Kind == JsonTokenType.EndObject && part == wanted && tokens.Depth == _partDepth + (part == "disk" ? 1 : 0))
             {
