@@ -121,12 +121,11 @@ public struct InvariantObserver : ITrialObserver
 
         // With syncs, a trial begins with the WAL in flight pinned, even if that is more than the device holds.
         var inFlight = parameters.SyncIntervalS > 0 ? (parameters.WriteRatePerS * (parameters.LatencyS + parameters.FsyncS)) + 1 : 0;
-        capacity = Math.Max(capacity, inFlight);
+        var mostKept = Math.Max(Math.Max(capacity, inFlight), state.AlwaysKept);
 
         // A fault or a transition rounds a position down, by less than one entry each time. The head cannot go back, so
         // a full device then keeps that much more.
-        check.Require(state.HeadEntries - tail <= Math.Max(capacity, state.AlwaysKept) + _setBacks + check.SlackEntries,
-            "more WAL is kept than the device holds");
+        check.Require(state.HeadEntries - tail <= mostKept + _setBacks + check.SlackEntries, "more WAL is kept than the device holds");
         for (var number = 0; number <= state.ReplicaCount; number++)
         {
             ref readonly var replica = ref state.ReplicaOf(number);

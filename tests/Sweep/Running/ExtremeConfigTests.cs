@@ -43,6 +43,14 @@ public sealed class ExtremeConfigTests(ITestOutputHelper output)
     public void Frequent_syncs_and_more_WAL_in_flight_than_the_device_holds_do_not_fail(string parameters) => Assert.Equal(
         100, Simulate($$"""{ "name": "syncs", "count": 100, "protocols": ["v1_5"], "parameters": { {{parameters}} } }"""));
 
+    [Fact]
+    public void V1_may_drop_uncommitted_WAL_that_never_fitted_the_device() => Assert.Equal(4, Simulate("""
+        {
+          "name": "syncs", "count": 4, "protocols": ["v1"], "durability": "sync_all",
+          "parameters": { "entry_bytes": "128KiB", "write_rate": "400k/s", "wal_capacity_bytes": "19MiB", "sync_interval": "1ms" }
+        }
+        """));
+
     /// <summary>The rate alternates between 0 and 200 a second, so the head is never more than 50 from a line.</summary>
     [Fact]
     public void A_head_that_changes_its_rate_very_often_is_still_known_to_within_one_change()
