@@ -32,7 +32,7 @@ public class TransitionTests
             collected from {CoverageSweep.TotalCount:N0} random scenarios.
             [coverage.md](coverage.md) names the first scenario that reaches each.
 
-            `src/Engine/ReplicaState.cs` lists the legal transitions. A trial that makes any other stops the run.
+            `src/Engine/Simulator/State/ReplicaState.cs` lists the legal transitions. A trial that makes any other stops the run.
 
             A test writes this page. After a change of the engine, write it again:
 

@@ -2,7 +2,7 @@ namespace WalSweep.Mutants;
 
 /// <summary>One rule of the hooks or of the simulator changed: the suite must notice.</summary>
 /// <param name="Name">Names it on the command line: lower-case words with hyphens.</param>
-/// <param name="File">The file, below src/Engine.</param>
+/// <param name="File">The name of a file in any folder of src/Engine.</param>
 /// <param name="Original">What stands there, exactly once.</param>
 /// <param name="Replacement">What stands there instead.</param>
 internal sealed record Mutant(string Name, string File, string Original, string Replacement)
@@ -24,8 +24,12 @@ internal sealed record Mutant(string Name, string File, string Original, string 
     /// <summary>The test classes that must catch it, in the order in which they are run.</summary>
     public IReadOnlyList<string> Tests { get; init; } = _defaultTests;
 
-    /// <summary>Its path from the folder of the repository.</summary>
-    public string Path => $"src/Engine/{File}";
+    /// <summary>The path of its file in a repository.</summary>
+    /// <exception cref="MutantException">There is no such file.</exception>
+    public string PathIn(string repository) =>
+        Directory.GetFiles(Path.Combine(repository, "src", "Engine"), File, SearchOption.AllDirectories) is [var only]
+            ? only
+            : throw new MutantException($"mutant {Name}: expected exactly one file {File} in src/Engine");
 
     /// <summary>The file's text with the rule changed.</summary>
     /// <param name="text">The file's text.</param>
@@ -36,7 +40,7 @@ internal sealed record Mutant(string Name, string File, string Original, string 
         if (first < 0 || text.IndexOf(Original, first + 1, StringComparison.Ordinal) >= 0)
         {
             throw new MutantException(
-                $"mutant {Name}: expected exactly once in {Path}, found {(first < 0 ? "not at all" : "more often")}: {Original}");
+                $"mutant {Name}: expected exactly once in {File}, found {(first < 0 ? "not at all" : "more often")}: {Original}");
         }
 
         return string.Concat(text.AsSpan(0, first), Replacement, text.AsSpan(first + Original.Length));

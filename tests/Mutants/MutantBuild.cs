@@ -29,7 +29,7 @@ internal sealed class MutantBuild(string tree, string folder)
         foreach (var mutant in mutants)
         {
             Directory.CreateDirectory(FolderOf(mutant));
-            File.WriteAllText(SourceOf(mutant), mutant.Apply(File.ReadAllText(Path.Combine(tree, mutant.Path))));
+            File.WriteAllText(SourceOf(mutant), mutant.Apply(File.ReadAllText(mutant.PathIn(tree))));
         }
 
         var replacing = Path.Combine(folder, "replace.targets");
@@ -58,7 +58,7 @@ internal sealed class MutantBuild(string tree, string folder)
             "TreatWarningsAsErrors=false",
             "UseSharedCompilation=true",
             $"CustomAfterMicrosoftCSharpTargets={replacing}",
-            $"MutatedFile={mutant.File}",
+            $"MutatedFile={Path.GetRelativePath(Path.Combine(tree, "src", "Engine"), mutant.PathIn(tree))}",
             $"MutatedSource={SourceOf(mutant)}",
             $"IntermediateOutputPath={Path.Combine(FolderOf(mutant), "obj")}/",
             $"OutputPath={Path.Combine(FolderOf(mutant), "bin")}/")));

@@ -105,7 +105,7 @@ internal static class MutantCommand
     {
         foreach (var mutant in mutants)
         {
-            streams.Give($"{mutant.Name}  {mutant.Path}");
+            streams.Give($"{mutant.Name}  {mutant.File}");
             streams.Give($"  - {OneLine(mutant.Original)}");
             streams.Give($"  + {OneLine(mutant.Replacement)}");
         }

@@ -13,7 +13,7 @@ public sealed class MutantTableTests
     {
         Assert.All(MutantTable.All, mutant =>
         {
-            var text = Golden.Read(mutant.Path);
+            var text = File.ReadAllText(mutant.PathIn(Golden.PathOf("")));
             Assert.NotEqual(text, mutant.Apply(text));
         });
     }

@@ -34,7 +34,8 @@ public partial class ViewSourceTests
     [Fact]
     public void Hooks_read_only_parameters_that_a_real_primary_is_configured_with()
     {
-        var files = Directory.EnumerateFiles(Golden.PathOf("src/Engine"), "Protocol*.cs").Append(Golden.PathOf("src/Engine/Ablations.cs"));
+        string folder = Golden.PathOf("src/Engine/Protocols");
+        var files = Directory.EnumerateFiles(folder, "Protocol*.cs").Append(Path.Combine(folder, "Ablations.cs"));
         var source = string.Concat(files.Select(File.ReadAllText));
         Assert.Equal(_settings.Order(), Read().Matches(source).Select(match => match.Groups[1].Value).Distinct().Order());
 
