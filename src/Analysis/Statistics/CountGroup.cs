@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using WalSweep.Sweep.Parquet;
+using System.IO.Hashing;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Statistics;
@@ -63,7 +63,7 @@ public abstract class CountGroup : ICounts
     public void AddSaved(ReadOnlySpan<byte> saved)
     {
         if (saved.Length < sizeof(uint)
-            || BinaryPrimitives.ReadUInt32LittleEndian(saved[^sizeof(uint)..]) != Crc32.Compute(saved[..^sizeof(uint)]))
+            || BinaryPrimitives.ReadUInt32LittleEndian(saved[^sizeof(uint)..]) != Crc32.HashToUInt32(saved[..^sizeof(uint)]))
         {
             throw new InvalidDataException("the saved counts are damaged");
         }

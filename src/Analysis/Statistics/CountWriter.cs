@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.IO.Hashing;
 using System.Numerics;
 using System.Runtime.CompilerServices;
-using WalSweep.Sweep.Parquet;
 
 namespace WalSweep.Analysis.Statistics;
 
@@ -58,7 +58,7 @@ public sealed class CountWriter
     public void WriteChecksum()
     {
         EndRun();
-        var checksum = Crc32.Compute(_bytes.WrittenSpan);
+        var checksum = Crc32.HashToUInt32(_bytes.WrittenSpan);
         BinaryPrimitives.WriteUInt32LittleEndian(_bytes.GetSpan(sizeof(uint)), checksum);
         _bytes.Advance(sizeof(uint));
     }
