@@ -1,7 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Settings;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Cli;

@@ -23,7 +23,7 @@ public sealed partial class FolderTests
     [MemberData(nameof(Projects))]
     public void Each_folder_has_its_own_namespace_and_uses_only_those_before_it(string project)
     {
-        string[] namespaces = [.. ListedFolders(project).Select(folder => $"WalSweep.{project}.{NamespaceOf(folder)}")];
+        string[] namespaces = [.. ListedFolders(project).Select(folder => $"WalSweep.{project}.{folder}")];
         foreach (var (index, folder) in ListedFolders(project).Index())
         {
             Assert.All(Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories), file =>
@@ -61,9 +61,6 @@ public sealed partial class FolderTests
     /// <summary>A name before a member, arguments or a variable, outside comments.</summary>
     [GeneratedRegex(@"(?<!//.*|\.)\b[A-Z]\w+(?=[.(<]| [a-z]\w*[,;) ])")]
     private static partial Regex UsedType();
-
-    /// <summary>The public types for settings were released in the namespace <c>Knobs</c>, so it must stay.</summary>
-    private static string NamespaceOf(string folder) => folder == "Settings" ? "Knobs" : folder;
 
     private static IEnumerable<string> FoldersOf(string path) => Directory.EnumerateDirectories(Golden.PathOf(path))
         .Select(folder => Path.GetFileName(folder)).Except(["bin", "obj"]).Order(StringComparer.Ordinal);

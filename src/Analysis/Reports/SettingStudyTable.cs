@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 

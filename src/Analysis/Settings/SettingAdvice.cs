@@ -3,7 +3,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Knobs;
+namespace WalSweep.Analysis.Settings;
 
 /// <summary>The answer of a <see cref="SettingStudy"/>: a sentence for each version, and each combination of the other choices.</summary>
 internal static class SettingAdvice

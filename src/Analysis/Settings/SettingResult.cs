@@ -5,7 +5,7 @@ using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Knobs;
+namespace WalSweep.Analysis.Settings;
 
 /// <summary>The result of one version with one value for each setting, over all scenarios of a study.</summary>
 internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)

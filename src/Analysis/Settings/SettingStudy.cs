@@ -3,7 +3,7 @@ using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Knobs;
+namespace WalSweep.Analysis.Settings;
 
 /// <summary>
 /// Runs the same scenarios with every value of a config's choices. A sweep draws one value per scenario, so it needs far more scenarios

@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 using WalSweep.Tests.Analysis.Counting;
-using WalSweep.Tests.Analysis.Settings;
+using WalSweep.Tests.Analysis.Knobs;
 
 namespace WalSweep.Tests.Analysis.Charts;
 

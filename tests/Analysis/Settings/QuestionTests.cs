@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Settings;
+
 namespace WalSweep.Tests.Analysis.Settings;
 
 /// <summary>Checks the answers in docs/questions.md on fewer, different scenarios. They must not depend on the sample.</summary>

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Settings;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 

@@ -53,8 +53,6 @@ internal sealed class MapCurves
         }
     }
 
-    internal bool HasLabels => _labels.Count > 0;
-
     internal void DrawLines(ICanvas canvas)
     {
         foreach (var (curve, parts) in _curves)

@@ -1,5 +1,5 @@
-using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 

@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Analysis.Settings;
+namespace WalSweep.Tests.Analysis.Knobs;
 
 public sealed class SettingComparisonTests
 {

@@ -1,6 +1,6 @@
 using WalSweep.Tests.Analysis.Counting;
 
-namespace WalSweep.Tests.Analysis.Settings;
+namespace WalSweep.Tests.Analysis.Knobs;
 
 public sealed class KnobPairTests
 {

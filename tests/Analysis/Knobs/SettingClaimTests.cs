@@ -2,7 +2,7 @@ using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
 using Xunit.Abstractions;
 
-namespace WalSweep.Tests.Analysis.Settings;
+namespace WalSweep.Tests.Analysis.Knobs;
 
 /// <summary>
 /// A claim that a setting beats the defaults must hold when the sweep is repeated with another seed and twenty times the count.

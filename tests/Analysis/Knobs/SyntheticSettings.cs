@@ -1,6 +1,6 @@
 using WalSweep.Tests.Analysis.Counting;
 
-namespace WalSweep.Tests.Analysis.Settings;
+namespace WalSweep.Tests.Analysis.Knobs;
 
 /// <summary>
 /// Counts that resemble a sweep of two knobs under two versions, without running one. More rounds mean less pinned WAL, fewer aborts
