@@ -144,7 +144,7 @@ internal sealed class ConfigArguments(Argument<string> path)
             }
         }
 
-        return CommandText.Of([.. words, _setOption, setting]);
+        return CommandText.Of([.. words, _setOption, OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(setting) : setting]);
     }
 
     private static Option<string?> CountOption()

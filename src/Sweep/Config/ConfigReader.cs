@@ -54,7 +54,7 @@ public sealed class ConfigReader
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>
     internal static SweepConfig LoadServer(string path, IReadOnlyList<ConfigChange> changes, Func<string, string>? commandWith = null) =>
         Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, [], isRecord: false,
-            serverCommandWith: commandWith ?? (setting => $"--set {ShellText.Quote(setting)}"));
+            serverCommandWith: commandWith ?? (setting => $"--set {setting}"));
 
     /// <summary>Reads the config of stored results, which may include other programs' protocols.</summary>
     /// <exception cref="ConfigException">The file is unreadable or invalid.</exception>

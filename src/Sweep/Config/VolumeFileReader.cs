@@ -149,7 +149,6 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         }
 
         var json = string.Join(", ", members.Prepend(ChoiceKeys.Spell(ServerSpec.FileKey, Shown)));
-        json = OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(json) : json;
         var setting = $"{ServerSpec.Key}.{ServerSpec.VolumesKey}={{{json}}}";
         return $"\n  {offer.Meaning}: {offer.Answer.Text}\n    {commandWith(setting)}";
     }));

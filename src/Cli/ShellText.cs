@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace WalSweep.Sweep.Config;
+namespace WalSweep.Cli;
 
 /// <summary>Shell-quotes the words of a printed command.</summary>
 internal static partial class ShellText

@@ -1,7 +1,8 @@
 using WalSweep.Readers;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Sweep.Config;
+namespace WalSweep.Cli;
 
 /// <summary>Reads outage logs as monitoring tools and spreadsheets save them.</summary>
 internal static class OutageLog
