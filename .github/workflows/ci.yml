@@ -78,7 +78,7 @@ jobs:
           dotnet-version: 10.0.x
       # The README's commands, one per step: PowerShell reports only the exit code of a step's last command.
       - run: dotnet pack src/Cli -o packages
-      - run: dotnet tool install -g walsweep --add-source packages
+      - run: dotnet tool install -g walsweep --source packages
       - name: Put the tool on the PATH
         run: Join-Path $HOME .dotnet tools >> $env:GITHUB_PATH
       - run: walsweep run quickstart

@@ -26,13 +26,19 @@ internal sealed class Awake : IDisposable
         trials, isHeld: _stateBefore != 0 || _caffeinate is not null, OperatingSystem.IsLinux(),
         Environment.GetEnvironmentVariable("XDG_CURRENT_DESKTOP"));
 
-    /// <summary>On Linux it is the desktop that suspends an idle machine, so servers get no note.</summary>
-    internal static string? NoteFor(long trials, bool isHeld, bool isLinux, string? desktop) =>
-        trials < LongRunTrials ? null
-        : isHeld ? "Keeping this machine awake. Leave it plugged in, with the lid open."
-        : !isLinux ? "The run pauses if this machine sleeps. Turn off sleep in the power settings."
-        : string.IsNullOrEmpty(desktop) ? null
-        : "The run pauses if this machine sleeps. To keep it awake, put \"systemd-inhibit --what=sleep\" before the command.";
+    /// <summary>
+    /// On Linux it is the desktop that suspends an idle machine, so servers get no note. Before systemd 257, a user's own
+    /// <c>systemd-inhibit</c> does not stop that user's desktop (systemd issue 29818), so it is not advised.
+    /// </summary>
+    internal static string? NoteFor(long trials, bool isHeld, bool isLinux, string? desktop) => desktop switch
+    {
+        _ when trials < LongRunTrials => null,
+        _ when isHeld => "Keeping this machine awake. Leave it plugged in, with the lid open.",
+        null or "" when isLinux => null,
+        not null when isLinux && desktop.Contains("GNOME", StringComparison.Ordinal) =>
+            "The run pauses if this machine sleeps. To keep it awake, put \"gnome-session-inhibit --inhibit suspend\" before the command.",
+        _ => "The run pauses if this machine sleeps. Turn off sleep in the power settings.",
+    };
 
     public void Dispose()
     {

@@ -71,7 +71,7 @@ internal sealed class ConfigsVerb : Verb
 
     private static string Find(string word)
     {
-        if (ShippedConfigs.FindFile(word) is { } path)
+        if (ShippedConfigs.FindFilled(word) is { } path)
         {
             return path;
         }

@@ -33,6 +33,9 @@ internal static class ShippedConfigs
     /// <param name="preferred">The group that wins if several have the name.</param>
     public static string? FindFile(string word, string preferred = Sweeps) => Find(word, File.Exists, preferred);
 
+    /// <summary>Passes over empty files. For <c>configs quickstart &gt; quickstart.json</c>, the shell has just made one.</summary>
+    public static string? FindFilled(string word) => Find(word, path => File.Exists(path) && !BoundedFile.HasNoLength(path), Sweeps);
+
     private static string? Find(string word, Func<string, bool> exists, string preferred)
     {
         if (exists(word))

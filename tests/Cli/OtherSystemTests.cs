@@ -176,7 +176,8 @@ public sealed class OtherSystemTests : IDisposable
     [InlineData(Awake.LongRunTrials - 1, true, false, null, null)]
     [InlineData(Awake.LongRunTrials, true, false, null, "Keeping this machine awake")]
     [InlineData(Awake.LongRunTrials, false, false, null, "power settings")]
-    [InlineData(Awake.LongRunTrials, false, true, "GNOME", "systemd-inhibit")]
+    [InlineData(Awake.LongRunTrials, false, true, "ubuntu:GNOME", "gnome-session-inhibit")]
+    [InlineData(Awake.LongRunTrials, false, true, "KDE", "power settings")]
     [InlineData(Awake.LongRunTrials, false, true, null, null)]
     public void A_long_run_mentions_sleep_except_on_a_Linux_server(long trials, bool isHeld, bool isLinux, string? desktop, string? words)
     {

@@ -29,6 +29,7 @@ public sealed class ShippedConfigsTests
     {
         using var folder = new TemporaryFolder();
         Assert.Equal("shipped", Printed("rm -f quickstart.json"));
+        Assert.Equal("shipped", Printed(": > quickstart.json"));
         Assert.Equal("mine", Printed("echo mine > quickstart.json"));
         Assert.Equal("mine", Printed("mkdir quickstart"));
 

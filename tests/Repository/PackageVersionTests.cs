@@ -41,6 +41,7 @@ public sealed class PackageVersionTests
         var first = Commit("first", Second);
         var child = Commit("in the same second", Second);
         var sibling = Commit("in its place", Second, "--amend");
+        Assert.Equal(new Version(0, 25, 2), Current("-p:PackAsTool=true"));
         Run("git", "checkout", "--quiet", "--orphan", "shorter");
         var later = Commit("later, with a shorter history", Second + 1);
 
@@ -48,8 +49,12 @@ public sealed class PackageVersionTests
         Version[] ascending = [_released, first, .. new[] { child, sibling }.Order(), later];
         Assert.Equal(ascending, ascending.Distinct().Order());
 
-        Version Current() => Version.Parse(
-            Run("dotnet", "msbuild", "p.proj", "-nodeReuse:false", "-t:GetAssemblyVersion", "-getProperty:InformationalVersion"));
+        // A shallow clone of the next day has fewer commits, but still updates the tool.
+        Commit("on the next day", Second + 86_400, "--amend");
+        Assert.Equal(new Version(0, 26, 1), Current("-p:PackAsTool=true"));
+
+        Version Current(params string[] options) => Version.Parse(Run(
+            "dotnet", ["msbuild", "p.proj", "-nodeReuse:false", "-t:GetAssemblyVersion", "-getProperty:InformationalVersion", .. options]));
 
         Version Commit(string subject, long time, params string[] options)
         {
