@@ -25,7 +25,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The package version includes the number of commits.
+          fetch-depth: 0 # The package version includes the number of commits, and .ci/lint compares with an old one.
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
@@ -34,8 +34,8 @@ jobs:
         with:
           python-version: '3.12'
       # .ci/run would get these with micromamba, which the runner does not have.
-      - name: Install the notebook's packages
-        run: python3 -m pip install duckdb matplotlib
+      - name: Install Ruff and the notebook's packages
+        run: python3 -m pip install -r .ci/requirements.txt duckdb matplotlib
       - run: .ci/run
 
   regression:

@@ -61,7 +61,7 @@ class Result:
 
 
 def walsweep(*arguments):
-    done = subprocess.run(["walsweep", *arguments], capture_output=True, text=True)
+    done = subprocess.run(["walsweep", *arguments], capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(done.stderr)
     return done.stdout

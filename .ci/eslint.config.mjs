@@ -1,0 +1,10 @@
+// The patterns are relative to the repository's root, where .ci/lint runs ESLint.
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+  js.configs.recommended,
+  { files: ["src/**"], languageOptions: { globals: globals.browser } },
+  { ignores: ["src/**"], languageOptions: { globals: globals.node } },
+  { files: ["**/!(*.*)"] }, // Scripts without an extension.
+];
