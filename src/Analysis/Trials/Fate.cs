@@ -41,7 +41,7 @@ public static class Fates
         "the replica replayed the WAL that it had missed, if any",
         "the volume was copied, and every step was by a rule",
         "the volume was copied because an old address was tried, WAL or time ran out, or nobody looked at the backlog",
-        "the replica was given up, or was not in step at the end",
+        "the replica was given up, or was not in sync at the end",
     ];
 
     /// <summary>

@@ -41,11 +41,11 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
         return
         [
             Ratio("the backlog", "the retention", (mixer, trial) => Ratios(mixer, trial).Retention),
-            Ratio("the write rate", "the replay rate", (mixer, _) => Load(mixer)),
+            Ratio("the write rate", "the catch-up rate", (mixer, _) => Load(mixer)),
             Ratio("the replay time", "the reservation time", (mixer, trial) => Ratios(mixer, trial).ReservationTime),
             Ratio("WAL written during a copy", "the device", (mixer, trial) => Ratios(mixer, trial).WalDevice),
-            Ratio("the peak write rate", "the replay rate", (mixer, _) => Peak(mixer) * Load(mixer)),
-            Ratio("the write rate", "a replica's share of the replay rate", (mixer, _) => Sharing(mixer) * Load(mixer)),
+            Ratio("the peak write rate", "the catch-up rate", (mixer, _) => Peak(mixer) * Load(mixer)),
+            Ratio("the write rate", "a replica's share of the catch-up rate", (mixer, _) => Sharing(mixer) * Load(mixer)),
             Ratio("the replay time", "the time of a copy", (mixer, trial) => Ratios(mixer, trial).ReservationTime
                 * mixer.Scenario.Parameters.ReservationTtlS / CopyS(mixer)),
             Flag("all replicas fail", "only one replica fails", weather => weather.Correlated),

@@ -25,6 +25,16 @@ internal static class CorrectedMeanings
             + "\"streamed\" sends it to the replica beside the copy, so none is kept.",
     };
 
+    /// <summary>These were released with "in step" for "in sync". The last is a column of the cell files.</summary>
+    private static readonly string[] _onceInStep =
+    [
+        Space.VolumeParameters.SyncInterval.Meaning, Space.RecoveryParameters.MaxSessions.Meaning,
+        Space.RecoveryParameters.PromotionHold.Meaning,
+        "Trials with this outcome: the replica was given up, or was not in sync at the end.",
+    ];
+
     /// <summary>The text that Parquet footers store for a description.</summary>
-    public static string Stored(string meaning) => _released.GetValueOrDefault(meaning, meaning);
+    public static string Stored(string meaning) => _onceInStep.Contains(meaning)
+        ? meaning.Replace("in sync", "in step", StringComparison.Ordinal)
+        : _released.GetValueOrDefault(meaning, meaning);
 }

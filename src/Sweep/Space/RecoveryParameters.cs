@@ -41,7 +41,7 @@ public static class RecoveryParameters
     public static readonly ParameterDefinition MaxSessions = _all.Add(
         22, "max_sessions", UnitKind.Count, 1, 1e6, new((ref p) => ref p.MaxSessions),
         "Catch-ups that V2 starts for one replica before it rebuilds the replica instead. "
-            + "The count starts again once the replica is in step.",
+            + "The count starts again once the replica is in sync.",
         allowsNone: true);
 
     public static readonly ParameterDefinition MaxCatchupEntries = _all.Add(
@@ -62,7 +62,7 @@ public static class RecoveryParameters
 
     public static readonly ParameterDefinition PromotionHold = _all.Add(
         25, "promotion_hold", UnitKind.Duration, 0, Hour, new((ref p) => ref p.PromotionHoldS),
-        "How long V2 watches a recovered replica before the replica counts as in step.");
+        "How long V2 watches a recovered replica before the replica counts as in sync.");
 
     public static readonly ParameterDefinition ReconnectInterval = _all.Add(
         26, "reconnect_interval", UnitKind.Duration, 1e-3, Hour, new((ref p) => ref p.ReconnectIntervalS),
@@ -114,7 +114,7 @@ public static class RecoveryParameters
         "What happens to WAL that is written while a volume is copied. \"held\" keeps it for the replica. "
         + "\"rolling\" keeps only the retention under V1 and V1.5, "
         + "so a copy that takes too long must start again. \"streamed\" sends it to the replica beside the copy, so none is kept. "
-        + "\"shared\" streams it over the copy's link, which leaves the copy rebuild_rate less the usual writes.");
+        + "\"shared\" streams it over the copy's link, so the usual writes are subtracted from rebuild_rate.");
 
     internal static readonly ParameterDefinition ChangedFraction = _all.Add(
         88, "changed_fraction", UnitKind.Ratio, 1e-3, 1, new((ref p) => ref p.ChangedFraction),

@@ -86,7 +86,7 @@ public static class VolumeParameters
 
     internal static readonly ParameterDefinition SyncInterval = _all.Add(
         93, "sync_interval", UnitKind.Duration, 0, Hour, new((ref p) => ref p.SyncIntervalS),
-        "How often a replica in step makes WAL durable. Under V1.5 the primary keeps WAL until then. At 0s it happens all the time. "
+        "How often a replica in sync makes WAL durable. Under V1.5 the primary keeps WAL until then. At 0s it happens all the time. "
             + "Otherwise each time counts towards event_budget.");
 
     public static readonly ParameterDefinition ExtentFraction = _all.Add(

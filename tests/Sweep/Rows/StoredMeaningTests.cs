@@ -34,7 +34,7 @@ public sealed class StoredMeaningTests
     }
 
     [Fact]
-    public void A_cell_file_stores_the_released_description_of_pinned_WAL()
+    public void A_cell_file_stores_the_released_descriptions()
     {
         var config = SmallSweep.Config(1);
         var counts = SweepTally.CountsOf(config);
@@ -45,5 +45,8 @@ public sealed class StoredMeaningTests
         Assert.Equal(
             "[byte·s] WAL kept for recovering replicas beyond what is kept anyway, summed over time and over all trials.",
             pinned.Metadata.Value);
+        Assert.Equal(
+            "Trials with this outcome: the replica was given up, or was not in step at the end.",
+            table.Columns.Single(column => column.Name == "not_recovered").Metadata.Value);
     }
 }
