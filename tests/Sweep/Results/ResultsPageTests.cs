@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>Checks the format versions in docs/results.md, and the queries there and in docs/formats.md.</summary>
+/// <summary>Checks the format versions in docs/results.md, and the queries there, in docs/columns.md and in docs/formats.md.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
 public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstart quickstart)
@@ -40,19 +40,45 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
     [NodeFact]
     public void The_documented_queries_give_the_answers_shown()
     {
-        Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the queries are run");
-        var examples = Examples().Matches(Golden.Read(Page) + Golden.Read(CellDocumentationTests.Page));
+        string[] pages = [Page, RowDocumentationTests.Page, CellDocumentationTests.Page];
+        var examples = Examples().Matches(string.Concat(pages.Select(Golden.Read)));
         Assert.Equal(4, examples.Count);
-        using var folder = new TemporaryFolder();
-        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(examples.Select(example => example.Groups["query"].Value)));
-        Node.Install(output);
-        var (exitCode, printed) = Node.Run(output, "node", "queries.mjs", quickstart.Root, folder["queries.json"]);
-        Assert.True(exitCode == 0, printed);
-        foreach (var (answer, example) in JsonSerializer.Deserialize<string[][][]>(printed)!.Zip(examples))
+        foreach (var (answer, example) in Ask(examples.Select(example => example.Groups["query"].Value)).Zip(examples))
         {
             var lines = example.Groups["answer"].Value.TrimEnd().Split('\n');
             Assert.Equal(answer, lines.Where((_, index) => index != 1).Select(DerivedTable.Cells));
         }
+    }
+
+    [NodeFact]
+    public void The_documented_outcome_query_gives_the_counts_of_the_report_for_every_version()
+    {
+        var query = Examples().Match(Golden.Read(RowDocumentationTests.Page)).Groups["query"].Value;
+        var summary = TestCli.Run("analyze", quickstart.Results, "--table", "summary", "--format", "csv").Output;
+        string[][] lines = [.. summary.TrimEnd().Split('\n').Select(line => line.Split(','))];
+        var versions = lines[1..];
+        var answers = Ask(versions.Select(version => query.Replace("'v1_5'", $"'{version[0]}'", StringComparison.Ordinal)));
+        foreach (var (version, answer) in versions.Zip(answers))
+        {
+            var counts = Fates.All.Select(fate => $"{Fates.Label(fate)}: {version[Array.IndexOf(lines[0], Fates.Column(fate))]}");
+            Assert.Equal(
+                counts.Where(count => !count.EndsWith(": 0", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
+                answer.Skip(1).Select(row => $"{row[0]}: {row[1]}"));
+        }
+
+        Assert.Equal(Fates.Count, answers.SelectMany(answer => answer.Skip(1)).DistinctBy(row => row[0]).Count());
+    }
+
+    /// <summary>DuckDB's answer to each query: the names of the columns, then the rows.</summary>
+    private string[][][] Ask(IEnumerable<string> queries)
+    {
+        Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the queries are run");
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(queries));
+        Node.Install(output);
+        var (exitCode, printed) = Node.Run(output, "node", "queries.mjs", quickstart.Root, folder["queries.json"]);
+        Assert.True(exitCode == 0, printed);
+        return JsonSerializer.Deserialize<string[][][]>(printed)!;
     }
 
     /// <summary>A query, in SQL or within Python, and the table after it.</summary>
