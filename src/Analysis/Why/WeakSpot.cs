@@ -129,7 +129,8 @@ public sealed class WeakSpot
     private IEnumerable<string> RuleLines() => _cases == Survey.Scenarios ? ["  Everywhere."]
         : FoundRules.Count == 0 ? ["  No simple rule says where."]
         : FoundRules.Select(rule =>
-            $"  - If {rule.Text}: {NumberText.Percent(rule.Coverage)} of the cases, right in {NumberText.Percent(rule.Precision)}.");
+            $"  - If {rule.Text}, it happens in {NumberText.Percent(rule.Precision)} of the scenarios. "
+            + $"This explains {NumberText.Percent(rule.Coverage)} of all cases.");
 
     private IEnumerable<string> EffectLines()
     {

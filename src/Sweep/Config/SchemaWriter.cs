@@ -34,7 +34,7 @@ internal static class SchemaWriter
             [ConfigKeys.Schema] = Described("Path of this schema, for editors.", AnyText()),
             [ConfigKeys.Name] = Described("Names the sweep and its results folder: lower-case letters, digits, \"_\" and \"-\".",
                 Pattern("^[a-z0-9][a-z0-9_-]{0,63}$")),
-            [ConfigKeys.Title] = Text("Shown in the report and on its figures. Default: the name."),
+            [ConfigKeys.Title] = Text("The question at the top of the report. Default: the name."),
             [ConfigKeys.Note] = Text("Anything you want to remember."),
             [ConfigKeys.Seed] =
                 Whole("Start of the random numbers. The same seed gives the same scenarios. Default 1.", 0, SweepConfig.MaxSeed),

@@ -24,7 +24,7 @@ public sealed class SweepConfig
     /// <summary>Also its folder name: lower-case letters, digits, "_" and "-".</summary>
     public required string Name { get; init; }
 
-    /// <summary>Shown in the report and on its figures; the name if there is none.</summary>
+    /// <summary>The question at the top of the report; the name if there is none.</summary>
     public required string Title { get; init; }
 
     /// <summary>A note by its author; may be empty.</summary>
