@@ -5,6 +5,8 @@ internal sealed class Form(int seed)
 {
     private ulong _state = (ulong)seed * 0xD1342543DE82EF95;
 
+    public int Seed { get; } = seed;
+
     public List<string> Traits { get; } = [];
 
     /// <summary>Whether the file is undamaged and has ordinary headers.</summary>
@@ -90,13 +92,38 @@ internal enum Subject
 /// <param name="File">Its text.</param>
 /// <param name="Truth">
 /// The bytes of the busiest <see cref="OutageS"/>; the seconds of the longest outage; or the bytes and bytes per second of all volumes.
+/// It is empty if the file is about something else, which needs a question, a warning or a refusal.
 /// </param>
 internal sealed record Export(Subject Subject, ExportText File, params double[] Truth)
 {
+    /// <summary>A third of the seeds from here on give the kinds of issue 63. Earlier seeds keep their files.</summary>
+    public const int FirstTrickySeed = 1_000_000;
+
+    private static readonly Func<Form, Export>[] _tricky =
+    [
+        TrickyWrites.Restarts, TrickyWrites.NamedHost, TrickyWrites.UnitColumn, TrickyWrites.GaleraCounters, TrickyWrites.OtherQuantity,
+        TrickyWrites.CompressedSegments, TrickyWrites.PeriodInWords, TrickyWrites.StoredOnChange, TrickyWrites.SegmentCounts,
+        TrickyWrites.Intervals, TrickyWrites.RoundedCounter, TrickyOutages.SeriesOnOneHost, TrickyOutages.UnitColumn,
+        TrickyOutages.TimedChecks, TrickyOutages.EmptyDurations, TrickyOutages.UnrelatedFlag, TrickyVolumes.UnitColumn,
+        TrickyVolumes.Snapshots, TrickyVolumes.ProvisionedIops,
+    ];
+
     /// <summary>The outage that a write history is asked about.</summary>
     public int OutageS { get; init; }
 
-    public static Export Of(Form form) => form.Whole(1, 20) switch
+    /// <summary>What the user adds to the command, such as <c>--system postgres</c>.</summary>
+    public string[] Options { get; init; } = [];
+
+    /// <summary>The factor by which that system's size exceeds the bytes written.</summary>
+    public double Headroom { get; init; } = 1;
+
+    public static Export Of(Form form)
+    {
+        var chooser = new Form(~form.Seed);
+        return form.Seed >= FirstTrickySeed && chooser.Chance(1 / 3.0) ? chooser.Any(_tricky)(form) : Ordinary(form);
+    }
+
+    private static Export Ordinary(Form form) => form.Whole(1, 20) switch
     {
         <= 7 => WriteExports.Table(form),
         <= 9 => ToolExports.Any(form),

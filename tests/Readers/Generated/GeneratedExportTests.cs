@@ -13,14 +13,16 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     private static readonly int[]? _asked = Environment.GetEnvironmentVariable("WALSWEEP_EXPORTS")?.Split('@')
         .Select(number => int.Parse(number, CultureInfo.InvariantCulture)).ToArray();
 
-    private static readonly int _count = _asked?[0] ?? (LongTier.IsOn ? 100_000 : 400), _firstSeed = _asked is [_, int seed] ? seed : 1;
+    private static readonly Lazy<List<Finding>> _read = new(() => Try(Count, simulates: false));
 
-    private static readonly Lazy<List<Finding>> _read = new(() => Try(_count, simulates: false));
+    internal static int Count => _asked?[0] ?? (LongTier.IsOn ? 100_000 : 400);
+
+    internal static int FirstSeed => _asked is [_, int seed] ? seed : Export.FirstTrickySeed;
 
     [Fact]
     public void Every_file_gives_the_truth_or_offers_it()
     {
-        output.WriteLine(_count == 1 ? Export.Of(new(_firstSeed)).File.Text : $"{_count} files from seed {_firstSeed}");
+        output.WriteLine(Count == 1 ? Export.Of(new(FirstSeed)).File.Text : $"{Count} files from seed {FirstSeed}");
         AssertNoFault(_read.Value);
     }
 
@@ -28,7 +30,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     public void Nine_in_ten_undamaged_files_with_ordinary_headers_need_no_question()
     {
         // A share says little about a few files, as when one seed is looked at.
-        var plain = (_count < 400 ? Try(400, simulates: false) : _read.Value).FindAll(finding => finding.Form.IsPlain);
+        var plain = (Count < 400 ? Try(400, simulates: false) : _read.Value).FindAll(finding => finding.Form.IsPlain);
         var asked = plain.FindAll(finding => !finding.IsDirect);
         string shares = "Answered directly: " + string.Join(", ", plain.GroupBy(finding => finding.Subject)
             .Select(group => $"{group.Count(finding => finding.IsDirect)} of {group.Count()} ({group.Key})"));
@@ -39,7 +41,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void The_whole_command_and_those_it_offers_give_the_true_size() => AssertNoFault(Try(Math.Min(_count, 36), simulates: true));
+    public void The_whole_command_and_those_it_offers_give_the_true_size() => AssertNoFault(Try(Math.Min(Count, 36), simulates: true));
 
     [Fact]
     public void Files_that_were_once_misread_give_the_truth_or_offer_it()
@@ -51,8 +53,8 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_seed_always_gives_the_same_file() =>
-        Assert.All(Enumerable.Range(1, 100), seed => Assert.Equal(Export.Of(new(seed)).File, Export.Of(new(seed)).File));
+    public void A_seed_always_gives_the_same_file() => Assert.All(
+        Enumerable.Range(Export.FirstTrickySeed - 100, 300), seed => Assert.Equal(Export.Of(new(seed)).File, Export.Of(new(seed)).File));
 
     private static List<Finding> Try(int count, bool simulates)
     {
@@ -61,7 +63,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
             0, count, new() { MaxDegreeOfParallelism = Environment.ProcessorCount }, () => new Judge(simulates),
             (at, _, judge) =>
             {
-                findings[at] = judge.Try(_firstSeed + at);
+                findings[at] = judge.Try(FirstSeed + at);
                 return judge;
             },
             judge => judge.Dispose());

@@ -15,10 +15,13 @@ internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDire
 
 /// <summary>Gives generated files to the program, and compares what it answers or offers with the truth.</summary>
 /// <param name="simulates">Whether <c>size</c> runs to its end. Otherwise it only reads its files.</param>
-internal sealed class Judge(bool simulates) : IDisposable
+/// <param name="program">Another build that runs as a process, in place of this one. It needs <paramref name="simulates"/>.</param>
+internal sealed class Judge(bool simulates, string? program = null) : IDisposable
 {
     /// <summary>5 %, and a little for the rounding of the file's numbers and of the answer.</summary>
     private const double _tolerance = 0.055;
+
+    private const int _mostOffers = 4;
 
     private const double _reconnectS = 1, _writeBytesPerS = 1e6;
 
@@ -28,25 +31,59 @@ internal sealed class Judge(bool simulates) : IDisposable
     {
         var form = new Form(seed);
         var export = Export.Of(form);
-        string path = _folder["export" + export.File.Extension];
-        File.WriteAllText(path, export.File.Text);
-        var first = Run(export, CommandFor(export, path));
-        bool IsTrue(Result answer) => answer.Values.Length > 0
-            && answer.Values.Zip(export.Truth).All(pair => Math.Abs((pair.First / pair.Second) - 1) <= _tolerance);
-
+        var first = Ask(export);
         var offered = first.Reply.Offers.ConvertAll(arguments => Run(export, arguments));
-        string? fault = first.Reply.ExitCode is not (ExitCode.Done or ExitCode.Usage) ? "a crash"
-            : offered.Exists(answer => answer.Reply.ExitCode != ExitCode.Done) ? "an offered command fails"
-            : IsTrue(first) || offered.Exists(IsTrue) ? null
-            : export.File.BrokenLine > 0 && first.Reply.RefusesLine(export.File.BrokenLine) ? null
-            : first.Reply.ExitCode == ExitCode.Done ? "A WRONG ANSWER"
-            : offered.Count > 0 ? "a question without the truth"
-            : "a refusal";
-        bool needsStory = fault is not null || (form.IsPlain && !IsTrue(first));
-        return new(seed, export.Subject, form, IsTrue(first), fault, needsStory ? Story(export, first, offered) : "");
+        string? fault = FaultOf(export, first, offered);
+        bool isDirect = IsTrue(export, first);
+        bool needsStory = fault is not null || (!isDirect && (form.IsPlain || simulates));
+        return new(seed, export.Subject, form, isDirect, fault, needsStory ? Story(export, first, offered) : "");
+    }
+
+    /// <summary>Runs only the first command, and none that it offers.</summary>
+    public bool GivesTruthDirectly(int seed)
+    {
+        var export = Export.Of(new(seed));
+        return IsTrue(export, Ask(export));
     }
 
     public void Dispose() => _folder.Dispose();
+
+    private static bool IsTrue(Export export, Result answer) => answer.Values.Length > 0 && export.Truth.Length > 0
+        && answer.Values.Zip(export.Truth).All(pair => Math.Abs((pair.First / pair.Second) - 1) <= _tolerance);
+
+    private static string? FaultOf(Export export, Result first, List<Result> offered)
+    {
+        var reply = first.Reply;
+        if (reply.ExitCode is not (ExitCode.Done or ExitCode.Usage))
+        {
+            return "a crash";
+        }
+
+        if (offered.Exists(answer => answer.Reply.ExitCode != ExitCode.Done))
+        {
+            return "an offered command fails";
+        }
+
+        if (reply.ExitCode == ExitCode.Usage && offered.Count > _mostOffers)
+        {
+            return "a question with more than four offers";
+        }
+
+        bool hasTruth = offered.Prepend(first).Any(answer => IsTrue(export, answer));
+        bool doubtsRightly = export.Truth.Length == 0 && (reply.ExitCode == ExitCode.Usage || reply.Warns);
+        bool refusesRightly = export.File.BrokenLine > 0 && reply.RefusesLine(export.File.BrokenLine);
+        if (hasTruth || doubtsRightly || refusesRightly)
+        {
+            return null;
+        }
+
+        if (reply.ExitCode == ExitCode.Done)
+        {
+            return "A WRONG ANSWER";
+        }
+
+        return offered.Count > 0 ? "a question without the truth" : "a refusal";
+    }
 
     private static string Figures(double[] values) =>
         values.Length == 0 ? "nothing" : string.Join(" and ", values.Select(value => value.ToString("G4", CultureInfo.InvariantCulture)));
@@ -80,6 +117,13 @@ internal sealed class Judge(bool simulates) : IDisposable
         }
     }
 
+    private Result Ask(Export export)
+    {
+        string path = _folder["export" + export.File.Extension];
+        File.WriteAllText(path, export.File.Text);
+        return Run(export, [.. CommandFor(export, path), .. export.Options]);
+    }
+
     private string[] CommandFor(Export export, string path)
     {
         if (export.Subject == Subject.Volumes)
@@ -100,7 +144,7 @@ internal sealed class Judge(bool simulates) : IDisposable
             return ReadOnly(export, arguments);
         }
 
-        var reply = Reply.To(arguments);
+        var reply = program is null ? Reply.To(arguments) : Reply.From(program, arguments);
         if (reply.ExitCode != ExitCode.Done)
         {
             return new(reply, []);
@@ -116,7 +160,7 @@ internal sealed class Judge(bool simulates) : IDisposable
         // The size covers the reconnect too.
         double size = (double?)JsonNode.Parse(reply.Output)!["retention_bytes"] ?? double.NaN;
         double value = export.Subject == Subject.Writes
-            ? size * export.OutageS / (export.OutageS + _reconnectS)
+            ? size / export.Headroom * export.OutageS / (export.OutageS + _reconnectS)
             : (size / _writeBytesPerS) - _reconnectS;
         return new(reply with { Output = "" }, [value]);
     }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 
 namespace WalSweep.Tests.Readers.Generated;
@@ -17,6 +18,23 @@ internal sealed partial record Reply(string[] Arguments, int ExitCode, string Ou
     public (int Count, double Bytes, double BytesPerS) Volumes => VolumeNote().Match(Errors) is { Success: true } note
         ? (int.Parse(note.Groups["count"].Value, CultureInfo.InvariantCulture), BytesOf(note.Groups["size"]), BytesOf(note.Groups["rate"]))
         : (0, double.NaN, double.NaN);
+
+    public bool Warns => Errors.Contains("Warning", StringComparison.Ordinal);
+
+    /// <summary>Runs another build of the program as a process.</summary>
+    public static Reply From(string program, string[] arguments)
+    {
+        using var process =
+            Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        if (!process.WaitForExit(TimeSpan.FromMinutes(2)))
+        {
+            process.Kill();
+            process.WaitForExit();
+        }
+
+        return new(arguments, process.ExitCode, output.Result, errors.Result);
+    }
 
     public static Reply To(params string[] arguments)
     {

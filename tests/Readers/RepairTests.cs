@@ -1,0 +1,121 @@
+using WalSweep.Tests.Readers.Generated;
+using static WalSweep.Tests.Readers.SizeFiles;
+
+namespace WalSweep.Tests.Readers;
+
+/// <summary>A repair that moves the answer by 5 % or more has a rival that works. A smaller one needs no warning.</summary>
+public sealed class RepairTests : IDisposable
+{
+    private readonly SizeFiles _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Fact]
+    public void A_gap_after_the_peak_is_idle_or_keeps_its_rate() =>
+        AssertBothReadings(_files.Writes(RatesWithGap(afterRow: 30), "--outage 10min"), 601e6 + 300e6, 3606e6);
+
+    [Fact]
+    public void A_gap_far_from_the_peak_needs_no_warning() =>
+        AssertQuiet(_files.Writes(RatesWithGap(afterRow: 5), "--outage 10min"), 901e6);
+
+    [Fact]
+    public void A_gap_in_the_checks_of_an_outage_is_down_or_up() => AssertBothReadings(_files.Outages(ChecksWithGap(6)), 4202e6, 362e6);
+
+    [Fact]
+    public void A_gap_in_the_checks_that_is_shorter_than_the_longest_outage_needs_no_warning()
+    {
+        static string Status(int row) => row is (>= 3 and < 63) or (>= 70 and < 74) ? "down" : "up";
+        string log = Table("time,status", 90, row => $"{At(60 * (row + (row >= 72 ? 10 : 0)))},{Status(row)}");
+        AssertQuiet(_files.Outages(log), 7202e6);
+    }
+
+    [Fact]
+    public void A_counter_that_jumps_and_comes_back_is_read_with_and_without_the_jump()
+    {
+        var reply = _files.Writes(CounterWithJump(5000e6, burstBytes: 0), "--outage 5min");
+        var answers = WithOffers(reply);
+        Assert.True(answers.Exists(answer => Gives(answer, 301e6)), $"{reply}");
+        Assert.True(answers.Exists(answer => answer.ExitCode == ExitCode.Done && !Gives(answer, 301e6)), $"{reply}");
+        Assert.Contains(reply.Offers, offer => offer.Contains("--writes-jumps"));
+    }
+
+    [Fact]
+    public void A_jump_that_is_smaller_than_the_peak_needs_no_warning() =>
+        AssertQuiet(_files.Writes(CounterWithJump(500e6, burstBytes: 9000e6), "--outage 5min"), 9301e6);
+
+    [Fact]
+    public void The_steps_of_a_rounded_counter_are_spread_or_kept() =>
+        AssertBothReadings(_files.Writes(RoundedCounter("0.00"), "--outage 5min"), 602e6, 10e9);
+
+    [Fact]
+    public void Rounding_that_is_small_beside_the_size_needs_no_warning() =>
+        AssertQuiet(_files.Writes(RoundedCounter("0.0000"), "--outage 2h"), 14_402e6);
+
+    [Fact]
+    public void An_outage_without_an_end_is_kept_or_skipped() => AssertBothReadings(_files.Outages(Log($"c,{At(3000)},")), 1202e6, 8402e6);
+
+    [Fact]
+    public void A_short_outage_without_an_end_needs_no_warning() => AssertQuiet(_files.Outages(Log($"c,{At(7080)},")), 1202e6);
+
+    [Fact]
+    public void A_row_that_ends_before_it_starts_is_skipped_or_swapped() =>
+        AssertBothReadings(_files.Outages(Log($"c,{At(6000)},{At(1000)}")), 1202e6, 10_002e6);
+
+    [Fact]
+    public void A_short_row_that_ends_before_it_starts_needs_no_warning() =>
+        AssertQuiet(_files.Outages(Log($"c,{At(3100)},{At(3000)}"), "--zone UTC"), 1202e6);
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("all")]
+    public void A_row_that_sums_up_the_others_is_skipped_or_kept(string name) =>
+        AssertBothReadings(_files.Outages($"host,duration_s\na,130\nb,610\nc,275\n{name},1015\n"), 1222e6, 2032e6);
+
+    [Fact]
+    public void A_row_named_total_is_skipped_unless_the_option_keeps_it()
+    {
+        const string Text = "host,duration_s\na,130\nb,610\nc,275\nTotal,1015\n";
+        AssertGives(1222e6, _files.Outages(Text));
+        AssertGives(2032e6, _files.Outages(Text, "--totals keep"));
+    }
+
+    [Fact]
+    public void A_total_that_is_close_to_the_longest_outage_needs_no_warning() =>
+        AssertQuiet(_files.Outages("host,duration_s\na,13\nb,6100\nc,27\n,6140\n"), 12_202e6);
+
+    private static void AssertBothReadings(Reply reply, double oneBytes, double otherBytes)
+    {
+        AssertGivesOrOffers(oneBytes, reply);
+        AssertGivesOrOffers(otherBytes, reply);
+    }
+
+    private static void AssertQuiet(Reply reply, double bytes)
+    {
+        AssertGives(bytes, reply);
+        Assert.False(reply.Warns, $"{reply}");
+    }
+
+    /// <summary>A row a minute at about 1 MB/s, with 6 MB/s in row 30. The gap lasts 15 min.</summary>
+    private static string RatesWithGap(int afterRow) =>
+        Table("time,write_MB/s", 60, row => $"{At(60 * (row + (row > afterRow ? 15 : 0)))},{(row == 30 ? 6 : 1 + (row % 3 * 0.001))}");
+
+    /// <summary>Five failed checks, a minute apart. Half an hour is missing after the third.</summary>
+    private static string ChecksWithGap(int firstDown) => Table(
+        "time,status", 40,
+        row => $"{At(60 * (row + (row > firstDown + 2 ? 30 : 0)))},{(row >= firstDown && row < firstDown + 5 ? "down" : "up")}");
+
+    /// <summary>1 MB/s, with a jump in rows 10 to 12 and a burst before row 30.</summary>
+    private static string CounterWithJump(double jumpBytes, double burstBytes)
+    {
+        double Counter(int row) => 1e9 + (row * 60e6) + (row is >= 10 and <= 12 ? jumpBytes : 0) + (row >= 30 ? burstBytes : 0);
+        return Table("time,wal_bytes_total", 40, row => $"{At(row * 60)},{Counter(row):0}");
+    }
+
+    /// <summary>2 MB/s, shown in TB.</summary>
+    private static string RoundedCounter(string format) => Table(
+        "time,wal_bytes_total", 300, row => $"{At(row * 60)},{(2 + (row * 120e-6)).ToString(format, CultureInfo.InvariantCulture)} TB");
+
+    /// <summary>The longest whole outage lasts 600 s, and the log ends after 7,200 s.</summary>
+    private static string Log(string oddRow) =>
+        $"host,start,end\na,{At(0)},{At(120)}\nb,{At(900)},{At(1500)}\n{oddRow}\nb,{At(6500)},{At(6700)}\na,{At(7100)},{At(7200)}\n";
+}
