@@ -104,7 +104,7 @@ internal sealed class Judge(bool simulates, string? program = null) : IDisposabl
             }
 
             var inputs = SizeInputs.Read(options.Read(call));
-            inputs.Notes.Concat(inputs.Warnings).ToList().ForEach(streams.Say);
+            inputs.Notes.Concat(inputs.History?.Notes ?? []).Concat(inputs.Warnings).ToList().ForEach(streams.Say);
             double value = inputs.History is not { } history ? inputs.Log!.Values.Max()
                 : history.SpanS >= export.OutageS ? history.BytesIn(history.BusiestStart(export.OutageS), export.OutageS)
                 : throw new UsageException("The history is shorter than the outage.");
