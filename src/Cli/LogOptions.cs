@@ -53,14 +53,14 @@ internal sealed class LogOptions
 
     public static LogOptions OfWrites() => new("--writes-",
     [
-        ("column", "NAME", "The column with the writes."),
-        ("are", "rate|bytes|counter|files|segments", "Rates, the bytes of each period, a running total, file sizes, or a row per segment."),
+        ("column", "NAME", "The column with the writes, or a+b for the sum of two."),
+        ("are", "rate|bytes|counter|files|segments", "Rates, bytes in each period, a running total, file sizes, or a file per segment."),
         ("unit", "UNIT", "The unit of values that have none, such as MB, MB/s or 512B/s."),
         ("time-unit", "UNIT", "The unit of times that count from the start, such as s."),
         ("interval", "NAME", "The column with the time that each row covers, or 'none'."),
         ("gaps", "idle|held", "Whether a gap between rows has no writes, or keeps the rate of its row."),
-        ("jumps", "keep|skip", "What to do with the rows in which a counter jumps and comes back."),
-        ("rounding", "keep|spread", "What to do with the steps of a counter's last digit."),
+        ("jumps", "keep|skip", "Whether a counter's sudden jumps count as writes, or as bad readings."),
+        ("rounding", "keep|spread", "Whether a step of a counter's last digit is a burst, or is spread over time."),
     ]);
 
     public ColumnChoice Read(ParseResult result)

@@ -10,10 +10,11 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
     private const string _prefixes = "KMGTP";
 
     private static readonly string[] _usualSizes =
-        ["B", "kB", "MB", "GB", "TB", "KiB", "MiB", "16MiB", "64MiB", "GiB", "TiB", "bit", "kbit", "Mbit", "Gbit"];
+        ["B", "kB", "MB", "GB", "TB", "KiB", "MiB", "GiB", "TiB", "bit", "kbit", "Mbit", "Gbit"];
 
     /// <summary>The size as an option would give it, such as MB or 512B.</summary>
-    public string SizeName => Array.Find(_usualSizes, HasSize) ?? FormattableString.Invariant($"{Bytes:0}B");
+    public string SizeName => Array.Find(_usualSizes, HasSize)
+        ?? (Bytes % (1 << 20) == 0 ? FormattableString.Invariant($"{Bytes / (1 << 20):0}MiB") : FormattableString.Invariant($"{Bytes:0}B"));
 
     /// <summary>Null for an unknown unit. A lowercase b is ambiguous, so it is accepted only in "bit" and "bps".</summary>
     public static ByteUnit? Parse(string text)
@@ -58,6 +59,9 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
             + (match.Groups["time"].Success ? $"/{match.Groups["time"].Value}" : "")));
         return IsScaled(name) ? null : found.LastOrDefault();
     }
+
+    /// <summary>A unit in a column of its own, such as MB/s, "megabytes" or CloudWatch's "Bytes/Second"; null if it is unknown.</summary>
+    public static ByteUnit? InCell(string cell) => Parse(cell) ?? (cell.Any(char.IsAsciiDigit) ? null : InName(cell));
 
     public static bool IsOfSysstat(string name) => Sysstat().IsMatch(name);
 

@@ -5,7 +5,7 @@ namespace WalSweep.Readers;
 /// <summary>A length of time in the name of a column, such as "hourly" or the "5m" of "sum_5m".</summary>
 /// <param name="Seconds">Its length.</param>
 /// <param name="Text">The same as a unit would give it, such as 5min.</param>
-/// <param name="IsWord">Whether the name says "per" or "hourly", and not just a length.</param>
+/// <param name="IsWord">Whether the name surely means "per", as in "hourly_rate". That of "hourly_peak" does not.</param>
 internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsWord)
 {
     private static readonly Dictionary<string, string> _adjectives = new()
@@ -19,6 +19,8 @@ internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsW
         ["monthly"] = "30d",
     };
 
+    private static readonly string[] _statistics = ["avg", "average", "mean", "median", "peak", "max", "maximum", "min", "minimum"];
+
     /// <summary>The window of Prometheus' <c>increase(x[1m])</c>; null for other names.</summary>
     public static NamedPeriod? OfIncrease(string name) => Parse(Increase().Match(name).Groups[1].Value, isWord: false);
 
@@ -29,17 +31,25 @@ internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsW
         var words = LogTable.Words(name);
         if (words.Find(_adjectives.ContainsKey) is { } adjective)
         {
-            return Parse(_adjectives[adjective], isWord: true);
+            return Parse(_adjectives[adjective], isWord: !words.Exists(_statistics.Contains));
         }
 
-        var after = words.SkipWhile(word => word is not ("per" or "pro" or "each")).Skip(1).FirstOrDefault("");
+        var after = words.SkipWhile(word => word is not ("per" or "pro" or "each" or "a" or "an")).Skip(1).FirstOrDefault("");
         if (Length().Match(name) is { Success: true } length)
         {
             return Parse(length.Value, isWord: after.Length > 0);
         }
 
-        return UnitWord.TryParse(after, out var unit) && unit.Seconds > 1 ? Parse($"1{unit.Name}", isWord: true) : null;
+        // At the end of a name, "min" may be a minimum.
+        return OfWord(after, isWord: true) ?? (words is [_, .., var last] ? OfWord(last, isWord: last is "h" or "hr" or "hour") : null);
     }
+
+    /// <summary>The period of a column that has the same unit of time in every cell; otherwise null.</summary>
+    public static NamedPeriod? InCells(IReadOnlyList<string> cells) =>
+        cells.Distinct().ToList() is [{ Length: > 1 } only] ? OfWord(only.Split(' ', '/')[^1], isWord: false) : null;
+
+    private static NamedPeriod? OfWord(string word, bool isWord) =>
+        UnitWord.TryParse(word, out var unit) && unit.Seconds > 1 && word != "w" ? Parse($"1{unit.Name}", isWord) : null;
 
     private static NamedPeriod? Parse(string text, bool isWord) =>
         DurationText.TryParse(text, CellFormat.Any, null, out var seconds) && seconds > 0

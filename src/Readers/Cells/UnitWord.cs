@@ -43,7 +43,8 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
         _ => 1,
     };
 
-    public static bool TryParse(ReadOnlySpan<char> word, out UnitWord unit) => _spans.TryGetValue(word.TrimEnd('.'), out unit);
+    public static bool TryParse(ReadOnlySpan<char> word, out UnitWord unit) =>
+        _spans.TryGetValue(word.EndsWith("(s)") ? word[..^"(s)".Length] : word.TrimEnd('.'), out unit);
 
     /// <summary>The unit that an option names; null if the option is not given.</summary>
     /// <exception cref="LogException">The unit is unknown.</exception>
@@ -76,7 +77,7 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
 
     /// <summary>Offers each usual unit of time for bare numbers.</summary>
     public static IEnumerable<Alternative> Alternatives(params string[] words) =>
-        words.Select(word => new Alternative($"in {word}", choice => choice with { Unit = _words[word].Name }));
+        words.Select(word => new Alternative($"in {word}", choice => choice with { Unit = OfOption(word)!.Value.Name }));
 
     /// <summary>Converts a number in this unit, to the same bits as a config would.</summary>
     public bool TryScale(string number, out double seconds)

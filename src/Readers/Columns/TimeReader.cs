@@ -119,7 +119,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
 
         if (known is null)
         {
-            return Doubt.Suggest(
+            return Doubt.Confirm(
                 number.LineNumber, $"{QuotedText.Of(number.Text)} counts from the start of a trace, but has no unit",
                 UnitWord.Alternatives("seconds", "milliseconds", "minutes", "hours", "days"));
         }

@@ -7,26 +7,34 @@ internal sealed record UnitColumn(int Column, bool IsMixed)
 {
     private static readonly string[] _names = ["unit", "units", "uom", "einheit", "unité", "unite", "unidad"];
 
+    /// <summary>Words beside "unit" that fit any value. "business_unit" and "read_unit" are the units of something else.</summary>
+    private static readonly string[] _neutral = ["time", "duration", "size", "rate", "value", "data", "of", "measure", "measurement"];
+
     /// <summary>The column for the numbers in <paramref name="values"/>, found by its name or its cells; null if there is none.</summary>
-    public static UnitColumn? Find(LogTable table, int values, Func<string, bool> isUnit)
+    /// <param name="table">The table.</param>
+    /// <param name="values">The column with the numbers.</param>
+    /// <param name="isUnit">Whether a cell is a unit of the right kind.</param>
+    /// <param name="hasNamedUnit">Whether the name of that column has a unit too. Then only the next column can be meant for it.</param>
+    public static UnitColumn? Find(LogTable table, int values, Func<string, bool> isUnit, bool hasNamedUnit)
     {
-        // A host may be called "b" or "h", so cells alone must be longer.
-        bool HasUnits(int column) => IsNamed(table, column)
-            ? table.WordsOf(column).Count == 1 || table.Has(column, 0.5, isUnit)
-            : table.Has(column, 1, isUnit) && table.SampleOf(column).Any(cell => cell.Length > 1) && column == values + 1;
+        var own = table.WordsOf(values);
+        bool Fits(int column)
+        {
+            var others = table.WordsOf(column).Except(_names).ToList();
+            if (!table.IsNamed(column, _names))
+            {
+                // A host may be called "b" or "h", so cells alone must be longer.
+                return !hasNamedUnit && Math.Abs(column - values) == 1 && table.Has(column, 1, isUnit)
+                    && table.SampleOf(column).Any(cell => cell.Length > 1);
+            }
+
+            var isForValues = others.Intersect(own).Any() || (others.All(_neutral.Contains) && (!hasNamedUnit || column == values + 1));
+            return isForValues && ((others.Count == 0 && !hasNamedUnit) || table.Has(column, 0.5, isUnit));
+        }
 
         // Of several, the one that shares a word with the values belongs to them, or else the next to the right.
-        var found = table.AllColumns.Where(column => column != values && table.MayHaveWords(column) && HasUnits(column))
-            .OrderBy(column => !table.IsNamed(column, table.WordsOf(values))).ThenBy(column => column < values).FirstOrDefault(-1);
-        return found < 0 || BelongsToAnother(table, found, values) ? null : new(found, table.CountValues(found) > 1);
-    }
-
-    private static bool IsNamed(LogTable table, int column) => table.IsNamed(column, _names);
-
-    /// <summary>"read_unit" is the unit of "read", not of "write".</summary>
-    private static bool BelongsToAnother(LogTable table, int units, int values)
-    {
-        var words = table.WordsOf(units).Except(_names).ToList();
-        return !table.IsNamed(values, words) && table.Columns.Any(column => column != units && table.IsNamed(column, words));
+        return table.AllColumns.Where(column => column != values && table.MayHaveWords(column) && Fits(column))
+            .OrderBy(column => !table.IsNamed(column, own)).ThenBy(column => column < values)
+            .Select(column => new UnitColumn(column, table.CountValues(column) > 1)).FirstOrDefault();
     }
 }

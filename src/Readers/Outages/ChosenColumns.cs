@@ -27,6 +27,9 @@ internal sealed record ChosenColumns(int Length, string Name)
     /// <summary>What was assumed.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Other units that the file names.</summary>
+    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+
     public bool AreTimes => Length < 0;
 
     public IReadOnlyList<TimeColumn> Times => [.. new[] { Start, End }.OfType<TimeColumn>()];

@@ -188,10 +188,15 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     {
         var (name, quoted, typed) = (table.NameOf(column), table.Quote(column), table.Choice.Unit);
         var chosen = new ChosenColumns(column, name) { Unit = GivenUnit ?? UnitWord.InName(name) };
-        if (UnitsOf(column) is { } units && (GivenUnit is null || units.IsMixed || request.NameDecides))
+        var units = UnitsOf(column);
+        if (units is { IsMixed: false } && GivenUnit is null && chosen.Unit is not null)
         {
-            var note = $"The unit of each row is in column {table.Quote(units.Column)}.";
-            return chosen with { UnitColumn = units.Column, Notes = [note] };
+            return chosen with { Rivals = [.. UnitWord.Alternatives(table.SampleOf(units.Column)[0])] };
+        }
+
+        if (units is not null && (GivenUnit is null || units.IsMixed || (request.NameDecides && UnitWord.InName(name) is null)))
+        {
+            return chosen with { UnitColumn = units.Column, Notes = [$"The unit of each row is in column {table.Quote(units.Column)}."] };
         }
 
         if (GivenUnit is null || UnitWord.InName(name) is not { } named || named == GivenUnit)
@@ -205,7 +210,8 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     }
 
     private UnitColumn? UnitsOf(int column) =>
-        UnitColumn.Find(table, column, IsUnit) is { } found && table.Has(found.Column, _half, IsUnit) ? found : null;
+        UnitColumn.Find(table, column, IsUnit, UnitWord.InName(table.NameOf(column)) is not null) is { } found
+            && table.Has(found.Column, _half, IsUnit) ? found : null;
 
     private static bool IsUnit(string cell) => UnitWord.TryParse(cell, out _);
 

@@ -38,7 +38,7 @@ internal static class ColumnOffers
                      from state in maybeStates
                      where request.AreOutages
                      select Time(table, time.Column).And(State(table, state));
-        var timed = series.Concat(Spans(table, times));
+        var timed = states.Count > 0 ? series.Concat(Spans(table, times)) : Spans(table, times).Concat(series);
 
         // Beside states, 10:00:00 is a time of day. Alone it may be a duration.
         var lengths = (states.Count > 0 ? others : all).Except(states).Where(column => !finder.HasDates(column)
@@ -47,7 +47,7 @@ internal static class ColumnOffers
         {
             var message =
                 $"cannot tell which column has the duration; the columns are {string.Join(", ", all.Take(30).Select(table.Quote))}";
-            return Doubt.Suggest(table.HeaderLine, message, [.. timed, .. lengths.Select(column => Length(table, column))]);
+            return Doubt.Confirm(table.HeaderLine, message, [.. timed, .. lengths.Select(column => Length(table, column))]);
         }
 
         var names = others.Except(states).Where(column => table.Has(column, LogTable.Most, CellKind.Text) && table.Repeats(column));

@@ -36,13 +36,20 @@ internal sealed class HostColumns
 
     private readonly LogTable _table;
     private readonly Numbering _hosts, _known, _sources;
-    private readonly int[] _free, _unclear = [];
+    private readonly int[] _free, _unused, _unclear = [];
 
     /// <summary>Ignores the <paramref name="used"/> columns. The ID of a period may name an incident; that of an event cannot.</summary>
     public HostColumns(LogTable table, IReadOnlyCollection<int> used, bool arePeriods = false)
     {
         _table = table;
-        _free = [.. table.Columns.Except(used).Where(column => !table.IsNamed(column, _remarkWords))];
+
+        // Columns such as up{instance="a"} and up{instance="b"} have states, not names.
+        var others = table.Columns.Except(used)
+            .Where(column => !used.Any(one => one >= 0 && table.NameOf(one).Split('{')[0] == table.NameOf(column).Split('{')[0])).ToList();
+        _free = [.. others.Where(column => !table.IsNamed(column, _remarkWords))];
+
+        // The stages of one period differ in their remarks. Among checks, even a "type" or a "version" may tell two series apart.
+        _unused = arePeriods ? _free : [.. others];
         int[] Named(string[] words) => [.. _free.Where(column => table.IsNamed(column, words) && !HasTimes(column))];
         var (services, incidents) =
             (Named(_serviceWords), _incidentWords.Select(word => Named([word])).FirstOrDefault(found => found.Length > 0, []));
@@ -73,9 +80,9 @@ internal sealed class HostColumns
                 _free.Where(column => table.WordsOf(column) is ["id" or "key" or "uuid" or "nr" or "no" or "number" or "ref"]).ToArray();
             HasRowIds = arePeriods && services.Length + incidents.Length == 0 && ids.Length > 0;
             hosts = [.. hosts.Union(HasRowIds ? ids : [])];
-            var others = _free.Except(hosts).Except(arePeriods ? ids : [])
+            var rest = _free.Except(hosts).Except(arePeriods ? ids : [])
                 .Where(column => !table.IsNamed(column, [.. _incidentWords, "url", "link"]));
-            _unclear = [.. (services.Length > 0 ? places : others.Where(MayNameHost)).Union(processes).Except(hosts)];
+            _unclear = [.. (services.Length > 0 ? places : rest.Where(MayNameHost)).Union(processes).Except(hosts)];
         }
 
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
@@ -106,9 +113,13 @@ internal sealed class HostColumns
     }
 
     /// <summary>The columns that identify nothing so far, but have a few names or whole numbers that repeat.</summary>
-    public IEnumerable<int> Unused() => _free.Except(Columns).Where(column => _table.Choice.Host.Count == 0 && !HasTimes(column)
+    public IEnumerable<int> Unused() => _unused.Except(Columns).Where(column => !HasTimes(column)
         && !MayBeState(column) && _table.Repeats(column)
         && _table.Has(column, 1, cell => cell.All(char.IsAsciiDigit) || CellText.KindOf(cell) == CellKind.Text));
+
+    /// <summary>The reading that keeps apart the checks of one host, if they have a column.</summary>
+    public IEnumerable<Alternative> EachSource =>
+        _known.Columns.Length > _hosts.Columns.Length ? [ColumnOffers.Hosts(_table, _known.Columns)] : [];
 
     /// <summary>The reading in which one more column tells hosts apart.</summary>
     public Alternative AlsoBy(int column) => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column]);

@@ -47,7 +47,10 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
 
         var used = moments.SelectMany(moment => moment.Columns).Concat(StateFinder.ColumnsOfHosts(table));
         var lengths = table.SampleColumn is null ? columns.PossibleLengths().Except(used).ToList() : [];
-        return (states.Count, lengths.Count) switch
+
+        // Error messages such as "timeout" look like states, but none says up.
+        var hasOnlyErrors = lengths.Count > 0 && choice.State is null && states.TrueForAll(one => StateFinder.HasErrors(table, one.Column));
+        return (hasOnlyErrors ? 0 : states.Count, lengths.Count) switch
         {
             (0, 0) => _periods,
             (0, _) => WithoutStates(moments[0], lengths[0]),
@@ -60,7 +63,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
     private OrDoubt<RowKind> WithoutStates(TimeColumn time, int length)
     {
         var steps = SampleSteps.Of(table, state: null, time, length);
-        if (!steps.AreChecks || steps.AgreeWithDurations)
+        if (!steps.AreRegular || steps.AgreeWithDurations)
         {
             return _periods;
         }
@@ -68,7 +71,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
         Alternative AsChecks(int state) => ColumnOffers.Time(table, time.Column).And(ColumnOffers.State(table, state));
         var others = table.Columns.Except([.. time.Columns, length]).ToList();
         var likely = others.FindAll(column => StateFinder.HasErrors(table, column)
-            || (StateFinder.HasStates(table, column) && table.Repeats(column)));
+            || (steps.AreChecks && StateFinder.HasStates(table, column) && table.Repeats(column)));
         if (likely.Count > 0)
         {
             return Doubt.Ask(table.HeaderLine, _doubt, [.. likely.Select(AsChecks), ColumnOffers.Length(table, length)]);

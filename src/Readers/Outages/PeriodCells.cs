@@ -116,7 +116,7 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
         if (request.AreDurations && columns.UnitIn(row) is null && PlainNumber.TryToPlain(row[columns.Length], _format.DecimalMark, out _))
         {
             var units = UnitWord.Alternatives("seconds", "minutes", "milliseconds", "hours", "days", "microseconds", "nanoseconds");
-            return Doubt.Suggest(row.LineNumber, $"{TextOf(row)} in column {table.Quote(columns.Length)} has no unit", units);
+            return Doubt.Confirm(row.LineNumber, $"{TextOf(row)} in column {table.Quote(columns.Length)} has no unit", units);
         }
 
         remarks.Refuse(row, columns.Name, ExpectedValue(), TextOf(row));

@@ -289,10 +289,10 @@ internal sealed class PeriodReader
 
         // An unused column may keep apart the rows that were joined.
         var areJoined = _periods.Count < LogReader.MostChecked && outages.Exists(outage => outage.Pieces > 1);
-        var hosts = areJoined ? _hosts!.Unused().Except(_selection.Columns).Select(_hosts.AlsoBy) : [];
+        var hosts = areJoined && choice.Host.Count == 0 ? _hosts!.Unused().Except(_selection.Columns).Select(_hosts.AlsoBy) : [];
         return new(outages.ConvertAll(outage => outage.LengthS), _columns.Name, choice, notes, [.. first])
         {
-            Rivals = [.. rows.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
+            Rivals = [.. rows.Rivals, .. _columns.Rivals, .. _repairs.RivalsAmong(_periods.Count), .. _cells.RivalsFor(outages), .. hosts],
             LinesOf = index => outages[index].LinesText,
         };
     }

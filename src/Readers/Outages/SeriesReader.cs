@@ -91,7 +91,7 @@ internal sealed class SeriesReader
         var changes = choice.Zone is null && _times.AreLocal ? Period.ClockChanges(outages) : [];
         return new ObservedValues(outages.ConvertAll(outage => outage.LengthS), Name, choice, notes, [.. first])
         {
-            Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals],
+            Rivals = [.. changes, .. RivalsOn(found, choice), .. _rivals, .. outages.Count < found.Outages.Count ? _hosts.EachSource : []],
             LinesOf = index => outages[index].LinesText,
         };
     }
@@ -111,7 +111,7 @@ internal sealed class SeriesReader
         var others = table.AllColumns.Except(time.Columns).Where(table.Repeats);
         return best.Count switch
         {
-            0 => Doubt.Suggest(table.HeaderLine, Message, others.Select(column => ColumnOffers.State(table, column))),
+            0 => Doubt.Confirm(table.HeaderLine, Message, others.Select(column => ColumnOffers.State(table, column))),
             1 => best.ToArray(),
             _ => Doubt.Ask(table.HeaderLine, Message, best.Select(state => ColumnOffers.State(table, state.Column))),
         };
@@ -157,6 +157,11 @@ internal sealed class SeriesReader
 
     private void Survey()
     {
+        if (_states is [var only] && _down.Count == 0 && StateFinder.HasErrors(_table, only.Column))
+        {
+            only.IsEmptyUp = _table.Choice.State is not null || SampleSteps.Of(_table, only, _time, null).AreRegular;
+        }
+
         foreach (var row in _table.Open(_needed))
         {
             if (WhyLeftOut(row) is not null)
@@ -208,12 +213,14 @@ internal sealed class SeriesReader
     {
         bool AreOrderly(int? splitBy) => SampleSteps.Of(_table, _states[0], _time, null, splitBy).AreOrderly;
         var splitting = _hosts.Unused().Except(_selection.Columns).Where(column => AreOrderly(column)).ToList();
-        if (splitting.Count > 0 && !AreOrderly(splitBy: null))
+        var (isLikely, hasHosts) = (splitting.Count > 0 && !AreOrderly(splitBy: null), _table.Choice.Host.Count > 0);
+        if (isLikely && !hasHosts)
         {
             return _hosts.Question(splitting);
         }
 
-        _rivals.AddRange(splitting.Select(_hosts.AlsoBy));
+        // Hosts that the user has named are doubted only on strong evidence.
+        _rivals.AddRange(isLikely || !hasHosts ? splitting.Select(_hosts.AlsoBy) : []);
         return null;
     }
 
@@ -270,7 +277,7 @@ internal sealed class SeriesReader
         var others = _table.AllColumns.Except(_needed).Where(_table.Repeats);
         return _table.Choice.Host.Count > 0
             ? Doubt.RuleOut(message)
-            : Doubt.Suggest(0, message, others.Select(column => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column])));
+            : Doubt.Confirm(0, message, others.Select(column => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column])));
     }
 
     private long? ReadTime(LogRows row, bool isDayFirst)

@@ -22,20 +22,19 @@ internal sealed class StateColumn
     /// <summary>Whether 1 means up, judging only by the header and the sample.</summary>
     private readonly bool? _isOneUpByName;
 
-    /// <summary>Whether the cells are error messages, so that an empty one means up and any other down.</summary>
-    private readonly bool _isEmptyUp;
-
     public StateColumn(LogTable table, int column)
     {
         (_table, Column, _bySpan) = (table, column, _values.GetAlternateLookup<ReadOnlySpan<char>>());
         var (isUp, isDown) = (table.IsNamed(column, StateWords.UpNames), table.IsNamed(column, StateWords.DownNames));
         _isOneUp = _isOneUpByName = isUp != isDown ? isUp != table.IsNamed(column, ["not"]) : InferUpFromLatency();
-        _isEmptyUp = table.Choice is { State: not null, Down: [] } && StateFinder.HasErrors(table, column);
     }
 
     public static Alternative EveryRow { get; } = new("with every row as an outage", choice => choice with { State = ColumnChoice.None });
 
     public int Column { get; }
+
+    /// <summary>Whether the cells are error messages, so that an empty one means up and any other down. Set it before any row.</summary>
+    public bool IsEmptyUp { get; set; }
 
     /// <summary>Whether faults are opened and closed by name, so that several can be open at once.</summary>
     public bool HasNestedFaults => _values.Values.All(value => value.Word is StateWord.Opened or StateWord.Closed);
@@ -44,7 +43,7 @@ internal sealed class StateColumn
     public string DownValues => Quote(_values.Values.Where(value => value.IsDown));
 
     /// <summary>A clause that says when a row is down.</summary>
-    public string Rule => $"{Name} is {(_isEmptyUp ? "not empty" : DownValues)}";
+    public string Rule => $"{Name} is {(IsEmptyUp ? "not empty" : DownValues)}";
 
     public string Values => _values.Count == 0 ? "no values" : Quote(_values.Values);
 
@@ -146,7 +145,7 @@ internal sealed class StateColumn
         }
 
         Alternative[] both = [new("without that filter", WithoutFilter), AsDown([up])];
-        return Doubt.Suggest(up.LineNumber, $"{Quote([up])} in column {Name} is not an outage", both);
+        return Doubt.Confirm(up.LineNumber, $"{Quote([up])} in column {Name} is not an outage", both);
     }
 
     /// <summary>Checks that the rows taken from a log of periods do not mix working and failed hosts.</summary>
@@ -174,7 +173,7 @@ internal sealed class StateColumn
         if (up.Count > 0 && isNamed && !mayBeUp)
         {
             var doubt = $"every row taken has {Quote(up)} in column {Name}, which is not an outage";
-            return Doubt.Suggest(up[0].LineNumber, doubt, [EveryRow]);
+            return Doubt.Confirm(up[0].LineNumber, doubt, [EveryRow]);
         }
 
         // Fractions are severities.
@@ -190,7 +189,7 @@ internal sealed class StateColumn
 
     private ReadOnlySpan<char> TextIn(LogRows row)
     {
-        if (!_isEmptyUp)
+        if (!IsEmptyUp)
         {
             return row[Column];
         }

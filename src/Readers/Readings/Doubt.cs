@@ -23,7 +23,7 @@ internal sealed record Alternative(string Meaning, Func<ColumnChoice, ColumnChoi
     public Alternative And(Alternative next) => new($"{Meaning}, {next.Meaning}", choice => next.Apply(Apply(choice)));
 }
 
-/// <summary>Why a reader cannot go on. Readers never guess: where evidence is missing, they return the alternatives.</summary>
+/// <summary>Why a reader cannot go on. Where evidence is missing, it returns the alternatives.</summary>
 /// <param name="Problem">What is in doubt.</param>
 /// <param name="Alternatives">The likeliest first. Each must settle the doubt. Without any, the reading is refused.</param>
 internal sealed record Doubt(LogProblem Problem, IReadOnlyList<Alternative> Alternatives)
@@ -37,11 +37,12 @@ internal sealed record Doubt(LogProblem Problem, IReadOnlyList<Alternative> Alte
     /// <summary>Whether the data show that this reading is wrong. Any other refusal may be a typo under the right reading.</summary>
     public bool RulesOut { get; private init; }
 
+    /// <summary>The user is asked only if the answers of the alternatives differ.</summary>
     public static Doubt Ask(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>
         new(new(lineNumber, message), [.. alternatives]);
 
-    /// <summary>Like <see cref="Ask"/>, for alternatives that the file allows but gives no evidence for.</summary>
-    public static Doubt Suggest(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>
+    /// <summary>The user is always asked, because the file allows these alternatives but gives no evidence for them.</summary>
+    public static Doubt Confirm(int lineNumber, string message, IEnumerable<Alternative> alternatives) =>
         Ask(lineNumber, message, alternatives) with { NeedsConsent = true };
 
     public static Doubt RuleOut(string message) => Ask(0, message, []) with { RulesOut = true };

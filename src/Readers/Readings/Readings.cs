@@ -3,6 +3,9 @@ namespace WalSweep.Readers;
 /// <summary>
 /// Works out every reading that a file leaves open, and applies the 5 % rule. If the answers of all likely readings agree, the largest is
 /// taken; otherwise they make a question. A less likely rival with another answer is a warning.
+/// <para>A <em>reading</em> is what a reader makes of a file with some options. If it cannot decide, it returns a <em>doubt</em> with
+/// <em>alternatives</em>, each of which adds options. If it can, it may still name <em>rivals</em>: less likely alternatives. An
+/// <em>offer</em> is a reading that was worked out, with its answer.</para>
 /// </summary>
 internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> read, Func<T, Answer?> answerOf)
     where T : class, IReading

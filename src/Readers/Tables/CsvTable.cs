@@ -31,7 +31,8 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
         }
 
         // Trying the first lines saves a pass over a long file of another kind.
-        var isAligned = rows[0].Cells.Length == 1 && 2 * rows.Count(row => row.Cells[0].Contains(' ')) > rows.Count
+        var hasNoDelimiter = rows[0].Cells.Length == 1 || (rows.Count > 2 && rows.Skip(1).All(row => row.Cells.Length == 1));
+        var isAligned = hasNoDelimiter && 2 * rows.Count(row => row.Cells[0].Contains(' ')) > rows.Count
             && AlignedTable.TryRead(lines.Take(TableHead.SampleRows)) is not null;
         if (isAligned && AlignedTable.TryRead(lines) is { } aligned)
         {

@@ -1,28 +1,65 @@
 namespace WalSweep.Readers;
 
 /// <summary>Finds the rows of a list that belong to another row's volume: its snapshots and partitions.</summary>
-internal static class NestedRows
+internal sealed class NestedRows
 {
-    private static readonly string[] _kinds = ["snapshot", "snap", "bookmark", "part", "partition"];
+    private static readonly string[] _snapshotWords = ["snapshot", "snap", "bookmark"];
 
-    /// <summary>None if all rows are of that kind, because then the user has listed them on purpose.</summary>
+    private readonly int[] _snapshots, _names, _kinds;
+    private readonly int _attributes, _origin;
+
+    /// <summary>The names of the rows that say nothing in a column for snapshots.</summary>
+    private readonly HashSet<string> _volumes;
+
+    private NestedRows(LogTable table, List<VolumeRow> rows)
+    {
+        int[] Named(params string[] words) => [.. table.Columns.Where(column => table.IsNamed(column, words))];
+        (_snapshots, _kinds) = (Named(_snapshotWords), Named("type", "kind"));
+        var plain = table.AllColumns.Except([.. _snapshots, .. _kinds]).Where(column => table.Has(column, 0.5, IsName)).ToList();
+        _names = [.. plain.Take(1).Union(plain.Intersect(Named("name", "image", "dataset", "volume")))];
+        (_attributes, _origin) = (Array.IndexOf(table.Header, "Attr"), Array.IndexOf(table.Header, "Origin"));
+        _volumes = [.. rows.Where(row => CellsOf(row, _snapshots).Count == 0).SelectMany(row => CellsOf(row, _names))];
+    }
+
+    /// <summary>None if the list or its filters have only such rows, because then the user wants them.</summary>
     public static List<VolumeRow> Find(LogTable table, List<VolumeRow> rows)
     {
-        int[] Named(params string[] words) => [.. table.Columns.Where(column => words.Contains(table.WordsOf(column).LastOrDefault()))];
-        int[] names = [0, .. Named("name", "image", "dataset")], kinds = Named("type", "kind"), snapshots = Named("snapshot", "snap");
-        var attributes = Array.IndexOf(table.Header, "Attr");
-        var all = rows.SelectMany(row => names.Select(column => row.Cells[column])).ToHashSet();
-        var originals = rows.Where(row => snapshots.All(column => row.Cells[column].Length == 0)).Select(row => row.Cells[0]).ToHashSet();
+        var finder = new NestedRows(table, rows);
+        var nested = rows.FindAll(row => finder.IsSnapshot(row) || finder.IsPartition(row));
+        return nested.Count(row => row.Filter is null) < rows.Count(row => row.Filter is null) ? nested : [];
+    }
 
-        // Ceph and ZFS write mail@monday, or repeat the name beside a column for the snapshot. lvs marks a snapshot with an s, and lsblk
-        // draws partitions as branches.
-        bool IsNested(VolumeRow row) =>
-            names.Any(column => row.Cells[column].Split('@') is [var volume, _] && all.Contains(volume))
-            || (snapshots.Any(column => row.Cells[column].Length > 0) && originals.Contains(row.Cells[0]))
-            || kinds.Any(column => _kinds.Contains(row.Cells[column], StringComparer.OrdinalIgnoreCase))
-            || (attributes >= 0 && row.Cells[attributes] is ['s' or 'S', ..])
-            || row.Cells[0] is ['├' or '└' or '│', ..] or ['|' or '`', '-' or ' ', ..];
-        var nested = rows.FindAll(IsNested);
-        return nested.Count < rows.Count ? nested : [];
+    private static bool IsName(string cell) => !VolumeCells.IsAmount(cell);
+
+    private static List<string> CellsOf(VolumeRow row, int[] columns) =>
+        [.. columns.Select(column => row.Cells[column]).Where(cell => !CellText.IsMissing(cell))];
+
+    private bool IsSnapshot(VolumeRow row)
+    {
+        // Ceph and ZFS write mail@monday. A column for snapshots may have the volume's name, the snapshot's own, or a flag.
+        var (names, marks) = (CellsOf(row, _names), CellsOf(row, _snapshots));
+        if (names.Exists(name => name.Split('@') is [var volume, _] && _volumes.Contains(volume))
+            || marks.Exists(mark => _volumes.Contains(mark) || mark.ToUpperInvariant() is "TRUE" or "YES")
+            || (marks.Count > 0 && names.Exists(_volumes.Contains)))
+        {
+            return true;
+        }
+
+        // lvs marks a snapshot with an s. A thin one has an origin, and a k because it is skipped at activation.
+        var isOfLvs = _attributes >= 0 && row.Cells[_attributes] switch
+        {
+            ['s' or 'S', ..] => true,
+            [.., 'k'] => _origin >= 0 && row.Cells[_origin].Length > 0,
+            _ => false,
+        };
+        return isOfLvs || CellsOf(row, _kinds).Intersect(_snapshotWords, StringComparer.OrdinalIgnoreCase).Any();
+    }
+
+    /// <summary>lsblk draws partitions as branches. In a plain list, a partition's name begins with that of its disk.</summary>
+    private bool IsPartition(VolumeRow row)
+    {
+        bool HasDisk(string name) => Enumerable.Range(1, name.Length - 1).Any(length => _volumes.Contains(name[..length]));
+        return row.Cells[0] is ['├' or '└' or '│', ..] or ['|' or '`', '-' or ' ', ..]
+            || (CellsOf(row, _kinds).Exists(kind => kind is "part" or "partition") && CellsOf(row, _names).Exists(HasDisk));
     }
 }

@@ -18,8 +18,16 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
     [GeneratedRegex(@"^<?(?<number>[.,]?[0-9]+([.,'’\s][0-9]+)*([eE][+-]?[0-9]+)?)\s*(?<unit>([\p{L}/].*)?)$")]
     private static partial Regex Amount();
 
-    [GeneratedRegex(@"(?i)((?<!\p{L})i|(?-i:\p{Ll}I))ops(?!\p{L})|(writes?|rate|ops|entries)[ _(]*(/|per)[ _]*s(ec(ond)?)?\)?$")]
+    [GeneratedRegex(@"(?i)((?<!\p{L})i|(?-i:\p{Ll}I))ops(?!(?-i:\p{Ll}))|(writes?|rate|ops|entries)[ _(]*(/|per)[ _]*s(ec(ond)?)?\)?$")]
     private static partial Regex WritesPerSecond();
+
+    /// <summary>A unit such as "megabytes" as a cell would have it after its number.</summary>
+    private static string Spelled(string unit) => ByteUnit.InCell(unit) switch
+    {
+        { PerS: { } perS } rate => FormattableString.Invariant($"{rate.SizeName}/{perS:0}s"),
+        { } size => size.SizeName,
+        null => unit,
+    };
 
     private OrDoubt<List<double>> Read(int column, string expected, Conversion convert, Func<ByteUnit, bool> isOfKind)
     {
@@ -30,13 +38,14 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
             return doubt;
         }
 
-        bool IsUnit(string cell) => ByteUnit.Parse(cell) is { } unit && isOfKind(unit);
-        var units = UnitColumn.Find(table, column, IsUnit) is { } found && table.Has(found.Column, 0.5, IsUnit) ? found.Column : -1;
+        bool IsUnit(string cell) => ByteUnit.InCell(cell) is { } unit && isOfKind(unit);
+        var found = UnitColumn.Find(table, column, IsUnit, hasNamedUnit: ByteUnit.InName(table.NameOf(column)) is not null);
+        var units = found is not null && table.Has(found.Column, 0.5, IsUnit) ? found.Column : -1;
         var values = new List<double>();
         foreach (var row in rows)
         {
             var (parts, value) = (Amount().Match(row.Cells[column]).Groups, default(double?));
-            var unit = parts["unit"].Length == 0 && units >= 0 ? row.Cells[units] : parts["unit"].Value;
+            var unit = parts["unit"].Length == 0 && units >= 0 ? Spelled(row.Cells[units]) : parts["unit"].Value;
             if (PlainNumber.TryToPlain(parts["number"].Value, mark, out var plain)
                 && !convert(column, double.Parse(plain, CultureInfo.InvariantCulture), unit).TryGet(out value, out doubt)
                 && row.Filter is null)

@@ -58,12 +58,13 @@ internal sealed record VolumeColumns(int Size, int? Rate)
         if (named is [var only])
         {
             // Cloud providers list the IOPS that a volume may use, which are round numbers. Measured IOPS may include reads.
-            if (table.Has(only, 1, cell => CellText.NumberOf(cell) % 100 == 0) && !table.IsNamed(only, _writeWords))
+            var isOfWrites = table.IsNamed(only, _writeWords) && !table.NameOf(only).Contains("read", StringComparison.OrdinalIgnoreCase);
+            if (!isOfWrites && table.Has(only, 1, cell => CellText.NumberOf(cell) % 100 == 0))
             {
                 return Doubt.Ask(table.HeaderLine, $"{table.Quote(only)} may be a limit, not a load", [_fromConfig, From(only)]);
             }
 
-            return new VolumeColumns(size, only) { Rivals = table.IsNamed(only, _writeWords) ? [] : [_fromConfig] };
+            return new VolumeColumns(size, only) { Rivals = isOfWrites ? [] : [_fromConfig] };
         }
 
         var possible = named.Length > 0 ? named : Array.FindAll(others, column => MayBeRate(table, column));

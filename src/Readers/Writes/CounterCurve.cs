@@ -3,14 +3,20 @@ namespace WalSweep.Readers;
 /// <summary>Adds up what a counter rises by, allowing for restarts, failed readings and rounding.</summary>
 internal sealed class CounterCurve
 {
+    /// <summary>A spike rises at least this many times as much as the steps around it.</summary>
+    private const int _spikeFactor = 10;
+
+    /// <summary>A step may write this many times as much as the busiest other one. The first after zeros may write far more.</summary>
+    private const int _plausibleFactor = 2, _firstLeapFactor = 50;
+
     private readonly List<WriteSample> _all;
     private readonly double _scale, _mostPerTick;
     private readonly bool _skipsJumps;
     private readonly WriteCurve _curve;
     private int _restarts;
 
-    /// <summary>Whether the history began with zeros, and the leap to the first real value was not counted.</summary>
-    private bool _hadLateStart;
+    /// <summary>Whether the counter leapt from its first zeros or fell far, and its new value was not counted as writes.</summary>
+    private bool _hasSkippedJump;
 
     private CounterCurve(WriteSamples samples, long stepTicks, bool skipsJumps)
     {
@@ -34,7 +40,7 @@ internal sealed class CounterCurve
             curve.Notes.Add($"Left out where the counter jumps and comes back: {curve.LeftOut} of the rows.");
         }
 
-        if (choice.Jumps is null && (curve.LeftOut > 0 || counter._hadLateStart))
+        if (choice.Jumps is null && (curve.LeftOut > 0 || counter._hasSkippedJump))
         {
             const string Meaning = "with every rise of the counter as writes, and every fall as a restart";
             curve.Rivals.Add(new(Meaning, other => other with { Jumps = ColumnChoice.Keep }));
@@ -71,10 +77,13 @@ internal sealed class CounterCurve
     {
         var (before, landing) = (all[first - 1].Value, all[fall].Value);
         var lastRise = first > runStart + 1 ? before - all[first - 2].Value : 0;
-        var leaps = before > 0 && all[first].Value - before > 10 * Math.Max(lastRise, landing - before);
+        var leaps = before > 0 && all[first].Value - before > _spikeFactor * Math.Max(lastRise, landing - before);
 
-        // A second restart also lands near the first. But then the rows in between rose by more than the counter holds.
-        return leaps && all[fall - 1].Value - all[first].Value <= landing;
+        // A second restart also lands near the first. But then the rows in between rose by more than the counter holds, or it lands
+        // far below where it would have been.
+        var roseOn = all[fall - 1].Value - all[first].Value > landing;
+        var landsShort = fall > first + 1 && landing <= _spikeFactor * lastRise && 3 * (landing - before) < lastRise * (fall - first + 1);
+        return leaps && !roseOn && !landsShort;
     }
 
     private void AddIncreases()
@@ -93,12 +102,12 @@ internal sealed class CounterCurve
             }
 
             // A history may also begin with failed readings. Its first real value is then far more than one step could write.
-            var isFirstReal = _skipsJumps && before == 0 && _restarts == 0 && _mostPerTick > 0 && !CouldRiseBy(value / 50, at);
+            var isFirstReal = _skipsJumps && before == 0 && _restarts == 0 && _mostPerTick > 0
+                && !CouldRiseBy(value / _firstLeapFactor, at);
             if (value < before || isFirstReal)
             {
                 _restarts++;
-                _hadLateStart |= isFirstReal;
-                before = StartOfRestart(at);
+                before = StartOfRestart(at, isJump: isFirstReal || 2 * value < before);
             }
 
             _curve.AddUntil(_all[at].Ticks, _scale * (value - before));
@@ -107,19 +116,20 @@ internal sealed class CounterCurve
     }
 
     /// <summary>A restarted counter counts from 0. An LSN or offset that goes back in a failover does not: the last rate goes on.</summary>
-    private double StartOfRestart(int at)
+    private double StartOfRestart(int at, bool isJump)
     {
         var (value, bytes, timesS) = (_all[at].Value, _curve.Bytes, _curve.TimesS);
-        if (CouldRiseBy(value, at))
+        if (CouldRiseBy(value, at) || (isJump && !_skipsJumps))
         {
             return 0;
         }
 
+        _hasSkippedJump |= isJump;
         var lastPerS = bytes.Count < 2 ? 0 : (bytes[^1] - bytes[^2]) / _scale / (timesS[^1] - timesS[^2]);
         return value - (lastPerS * Period.SecondsOf(TicksAfter(at - 1)));
     }
 
-    private bool CouldRiseBy(double amount, int until) => amount <= 2 * _mostPerTick * TicksAfter(until - 1);
+    private bool CouldRiseBy(double amount, int until) => amount <= _plausibleFactor * _mostPerTick * TicksAfter(until - 1);
 
     private long TicksAfter(int at) => _all[at + 1].Ticks - _all[at].Ticks;
 

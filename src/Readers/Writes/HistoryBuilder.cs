@@ -36,7 +36,7 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         }
 
         var (before, after) = intervals.AgreementWith(_all);
-        if (looksBack || choice.Interval is not null || Math.Max(before, after) >= 0.5)
+        if (choice.Interval is not null || Math.Max(before, after) >= 0.5)
         {
             return AddPeriods(intervals, looksBack || before > after);
         }
@@ -57,17 +57,22 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         {
             var (ticks, length, neighbour) = (_all[at].Ticks, LengthOf(at, intervals), looksBack ? at - 1 : at);
             var apart = HasNext(neighbour) ? TicksAfter(neighbour) : length;
-            var isGap = intervals is null ? IsGap(neighbour, apart) : 2 * apart > 3 * length;
-
-            // An amount belongs to the time between two rows, unless the row's own period is clearly another.
-            var measuredS = Period.SecondsOf(isGap || (intervals is not null && 3 * apart < 2 * length) ? length : apart);
-            var perS = samples.Scale * _all[at].Value / (kind == SampleKind.Rate ? 1 : measuredS);
+            var isGap = intervals is null ? IsGap(neighbour, apart) : IsClearlyLonger(apart, length);
+            var idle = 0L;
             if (isGap)
             {
                 (gaps, gapTicks) = (gaps + 1, gapTicks + apart - length);
+                idle = choice.Gaps == ColumnChoice.Held ? 0 : apart - length;
             }
 
-            var idle = isGap && choice.Gaps != ColumnChoice.Held ? apart - length : 0;
+            var perS = samples.Scale * _all[at].Value;
+            if (kind == SampleKind.Bytes)
+            {
+                // An amount belongs to the time between two rows, unless the row's own period is clearly another.
+                var hasOwnPeriod = isGap || (intervals is not null && IsClearlyLonger(length, apart));
+                perS /= Period.SecondsOf(hasOwnPeriod ? length : apart);
+            }
+
             var written = perS * Period.SecondsOf(apart - idle);
             if (looksBack)
             {
@@ -84,6 +89,8 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         ReportGaps(curve, gaps, gapTicks);
         return curve;
     }
+
+    private static bool IsClearlyLonger(long ticks, long otherTicks) => ticks > 1.5 * otherTicks;
 
     private void ReportGaps(WriteCurve curve, int gaps, long gapTicks)
     {

@@ -6,17 +6,30 @@ internal static class RoundedCounter
     /// <summary>One digit is within 5 % of a rise by this many digits.</summary>
     private const int _fineDigits = 20;
 
+    private const int _leastZeros = 6;
+
     /// <summary>Spreads the steps if the counter mostly stands still. If they matter at all, the other reading is a rival.</summary>
     /// <param name="curve">What the counter has added up to.</param>
     /// <param name="digitBytes">What its last digit stands for.</param>
     /// <param name="given">The user's choice.</param>
     public static void Settle(WriteCurve curve, double digitBytes, string? given)
     {
-        var (bytes, largest, still) = (curve.Bytes, 0.0, 0);
+        var (bytes, smallest, largest, changes) = (curve.Bytes, double.PositiveInfinity, 0.0, 0);
         for (var at = 1; at < bytes.Count; at++)
         {
-            largest = Math.Max(largest, bytes[at] - bytes[at - 1]);
-            still += bytes[at] == bytes[at - 1] ? 1 : 0;
+            if (bytes[at] - bytes[at - 1] is > 0 and var rise)
+            {
+                (smallest, largest, changes) = (Math.Min(smallest, rise), Math.Max(largest, rise), changes + 1);
+            }
+        }
+
+        // A counter that was converted to bytes shows its rounding only in steps such as 10,000,000,000.
+        var standsStill = 2 * changes < bytes.Count;
+        var isSure = standsStill && largest <= 1.5 * digitBytes;
+        if (standsStill && smallest > digitBytes && FormattableString.Invariant($"{smallest:F0}") is ['1', .. var zeros]
+            && zeros.Length >= _leastZeros && zeros.All(digit => digit == '0'))
+        {
+            digitBytes = smallest;
         }
 
         if (given == ColumnChoice.Keep || largest == 0 || largest >= _fineDigits * digitBytes)
@@ -24,7 +37,7 @@ internal static class RoundedCounter
             return;
         }
 
-        if (given is null && (2 * still < bytes.Count || largest > 1.5 * digitBytes))
+        if (given is null && !isSure)
         {
             curve.Rivals.Add(With(ColumnChoice.Spread, "with the steps of the counter's last digit as rounding"));
             return;

@@ -25,7 +25,8 @@ internal sealed class RowIntervals
     public static bool IsNamed(LogTable table, int column)
     {
         var words = table.WordsOf(column).Except(_fillers).ToList();
-        return words.Exists(word => _names.Contains(word) || word is "seconds" or "secs" or "minutes")
+        var isOfSample = words.Count > 0 && table.IsNamed(column, ["sample", "sampling"]);
+        return (isOfSample || words.Exists(word => _names.Contains(word) || word is "seconds" or "secs" or "minutes"))
             && words.TrueForAll(word => _names.Contains(word) || UnitWord.TryParse(word, out _));
     }
 

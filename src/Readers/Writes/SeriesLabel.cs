@@ -25,12 +25,13 @@ internal sealed class SeriesLabel(LogTable table, int column)
 
     public int Count => _series.Dictionary.Count;
 
-    public bool IsNamed { get; } = table.WordsOf(column) is [.., var last] && _words.Contains(last);
+    public bool IsNamed { get; } =
+        table.WordsOf(column).Except(["no", "nr", "num", "number", "index"]).ToList() is [.., var last] && _words.Contains(last);
 
     public bool HasNames { get; } = !table.Has(column, LogTable.Most, WriteColumns.IsValue);
 
     /// <summary>Whether it has names, or a few whole numbers that are no measurements.</summary>
-    public bool MayNameSeries => HasNames || IsNamed || (_hasWholeNumbers && 4 * Count <= _rows && Count <= 8);
+    public bool MayNameSeries => HasNames || IsNamed || (_hasWholeNumbers && 4 * Count <= _rows && Count <= 64);
 
     /// <summary>Whether it has a few values that repeat.</summary>
     public bool Varies => Count is > 1 and <= _mostSeries && Count < _rows;

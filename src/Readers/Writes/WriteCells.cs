@@ -26,9 +26,6 @@ internal sealed class WriteCells(string? given, char decimalMark)
 
     public static bool IsLsn(string cell) => TryReadLsn(cell, out _);
 
-    /// <summary>A unit in a column of its own, such as MB/s or CloudWatch's "Bytes/Second"; null if it is unknown.</summary>
-    public static ByteUnit? UnitIn(string cell) => ByteUnit.Parse(cell) ?? (cell.Any(char.IsAsciiDigit) ? null : ByteUnit.InName(cell));
-
     public bool Fits(string cell) => TryRead(cell.Replace(',', '.'), [], out _, out _) || TryRead(cell, [], out _, out _);
 
     /// <summary>Reads a bare number, or else bytes, or bytes a second if the unit is that of a rate.</summary>
@@ -109,7 +106,7 @@ internal sealed class WriteCells(string? given, char decimalMark)
         if (!cell.SequenceEqual(_lastRowUnit.Text))
         {
             var text = cell.ToString();
-            _lastRowUnit = (text, _units.TryGetValue(cell, out var known) ? known : UnitIn(text));
+            _lastRowUnit = (text, _units.TryGetValue(cell, out var known) ? known : ByteUnit.InCell(text));
             if (_lastRowUnit.Unit is not null)
             {
                 _units[cell] = _lastRowUnit.Unit;

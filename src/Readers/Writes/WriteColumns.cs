@@ -21,8 +21,10 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Quantities in bytes that are not writes. They compete with other columns, but alone they deserve a warning.</summary>
     private static readonly string[] _otherBytes =
         ["cache", "cached", "heap", "rss", "swap", "available", "avail", "usage", "temp", "backup", "delay", "behind", "queue", "limit",
-         "download", "downloaded", "upload", "uploaded", "inbound", "outbound", "ingress", "egress", "receive", "transmit", "discarded"];
+         "download", "downloaded", "upload", "uploaded", "inbound", "outbound", "ingress", "egress", "receive", "transmit", "discarded",
+         "sent", "database"];
 
+    private static readonly string[] _segmentWords = ["archived", "segment", "segments", "wals"];
     private static readonly string[] _statistics = ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total"];
 
     /// <summary>Galera's cache holds the write sets of this node and those of all others.</summary>
@@ -60,7 +62,7 @@ internal sealed class WriteColumns(LogTable table)
 
         var ordered = Fitting(column => table.Width > 1 && table.Has(column, 0.5, IsNumber) && IsInOrder(column));
         var advice = ordered.Count > 0 ? "no column has dates" : $"no column has times; name one with {table.Choice.Spell("time", "NAME")}";
-        return Doubt.Suggest(table.HeaderLine, advice, ordered.Select(TimesFrom));
+        return Doubt.Confirm(table.HeaderLine, advice, ordered.Select(TimesFrom));
     }
 
     /// <summary>The column with the writes, or several that add up to them.</summary>
@@ -82,7 +84,7 @@ internal sealed class WriteColumns(LogTable table)
         var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
         if (likely.Count > 0 && likely.TrueForAll(column => table.IsNamed(column, _readWords) && !table.IsNamed(column, _writeWords)))
         {
-            return Doubt.Suggest(
+            return Doubt.Confirm(
                 table.HeaderLine, $"column {table.Quote(likely[0])} seems to count reads, not writes", likely.Select(From));
         }
 
@@ -97,10 +99,17 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Warns if the name of the only possible column speaks of something else.</summary>
     public IEnumerable<string> WarningsOn(int column)
     {
-        var word = table.WordsOf(column).Find(word => _otherQuantities.Contains(word) || _otherBytes.Contains(word));
-        if (word is not null && table.Choice.Column is null)
+        if (table.Choice.Column is not null || IsPosition(column))
         {
-            yield return $"Warning: column {table.Quote(column)} may not be the writes, because its name says {QuotedText.Of(word)}. "
+            yield break;
+        }
+
+        // In a long table, a column such as MetricName says what the values are.
+        var metrics = table.Columns.Where(other => table.IsNamed(other, ["metric", "name", "measurement"]) && table.CountValues(other) == 1)
+            .SelectMany(other => LogTable.Words(table.SampleOf(other)[0])).Intersect(_readWords.Where(word => word.Length > 2));
+        if (table.WordsOf(column).Intersect([.. _otherQuantities, .. _otherBytes]).Concat(metrics).FirstOrDefault() is { } word)
+        {
+            yield return $"Warning: column {table.Quote(column)} may not be the writes, because the file calls it {QuotedText.Of(word)}. "
                 + $"If it is, confirm that with {table.Choice.Spell("column", table.KeyOf(column))}.";
         }
     }
@@ -149,9 +158,10 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Different columns in the same unit may be parts of one log, such as the writes of two databases.</summary>
     private Alternative[] Sums(List<int> likely)
     {
-        var (unit, rank) = (ByteUnit.InName(table.NameOf(likely[0])), RankOf(likely[0]));
+        var unit = ByteUnit.InName(table.NameOf(likely[0]));
+        var rank = unit is null ? RankOf(likely[0]) : Rank.Unit;
         var parts =
-            likely.FindAll(column => ByteUnit.InName(table.NameOf(column)) == unit && RankOf(column) == rank && !IsPosition(column));
+            likely.FindAll(column => ByteUnit.InName(table.NameOf(column)) == unit && RankOf(column) >= rank && !IsPosition(column));
         var shared = parts.Select(table.WordsOf).Aggregate(table.WordsOf(likely[0]), (words, next) => [.. words.Intersect(next)]);
         parts.RemoveAll(column => table.IsNamed(column, _statistics.Except(shared)));
         if (parts.DistinctBy(column => string.Join(' ', table.SampleOf(column))).Count() < Math.Max(2, parts.Count))
@@ -193,7 +203,7 @@ internal sealed class WriteColumns(LogTable table)
         var isWritten = table.IsNamed(column, _writeWords) || (IsPosition(column) && table.WordsOf(column) is not ["offset" or "position"]);
         if (table.IsNamed(column, _otherWords) || name.Contains('%', StringComparison.Ordinal) || RowIntervals.IsNamed(table, column))
         {
-            return isWritten && hasUnit ? Rank.Hint : Rank.Other;
+            return (isWritten && hasUnit) || table.IsNamed(column, _segmentWords) ? Rank.Hint : Rank.Other;
         }
 
         // iostat's kB_wrtn only repeats the rate beside it, and the size of a log is not its growth.

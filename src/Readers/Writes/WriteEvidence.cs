@@ -9,7 +9,7 @@ namespace WalSweep.Readers;
 internal sealed record ValueMeaning(SampleKind Kind, double PerS = 1, string? Window = null);
 
 /// <summary>Finds the kind and the unit of a write history's values, from the options, the column's name and the values.</summary>
-internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
+internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice, double segmentBytes)
 {
     /// <summary>A log's peak rate is hardly ever outside this range, so readings beyond it are not taken without asking.</summary>
     private const double _leastLikelyPerS = 2e3, _mostLikelyPerS = 2e10;
@@ -19,7 +19,6 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
     private static readonly string[] _rateWords = ["rate", "irate", "throughput", "bps"];
     private static readonly string[] _counterWords = ["counter", "cumulative", "wsrep", .. WriteColumns.PositionWords];
-    private static readonly string[] _periodWords = ["sum", "increase", "delta", "period"];
     private static readonly string[] _usualUnits = ["B", "kB", "MB", "GB", "GiB"];
     private static readonly string[] _rareUnits = ["bit", "kbit", "Mbit", "512B", "4KiB", "8KiB"];
 
@@ -27,8 +26,8 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private static readonly (string Words, string Sizes)[] _otherUnits =
     [
         ("block blocks blk blks sector sectors", "512B 1KiB 4KiB 8KiB"), ("page pages buffers", "8KiB 4KiB 16KiB"),
-        ("segment segments segs file files archived archives wals", "16MiB 64MiB 1MiB"),
-        ("records entries ops iops", "128B 512B 4KiB 8KiB"), ("count num", "16MiB 8KiB 4KiB 128B"),
+        ("segment segments segs file files archived archives wals", "segment 64MiB 1MiB"),
+        ("records entries ops iops", "128B 512B 4KiB 8KiB"), ("count num", "segment 8KiB 4KiB 128B"),
     ];
 
     private readonly WriteSource _source = rows.Source;
@@ -46,6 +45,13 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     private bool HasRateUnit => Unit?.PerS is not null || rows.Cells.HasRates;
 
     private bool LacksUnit => rows.Cells.HasBareNumbers && Unit is null;
+
+    private bool HasBytes => Unit is not null || rows.Cells.HasSizes;
+
+    private bool IsOfCloudWatch => _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
+
+    /// <summary>The total of a day may rise from day to day, but Prometheus' _total is sampled more often.</summary>
+    private bool IsNamedCounter => IsNamed(_counterWords) || (IsNamed("total") && StepS < TimeSpan.SecondsPerDay);
 
     private double StepS => Period.SecondsOf(rows.Samples.Steps(SampleKind.Rate).Usual);
 
@@ -101,7 +107,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
             var message = isUnknown
                 ? $"the unit of {QuotedText.Of(_source.UnitName)} is unknown"
                 : $"column {_name} has numbers without a unit";
-            return Doubt.Suggest(0, message, likely.Select(size => In(size + per)));
+            return Doubt.Confirm(0, message, likely.Select(size => In(size + per)));
         }
 
         if (!IsNamed(WriteColumns.PositionWords) && !_source.ListsFiles && peakPerS <= _mostLikelyPerS / 1e4)
@@ -157,7 +163,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
             return new(SampleKind.Rate, rows.Cells.HasRates ? 1 : Unit?.PerS ?? 1);
         }
 
-        switch (NamedPeriod.In(_source.Name))
+        switch (_source.Period)
         {
             case { IsWord: true } period when !PerSecond().IsMatch(_source.UnitName):
                 Rivals.Add(Per("s"));
@@ -181,6 +187,12 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
                 : throw new LogException(0, $"column {_name} has {found}; remove {choice.Spell("are", choice.Are!)}");
         }
 
+        if (given == SampleKind.Segments && !_source.ListsFiles)
+        {
+            var instead = $"{choice.Spell("are", "counter")} {choice.Spell("unit", new ByteUnit(segmentBytes, null).SizeName)}";
+            throw new LogException(0, $"{choice.Spell("are", "segments")} is for a list of files. For a running count, use {instead}");
+        }
+
         if (_source.ListsFiles && given is null or SampleKind.Bytes)
         {
             return KindOfFiles();
@@ -201,7 +213,7 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         {
             Notes.Add("Warning: the files are compressed, so the server wrote more than their sizes. List the uncompressed files.");
         }
-        else if (_source.SegmentNames is not null && !double.IsPow2(rows.Samples.Largest))
+        else if (_source.SegmentNames is not null && rows.Samples.All.Exists(file => !double.IsPow2(file.Value)))
         {
             Rivals.Add(As(SampleKind.Segments));
         }
@@ -218,43 +230,47 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         }
 
         // A kind is offered only if it gives a likely rate.
-        var (stepS, period) = (StepS, NamedPeriod.In(_source.Name));
+        var (stepS, period, course) = (StepS, _source.Period, rows.Samples.Course());
         var largest = rows.Samples.Largest * (rows.Cells.HasSizes ? 1 : Unit?.Bytes ?? 1);
         Alternative[] rate = largest < _mostLikelyPerS ? [As(SampleKind.Rate)] : [];
         Alternative[] bytes = largest / stepS < _mostLikelyPerS ? [As(SampleKind.Bytes)] : [];
-        Alternative[] perPeriod = period is not null && !Period.AreAlike(period.Seconds, stepS) ? [Per(period.Text)] : [];
-
-        var (rises, falls, dips) = rows.Samples.Course();
-        var (isRising, hasBytes) = (rises > 1 && rises > 4 * falls, Unit is not null || rows.Cells.HasSizes);
-        var isOfCloudWatch = _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
-
-        // The total of a day may rise from day to day, but Prometheus' _total is sampled more often.
-        var isNamedCounter = IsNamed(_counterWords) || (IsNamed("total") && stepS < TimeSpan.SecondsPerDay);
-        var looksLikeCounter = isRising && dips == 0 && (IsNamed("total") || (hasBytes && !isOfCloudWatch));
-        if ((isNamedCounter && rises > 2 * falls) || looksLikeCounter)
+        Alternative[] perPeriod = period is not null && Math.Abs(period.Seconds - stepS) > 0.05 * stepS ? [Per(period.Text)] : [];
+        Alternative[] counter = course.Rises >= 2 * course.Falls || IsNamedCounter || bytes.Length == 0 ? [As(SampleKind.Counter)] : [];
+        if (AreAmounts(course))
         {
-            Rivals.AddRange(isNamedCounter || rises > _mostRisingByChance ? [] : [.. perPeriod, .. bytes, .. rate]);
-            return SampleKind.Counter;
-        }
-
-        if (!isRising && (isOfCloudWatch || (hasBytes && IsNamed(_periodWords))))
-        {
-            Rivals.AddRange(perPeriod);
+            Rivals.AddRange(course.IsRising ? [.. perPeriod, .. counter] : perPeriod);
             return SampleKind.Bytes;
         }
 
+        if (IsCounter(course))
+        {
+            Rivals.AddRange(IsNamedCounter || course.Rises > _mostRisingByChance ? [] : [.. perPeriod, .. bytes, .. rate]);
+            return SampleKind.Counter;
+        }
+
         // Prometheus drops a metric's name when it applies a function, and for writes that is nearly always rate.
-        if (!isRising && _source is { IsOfPrometheus: true, Name: JsonRows.Value })
+        var isOfFunction = _source is { IsOfPrometheus: true, Name: JsonRows.Value };
+        if (isOfFunction && !course.IsRising)
         {
             Rivals.AddRange(bytes);
             return SampleKind.Rate;
         }
 
-        Alternative[] counter = rises >= 2 * falls || isNamedCounter || bytes.Length == 0 ? [As(SampleKind.Counter)] : [];
-        Alternative[] others = [.. perPeriod, .. bytes, .. rate];
-        var likeliestFirst = isRising ? counter.Concat(others) : others.Concat(counter);
+        Alternative[] likeliestFirst = (isOfFunction, course.IsRising) switch
+        {
+            (true, _) => [.. rate, .. counter, .. bytes],
+            (_, true) => [.. counter, .. perPeriod, .. bytes, .. rate],
+            _ => [.. perPeriod, .. bytes, .. rate, .. counter],
+        };
         return Doubt.Ask(0, $"cannot tell what the values in column {_name} are", likeliestFirst);
     }
+
+    /// <summary>A "delta" is an amount even if it rises. A "sum" that rises may be a counter.</summary>
+    private bool AreAmounts(Course course) => (HasBytes && IsNamed("delta", "increase"))
+        || (!course.IsRising && !IsCounter(course) && (IsOfCloudWatch || (HasBytes && IsNamed("sum", "period"))));
+
+    private bool IsCounter(Course course) => (IsNamedCounter && course.Rises > 2 * course.Falls)
+        || (course is { IsRising: true, Dips: 0 } && (IsNamed("total") || (HasBytes && !IsOfCloudWatch)));
 
     /// <summary>The units that bare numbers may have, and whether the name hints at one without saying which.</summary>
     private (string[] Sizes, bool IsUnknown) PossibleSizes()
@@ -262,7 +278,8 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
         var (name, words) = (_source.UnitName, LogTable.Words(_source.UnitName));
         if (Array.Find(_otherUnits, other => other.Words.Split(' ').Intersect(words).Any()).Sizes is { } named)
         {
-            return (named.Split(' '), true);
+            var segment = new ByteUnit(segmentBytes, null).SizeName;
+            return ([.. named.Split(' ').Select(size => size == "segment" ? segment : size).Distinct()], true);
         }
 
         var isUnknown = ByteUnit.IsScaled(name) || LikeAUnit().IsMatch(name) || !_source.Name.StartsWith(name, StringComparison.Ordinal);

@@ -17,7 +17,7 @@ internal sealed class WriteHistoryReader(string path, double? segmentBytes)
             return doubt;
         }
 
-        var evidence = new WriteEvidence(rows, choice);
+        var evidence = new WriteEvidence(rows, choice, segmentBytes ?? _usualSegmentBytes);
         if (!evidence.FindMeaning().TryGet(out var meaning, out doubt)
             || !AddsUp(rows, meaning.Kind, choice).TryGet(out var adds, out doubt))
         {

@@ -104,7 +104,7 @@ internal sealed class WriteRows
         }
 
         string[] units = ["s", "d", "min", "ms", "h"];
-        return Doubt.Suggest(0, $"the times in column {Source.TimeName} have no unit", units.Select(unit =>
+        return Doubt.Confirm(0, $"the times in column {Source.TimeName} have no unit", units.Select(unit =>
             new Alternative($"with times in {unit}", choice => choice with { TimeUnit = unit })));
     }
 
@@ -153,10 +153,9 @@ internal sealed class WriteRows
 
     private Doubt? AskForSeries(bool isMixed, bool shareTimes)
     {
-        if (_table.Choice.Host.Count > 0)
+        if (_scan.Labels.Take(_table.Choice.Host.Count).FirstOrDefault(label => label.Count > 1) is { } named)
         {
-            var several = _scan.Labels.Find(label => label.Count > 1);
-            return several is null ? null : Doubt.Ask(0, $"column {_table.Quote(several.Column)} has several series", several.Each);
+            return Doubt.Ask(0, $"column {_table.Quote(named.Column)} has several series", named.Each);
         }
 
         var labels = _scan.Labels.Where(label => label.Varies && (shareTimes || (label.MayNameSeries && label.Column != Source.Units)))

@@ -28,6 +28,12 @@ internal readonly record struct WriteSample(long Ticks, double Value, int Line, 
     public int CompareTo(WriteSample other) => Ticks != other.Ticks ? Ticks.CompareTo(other.Ticks) : Value.CompareTo(other.Value);
 }
 
+/// <summary>How often the values rise and fall. Dips are falls that are too small for a counter that restarts.</summary>
+internal readonly record struct Course(int Rises, int Falls, int Dips)
+{
+    public bool IsRising => Rises > 1 && Rises > 4 * Falls;
+}
+
 /// <summary>Write samples, and what their order and values reveal.</summary>
 internal sealed class WriteSamples
 {
@@ -111,10 +117,9 @@ internal sealed class WriteSamples
         Repeated = Shared == 0 ? 0 : CountSteps((from, to) => from.Ticks == to.Ticks && from.Value == to.Value);
     }
 
-    /// <summary>How often the values rise and fall, and how many of the falls are too small for a counter that restarts.</summary>
-    public (int Rises, int Falls, int Dips) Course() =>
-        (CountSteps((from, to) => to.Value > from.Value), CountSteps((from, to) => to.Value < from.Value),
-            CountSteps((from, to) => to.Value < from.Value && 2 * to.Value > from.Value));
+    public Course Course() => new(
+        CountSteps((from, to) => to.Value > from.Value), CountSteps((from, to) => to.Value < from.Value),
+        CountSteps((from, to) => to.Value < from.Value && 2 * to.Value > from.Value));
 
     /// <summary>The usual time between samples, the longest that is not a gap, and whether most are like the usual one.</summary>
     public (long Usual, long Longest, bool AreRegular) Steps(SampleKind kind)

@@ -16,7 +16,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
 
     public RowIntervals? Intervals { get; } = RowIntervals.Find(table, source.Others);
 
-    /// <summary>The columns that the user named as hosts, or else all that may tell series apart.</summary>
+    /// <summary>The columns that the user named as hosts, and then all others that may tell series apart.</summary>
     public List<SeriesLabel> Labels { get; } = [.. LabelColumns(table, source).Select(column => new SeriesLabel(table, column))];
 
     /// <summary>The lines of the files that are not WAL segments.</summary>
@@ -77,9 +77,10 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         return (finest.GetValueOrDefault(0), finest.Select(pair => pair.Key * pair.Value).DefaultIfEmpty().Max());
     }
 
-    private static IEnumerable<int> LabelColumns(LogTable table, WriteSource source) => table.Choice.Host.Count > 0
-        ? table.Choice.Host.Where(name => name != ColumnChoice.None).Select(name => table.Require(name, "host"))
-        : source.Others.Where(column => !source.ListsFiles && source.Repeats(column, share: 0.9));
+    private static IEnumerable<int> LabelColumns(LogTable table, WriteSource source) => table.Choice.Host.Contains(ColumnChoice.None)
+        ? []
+        : table.Choice.Host.Select(name => table.Require(name, "host"))
+            .Union(source.Others.Where(column => !source.ListsFiles && source.Repeats(column, share: 0.9)));
 
     private ReadOnlySpan<char> UnitIn(LogRows row) => source.Units is { } column ? row[column] : [];
 
@@ -107,7 +108,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
                 continue;
             }
 
-            if (CellText.IsMissing(row[column]))
+            if (LacksAllValues(row))
             {
                 Remarks.LeaveOut(row, "no value");
             }
@@ -122,6 +123,9 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
 
         return true;
     }
+
+    /// <summary>A sum that lacks only some of its parts is refused, because neither 0 nor a gap is safe to assume.</summary>
+    private bool LacksAllValues(LogRows row) => Array.TrueForAll(source.Values, column => CellText.IsMissing(row[column]));
 
     private bool IsListedTwice(LogRows row, long ticks)
     {

@@ -13,15 +13,18 @@ internal sealed partial class WriteSource
         Others = [.. table.AllColumns.Except([.. time.Columns, .. values])];
         Name = string.Join('+', values.Select(table.NameOf));
         (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
-        Warnings = [.. new WriteColumns(table).WarningsOn(values[0])];
+        Warnings = values.Length > 1 ? [] : [.. new WriteColumns(table).WarningsOn(values[0])];
+        Period = NamedPeriod.In(Name) ?? Others.Where(table.MayHaveWords).Select(table.SampleOf).Select(NamedPeriod.InCells)
+            .FirstOrDefault(period => period is not null);
 
         // A unit from an option replaces a column that has only one.
-        var units = UnitColumn.Find(table, values[0], text => WriteCells.UnitIn(text) is not null);
+        var hasNamedUnit = ByteUnit.InName(table.NameOf(values[0])) is not null;
+        var units = UnitColumn.Find(table, values[0], text => ByteUnit.InCell(text) is not null, hasNamedUnit);
         var unitTexts = units is null ? [] : table.SampleOf(units.Column).Where(text => !CellText.IsMissing(text));
         Units = units is { IsMixed: false } && table.Choice.Unit is not null ? null : units?.Column;
-        UnitName = unitTexts.FirstOrDefault(text => WriteCells.UnitIn(text) is null, table.NameOf(values[0]));
+        UnitName = unitTexts.FirstOrDefault(text => ByteUnit.InCell(text) is null, table.NameOf(values[0]));
 
-        bool HasNames(int column, Func<string, bool> fits) => !Repeats(column, share: 0.5) && table.Has(column, 0.5, fits);
+        bool HasNames(int column, Func<string, bool> fits) => !Repeats(column, share: 0.5) && table.Has(column, 0.1, fits);
         AreCompressed = Others.Any(column => HasNames(column, CompressedName().IsMatch));
         var hasSizes = table.IsNamed(values[0], ["size", "length"])
             && Others.Any(column => table.IsNamed(column, ["name", "file", "filename", "path", "key"]) && !Repeats(column, share: 0.5));
@@ -50,12 +53,15 @@ internal sealed partial class WriteSource
     /// <summary>The text that may name the unit of bare numbers: the column's name, or an unknown unit in a column of units.</summary>
     public string UnitName { get; }
 
+    /// <summary>A length of time in the name or in an unused column. The values may be amounts in that time.</summary>
+    public NamedPeriod? Period { get; }
+
     public bool IsOfPrometheus { get; }
 
     /// <summary>Whether each row is a file, with its size and the time of its last write.</summary>
     public bool ListsFiles { get; }
 
-    /// <summary>Whether the names of the files say that they are compressed.</summary>
+    /// <summary>Whether the names of some files say that they are compressed.</summary>
     public bool AreCompressed { get; }
 
     public IReadOnlyList<string> Warnings { get; }
