@@ -131,7 +131,6 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
     private static int SliceOf(double ratio) =>
         (int)((BitConverter.DoubleToInt64Bits(ratio) - BitConverter.DoubleToInt64Bits(_leastRatio)) >> 46);
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int CellOf(BoundaryKind kind, bool isStrict, int range) => ((((int)kind * 2) + (isStrict ? 0 : 1)) * RangeCount) + range;
 
     private Measured Median(int[] cells, FateCounts fates)

@@ -105,7 +105,6 @@ internal readonly record struct BoundaryRatios(
     };
 
     /// <summary>Cheaper than an unpredictable branch.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double OneIf(bool condition) => BitConverter.Int64BitsToDouble((condition ? 1 : 0) * BitConverter.DoubleToInt64Bits(1));
 }
 

@@ -46,7 +46,6 @@ internal sealed class FailureCounts(int protocolCount) : CountGroup
     internal long CountOf(int version, FailureCause cause) => _counts[(version * _causeCount) + (int)cause];
 
     /// <summary>A scenario's flaws: replay is too slow, or a copy takes too long. They are two bits of the lookup table's index.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static byte FlawsOf(in BoundaryRatios ratios) =>
         (byte)((4 * (ratios.IsReplayTooSlow ? 1 : 0)) + (2 * (ratios.IsCopyTooLong ? 1 : 0)));
 

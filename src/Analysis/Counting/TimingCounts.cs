@@ -96,7 +96,6 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
         return (pairIndex * _kindCount) + KindOf(timing, first, second);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int KindOf(Timing timing, Fate first, Fate second) =>
         (((((int)timing >> 1) * Fates.Count) + (int)first) * Fates.Count) + (int)second;
 

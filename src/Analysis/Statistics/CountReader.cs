@@ -52,7 +52,6 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Skips the rest of the current run of zeros, up to <paramref name="most"/>, and returns how many those were.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal int SkipZeros(int most)
     {
         int skipped = (int)Math.Min(_zeros, (ulong)most);

@@ -24,7 +24,6 @@ internal static class FourValues
     }
 
     /// <summary>1 for each value, 0 for NaN.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector256<long> OneIfPresent(Vector256<double> values) => Vector256.Equals(values, values).AsInt64() >>> 63;
 
     /// <summary>The smaller of each pair. If one is NaN, the result is the second.</summary>
@@ -68,6 +67,5 @@ internal static class FourValues
     private static Vector128<long> WidenedProducts(Vector128<long> a, Vector128<long> b) =>
         AdvSimd.MultiplyWideningLower(AdvSimd.ExtractNarrowingLower(a.AsUInt64()), AdvSimd.ExtractNarrowingLower(b.AsUInt64())).AsInt64();
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double OrNaN(ReadOnlySpan<double> table, long index) => index < table.Length ? table[(int)index] : double.NaN;
 }

@@ -223,7 +223,6 @@ internal struct SquareSum
 
     public readonly BigInteger Value => ((BigInteger)_high << 128) + new UInt128(_middle, _low);
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(ulong number)
     {
         var middle = Math.BigMul(number, number, out var low);

@@ -270,7 +270,6 @@ public sealed class TrialBatch
     }
 
     /// <summary>Both times may be the same event calculated in two ways, so a negative rounding error becomes 0.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double RegretOf(double recoveryS, double bestRecoveryS) => Branchless.Max(0, recoveryS - bestRecoveryS);
 
     internal void CopyTrial(int row, TrialBatch other, int otherRow)

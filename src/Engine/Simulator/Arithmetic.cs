@@ -28,10 +28,8 @@ internal static class Branchless
         Vector128.LessThan(Vector128.CreateScalarUnsafe(a), Vector128.CreateScalarUnsafe(b)),
         Vector128.CreateScalarUnsafe(then), Vector128.CreateScalarUnsafe(otherwise)).ToScalar();
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double MinByMask(double a, double b) => IfLess(a, b, a, b);
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double MaxByMask(double a, double b) => IfLess(b, a, a, b);
 }
 

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace WalSweep.Engine;
 
 /// <summary>
@@ -142,6 +140,5 @@ internal static class Scopes
         return true;
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int Bit(FaultKind kind) => 1 << (int)kind;
 }

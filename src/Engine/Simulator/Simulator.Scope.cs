@@ -110,11 +110,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static int AsConstant(int node) => TScope.OneFaultyReplica ? 1 : node;
 
     /// <summary>The set of one node.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int Only(int node) => 1 << AsConstant(node);
 
     /// <summary>The first node of a set that is not empty.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int FirstOf(int nodes) => AsConstant(BitOperations.TrailingZeroCount(nodes));
 
     /// <summary>A set without its first node.</summary>
@@ -131,7 +129,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref Due DueOf(int node) => ref Unsafe.Add(ref Unsafe.As<DueTimes, Due>(ref _s.DueTimes), (uint)node);
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double ShareOf(double rate, int sessions) => RatesAreShared ? rate / sessions : rate;
 
     /// <summary>A rate, capped at what a slow replica can apply.</summary>

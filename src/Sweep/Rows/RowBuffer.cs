@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Space;
 
@@ -182,7 +181,6 @@ public sealed class RowBuffer
     }
 
     /// <exception cref="ArgumentException">It is not whole.</exception>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static long Whole(double value, string name)
     {
         // Most are 0, and converting takes longer than comparing.

@@ -71,7 +71,6 @@ public static class CounterRandom
     /// <summary>
     /// Maps 64 random bits to (k + 1/2) / 2^52, where k is their top 52 bits. 1 - u is then exact too, so both tails keep full precision.
     /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double ToUniform(ulong bits) =>
         // (2k + 1) / 2^53. The cast through long is one instruction; from ulong it takes several.
         (double)(long)((bits >> 11) | 1) * SmallestUniform;

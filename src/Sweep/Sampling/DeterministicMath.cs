@@ -23,7 +23,6 @@ public static partial class DeterministicMath
     private const double _twoTo54 = 1L << 54; // Makes any subnormal number normal.
 
     /// <summary>The natural logarithm within 0.52 ulp (units in the last place), also of subnormals.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double Log(double x) => IsPositiveNormal(x) ? LogOfNormal(x, 0) : LogOfSpecial(x);
 
     /// <summary>ln(1 + x), accurate also where 1 + x loses most of x.</summary>
@@ -87,7 +86,6 @@ public static partial class DeterministicMath
     }
 
     /// <summary>x without its last 27 bits: the product of two such values is exact.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double TopHalf(double x) => BitConverter.Int64BitsToDouble(BitConverter.DoubleToInt64Bits(x) & (-1L << 27));
 }
 
@@ -107,7 +105,6 @@ public static partial class DeterministicMath
     private const double _roundingShift = 1.5 * (1L << 52);
 
     /// <summary>e^x within 0.52 ulp, or 1 ulp where the result is subnormal.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double Exp(double x) => ExpOfSum(x, 0.0);
 
     /// <summary>Four exponentials at once, bit-identical to <see cref="Exp(double)"/>.</summary>

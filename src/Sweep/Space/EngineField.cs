@@ -57,7 +57,6 @@ internal readonly struct EngineField
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref byte PlaceIn(ref ScenarioParameters parameters) =>
         ref Unsafe.AddByteOffset(ref Unsafe.As<ScenarioParameters, byte>(ref parameters), _offsetBytes);
 }

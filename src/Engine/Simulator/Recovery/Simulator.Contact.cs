@@ -81,7 +81,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return Due.Earlier(new(EndOfStageS(in replica), EventOrder.RankOfEnd(replica.Stage, node)), interrupt);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Consider(double candidateS, int candidateRank, ref double atS, ref int rank)
     {
         if (candidateS < atS)

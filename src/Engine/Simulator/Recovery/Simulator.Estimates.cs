@@ -25,7 +25,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     /// <summary>What hooks take a true rate of a replica to be.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly double BelievedPerS(double replayPerS) => replayPerS * _s.ReplayEstimate;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
