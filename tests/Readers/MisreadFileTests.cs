@@ -2,7 +2,7 @@ using static WalSweep.Tests.Readers.SizeFiles;
 
 namespace WalSweep.Tests.Readers;
 
-/// <summary>The 20 cases of issue 63. Most histories have a row every 5 min: 0.8 MB/s, with 6 MB/s for 45 min.</summary>
+/// <summary>Files that once got a wrong size. Most histories have a row every 5 min: 0.8 MB/s, with 6 MB/s for 45 min.</summary>
 public sealed class MisreadFileTests : IDisposable
 {
     private const double _burstBytes = 10_806e6, _gi = 1 << 30;

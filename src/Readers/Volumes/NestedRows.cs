@@ -6,7 +6,7 @@ internal sealed class NestedRows
     private static readonly string[] _snapshotWords = ["snapshot", "snap", "bookmark"];
 
     private readonly int[] _snapshots, _names, _kinds;
-    private readonly int _attributes, _origin;
+    private readonly int _attributes;
 
     /// <summary>The names of the rows that say nothing in a column for snapshots.</summary>
     private readonly HashSet<string> _volumes;
@@ -17,7 +17,7 @@ internal sealed class NestedRows
         (_snapshots, _kinds) = (Named(_snapshotWords), Named("type", "kind"));
         var plain = table.AllColumns.Except([.. _snapshots, .. _kinds]).Where(column => table.Has(column, 0.5, IsName)).ToList();
         _names = [.. plain.Take(1).Union(plain.Intersect(Named("name", "image", "dataset", "volume")))];
-        (_attributes, _origin) = (Array.IndexOf(table.Header, "Attr"), Array.IndexOf(table.Header, "Origin"));
+        _attributes = Array.IndexOf(table.Header, "Attr");
         _volumes = [.. rows.Where(row => CellsOf(row, _snapshots).Count == 0).SelectMany(row => CellsOf(row, _names))];
     }
 
@@ -45,13 +45,8 @@ internal sealed class NestedRows
             return true;
         }
 
-        // lvs marks a snapshot with an s. A thin one has an origin, and a k because it is skipped at activation.
-        var isOfLvs = _attributes >= 0 && row.Cells[_attributes] switch
-        {
-            ['s' or 'S', ..] => true,
-            [.., 'k'] => _origin >= 0 && row.Cells[_origin].Length > 0,
-            _ => false,
-        };
+        // lvs marks a snapshot with an s. A thin one has a k, because it is skipped at activation.
+        var isOfLvs = _attributes >= 0 && row.Cells[_attributes] is ['s' or 'S', ..] or ['V', .., 'k'];
         return isOfLvs || CellsOf(row, _kinds).Intersect(_snapshotWords, StringComparer.OrdinalIgnoreCase).Any();
     }
 

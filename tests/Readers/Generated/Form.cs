@@ -96,7 +96,7 @@ internal enum Subject
 /// </param>
 internal sealed record Export(Subject Subject, ExportText File, params double[] Truth)
 {
-    /// <summary>A third of the seeds from here on give the kinds of issue 63. Earlier seeds keep their files.</summary>
+    /// <summary>A third of the seeds from here on give the tricky kinds. Earlier seeds keep their files.</summary>
     public const int FirstTrickySeed = 1_000_000;
 
     private static readonly Func<Form, Export>[] _tricky =

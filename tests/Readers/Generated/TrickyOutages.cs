@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Readers.Generated;
 
-/// <summary>Logs whose first reading is often wrong: the kinds of issue 63.</summary>
+/// <summary>Logs whose first reading is often wrong.</summary>
 internal static class TrickyOutages
 {
     /// <summary>Several replicas share a host. The up rows of one do not end the outage of another.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Readers.Generated;
 
-/// <summary>Lists of volumes whose first reading is often wrong: the kinds of issue 63. All have the config's write rate.</summary>
+/// <summary>Lists of volumes whose first reading is often wrong. All have the config's write rate.</summary>
 internal static class TrickyVolumes
 {
     private const double _gi = 1 << 30, _configBytesPerS = 1e6;

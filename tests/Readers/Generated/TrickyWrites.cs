@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Readers.Generated;
 
-/// <summary>Write histories whose first reading is often wrong: the kinds of issue 63.</summary>
+/// <summary>Write histories whose first reading is often wrong.</summary>
 internal static class TrickyWrites
 {
     private const double _ki = 1024, _mi = _ki * _ki, _gi = _mi * _ki, _segment = 16 * _mi;
