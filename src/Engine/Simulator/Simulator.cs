@@ -134,6 +134,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
+        // Read first, because the budget may be used up by the end of the loop.
+        var isWatched = TObserver.IsWatching;
         var nextOfNodes = TScope.Pauses ? DueAfterPause() : Due.Never;
         while (true)
         {
@@ -184,7 +186,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             Apply(rank, timeline);
             Settle();
             nextOfNodes = ScheduleNodes();
-            if (TObserver.IsWatching)
+            if (isWatched)
             {
                 ShowEvent(rank, timeline);
             }
@@ -248,7 +250,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             WatchForNeed();
         }
 
-        if (_s.Estimates && _s.WatchedWork != WorkUnderWay)
+        if (_s.Estimates)
         {
             WatchProgress();
         }

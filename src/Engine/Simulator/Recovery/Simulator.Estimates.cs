@@ -17,13 +17,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         get => ref _s.Estimates ? ref _s.Believed : ref _s.Parameters;
     }
 
-    /// <summary>Bit 0 is set while any replica replays, and bit 1 while any copies.</summary>
-    private readonly int WorkUnderWay
-    {
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => (_s.Replaying != 0 ? 1 : 0) + (_s.Copying != 0 ? 2 : 0);
-    }
-
     /// <summary>What hooks take a true rate of a replica to be.</summary>
     private readonly double BelievedPerS(double replayPerS) => replayPerS * _s.ReplayEstimate;
 
@@ -64,7 +57,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void WatchProgress()
     {
-        _s.WatchedWork = WorkUnderWay;
+        var work = (_s.Replaying != 0 ? 1 : 0) + (_s.Copying != 0 ? 2 : 0);
+        if (work == _s.WatchedWork)
+        {
+            return;
+        }
+
+        _s.WatchedWork = work;
         _s.ReplayKnownAtS = KnownAtS(_s.Replaying, _s.ReplayEstimate, _s.ReplayKnownAtS);
         _s.CopyKnownAtS = KnownAtS(_s.Copying, _s.CopyEstimate, _s.CopyKnownAtS);
         var atS = Branchless.Min(_s.ReplayKnownAtS, _s.CopyKnownAtS);

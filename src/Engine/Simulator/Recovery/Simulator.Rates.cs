@@ -97,10 +97,14 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return first;
     }
 
-    /// <summary>Whether another replica replays that is no slower, and would therefore compete for the turn.</summary>
+    /// <summary>
+    /// Whether another replica replays that is no slower, and would therefore compete for the turn. V2 never reads the answer, and is asked
+    /// so often that finding it would show in its speed.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool OthersReplay(in Replica replica) =>
-        RatesAreShared && _s.Replaying > (IsReplaying(in replica) ? 1 : 0) && (!TScope.AllRules || AnyAsFastReplays(in replica));
+        (typeof(TProtocol) != typeof(ProtocolV2) || TObserver.IsWatching)
+        && RatesAreShared && _s.Replaying > (IsReplaying(in replica) ? 1 : 0) && (!TScope.AllRules || AnyAsFastReplays(in replica));
 
     private bool AnyAsFastReplays(in Replica replica)
     {
