@@ -1,7 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 
