@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Readers.Generated;
 /// <summary>Skips the test unless <c>WALSWEEP_EARLIER</c> names the program of an earlier release.</summary>
 public sealed class EarlierReleaseFactAttribute : FactAttribute
 {
-    public EarlierReleaseFactAttribute() => Skip = string.IsNullOrEmpty(Program) ? "needs WALSWEEP_EARLIER=/path/to/old/walsweep" : null;
+    public EarlierReleaseFactAttribute() => Skip = string.IsNullOrEmpty(Program) ? "needs WALSWEEP_EARLIER=old/walsweep.dll" : null;
 
     public static string? Program => Environment.GetEnvironmentVariable("WALSWEEP_EARLIER");
 }
@@ -13,16 +13,15 @@ public sealed class EarlierReleaseFactAttribute : FactAttribute
 /// <summary>Compares today's answers with those of an earlier release. <c>WALSWEEP_EXPORTS</c> chooses the files.</summary>
 public sealed class EarlierReleaseTests(ITestOutputHelper output)
 {
-    private const int _processes = 2;
-
     [EarlierReleaseFact]
     public void What_an_earlier_release_answered_rightly_keeps_its_answer()
     {
         var (count, firstSeed) = (GeneratedExportTests.Count, GeneratedExportTests.FirstSeed);
+        var release = new EarlierRelease(EarlierReleaseFactAttribute.Program!);
         var answers = new (bool Earlier, bool Today)[count];
-        Parallel.For(0, count, new() { MaxDegreeOfParallelism = _processes }, at =>
+        Parallel.For(0, count, new() { MaxDegreeOfParallelism = Environment.ProcessorCount }, at =>
         {
-            using var earlier = new Judge(simulates: true, EarlierReleaseFactAttribute.Program);
+            using var earlier = new Judge(simulates: true, release);
             using var today = new Judge(simulates: true);
             answers[at] = (earlier.GivesTruthDirectly(firstSeed + at), today.GivesTruthDirectly(firstSeed + at));
         });

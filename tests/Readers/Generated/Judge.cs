@@ -15,8 +15,8 @@ internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDire
 
 /// <summary>Gives generated files to the program, and compares what it answers or offers with the truth.</summary>
 /// <param name="simulates">Whether <c>size</c> runs to its end. Otherwise it only reads its files.</param>
-/// <param name="program">Another build that runs as a process, in place of this one. It needs <paramref name="simulates"/>.</param>
-internal sealed class Judge(bool simulates, string? program = null) : IDisposable
+/// <param name="earlier">A release that answers in place of this one. It needs <paramref name="simulates"/>.</param>
+internal sealed class Judge(bool simulates, EarlierRelease? earlier = null) : IDisposable
 {
     /// <summary>5 %, and a little for the rounding of the file's numbers and of the answer.</summary>
     private const double _tolerance = 0.055;
@@ -144,7 +144,7 @@ internal sealed class Judge(bool simulates, string? program = null) : IDisposabl
             return ReadOnly(export, arguments);
         }
 
-        var reply = program is null ? Reply.To(arguments) : Reply.From(program, arguments);
+        var reply = earlier?.Answer(arguments) ?? Reply.To(arguments);
         if (reply.ExitCode != ExitCode.Done)
         {
             return new(reply, []);

@@ -21,7 +21,7 @@ internal sealed partial record Reply(string[] Arguments, int ExitCode, string Ou
 
     public bool Warns => Errors.Contains("Warning", StringComparison.Ordinal);
 
-    /// <summary>Runs another build of the program as a process.</summary>
+    /// <summary>Runs another program.</summary>
     public static Reply From(string program, string[] arguments)
     {
         using var process =
