@@ -52,9 +52,12 @@ public sealed class PackageVersionTests
         // A shallow clone of the next day has fewer commits, but still updates the tool.
         Commit("on the next day", Second + 86_400, "--amend");
         Assert.Equal(new Version(0, 26, 1), Current("-p:PackAsTool=true"));
+        Assert.Equal(new Version(0, 26, 1), Property("InformationalVersion"));
 
-        Version Current(params string[] options) => Version.Parse(Run(
-            "dotnet", ["msbuild", "p.proj", "-nodeReuse:false", "-t:GetAssemblyVersion", "-getProperty:InformationalVersion", .. options]));
+        Version Current(params string[] options) => Property("PackageVersion", options);
+
+        Version Property(string name, params string[] options) => Version.Parse(
+            Run("dotnet", ["msbuild", "p.proj", "-nodeReuse:false", "-t:GetAssemblyVersion", $"-getProperty:{name}", .. options]));
 
         Version Commit(string subject, long time, params string[] options)
         {

@@ -21,6 +21,9 @@ internal sealed partial record NamedPeriod(double Seconds, string Text, bool IsW
 
     private static readonly string[] _statistics = ["avg", "average", "mean", "median", "peak", "max", "maximum", "min", "minimum"];
 
+    /// <summary>As the end of a rate's unit: /min, or /5min.</summary>
+    public string Per => Text is ['1', >= 'a', ..] ? $"/{Text[1..]}" : $"/{Text}";
+
     /// <summary>The window of Prometheus' <c>increase(x[1m])</c>; null for other names.</summary>
     public static NamedPeriod? OfIncrease(string name) => Parse(Increase().Match(name).Groups[1].Value, isWord: false);
 

@@ -104,7 +104,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         }
 
         string[] amounts = named is { } size ? [size.SizeName] : ["", "MB", "kB", "B"];
-        string[] times = NamedPeriod.In(name) is { } period ? [$"/{period.Text}", "/s"] : ["/s", "/min", "/h", "/day"];
+        string[] times = NamedPeriod.In(name) is { } period ? [period.Per, "/s"] : ["/s", "/min", "/h", "/day"];
         var units = from time in times from amount in amounts select amount + time;
         return AskForUnit(column, units.Take(5).Select(unit =>
             new Alternative($"with rates in {(unit[0] == '/' ? "writes" : "")}{unit}", choice => choice with { RateUnit = unit })));

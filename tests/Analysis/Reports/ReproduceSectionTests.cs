@@ -1,3 +1,4 @@
+using System.Reflection;
 using WalSweep.Tests.Cli;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;
@@ -74,7 +75,9 @@ public sealed class ReproduceSectionTests
         Assert.Contains($"seed,{config.Seed}", lines);
         Assert.Contains($"schema_version,{RowColumns.SchemaVersion}", lines);
         Assert.Contains($"program_version,{HostFacts.ProgramVersion}", lines);
-        Assert.Matches(@"^\d+\.\d+\.(0|\d+\.\d+\+[0-9a-f]{40})$", HostFacts.ProgramVersion);
+        Assert.Matches(@"^\d+\.\d+\.(0|\d+\+[0-9a-f]{40})$", HostFacts.ProgramVersion);
+        Assert.Equal(HostFacts.ProgramVersion, typeof(CommandLine).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
+            .InformationalVersion);
     }
 
     private static ReportSection SectionOf(string root)

@@ -14,7 +14,7 @@ internal sealed partial class NaiveTrial
 
     /// <summary>What starts out of sync counts until it leaves InSync at time 0, except where the required number depends on it.</summary>
     private bool CountsAsInSync(Replica r) =>
-        r.State == ReplicaState.InSync && !(r.StartsOutOfStep && _p is { IsV1: true, Durability: Durability.SyncAll });
+        r.State == ReplicaState.InSync && !(r.StartsOutOfSync && _p is { IsV1: true, Durability: Durability.SyncAll });
 
     private void UpdateCommit()
     {

@@ -270,13 +270,13 @@ internal sealed partial class NaiveTrial
     }
 
     /// <summary>A replica that starts out of sync has no stream, and has acknowledged nothing beyond its position.</summary>
-    private void StartOutOfStep()
+    private void StartOutOfSync()
     {
         foreach (var fault in _timeline.Where(fault => fault.Kind is FaultKind.StartsLagging or FaultKind.StartsNeedingRebuild))
         {
             var r = ReplicaOf(_nodes[fault.Node]);
             r.Live = false;
-            r.StartsOutOfStep = true;
+            r.StartsOutOfSync = true;
             r.Position = fault.Kind == FaultKind.StartsLagging ? Math.Floor(-fault.Value) : Math.Floor(-_p.SnapshotLag);
             r.MissesFrom = fault.Kind == FaultKind.StartsLagging ? r.Position : double.NegativeInfinity;
             r.AcknowledgedFrozen = r.Position;
@@ -286,7 +286,7 @@ internal sealed partial class NaiveTrial
 
     private void LeaveAtStart(Replica r, bool needsRebuild)
     {
-        r.StartsOutOfStep = false;
+        r.StartsOutOfSync = false;
         r.NextRecovery = new Recovery();
         NoteReachableAgain(r.NextRecovery);
         if (needsRebuild)

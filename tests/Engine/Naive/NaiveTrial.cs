@@ -59,7 +59,7 @@ internal sealed partial class NaiveTrial
         }
 
         _measures.NoteRetained(_volume.Retained);
-        StartOutOfStep();
+        StartOutOfSync();
         Settle();
         _course.Arrive(0, _volume.Head, _volume.Admitted);
     }

@@ -27,7 +27,7 @@ internal sealed class Replica(Node node)
     public bool CameBack { get; set; }
 
     /// <summary>Whether it will leave InSync as soon as the trial begins.</summary>
-    public bool StartsOutOfStep { get; set; }
+    public bool StartsOutOfSync { get; set; }
 
     // The live session and its end.
 

@@ -98,7 +98,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 replica.Set(Hindrances.Isolated, fault.Kind == FaultKind.IsolationStart);
                 break;
             case FaultKind.StartsLagging or FaultKind.StartsNeedingRebuild:
-                StartOutOfStep(in fault, ref replica);
+                StartOutOfSync(in fault, ref replica);
                 break;
             case FaultKind.SpikeStart:
                 StartSpike(ref replica, fault.Value);

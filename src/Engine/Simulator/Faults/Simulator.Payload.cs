@@ -84,7 +84,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    private void StartOutOfStep(in Fault fault, ref Replica replica)
+    private void StartOutOfSync(in Fault fault, ref Replica replica)
     {
         var node = fault.Node;
         var needsRebuild = fault.Kind == FaultKind.StartsNeedingRebuild;

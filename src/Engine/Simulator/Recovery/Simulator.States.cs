@@ -32,7 +32,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         if (to == ReplicaState.InSync)
         {
-            if (RequiresThoseInStep && Committing)
+            if (RequiresThoseInSync && Committing)
             {
                 // One more acknowledgement is required from now on, but the commit does not go back.
                 NoteCommit();

@@ -9,7 +9,7 @@ namespace WalSweep.Engine;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public struct Replica
 {
-    internal static readonly Replica AlwaysInStep = InStep();
+    internal static readonly Replica AlwaysInSync = InSyncAtStart();
 
     /// <summary>The primary's view of it.</summary>
     public ReplicaState State { get; internal set; }
@@ -165,9 +165,9 @@ public struct Replica
     internal void Set(Hindrances hindrance, bool on) => Hindered = on ? Hindered | hindrance : Hindered & ~hindrance;
 
     /// <summary>Resets it to a replica that has always been in sync.</summary>
-    internal void Begin() => Blocks.Copy(in AlwaysInStep, ref this);
+    internal void Begin() => Blocks.Copy(in AlwaysInSync, ref this);
 
-    private static Replica InStep() => new()
+    private static Replica InSyncAtStart() => new()
     {
         Known = true,
         Live = true,

@@ -258,7 +258,7 @@ public partial struct TrialState
     {
         ArgumentOutOfRangeException.ThrowIfNegative(node);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(node, ReplicaCount);
-        return ref TracksOnlyFirstReplica && node > 1 ? ref Replica.AlwaysInStep : ref Replicas[node];
+        return ref TracksOnlyFirstReplica && node > 1 ? ref Replica.AlwaysInSync : ref Replicas[node];
     }
 }
 

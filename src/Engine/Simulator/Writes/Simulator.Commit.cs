@@ -6,17 +6,17 @@ namespace WalSweep.Engine;
 internal partial struct Simulator<TProtocol, TScope, TObserver>
 {
     /// <summary>True for sync_all under a version that drops excluded replicas: any number of InSync replicas is enough.</summary>
-    private bool RequiresThoseInStep
+    private bool RequiresThoseInSync
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get => CommitsCanRest && TProtocol.DropsExcludedFromRequired && _s.Parameters.Durability == Durability.SyncAll;
     }
 
     /// <summary>How many replica acknowledgements a write needs now.</summary>
-    private int RequiredAcknowledgements => RequiresThoseInStep ? _s.InSync : _s.PromisedCopies - 1;
+    private int RequiredAcknowledgements => RequiresThoseInSync ? _s.InSync : _s.PromisedCopies - 1;
 
     /// <summary>The same, however few replicas are in sync.</summary>
-    private int AlwaysRequired => RequiresThoseInStep ? 0 : _s.PromisedCopies - 1;
+    private int AlwaysRequired => RequiresThoseInSync ? 0 : _s.PromisedCopies - 1;
 
     /// <summary>
     /// Decides whether commits advance. While they do, the committed LSN trails the head and is not tracked. It is computed when commits
