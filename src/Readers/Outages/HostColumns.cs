@@ -114,7 +114,7 @@ internal sealed class HostColumns
 
     /// <summary>The columns that identify nothing so far, but have a few names or whole numbers that repeat.</summary>
     public IEnumerable<int> Unused() => _unused.Except(Columns).Where(column => !HasTimes(column)
-        && !MayBeState(column) && _table.Repeats(column)
+        && !MayBeState(column) && _table.Repeats(column) && !NumbersRows(column)
         && _table.Has(column, 1, cell => cell.All(char.IsAsciiDigit) || CellText.KindOf(cell) == CellKind.Text));
 
     /// <summary>The reading that keeps apart the checks of one host, if they have a column.</summary>
@@ -138,6 +138,9 @@ internal sealed class HostColumns
         _unclear.Select(one => new[] { one }).Append([]).Append(_hosts.Columns).Select(hosts => ColumnOffers.Hosts(_table, hosts)));
 
     private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
+
+    /// <summary>The IDs of rows repeat only where a row is repeated.</summary>
+    private bool NumbersRows(int column) => _table.WordsOf(column) is ["id"] && 4 * _table.CountValues(column) > 3 * _table.SampleCount;
 
     private bool HasTimes(int column) => UnitWord.InName(_table.NameOf(column)) is not null
         || _table.Has(

@@ -49,6 +49,7 @@ internal sealed class SampleSteps
         var hosts = new HostColumns(table, [.. time.Columns, length ?? -1, state?.Column ?? -1]);
         var reader = TimeFinder.ReaderOfSample(table, [time], null) ?? TimeFinder.ReaderOfSample(table, [time], new("s"));
         var unit = UnitWord.InName(table.NameOf(length ?? 0)) ?? UnitWord.OfOption(table.Choice.Unit) ?? new("s");
+        var format = length is { } lengths ? FormatOf(table, lengths) : CellFormat.Any;
         var rows = new List<((int, string) Source, Row Row)>();
         foreach (var row in table.OpenSample())
         {
@@ -56,7 +57,7 @@ internal sealed class SampleSteps
             if (reader is not null && reader.TryRead(row, time, reader.IsDayFirst ?? true, out var ticks))
             {
                 var cell = CellIn(state?.Column);
-                var lengthS = DurationText.TryParse(CellIn(length), CellFormat.Any, unit, out var seconds) ? seconds : double.NaN;
+                var lengthS = DurationText.TryParse(CellIn(length), format, unit, out var seconds) ? seconds : double.NaN;
                 var isEnd = StateWords.BitOf(cell) ?? StateWords.Of(cell) is StateWord.Up or StateWord.Closed;
                 rows.Add(((hosts.SourceOf(row), CellIn(splitBy)), new(ticks, cell, state?.MayBeUp(row) == true, isEnd, lengthS)));
             }
@@ -70,6 +71,18 @@ internal sealed class SampleSteps
         }
 
         return found;
+    }
+
+    /// <summary>Under the wrong decimal mark, a check that took 0,283 s would seem to last until the next one.</summary>
+    private static CellFormat FormatOf(LogTable table, int column)
+    {
+        var formats = new FormatFinder(table.NameOf(column));
+        foreach (var row in table.OpenSample())
+        {
+            formats.LookAt(row[column], row.LineNumber);
+        }
+
+        return formats.FindDecimalMark(table).TryGet(out var mark, out _) ? CellFormat.Any with { DecimalMark = mark } : CellFormat.Any;
     }
 
     private static double LengthOf((Row From, Row To) step) => Period.SecondsOf(step.To.Ticks - step.From.Ticks);

@@ -48,7 +48,10 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     {
         using var judge = new Judge(false);
         int[] seeds =
-            [362, 2913, 7496, 8575, 14181, 26510, 35838, 36924, 37249, 45131, 46857, 54306, 63021, 68179, 77612, 84778, 85518, 86673];
+        [
+            362, 2913, 7496, 8575, 14181, 26510, 35838, 36924, 37249, 45131, 46857, 54306, 63021, 68179, 77612, 84778, 85518, 86673,
+            2002947, 2010409,
+        ];
         AssertNoFault([.. seeds.Select(judge.Try)]);
     }
 
