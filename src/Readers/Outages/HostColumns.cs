@@ -27,12 +27,15 @@ internal sealed class HostColumns
 
     private static readonly string[] _incidentWords = ["incident", "ticket", "outage", "alert", "problem", "issue", "vorfall", "störung"];
 
+    /// <summary>Columns that only describe an outage.</summary>
+    private static readonly string[] _commentWords =
+        ["severity", "impact", "priority", "message", "msg", "note", "notes", "comment", "reason", "cause"];
+
     /// <summary>Columns that differ between the rows of one outage, and so say nothing about its host.</summary>
     private static readonly string[] _remarkWords =
-        ["status", "state", "stage", "phase", "severity", "impact", "level", "priority", "message", "msg", "note", "notes", "comment",
-         "reason", "cause", "description", "desc", "details", "update", "type", "kind", "class", "count", "error", "output", "version",
-         "event", "time", "date", "interval", "period", "duration", "text", "summary", "body", "author", "user", "result", "code",
-         "latency"];
+        [.. _commentWords, "status", "state", "stage", "phase", "level", "description", "desc", "details", "update", "type", "kind",
+         "class", "count", "error", "output", "version", "event", "time", "date", "interval", "period", "duration", "text", "summary",
+         "body", "author", "user", "result", "code", "latency"];
 
     private readonly LogTable _table;
     private readonly Numbering _hosts, _known, _sources;
@@ -49,7 +52,7 @@ internal sealed class HostColumns
         _free = [.. others.Where(column => !table.IsNamed(column, _remarkWords))];
 
         // The stages of one period differ in their remarks. Among checks, even a "type" or a "version" may tell two series apart.
-        _unused = arePeriods ? _free : [.. others];
+        _unused = arePeriods ? _free : [.. others.Where(column => !table.IsNamed(column, _commentWords))];
         int[] Named(string[] words) => [.. _free.Where(column => table.IsNamed(column, words) && !HasTimes(column))];
         var (services, incidents) =
             (Named(_serviceWords), _incidentWords.Select(word => Named([word])).FirstOrDefault(found => found.Length > 0, []));
@@ -114,7 +117,7 @@ internal sealed class HostColumns
 
     /// <summary>The columns that identify nothing so far, but have a few names or whole numbers that repeat.</summary>
     public IEnumerable<int> Unused() => _unused.Except(Columns).Where(column => !HasTimes(column)
-        && !MayBeState(column) && _table.Repeats(column) && !NumbersRows(column)
+        && !MayBeState(column) && _table.Repeats(column)
         && _table.Has(column, 1, cell => cell.All(char.IsAsciiDigit) || CellText.KindOf(cell) == CellKind.Text));
 
     /// <summary>The reading that keeps apart the checks of one host, if they have a column.</summary>
@@ -138,9 +141,6 @@ internal sealed class HostColumns
         _unclear.Select(one => new[] { one }).Append([]).Append(_hosts.Columns).Select(hosts => ColumnOffers.Hosts(_table, hosts)));
 
     private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
-
-    /// <summary>The IDs of rows repeat only where a row is repeated.</summary>
-    private bool NumbersRows(int column) => _table.WordsOf(column) is ["id"] && 4 * _table.CountValues(column) > 3 * _table.SampleCount;
 
     private bool HasTimes(int column) => UnitWord.InName(_table.NameOf(column)) is not null
         || _table.Has(

@@ -29,8 +29,8 @@ internal sealed class SampleSteps
     public bool AreFrequentChecks => AreChecks && MedianS <= _longestCheckStepS;
 
     /// <summary>Whether each host's rows make sense alone: some say up, and they are regular checks or alternating events.</summary>
-    public bool AreOrderly =>
-        _steps.Count > 0 && _areAllUpAtTimes && (AreRegular || _steps.TrueForAll(step => step.From.IsEnd != step.To.IsEnd));
+    public bool AreOrderly => _steps.Exists(step => LengthOf(step) > 0) && _areAllUpAtTimes
+        && (AreRegular || _steps.TrueForAll(step => step.From.IsEnd != step.To.IsEnd));
 
     /// <summary>Whether durations mostly match the time to the next or previous row. Possibly only the down rows have one.</summary>
     public bool AgreeWithDurations =>

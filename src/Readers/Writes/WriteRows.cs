@@ -66,10 +66,7 @@ internal sealed class WriteRows
         _scan.Read(_selection, early, row =>
         {
             _times.LookAt(row);
-            foreach (var column in Source.Values)
-            {
-                numbers.LookAt(row[column], row.LineNumber);
-            }
+            LookAtValues(numbers, row);
         });
         _selection.RequireSome();
         if (FinishTimes() is { } unclear)
@@ -77,7 +74,7 @@ internal sealed class WriteRows
             return unclear;
         }
 
-        if (!numbers.FindDecimalMark(_table).TryGet(out var mark, out var doubt))
+        if (!FindDecimalMark(numbers).TryGet(out var mark, out var doubt))
         {
             return doubt;
         }
@@ -92,6 +89,31 @@ internal sealed class WriteRows
         Resolution = _scan.ResolutionOfSample();
         Rivals.AddRange(_scan.Rivals);
         return null;
+    }
+
+    private void LookAtValues(FormatFinder numbers, LogRows row)
+    {
+        foreach (var column in Source.Values)
+        {
+            numbers.LookAt(row[column], row.LineNumber);
+        }
+    }
+
+    /// <summary>If the chosen rows leave it open, the rows of another series may show it.</summary>
+    private OrDoubt<char> FindDecimalMark(FormatFinder numbers)
+    {
+        var found = numbers.FindDecimalMark(_table);
+        if (found.TryGet(out _, out _) || _table.Choice.Where.Count == 0)
+        {
+            return found;
+        }
+
+        foreach (var row in _table.OpenSample())
+        {
+            LookAtValues(numbers, row);
+        }
+
+        return numbers.FindDecimalMark(_table).TryGet(out var mark, out _) ? mark : found;
     }
 
     /// <summary>A write history has its own option for the unit of times.</summary>

@@ -50,9 +50,28 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
         int[] seeds =
         [
             362, 2913, 7496, 8575, 14181, 26510, 35838, 36924, 37249, 45131, 46857, 54306, 63021, 68179, 77612, 84778, 85518, 86673,
-            2002947, 2010409,
+            2002947, 2010409, 2043604,
         ];
         AssertNoFault([.. seeds.Select(judge.Try)]);
+    }
+
+    [Theory]
+    [InlineData(3001293)]
+    [InlineData(3001481)]
+    [InlineData(3001818)]
+    public void Files_that_release_4_read_without_a_question_still_need_none(int seed)
+    {
+        using var judge = new Judge(false);
+        Assert.True(judge.GivesTruthDirectly(seed), judge.Try(seed).Story);
+    }
+
+    [Fact]
+    public void Another_series_shows_the_decimal_mark()
+    {
+        using var judge = new Judge(true);
+        string story = judge.Try(3000574).Story;
+        Assert.Contains("--writes-where", story, StringComparison.Ordinal);
+        Assert.DoesNotContain("--writes-decimal", story, StringComparison.Ordinal);
     }
 
     [Fact]
