@@ -143,9 +143,11 @@ internal sealed class RunVerb : Verb
         {
             SayWhatIsDone(runner, audit, streams);
             Simulate(runner, audit, streams, stop);
-
-            // Gives back the threads' buffers, so that the report's memory does not come on top of them.
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            if (streams.OwnsProcess)
+            {
+                // Gives back the threads' buffers, so that the report's memory does not come on top of them.
+                GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            }
         }
 
         using var ended = request.Duration is null || audit.IsComplete ? null : EndWhereItIs(runner, streams);

@@ -25,6 +25,9 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
     /// <summary>Opens a page in the browser, and returns whether that worked. Null in tests.</summary>
     internal Func<string, bool>? OpenPage { get; init; }
 
+    /// <summary>Whether the command has the process to itself. Only then does it pause all threads to lower its peak memory.</summary>
+    internal bool OwnsProcess { get; private init; }
+
     /// <summary>The streams of this process.</summary>
     public static Streams OfProcess()
     {
@@ -50,6 +53,7 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
             noColour)
         {
             OpenPage = Browser.OpenOnDesktop,
+            OwnsProcess = true,
         };
     }
 

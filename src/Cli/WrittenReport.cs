@@ -41,7 +41,13 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         int threadsForCells = request.Report ? 1 : Math.Min(InParallel.Threads, _mostThreadsForCells);
         var cells = CellFiles.Write(layout.CellsFolder, sweep.Config, counted.Counts, counted.Scenarios, threadsForCells, stop);
         var written = page?.WaitAsync(stop).GetAwaiter().GetResult();
-        var files = written is null ? null : WriteFiles(layout.ReportFolder, written, stop);
+        if (written is not null && streams.OwnsProcess)
+        {
+            // Cells and slides leave about 100 MB of garbage. Collecting it first lets the figures reuse that memory.
+            GC.Collect();
+        }
+
+        var files = written is null ? null : ReportFiles.Write(layout.ReportFolder, written, stop);
         files = slides is null ? files : PngPictures.WriteSlides(files!, slides, streams, stop);
         if (request.Verbose)
         {
@@ -79,13 +85,6 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         }
 
         return Sweep.CheckFinished(Files is null ? "the cells cover" : "the report covers", streams);
-    }
-
-    /// <summary>Cells and slides leave about 100 MB of garbage. Collecting it first lets the figures reuse that memory.</summary>
-    private static ReportFiles WriteFiles(string folder, ReportPage page, CancellationToken stop)
-    {
-        GC.Collect();
-        return ReportFiles.Write(folder, page, stop);
     }
 }
 

@@ -22,18 +22,18 @@ public sealed class CellFileVerbTests
             _files, file => Assert.Contains($"wrote {Path.Combine(CellsOf(folder["a"]), file)}\n", written, StringComparison.Ordinal));
         Expect(ExitCode.Done, "run", config, "--out", folder["b"], "--threads", "3", "--no-report");
         Assert.False(Path.Exists(Path.Combine(folder["b"], "report", "index.html")));
-        var first = TemporaryFolder.BytesOf(CellsOf(folder["a"]));
+        var first = TemporaryFolder.HashesOf(CellsOf(folder["a"]));
         Assert.Equal([OwnFiles.ListName, .. _files], first.Keys);
-        Assert.Equal(first, TemporaryFolder.BytesOf(CellsOf(folder["b"])));
+        Assert.Equal(first, TemporaryFolder.HashesOf(CellsOf(folder["b"])));
 
         // First without a cells folder, then over a damaged file and next to a user's file.
         Directory.Delete(CellsOf(folder["b"]), recursive: true);
         Expect(ExitCode.Done, "report", folder["b"]);
-        Assert.Equal(first, TemporaryFolder.BytesOf(CellsOf(folder["b"])));
+        Assert.Equal(first, TemporaryFolder.HashesOf(CellsOf(folder["b"])));
         File.WriteAllText(Path.Combine(CellsOf(folder["b"]), _files[0]), "old");
         File.WriteAllText(Path.Combine(CellsOf(folder["b"]), "mine.txt"), "mine");
         MessageAssert.Names(Expect(ExitCode.Done, "run", config, "--out", folder["b"], "--no-report").Errors, "Nothing to simulate");
-        var again = TemporaryFolder.BytesOf(CellsOf(folder["b"]));
+        var again = TemporaryFolder.HashesOf(CellsOf(folder["b"]));
         Assert.True(again.Remove("mine.txt"));
         Assert.Equal(first, again);
 
@@ -88,7 +88,7 @@ public sealed class CellFileVerbTests
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Stormy(folder, 3000);
         Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
-        var (rows, cells) = (TemporaryFolder.StampsOf(folder["out"]), TemporaryFolder.BytesOf(CellsOf(folder["out"])));
+        var (rows, cells) = (TemporaryFolder.StampsOf(folder["out"]), TemporaryFolder.HashesOf(CellsOf(folder["out"])));
         var recovery = Path.Combine(CellsOf(folder["out"]), _files[1]);
         Assert.True(cells[_files[1]].Length > LimitKiB << 10);
         File.WriteAllText(recovery, "old");
@@ -102,12 +102,12 @@ public sealed class CellFileVerbTests
             Assert.Contains($"{_files[1]}: ", verb.Errors, StringComparison.Ordinal);
             MessageAssert.Names(verb.Errors, "same command");
             Assert.Equal("old", File.ReadAllText(recovery));
-            Assert.Equal([OwnFiles.ListName, .. _files], TemporaryFolder.BytesOf(CellsOf(folder["out"])).Keys);
+            Assert.Equal([OwnFiles.ListName, .. _files], TemporaryFolder.HashesOf(CellsOf(folder["out"])).Keys);
         }
 
         Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
         Assert.Equal(rows, TemporaryFolder.StampsOf(folder["out"]));
-        Assert.Equal(cells, TemporaryFolder.BytesOf(CellsOf(folder["out"])));
+        Assert.Equal(cells, TemporaryFolder.HashesOf(CellsOf(folder["out"])));
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class ConcurrentReportTests : IDisposable
     {
         string config = ConfigFiles.Stormy(_folder, 3000);
         Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-slides", config, "--out", _folder["out"]).ExitCode);
-        var expected = TemporaryFolder.BytesOf(_folder["out"]);
+        var expected = TemporaryFolder.HashesOf(_folder["out"]);
         for (int round = 0; round < (LongTier.IsOn ? 10 : 2); round++)
         {
             foreach (string path in Directory.EnumerateFiles(Layout.ReportFolder).Concat(Directory.EnumerateFiles(Layout.CellsFolder)))
@@ -39,7 +39,7 @@ public sealed class ConcurrentReportTests : IDisposable
                 writer.Dispose();
             }
 
-            Assert.Equal(expected, TemporaryFolder.BytesOf(_folder["out"]));
+            Assert.Equal(expected, TemporaryFolder.HashesOf(_folder["out"]));
         }
     }
 
@@ -98,7 +98,7 @@ public sealed class ConcurrentReportTests : IDisposable
         var page = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Page();
         stop.Cancel();
         Assert.Throws<OperationCanceledException>(() => ReportFiles.Write(Layout.ReportFolder, page, stop.Token));
-        Assert.Equal([OwnFiles.ListName], TemporaryFolder.BytesOf(Layout.ReportFolder).Keys);
+        Assert.Equal([OwnFiles.ListName], TemporaryFolder.HashesOf(Layout.ReportFolder).Keys);
         var files = ReportFiles.Write(Layout.ReportFolder, page);
         Assert.All(files.Paths, path => Assert.True(File.Exists(path)));
         Assert.Throws<OperationCanceledException>(() =>

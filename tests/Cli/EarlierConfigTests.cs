@@ -59,11 +59,11 @@ public sealed class EarlierConfigTests : IDisposable
     {
         File.WriteAllText(_clone["configs/outages.csv"], "outage\n3\n50\n");
         Assert.DoesNotContain(Notice, Succeed(options), StringComparison.Ordinal);
-        var whole = TemporaryFolder.BytesOf(Results.Root);
+        var whole = TemporaryFolder.HashesOf(Results.Root);
         LosePart();
         Update();
         MessageAssert.Names(Succeed(options), $"{Results.Root} {Notice}", "--out");
-        Assert.Equal(whole, TemporaryFolder.BytesOf(Results.Root));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(Results.Root));
     }
 
     [Fact]
@@ -91,12 +91,12 @@ public sealed class EarlierConfigTests : IDisposable
     public void A_lost_config_lock_is_restored_as_it_was()
     {
         Succeed();
-        var whole = TemporaryFolder.BytesOf(Results.Root);
+        var whole = TemporaryFolder.HashesOf(Results.Root);
         File.Delete(Results.ConfigLockPath);
         File.Delete(Results.ManifestPath);
         Update();
         Assert.Contains("Nothing to simulate", Succeed(), StringComparison.Ordinal);
-        Assert.Equal(whole, TemporaryFolder.BytesOf(Results.Root));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(Results.Root));
     }
 
     [Theory]
@@ -143,10 +143,10 @@ public sealed class EarlierConfigTests : IDisposable
     public void A_finished_folder_given_with_out_is_unchanged_after_an_update()
     {
         Succeed();
-        var whole = TemporaryFolder.BytesOf(Results.Root);
+        var whole = TemporaryFolder.HashesOf(Results.Root);
         Update();
         Assert.Contains(Notice, Succeed(), StringComparison.Ordinal);
-        Assert.Equal(whole, TemporaryFolder.BytesOf(Results.Root));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(Results.Root));
 
         var (exitCode, output, errors) = TestCli.Run("plan", Config, "--out", Results.Root);
         Assert.Equal((ExitCode.Done, "Nothing to simulate: all scenarios are done\n"), (exitCode, output));
@@ -165,7 +165,7 @@ public sealed class EarlierConfigTests : IDisposable
         }
 
         Succeed();
-        var whole = TemporaryFolder.BytesOf(Results.Root);
+        var whole = TemporaryFolder.HashesOf(Results.Root);
         LosePart();
         Update();
         Assert.StartsWith($"results/night {Notice}", RunInClone("--no-report"), StringComparison.Ordinal);
@@ -176,7 +176,7 @@ public sealed class EarlierConfigTests : IDisposable
             @"It is now results/night-1.\nTo extend it: walsweep run results/night-1/config.lock.json --out results/night-1 --count \d+\n"
                 + "Sweep night: 40 scenarios under V2, V2.1",
             RunInClone("--no-report"));
-        Assert.Equal(whole, TemporaryFolder.BytesOf(_clone["results/night-1"]));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(_clone["results/night-1"]));
     }
 
     private void Ship(string text)

@@ -23,7 +23,7 @@ public sealed class KillTests(ITestOutputHelper log)
         using var folder = new TemporaryFolder();
         string path = ConfigFiles.Calm(folder, (Parts * (long)PartPlan.ScenariosPerFullPart) - 1000);
         Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-slides", path, "--out", folder["whole"], "--threads", "2").ExitCode);
-        var expected = TemporaryFolder.BytesOf(folder["whole"]);
+        var expected = TemporaryFolder.HashesOf(folder["whole"]);
         AssertEachScenarioAppearsOnce(folder["whole"], (Parts * (long)PartPlan.ScenariosPerFullPart) - 1000);
 
         int killed = 0;
@@ -40,7 +40,7 @@ public sealed class KillTests(ITestOutputHelper log)
             var before = TemporaryFolder.StampsOf(root);
             Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-slides", path, "--out", root, "--threads", "2").ExitCode);
             Assert.Empty(before.Except(TemporaryFolder.StampsOf(root)));
-            Assert.Equal(expected, TemporaryFolder.BytesOf(root));
+            Assert.Equal(expected, TemporaryFolder.HashesOf(root));
             Directory.Delete(root, recursive: true);
         }
     }

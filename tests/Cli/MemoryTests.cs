@@ -53,7 +53,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
         {
             var (exitCode, _, errors) = RunWithHeapLimit(limitMiB, Call($"{limitMiB}"), processors);
             Assert.True(exitCode == ExitCode.Done, errors);
-            Assert.Equal(TemporaryFolder.BytesOf(folder["free"]), TemporaryFolder.BytesOf(folder[$"{limitMiB}"]));
+            Assert.Equal(TemporaryFolder.HashesOf(folder["free"]), TemporaryFolder.HashesOf(folder[$"{limitMiB}"]));
         }
 
         var starved = RunWithHeapLimit(96, [.. Call("starved"), "--threads", "8"]);

@@ -35,15 +35,15 @@ public sealed class ReportVerbTests
         Assert.Matches("^Drawing the report\n(Of V.+, build V|No clear winner).*\n.*V2.*\n(.*safety test.*\n)+Report: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
-        var first = TemporaryFolder.BytesOf(ReportOf(folder["a"]));
+        var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));
         Assert.Equal([OwnFiles.ListName, .. _files], first.Keys);
-        Assert.Equal(first, TemporaryFolder.BytesOf(ReportOf(folder["b"])));
+        Assert.Equal(first, TemporaryFolder.HashesOf(ReportOf(folder["b"])));
 
         // A second report overwrites its own files and keeps the user's.
         File.WriteAllText(Path.Combine(ReportOf(folder["b"]), "mine.txt"), "mine");
         File.WriteAllText(Path.Combine(ReportOf(folder["b"]), "index.html"), "old");
         Assert.Equal(ExitCode.Done, Run("report", folder["b"]).ExitCode);
-        var again = TemporaryFolder.BytesOf(ReportOf(folder["b"]));
+        var again = TemporaryFolder.HashesOf(ReportOf(folder["b"]));
         Assert.True(again.Remove("mine.txt"));
         Assert.Equal(first, again);
     }
@@ -137,7 +137,7 @@ public sealed class ReportVerbTests
         MessageAssert.Names(errors, " 0 of 100 ");
         Assert.Contains("No results yet", PageOf(folder["out"]), StringComparison.Ordinal);
         Assert.Equal([OwnFiles.ListName, "index.html", "sweep.csv", "verdict.json"],
-            TemporaryFolder.BytesOf(ReportOf(folder["out"])).Keys);
+            TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 
     [Fact]
@@ -151,7 +151,7 @@ public sealed class ReportVerbTests
         File.Delete(RowsOf(folder["out"], 0));
         Assert.Equal(ExitCode.Incomplete, Run("report", folder["out"]).ExitCode);
         Assert.Equal([OwnFiles.ListName, "index.html", "regions-retention.svg", "regions.png", "sweep.csv", "verdict.json"],
-            TemporaryFolder.BytesOf(ReportOf(folder["out"])).Keys);
+            TemporaryFolder.HashesOf(ReportOf(folder["out"])).Keys);
     }
 
     /// <summary>Results on a separate disk are often reached through links.</summary>
@@ -163,13 +163,13 @@ public sealed class ReportVerbTests
         Assert.Equal(ExitCode.Done, Run("run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"]).ExitCode);
         foreach (string name in (string[])["report", "cells"])
         {
-            var expected = TemporaryFolder.BytesOf(Path.Combine(folder["out"], name));
+            var expected = TemporaryFolder.HashesOf(Path.Combine(folder["out"], name));
             Directory.Delete(Path.Combine(folder["out"], name), recursive: true);
             Directory.CreateDirectory(folder[name]);
             Directory.CreateSymbolicLink(Path.Combine(folder["out"], name), folder[name]);
             Assert.Equal(ExitCode.Done, Run("report", folder["out"]).ExitCode);
             Assert.Equal(folder[name], new DirectoryInfo(Path.Combine(folder["out"], name)).LinkTarget);
-            Assert.Equal(expected, TemporaryFolder.BytesOf(folder[name]));
+            Assert.Equal(expected, TemporaryFolder.HashesOf(folder[name]));
         }
     }
 

@@ -24,7 +24,7 @@ public sealed class TimedRunTests : IDisposable
         var (first, second) = (Run(), Run());
         Assert.InRange(second, first + 1, _endless - 1);
         TestCli.Expect(ExitCode.Done, "run", config, "--count", $"{second}", "--out", _folder["counted"], "--no-report");
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["counted"]), TemporaryFolder.BytesOf(_folder["timed"]));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["counted"]), TemporaryFolder.HashesOf(_folder["timed"]));
     }
 
     [Fact]

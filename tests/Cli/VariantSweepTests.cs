@@ -70,7 +70,7 @@ public sealed class VariantSweepTests : IDisposable
         Run("run", config, "--count", "70000", "--out", _folder["shard-0"], "--shard", "0/2", "--threads", "5");
         Run("run", config, "--count", "70000", "--out", _folder["shard-1"], "--shard", "1/2", "--threads", "2");
         Run("merge", _folder["merged"], _folder["shard-0"], _folder["shard-1"], "--no-report");
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["one"]), TemporaryFolder.BytesOf(_folder["merged"]));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["one"]), TemporaryFolder.HashesOf(_folder["merged"]));
         Assert.Contains("1 part simulated again", Run("verify", _folder["merged"]), StringComparison.Ordinal);
     }
 

@@ -25,7 +25,7 @@ public sealed class ChartedScenariosTests : IDisposable
         Assert.Equal(Read("own/report/v2-boundaries.csv"), Read("with/report/v2-boundaries.csv"));
         Assert.Contains("The charts have 3,000 scenarios of their own", Read("with/report/index.html"), StringComparison.Ordinal);
         Assert.Equal(Read("without/report/summary.csv"), Read("with/report/summary.csv"));
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["without/rows"]), TemporaryFolder.BytesOf(_folder["with/rows"]));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["without/rows"]), TemporaryFolder.HashesOf(_folder["with/rows"]));
 
         // So the block can be added to a finished sweep.
         Assert.Contains("Nothing to simulate", Run(Config(_charts), "without"), StringComparison.Ordinal);

@@ -197,12 +197,10 @@ public sealed class CellFilesTests(ITestOutputHelper output)
         return runner.Run(runner.Audit(), new SmallSweep.Silence(), stop.Token).Ended;
     }
 
-    private static SortedDictionary<string, byte[]> CellsOf(string root)
-    {
-        var files = TemporaryFolder.BytesOf(new ResultsLayout(root).CellsFolder);
-        files.Remove(OwnFiles.ListName);
-        return files;
-    }
+    private static SortedDictionary<string, byte[]> CellsOf(string root) => new(
+        new DirectoryInfo(new ResultsLayout(root).CellsFolder).GetFiles().Where(file => file.Name != OwnFiles.ListName)
+            .ToDictionary(file => file.Name, file => File.ReadAllBytes(file.FullName)),
+        StringComparer.Ordinal);
 
     private static Dictionary<string, string> MetadataOf(byte[] file)
     {

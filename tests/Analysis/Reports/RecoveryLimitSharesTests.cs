@@ -85,7 +85,7 @@ public sealed class RecoveryLimitSharesTests
         Succeed("verify", layout.Root);
         Succeed("merge", folder["merged"], layout.Root, "--no-report");
 
-        Assert.Equal(TemporaryFolder.BytesOf(folder["old/receipts"]), TemporaryFolder.BytesOf(folder["merged/receipts"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["old/receipts"]), TemporaryFolder.HashesOf(folder["merged/receipts"]));
         Assert.Contains("counts 10,", File.ReadAllText(layout.ReceiptPath(0)), StringComparison.Ordinal);
         Assert.Contains(Lack, File.ReadAllText(folder["old/report/index.html"]), StringComparison.Ordinal);
         Assert.False(File.Exists(folder["old/report/recovery-limit.csv"]));

@@ -122,15 +122,8 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
 
     internal static bool AreEqual(in Outcome one, in Outcome other)
     {
-        foreach (var field in _fields)
-        {
-            if (!AreEqual(field.GetValue(one), field.GetValue(other)))
-            {
-                return false;
-            }
-        }
-
-        return true;
+        object boxedOne = one, boxedOther = other;
+        return Array.TrueForAll(_fields, field => AreEqual(field.GetValue(boxedOne), field.GetValue(boxedOther)));
     }
 
     internal static string Explain(

@@ -144,8 +144,8 @@ public sealed class LaterReleaseTests
     private static void AssertSameParts(int release, string name, string root)
     {
         Assert.All(["rows", "receipts"], files => Assert.Equal(
-            TemporaryFolder.BytesOf(StoredFolder.PathOf($"release-{release}/{name}/{files}")),
-            TemporaryFolder.BytesOf(Path.Combine(root, files))));
+            TemporaryFolder.HashesOf(StoredFolder.PathOf($"release-{release}/{name}/{files}")),
+            TemporaryFolder.HashesOf(Path.Combine(root, files))));
         AssertSameLock(release, name, root);
     }
 

@@ -163,7 +163,7 @@ public sealed class OwnProtocolTests
         Assert.Contains(sweep.Findings, finding => finding.Contains(_label, StringComparison.Ordinal));
         string page = sweep.ReportPath;
         var reportFolder = Path.GetDirectoryName(page)!;
-        Dictionary<string, byte[]> FromCounts() => TemporaryFolder.BytesOf(reportFolder)
+        Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
             .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" or ".json")
             .Where(file => !file.Key.StartsWith("cluster-map", StringComparison.Ordinal)).ToDictionary();
         var written = FromCounts();

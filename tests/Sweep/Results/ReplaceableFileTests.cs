@@ -107,7 +107,7 @@ public sealed class ReplaceableFileTests
         using var folder = new TemporaryFolder();
         string results = folder["out"];
         Assert.Equal(ExitCode.Done, TestCli.Run("run", ConfigFiles.Stormy(folder, 100), "--out", results, "--no-report").ExitCode);
-        var before = TemporaryFolder.BytesOf(results);
+        var before = TemporaryFolder.HashesOf(results);
         var layout = new ResultsLayout(results);
         foreach (string path in (string[])
         [
@@ -119,7 +119,7 @@ public sealed class ReplaceableFileTests
         }
 
         Assert.Equal(ExitCode.Usage, TestCli.Run("compare", _script, "--out", layout.RowsFolder).ExitCode);
-        var after = TemporaryFolder.BytesOf(results);
+        var after = TemporaryFolder.HashesOf(results);
         Assert.Equal(before.Keys, after.Keys);
         Assert.All(before, file => Assert.Equal(file.Value, after[file.Key]));
 

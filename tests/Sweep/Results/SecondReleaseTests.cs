@@ -83,7 +83,7 @@ public sealed class SecondReleaseTests
         StoredFolder.Copy(name, folder["old"]);
         var (exitCode, _, errors) = TestCli.Run("merge", folder["new"], folder["old"], "--no-report");
         Assert.True(exitCode == ExitCode.Done, errors);
-        Assert.Equal(TemporaryFolder.BytesOf(folder["old/receipts"]), TemporaryFolder.BytesOf(folder["new/receipts"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["old/receipts"]), TemporaryFolder.HashesOf(folder["new/receipts"]));
     }
 
     [Fact]

@@ -19,13 +19,13 @@ public sealed class StoredFolderTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
         var (exitCode, output, errors) = TestCli.Run("status", folder.Path);
         Assert.Equal((ExitCode.Done, ""), (exitCode, errors));
         Assert.Contains($"{name}, {size}, seed 752791\n", output, StringComparison.Ordinal);
         Assert.Contains($"rows        {rows}, ", output, StringComparison.Ordinal);
         Assert.EndsWith("missing     nothing\n", output, StringComparison.Ordinal);
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     /// <summary>The counts are those that the old program reported.</summary>
@@ -108,7 +108,7 @@ public sealed class StoredFolderTests
 
         // An extended folder has the same rows as a new one, but keeps the counts format of its release.
         Assert.Equal(ExitCode.Done, TestCli.Run("run", folder["more.json"], "--out", folder["new"], "--no-report").ExitCode);
-        Assert.Equal(TemporaryFolder.BytesOf(folder["new/rows"]), TemporaryFolder.BytesOf(folder["out/rows"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["new/rows"]), TemporaryFolder.HashesOf(folder["out/rows"]));
         string Table(string root, string table) => TestCli.Run("analyze", root, "--table", table, "--format", "csv").Output;
         Assert.All(["causes", "costs", "fates"], table => Assert.Equal(Table(folder["new"], table), Table(folder["out"], table)));
     }
@@ -123,9 +123,11 @@ public sealed class StoredFolderTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         string cells = new ResultsLayout(folder.Path).CellsFolder;
-        var before = TemporaryFolder.BytesOf(cells).ToDictionary(file => file.Key, file => WithoutFooter(file.Value));
+        Dictionary<string, byte[]> Data() =>
+            Directory.GetFiles(cells).ToDictionary(path => path, path => WithoutFooter(File.ReadAllBytes(path)));
+        var before = Data();
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
-        Assert.Equal(before, TemporaryFolder.BytesOf(cells).ToDictionary(file => file.Key, file => WithoutFooter(file.Value)));
+        Assert.Equal(before, Data());
     }
 
     /// <summary>The data of a Parquet file. Its footer explains the columns, and may do so in other words.</summary>

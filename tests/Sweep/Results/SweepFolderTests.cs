@@ -12,7 +12,7 @@ public sealed class SweepFolderTests
     {
         using var folder = new TemporaryFolder();
         SmallSweep.Run(folder.Path, SmallSweep.Config(Count), 1);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
 
         var other = Assert.Throws<OtherSweepException>(() =>
             SmallSweep.Run(folder.Path, SmallSweep.Config(Count, "{\"every\": 2}", seed: 8), 1));
@@ -20,7 +20,7 @@ public sealed class SweepFolderTests
         Assert.Equal(FolderProblem.OtherSweep, other.Problem);
         var fewer = Assert.Throws<OtherSweepException>(() => SmallSweep.Run(folder.Path, SmallSweep.Config(Count - 1), 1));
         MessageAssert.Fits("count… 1024 … 1023…", Assert.Single(fewer.Changes));
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class SweepFolderTests
         using var folder = new TemporaryFolder();
         var config = SmallSweep.Config(Count);
         SmallSweep.Run(folder.Path, config, 1);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
         File.WriteAllText(folder["config.lock.json"], "{");
         var damaged = Assert.Throws<ConfigException>(() => SmallSweep.Audit(folder.Path, config));
         MessageAssert.Names(damaged.Message, "config.lock.json", "manifest.json", "same config");
@@ -106,7 +106,7 @@ public sealed class SweepFolderTests
         MessageAssert.Fits($"{folder.Path} …config.lock.json…manifest.json…same config…", lost.Message);
         File.Delete(folder["manifest.json"]);
         Assert.Equal(0, SmallSweep.Run(folder.Path, config, 1).Parts);
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     [Fact]
@@ -250,9 +250,9 @@ public sealed class SweepFolderTests
 
         SmallSweep.Run(folder.Path, config, 2);
         SmallSweep.Run(folder["whole"], config, 2);
-        var whole = TemporaryFolder.BytesOf(folder["whole"]);
+        var whole = TemporaryFolder.HashesOf(folder["whole"]);
         Directory.Delete(folder["whole"], recursive: true);
-        Assert.Equal(whole, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(folder.Path));
     }
 
     /// <summary>Accepts a few thousand bytes and then fails.</summary>

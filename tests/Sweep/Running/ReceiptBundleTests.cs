@@ -51,8 +51,8 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
     ];
 
     /// <summary>Everything but the receipts.</summary>
-    private static IEnumerable<KeyValuePair<string, byte[]>> RowsIn(string root) =>
-        TemporaryFolder.BytesOf(root).Where(file => !file.Key.StartsWith("receipts", StringComparison.Ordinal));
+    private static IEnumerable<KeyValuePair<string, string>> RowsIn(string root) =>
+        TemporaryFolder.HashesOf(root).Where(file => !file.Key.StartsWith("receipts", StringComparison.Ordinal));
 
     /// <summary>The whole sweep, made once. Tests that change it copy it.</summary>
     public sealed class BundledSweep : IDisposable
@@ -102,9 +102,9 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
         Assert.Equal(5, ReceiptsIn(folder["all"]).Length); // One bundle, and four parts of the next.
         Run(folder["other"], new Shard(1, 2));
         Assert.Equal(_parts, Merge(folder["all"], folder["other"]).Finished.Count);
-        Assert.Equal(TemporaryFolder.BytesOf(whole.Root), TemporaryFolder.BytesOf(folder["all"]));
+        Assert.Equal(TemporaryFolder.HashesOf(whole.Root), TemporaryFolder.HashesOf(folder["all"]));
         Assert.Equal(_parts, Merge(folder["copy"], folder["all"]).Finished.Count);
-        Assert.Equal(TemporaryFolder.BytesOf(whole.Root), TemporaryFolder.BytesOf(folder["copy"]));
+        Assert.Equal(TemporaryFolder.HashesOf(whole.Root), TemporaryFolder.HashesOf(folder["copy"]));
     }
 
     [Fact]
@@ -112,12 +112,12 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
     {
         using var folder = new TemporaryFolder();
         whole.CopyTo(folder.Path);
-        var (before, counts) = (TemporaryFolder.BytesOf(folder.Path), CountsIn(folder.Path));
+        var (before, counts) = (TemporaryFolder.HashesOf(folder.Path), CountsIn(folder.Path));
         File.Delete(new ResultsLayout(folder.Path).RowsPath(70));
         Assert.Equal([70], SmallSweep.Audit(folder.Path, _config).Missing.Select(part => part.Index));
         Run(folder.Path, Shard.Whole);
         Assert.Equal(counts, CountsIn(folder.Path));
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     /// <summary>A faulty machine wrote the part, and someone then removed its rows.</summary>
@@ -126,7 +126,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
     {
         using var folder = new TemporaryFolder();
         whole.CopyTo(folder.Path);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
         var layout = new ResultsLayout(folder.Path);
         string path = layout.BundlePath(1);
         string digest = SmallSweep.Audit(folder.Path, _config).Finished[70].Sha256;
@@ -139,7 +139,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
 
         File.Delete(path);
         Run(folder.Path, Shard.Whole);
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     [Fact]
@@ -147,13 +147,13 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
     {
         using var folder = new TemporaryFolder();
         whole.CopyTo(folder.Path);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
         string path = new ResultsLayout(folder.Path).BundlePath(1);
         File.WriteAllText(path, File.ReadAllText(path)[..^10]);
         var audit = SmallSweep.Audit(folder.Path, _config);
         Assert.Equal((ReceiptBundle.PartCount, $"{path} is not a receipt"), (audit.MissingPartCount, Assert.Single(audit.Damage)));
         Run(folder.Path, Shard.Whole);
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     [Fact]
@@ -203,7 +203,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
         one.Dispose();
         other.Dispose();
         Merge(layout.Root);
-        Assert.Equal(TemporaryFolder.BytesOf(whole.Root), TemporaryFolder.BytesOf(layout.Root));
+        Assert.Equal(TemporaryFolder.HashesOf(whole.Root), TemporaryFolder.HashesOf(layout.Root));
 
         SweepFolder OpenShared() => SweepFolder.OpenShared(
             layout.Root, _config, () => Assert.Fail("nobody uses the folder alone"), CancellationToken.None, ScenariosPerPart);
@@ -262,7 +262,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
         {
             RunRemovingDamagedFiles(() => Run(root, Shard.Whole));
             RunRemovingDamagedFiles(() => Merge(root));
-            Assert.Equal(TemporaryFolder.BytesOf(whole.Root), TemporaryFolder.BytesOf(root));
+            Assert.Equal(TemporaryFolder.HashesOf(whole.Root), TemporaryFolder.HashesOf(root));
         }
     }
 

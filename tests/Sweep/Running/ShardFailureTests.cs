@@ -222,7 +222,7 @@ public sealed class ShardFailureTests : IDisposable
         }
 
         TestCli.Expect(ExitCode.Done, "merge", Root, _folder["a"], _folder["b"], "--no-report");
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["whole"]), TemporaryFolder.BytesOf(Root));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["whole"]), TemporaryFolder.HashesOf(Root));
 
         Forge(new ResultsLayout(_folder["faulty"]));
         TestCli.Expect(ExitCode.Done, "verify", _folder["faulty"], "--sample", "0");
@@ -232,7 +232,7 @@ public sealed class ShardFailureTests : IDisposable
         TestCli.Expect(ExitCode.Unequal, "merge", Root, _folder["faulty"], "--no-report");
         TestCli.Expect(ExitCode.Done, "run", config, "--out", _folder["other"], "--shard", "0/1", "--set", "seed=77");
         TestCli.Expect(ExitCode.OtherSweep, "merge", Root, _folder["other"], "--no-report");
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["whole"]), TemporaryFolder.BytesOf(Root));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["whole"]), TemporaryFolder.HashesOf(Root));
     }
 
     private static (int ExitCode, string Words) Explain(Exception failure)
@@ -282,6 +282,6 @@ public sealed class ShardFailureTests : IDisposable
     {
         Assert.Equal(0, SmallSweep.Run(Root, _config, 1).Parts);
         SmallSweep.Run(_folder["whole"], _config, 2);
-        Assert.Equal(TemporaryFolder.BytesOf(_folder["whole"]), TemporaryFolder.BytesOf(Root));
+        Assert.Equal(TemporaryFolder.HashesOf(_folder["whole"]), TemporaryFolder.HashesOf(Root));
     }
 }

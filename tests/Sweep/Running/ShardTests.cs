@@ -56,7 +56,7 @@ public sealed class ShardTests
         Assert.Equal(ExitCode.Done, Run("run", config, "--out", folder["other"], "--shard", "2/3").ExitCode);
         Assert.Equal(ExitCode.Done, Run("merge", folder["all"], folder["other"], "--no-report").ExitCode);
         Assert.Equal((ExitCode.Done, "\n"), Status());
-        Assert.Equal(TemporaryFolder.BytesOf(folder["one"]), TemporaryFolder.BytesOf(folder["all"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["one"]), TemporaryFolder.HashesOf(folder["all"]));
         Assert.Equal(ExitCode.Done, Run("verify", folder["all"], "--sample", "1").ExitCode);
 
         // A part that differs is found by its checksum.

@@ -18,7 +18,7 @@ public sealed class SharedPartTests
         Assert.Equal(1, Run(folder["alone"], config, 1).Threads);
         var shared = Run(folder["shared"], config, 8);
         Assert.Equal((8, 1), (shared.Threads, shared.Parts));
-        Assert.Equal(TemporaryFolder.BytesOf(folder["alone"]), TemporaryFolder.BytesOf(folder["shared"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["alone"]), TemporaryFolder.HashesOf(folder["shared"]));
     }
 
     /// <summary>No thread goes on until all have counted a batch, so the test hangs unless each gets work.</summary>
@@ -88,7 +88,7 @@ public sealed class SharedPartTests
         Assert.Equal(RunEnding.Interrupted, record.Ended);
         Assert.Empty(Directory.GetFiles(new ResultsLayout(folder["broken"]).RowsFolder));
         Run(folder["broken"], config, 4);
-        Assert.Equal(TemporaryFolder.BytesOf(folder["whole"]), TemporaryFolder.BytesOf(folder["broken"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["whole"]), TemporaryFolder.HashesOf(folder["broken"]));
     }
 
     [Fact]

@@ -19,9 +19,9 @@ public sealed class SweepRunnerTests
             Assert.Equal(RunEnding.Complete, SmallSweep.Run(folder[$"{threads}"], config, threads).Ended);
         }
 
-        var expected = TemporaryFolder.BytesOf(folder["1"]);
-        Assert.Equal(expected, TemporaryFolder.BytesOf(folder["2"]));
-        Assert.Equal(expected, TemporaryFolder.BytesOf(folder["7"]));
+        var expected = TemporaryFolder.HashesOf(folder["1"]);
+        Assert.Equal(expected, TemporaryFolder.HashesOf(folder["2"]));
+        Assert.Equal(expected, TemporaryFolder.HashesOf(folder["7"]));
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class SweepRunnerTests
         }
 
         Assert.InRange(runs, 3, 40);
-        Assert.Equal(TemporaryFolder.BytesOf(folder["whole"]), TemporaryFolder.BytesOf(folder["broken"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["whole"]), TemporaryFolder.HashesOf(folder["broken"]));
     }
 
     /// <summary>Stops after this many trials, and checks that no finished part was touched.</summary>
@@ -70,7 +70,7 @@ public sealed class SweepRunnerTests
         SmallSweep.Run(folder["grown"], SmallSweep.Config(3 * Count), 2);
         SmallSweep.Run(folder["whole"], SmallSweep.Config(3 * Count), 2);
 
-        Assert.Equal(TemporaryFolder.BytesOf(folder["whole"]), TemporaryFolder.BytesOf(folder["grown"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["whole"]), TemporaryFolder.HashesOf(folder["grown"]));
         var changed = before.Except(TemporaryFolder.StampsOf(folder["grown"])).Select(stamp => Path.GetFileName(stamp.Key));
         Assert.Equal(["part-00009.parquet"], changed);
     }
@@ -100,7 +100,7 @@ public sealed class SweepRunnerTests
         using var folder = new TemporaryFolder();
         var config = SmallSweep.Config(Count);
         SmallSweep.Run(folder.Path, config, 2);
-        var expected = TemporaryFolder.BytesOf(folder.Path);
+        var expected = TemporaryFolder.HashesOf(folder.Path);
         var layout = new ResultsLayout(folder.Path);
         var before = TemporaryFolder.StampsOf(folder.Path);
         File.WriteAllBytes(layout.RowsPath(3), File.ReadAllBytes(layout.RowsPath(3))[..^1]);
@@ -115,7 +115,7 @@ public sealed class SweepRunnerTests
         Assert.Contains("part-00003.parquet has ", audit.Damage[0], StringComparison.Ordinal);
         MessageAssert.Fits("…part-00006.json …not a receipt", audit.Damage[1]);
         SmallSweep.Run(folder.Path, config, 2);
-        Assert.Equal(expected, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(expected, TemporaryFolder.HashesOf(folder.Path));
         Assert.Equal(7, before.Intersect(TemporaryFolder.StampsOf(folder.Path)).Count());
     }
 
@@ -130,7 +130,7 @@ public sealed class SweepRunnerTests
         using var folder = new TemporaryFolder();
         var config = SmallSweep.Config(2 * SmallSweep.ScenariosPerPart);
         SmallSweep.Run(folder.Path, config, 2);
-        var before = TemporaryFolder.BytesOf(folder.Path);
+        var before = TemporaryFolder.HashesOf(folder.Path);
         string receipt = new ResultsLayout(folder.Path).ReceiptPath(1);
         string text = File.ReadAllText(receipt);
         Assert.Contains(was, text, StringComparison.Ordinal);
@@ -138,7 +138,7 @@ public sealed class SweepRunnerTests
         var audit = SmallSweep.Audit(folder.Path, config);
         MessageAssert.Fits($"{receipt} {expected}", Assert.Single(audit.Damage));
         SmallSweep.Run(folder.Path, config, 2);
-        Assert.Equal(before, TemporaryFolder.BytesOf(folder.Path));
+        Assert.Equal(before, TemporaryFolder.HashesOf(folder.Path));
     }
 
     [Fact]
@@ -192,7 +192,7 @@ public sealed class SweepRunnerTests
         var config = SmallSweep.Config(2 * SmallSweep.ScenariosPerPart);
         SmallSweep.Run(folder["plain"], config, 2);
         SmallSweep.Run(folder["checked"], config, 2, change: options => options with { Check = true });
-        Assert.Equal(TemporaryFolder.BytesOf(folder["plain"]), TemporaryFolder.BytesOf(folder["checked"]));
+        Assert.Equal(TemporaryFolder.HashesOf(folder["plain"]), TemporaryFolder.HashesOf(folder["checked"]));
     }
 
     /// <summary>Finishing all 100,000 of these scenarios would take a day.</summary>

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace WalSweep.Tests.Sweep.Running;
 
 /// <summary>A folder that is deleted when the test ends.</summary>
@@ -9,16 +11,19 @@ internal sealed class TemporaryFolder : IDisposable
 
     public string this[string name] => System.IO.Path.Combine(Path, name.Replace('/', System.IO.Path.DirectorySeparatorChar));
 
-    /// <summary>The bytes of every file below a folder, by relative path. Run records are left out, because they contain times.</summary>
-    public static SortedDictionary<string, byte[]> BytesOf(string root)
+    /// <summary>
+    /// The SHA-256 of every file below a folder, by relative path. xUnit would take seconds to compare the bytes themselves. Run records
+    /// are left out, because they contain times.
+    /// </summary>
+    public static SortedDictionary<string, string> HashesOf(string root)
     {
-        var files = new SortedDictionary<string, byte[]>(StringComparer.Ordinal);
+        var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (string path in Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories))
         {
             string name = System.IO.Path.GetRelativePath(root, path);
             if (!name.StartsWith("runs", StringComparison.Ordinal))
             {
-                files.Add(name, File.ReadAllBytes(path));
+                files.Add(name, Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))));
             }
         }
 
