@@ -44,7 +44,7 @@ internal static class ColumnComparison
 
         if (DurationText.TryParse(limitText, CellFormat.Any, null, out var seconds))
         {
-            return OfNumbers(table, column, seconds, UnitWord.InName(table.NameOf(column)) ?? givenUnit, mustBeBare: false);
+            return OfNumbers(table, column, seconds, table.TimeUnitOf(column) ?? givenUnit, mustBeBare: false);
         }
 
         if (TryReadSize(limitText, '.', null, out var bytes))
@@ -63,7 +63,7 @@ internal static class ColumnComparison
 
     private static OrDoubt<Scale> OfNumbers(LogTable table, int column, double limit, UnitWord? unit, bool mustBeBare)
     {
-        if (!FormatsOf(table, column).Finish(table, unit).TryGet(out var format, out var doubt))
+        if (!FormatFinder.Of(table, column, table.Open([column])).Finish(table, unit).TryGet(out var format, out var doubt))
         {
             return doubt;
         }
@@ -81,12 +81,12 @@ internal static class ColumnComparison
 
     private static OrDoubt<Scale> OfSizes(LogTable table, int column, double limit)
     {
-        if (!FormatsOf(table, column).FindDecimalMark(table).TryGet(out var mark, out var doubt))
+        if (!FormatFinder.Of(table, column, table.Open([column])).FindDecimalMark(table).TryGet(out var mark, out var doubt))
         {
             return doubt;
         }
 
-        var unit = ByteUnit.InName(table.NameOf(column));
+        var unit = table.ByteUnitOf(column);
         bool Read(LogRows row, out double bytes) => TryReadSize(row[column], mark, unit, out bytes);
         return new Scale(limit, Read, "give both a unit such as GiB, or neither");
     }
@@ -118,17 +118,6 @@ internal static class ColumnComparison
             value = ticks;
             return isRead && times is { RelativeUnit: null, HasNoDates: false };
         }
-    }
-
-    private static FormatFinder FormatsOf(LogTable table, int column)
-    {
-        var formats = new FormatFinder(table.NameOf(column));
-        foreach (var row in table.Open([column]))
-        {
-            formats.LookAt(row[column], row.LineNumber);
-        }
-
-        return formats;
     }
 
     private static bool TryReadSize(ReadOnlySpan<char> text, char decimalMark, ByteUnit? ofBareNumbers, out double bytes)

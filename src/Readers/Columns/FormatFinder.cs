@@ -14,6 +14,17 @@ internal sealed class FormatFinder(string name)
 
     public string Name => name;
 
+    public static FormatFinder Of(LogTable table, int column, LogRows rows)
+    {
+        var formats = new FormatFinder(table.NameOf(column));
+        foreach (var row in rows)
+        {
+            formats.LookAt(row[column], row.LineNumber);
+        }
+
+        return formats;
+    }
+
     public void LookAt(ReadOnlySpan<char> cell, int lineNumber)
     {
         var colons = cell.Count(':');

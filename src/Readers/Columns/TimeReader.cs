@@ -7,11 +7,9 @@ internal sealed record TimeColumn(int Column, int Date = -1)
 {
     public IEnumerable<int> Columns => new[] { Column, Date }.Where(column => column >= 0);
 
-    public bool IsMissingIn(LogRows row) => CellText.IsMissing(In(row, Column)) || (Date >= 0 && CellText.IsMissing(In(row, Date)));
+    public bool IsMissingIn(LogRows row) => CellText.IsMissing(row[Column]) || (Date >= 0 && CellText.IsMissing(row[Date]));
 
-    public string TextIn(LogRows row) => $"{TimeText.WithoutMidnight(In(row, Date))} {In(row, Column)}".TrimStart();
-
-    private static ReadOnlySpan<char> In(LogRows row, int column) => column < 0 ? [] : row[column];
+    public string TextIn(LogRows row) => $"{TimeText.WithoutMidnight(Date < 0 ? [] : row[Date])} {row[Column]}".TrimStart();
 }
 
 /// <summary>Reads a table's times as ticks. It scans all rows first, since 01/02/2026, 600 or CST alone is ambiguous.</summary>
@@ -201,7 +199,7 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
             return new("s");
         }
 
-        return _columns.Select(column => UnitWord.InName(table.NameOf(column.Column))).FirstOrDefault(one => one is not null);
+        return _columns.Select(column => table.TimeUnitOf(column.Column)).FirstOrDefault(one => one is not null);
     }
 
     private void LookAtNumber(ReadOnlySpan<char> cell, int lineNumber, bool isFirst)

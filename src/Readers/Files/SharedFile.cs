@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microsoft.Win32.SafeHandles;
 
 namespace WalSweep.Readers.Files;
@@ -40,6 +41,12 @@ internal static class SharedFile
     {
         using var reader = OpenText(path);
         return reader.ReadToEnd();
+    }
+
+    public static string Sha256Of(string path)
+    {
+        using var file = OpenRead(path);
+        return Convert.ToHexStringLower(SHA256.HashData(file));
     }
 
     public static IEnumerable<string> ReadLines(string path, Encoding? encoding = null)

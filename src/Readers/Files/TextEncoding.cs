@@ -5,7 +5,7 @@ internal static class TextEncoding
 {
     public const int JudgedBytes = 4096;
 
-    private static readonly Encoding _utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
+    public static UTF8Encoding StrictUtf8 { get; } = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>The legacy encoding of Western editions of Windows.</summary>
     public static Encoding Windows1252 { get; } = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
@@ -29,7 +29,7 @@ internal static class TextEncoding
 
         if (judged == 0 || Math.Max(even, odd) * 4 < judged)
         {
-            return _utf8;
+            return StrictUtf8;
         }
 
         return odd > even ? Encoding.Unicode : Encoding.BigEndianUnicode;

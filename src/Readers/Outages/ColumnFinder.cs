@@ -210,7 +210,7 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     }
 
     private UnitColumn? UnitsOf(int column) =>
-        UnitColumn.Find(table, column, IsUnit, UnitWord.InName(table.NameOf(column)) is not null) is { } found
+        UnitColumn.Find(table, column, IsUnit, table.TimeUnitOf(column) is not null) is { } found
             && table.Has(found.Column, _half, IsUnit) ? found : null;
 
     private static bool IsUnit(string cell) => UnitWord.TryParse(cell, out _);

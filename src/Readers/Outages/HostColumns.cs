@@ -142,7 +142,7 @@ internal sealed class HostColumns
 
     private bool MayBeState(int column) => _table.IsNamed(column, [.. StateWords.UpNames, .. StateWords.DownNames]);
 
-    private bool HasTimes(int column) => UnitWord.InName(_table.NameOf(column)) is not null
+    private bool HasTimes(int column) => _table.TimeUnitOf(column) is not null
         || _table.Has(
             column, LogTable.Most, cell => !TimeText.IsNumber(cell) && CellText.KindOf(cell) is CellKind.Time or CellKind.Duration);
 

@@ -120,7 +120,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
         }
 
         var measuresSomethingElse = !table.IsNamed(length, [.. ColumnFinder.DurationWords, .. ColumnFinder.OutageWords])
-            && UnitWord.InName(table.NameOf(length)) is not null && table.WordsOf(length).Count > 1;
+            && table.TimeUnitOf(length) is not null && table.WordsOf(length).Count > 1;
         if (measuresSomethingElse && !steps.AreFrequentChecks && table.Choice.Where.Count == 0)
         {
             return new SeriesRows(time);

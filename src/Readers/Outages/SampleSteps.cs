@@ -48,7 +48,7 @@ internal sealed class SampleSteps
     {
         var hosts = new HostColumns(table, [.. time.Columns, length ?? -1, state?.Column ?? -1]);
         var reader = TimeFinder.ReaderOfSample(table, [time], null) ?? TimeFinder.ReaderOfSample(table, [time], new("s"));
-        var unit = UnitWord.InName(table.NameOf(length ?? 0)) ?? UnitWord.OfOption(table.Choice.Unit) ?? new("s");
+        var unit = table.TimeUnitOf(length ?? 0) ?? UnitWord.OfOption(table.Choice.Unit) ?? new("s");
         var format = length is { } lengths ? FormatOf(table, lengths) : CellFormat.Any;
         var rows = new List<((int, string) Source, Row Row)>();
         foreach (var row in table.OpenSample())
@@ -76,12 +76,7 @@ internal sealed class SampleSteps
     /// <summary>Under the wrong decimal mark, a check that took 0,283 s would seem to last until the next one.</summary>
     private static CellFormat FormatOf(LogTable table, int column)
     {
-        var formats = new FormatFinder(table.NameOf(column));
-        foreach (var row in table.OpenSample())
-        {
-            formats.LookAt(row[column], row.LineNumber);
-        }
-
+        var formats = FormatFinder.Of(table, column, table.OpenSample());
         return formats.FindDecimalMark(table).TryGet(out var mark, out _) ? CellFormat.Any with { DecimalMark = mark } : CellFormat.Any;
     }
 

@@ -59,7 +59,7 @@ internal static class StateFinder
     private static bool IsCandidate(LogTable table, int column)
     {
         if (table.IsNamed(column, [.. StateWords.OtherNames, .. StateWords.EarlierNames])
-            || UnitWord.InName(table.NameOf(column)) is not null)
+            || table.TimeUnitOf(column) is not null)
         {
             return false;
         }

@@ -7,8 +7,6 @@ internal sealed class JsonTokens : IDisposable
 {
     private const int _longestToken = 16 << 20;
 
-    private static readonly UTF8Encoding _strictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
     private readonly Stream _stream;
     private readonly List<Token> _tokens = [];
     private JsonReaderState _state =
@@ -23,7 +21,7 @@ internal sealed class JsonTokens : IDisposable
     public JsonTokens(string path, Encoding encoding)
     {
         var file = SharedFile.OpenRead(path);
-        _stream = encoding is UTF8Encoding ? file : Encoding.CreateTranscodingStream(file, encoding, _strictUtf8);
+        _stream = encoding is UTF8Encoding ? file : Encoding.CreateTranscodingStream(file, encoding, TextEncoding.StrictUtf8);
         var mark = "\uFEFF"u8;
         _length = _stream.ReadAtLeast(_bytes.AsSpan(0, mark.Length), mark.Length, throwOnEndOfStream: false);
         _length = _bytes.AsSpan().StartsWith(mark) ? 0 : _length;
@@ -105,7 +103,7 @@ internal sealed class JsonTokens : IDisposable
             {
                 < JsonTokenType.PropertyName or JsonTokenType.Null => 0,
                 _ when reader.ValueIsEscaped => reader.CopyString(_text.AsSpan(written)),
-                _ => _strictUtf8.GetChars(reader.ValueSpan, _text.AsSpan(written)),
+                _ => TextEncoding.StrictUtf8.GetChars(reader.ValueSpan, _text.AsSpan(written)),
             };
             _tokens.Add(new(reader.TokenType, reader.CurrentDepth, _lineNumber, written, length));
             written += length;

@@ -71,6 +71,12 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     public bool IsNamed(int column, IEnumerable<string> words) => WordsOf(column).Intersect(words).Any();
 
+    /// <summary>The unit of time in the column's name.</summary>
+    public UnitWord? TimeUnitOf(int column) => UnitWord.InName(NameOf(column));
+
+    /// <summary>The unit of size or rate in the column's name.</summary>
+    public ByteUnit? ByteUnitOf(int column) => ByteUnit.InName(NameOf(column));
+
     /// <summary>The words of a name, in lower case: "DurationMs" and "duration_ms" have two.</summary>
     public static List<string> Words(string name) =>
         [.. BetweenWords().Split(name).Where(word => word.Length > 0).Select(word => word.ToLowerInvariant())];

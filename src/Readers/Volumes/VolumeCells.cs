@@ -39,7 +39,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         }
 
         bool IsUnit(string cell) => ByteUnit.InCell(cell) is { } unit && isOfKind(unit);
-        var found = UnitColumn.Find(table, column, IsUnit, hasNamedUnit: ByteUnit.InName(table.NameOf(column)) is not null);
+        var found = UnitColumn.Find(table, column, IsUnit, hasNamedUnit: table.ByteUnitOf(column) is not null);
         var units = found is not null && table.Has(found.Column, 0.5, IsUnit) ? found.Column : -1;
         var values = new List<double>();
         foreach (var row in rows)
@@ -67,7 +67,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
     /// <summary>The g of lvs is binary. A capital G is binary for lsblk, but decimal for lvs and Kubernetes.</summary>
     private OrDoubt<double?> SizeOf(int column, double number, string suffix)
     {
-        var (given, named) = (table.Choice.Unit, ByteUnit.InName(table.NameOf(column)));
+        var (given, named) = (table.Choice.Unit, table.ByteUnitOf(column));
         if (given is null && (suffix is "K" or "M" or "G" or "T" || (suffix.Length == 0 && named is null)))
         {
             string[] units = suffix.Length > 0 ? ["GiB", "GB"] : ["GiB", "GB", "B", "MiB", "MB", "TiB"];
@@ -92,7 +92,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
             return RateIn(text, number);
         }
 
-        var (name, named) = (table.NameOf(column), ByteUnit.InName(table.NameOf(column)));
+        var (name, named) = (table.NameOf(column), table.ByteUnitOf(column));
         if (named is { PerS: { } perS } bytes)
         {
             return (double?)(number * bytes.Bytes / perS / request.EntryBytes);

@@ -38,7 +38,7 @@ internal sealed record VolumeColumns(int Size, int? Rate)
         }
 
         int[] possible = [.. numbers.Where(column => !table.IsNamed(column, [.. _writeWords, .. _rateWords]))];
-        var named = Array.FindAll(possible, column => table.IsNamed(column, _sizeWords) || UnitOf(table, column) is { PerS: null });
+        var named = Array.FindAll(possible, column => table.IsNamed(column, _sizeWords) || table.ByteUnitOf(column) is { PerS: null });
         if (named is [var only])
         {
             return only;
@@ -82,9 +82,7 @@ internal sealed record VolumeColumns(int Size, int? Rate)
     private static bool MayBeRate(LogTable table, int column)
     {
         static bool IsRate(string text) => text.Contains('/') || text.EndsWith("ps", StringComparison.Ordinal) || text.Contains("per_");
-        return table.HeaderLine == 0 || table.IsNamed(column, _rateWords) || UnitOf(table, column)?.PerS > 0
+        return table.HeaderLine == 0 || table.IsNamed(column, _rateWords) || table.ByteUnitOf(column)?.PerS > 0
             || table.SampleOf(column).Append(table.NameOf(column)).Any(IsRate);
     }
-
-    private static ByteUnit? UnitOf(LogTable table, int column) => ByteUnit.InName(table.NameOf(column));
 }

@@ -14,7 +14,7 @@ internal sealed class RowIntervals
     private string _lastCell = "";
 
     private RowIntervals(LogTable table, int column) =>
-        (Column, Key, _unit) = (column, table.KeyOf(column), UnitWord.InName(table.NameOf(column)) ?? new("s"));
+        (Column, Key, _unit) = (column, table.KeyOf(column), table.TimeUnitOf(column) ?? new("s"));
 
     public int Column { get; }
 

@@ -13,7 +13,7 @@ internal sealed class SeriesLabel(LogTable table, int column)
         new Dictionary<string, Series>(StringComparer.OrdinalIgnoreCase).GetAlternateLookup<ReadOnlySpan<char>>();
 
     private readonly bool _hasWholeNumbers = table.Has(column, 1, cell => cell.All(char.IsAsciiDigit))
-        && ByteUnit.InName(table.NameOf(column)) is null && UnitWord.InName(table.NameOf(column)) is null
+        && table.ByteUnitOf(column) is null && table.TimeUnitOf(column) is null
         && !RowIntervals.IsNamed(table, column);
 
     private Series? _last;

@@ -158,10 +158,9 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Different columns in the same unit may be parts of one log, such as the writes of two databases.</summary>
     private Alternative[] Sums(List<int> likely)
     {
-        var unit = ByteUnit.InName(table.NameOf(likely[0]));
+        var unit = table.ByteUnitOf(likely[0]);
         var rank = unit is null ? RankOf(likely[0]) : Rank.Unit;
-        var parts =
-            likely.FindAll(column => ByteUnit.InName(table.NameOf(column)) == unit && RankOf(column) >= rank && !IsPosition(column));
+        var parts = likely.FindAll(column => table.ByteUnitOf(column) == unit && RankOf(column) >= rank && !IsPosition(column));
         var shared = parts.Select(table.WordsOf).Aggregate(table.WordsOf(likely[0]), (words, next) => [.. words.Intersect(next)]);
         parts.RemoveAll(column => table.IsNamed(column, _statistics.Except(shared)));
         if (parts.DistinctBy(column => string.Join(' ', table.SampleOf(column))).Count() < Math.Max(2, parts.Count))

@@ -71,18 +71,16 @@ internal sealed class WriteHistoryReader(string path, double? segmentBytes)
 
         return kind == SampleKind.Counter
             ? Doubt.RuleOut("many rows share a time, and no column tells their series apart")
-            : Doubt.Ask(0, $"{rows.Samples.Shared} rows have the time of another row", [OneForEachTime, AddedUp]);
+            : Doubt.Ask(0, $"{rows.Samples.Shared} rows have the time of another row", [OneForEachTime, WriteRows.AddedUp]);
     }
 
     private static Alternative OneForEachTime => Alternative.Repeats(ColumnChoice.Skip, "with one row for each time");
-
-    private static Alternative AddedUp => Alternative.Repeats(ColumnChoice.Keep, "with the rows of each time added up");
 
     /// <summary>A few different values with the same time were joined in one of two ways.</summary>
     private static Alternative[] RivalsOnRepeats(WriteRows rows, SampleKind kind, ColumnChoice choice) => kind switch
     {
         _ when choice.Repeats is not null || rows.Samples.Shared == rows.Samples.Repeated => [],
-        SampleKind.Rate => [AddedUp],
+        SampleKind.Rate => [WriteRows.AddedUp],
         SampleKind.Bytes => [OneForEachTime],
         _ => [],
     };

@@ -18,6 +18,8 @@ internal sealed class WriteRows
         _scan = new(table, source, '.');
     }
 
+    public static Alternative AddedUp => Alternative.Repeats(ColumnChoice.Keep, "with the rows of each time added up");
+
     public WriteSource Source { get; }
 
     public WriteSamples Samples => _scan.Samples;
@@ -188,7 +190,7 @@ internal sealed class WriteRows
         if (likely is not null)
         {
             var message = $"column {_table.Quote(likely.Column)} may tell several series apart";
-            var sum = SeriesLabel.OneSeries.And(Alternative.Repeats(ColumnChoice.Keep, "with the rows of each time added up"));
+            var sum = SeriesLabel.OneSeries.And(AddedUp);
             return shareTimes
                 ? Doubt.Ask(0, message, likely.Each) with { Rivals = [sum] }
                 : Doubt.Ask(0, message, likely.Each.Take(FileQuestion.MostOffers - 1).Append(SeriesLabel.OneSeries)

@@ -18,7 +18,7 @@ internal sealed partial class WriteSource
             .FirstOrDefault(period => period is not null);
 
         // A unit from an option replaces a column that has only one.
-        var hasNamedUnit = ByteUnit.InName(table.NameOf(values[0])) is not null;
+        var hasNamedUnit = table.ByteUnitOf(values[0]) is not null;
         var units = UnitColumn.Find(table, values[0], text => ByteUnit.InCell(text) is not null, hasNamedUnit);
         var unitTexts = units is null ? [] : table.SampleOf(units.Column).Where(text => !CellText.IsMissing(text));
         Units = units is { IsMixed: false } && table.Choice.Unit is not null ? null : units?.Column;
@@ -74,7 +74,7 @@ internal sealed partial class WriteSource
             return doubt;
         }
 
-        if (values.DistinctBy(column => ByteUnit.InName(table.NameOf(column))).Count() > 1)
+        if (values.DistinctBy(table.ByteUnitOf).Count() > 1)
         {
             throw new LogException(table.HeaderLine, "only columns with the same unit can be added up", option: "column");
         }
