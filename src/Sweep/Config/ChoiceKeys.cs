@@ -58,14 +58,13 @@ internal sealed class ChoiceKeys(ErrorList errors)
     /// <summary>Reads which rows and columns to use; null on errors.</summary>
     public ColumnChoice? Read(LocatedValue value, string? unit)
     {
-        var isValid = true;
+        var errorsBefore = errors.Count;
         string? Name(string key)
         {
             var given = value.Find(key);
             if (given is not null && (given.Kind is not (JsonKind.Text or JsonKind.Number) || given.Text.Length == 0))
             {
-                errors.Add(given, $"expected the name of a column or its number, found {given.Describe()}");
-                isValid = false;
+                errors.AddExpected(given, "the name of a column or its number");
             }
 
             return given?.Text;
@@ -77,24 +76,13 @@ internal sealed class ChoiceKeys(ErrorList errors)
             var texts = given is null ? [] : TextsOf(given);
             if (texts is null)
             {
-                errors.Add(given!, $"expected a text or a list of texts, found {given!.Describe()}");
-                isValid = false;
+                errors.AddExpected(given!, "a text or a list of texts");
             }
 
             return texts ?? [];
         }
 
-        string? Detail(string key)
-        {
-            var (given, words) = (value.Find(key), Array.Find(Details, detail => detail.Key == key).Words);
-            if (given is not null && words.Length > 0 && !words.Contains(given.Text))
-            {
-                errors.Add(given, $"expected {string.Join(" or ", words)}, found {given.Describe()}");
-                isValid = false;
-            }
-
-            return given?.Text;
-        }
+        string? Detail(string key) => errors.ReadWord(value.Find(key), Array.Find(Details, detail => detail.Key == key).Words);
 
         var choice = new ColumnChoice
         {
@@ -115,14 +103,14 @@ internal sealed class ChoiceKeys(ErrorList errors)
             State = Name(State),
             Down = Texts(Down),
             Host = Texts(Host),
+            Where = value.Find(Where) is { } filters ? ReadWhere(filters) : [],
             Spell = Spell,
         };
-        var where = value.Find(Where) is { } filters ? ReadWhere(filters) : [];
-        return isValid && where is not null ? choice with { Where = where } : null;
+        return errors.Count == errorsBefore ? choice : null;
     }
 
     /// <summary>Columns, each with a text, a list of texts, or comparisons such as { ">": 60 }.</summary>
-    public List<RowFilter>? ReadWhere(LocatedValue where)
+    public List<RowFilter> ReadWhere(LocatedValue where)
     {
         var wanted = new List<RowFilter>();
         var isValid = where.Members.Count > 0;
@@ -138,10 +126,10 @@ internal sealed class ChoiceKeys(ErrorList errors)
 
         if (!isValid)
         {
-            errors.Add(where, $"expected columns with the wanted texts, such as {{ \"Event\": \"Down\" }}, found {where.Describe()}");
+            errors.AddExpected(where, "columns with the wanted texts, such as { \"Event\": \"Down\" }");
         }
 
-        return isValid ? wanted : null;
+        return wanted;
     }
 
     /// <summary>Accepts a string, a number or a list of them; otherwise null.</summary>

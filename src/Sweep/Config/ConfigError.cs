@@ -51,12 +51,17 @@ internal sealed class ErrorList
 
     public bool IsEmpty => _errors.Count == 0;
 
+    public int Count => _errors.Count + _unreported;
+
     /// <summary>Lets callers skip building an expensive message that would be dropped.</summary>
     public bool IsFull => _errors.Count >= _mostReported;
 
     public List<ConfigError> Warnings { get; } = [];
 
     public void Add(LocatedValue value, string message) => Add(value.Place, IsFull ? "" : value.Path, message);
+
+    public void AddExpected(LocatedValue value, string expected, string hint = "") =>
+        Add(value, $"expected {expected}, found {value.Describe()}{hint}");
 
     public void Add(TextPlace place, string path, string message) => Add(new(place, path, message));
 

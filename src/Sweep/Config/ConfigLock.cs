@@ -85,21 +85,11 @@ public static class ConfigLock
     public static string Write(DurabilitySpec spec) => OnOneLine(ToJson(spec));
 
     /// <summary>A variant as a config spells it.</summary>
-    internal static JsonObject ToJson(Variant variant, bool withLabel)
-    {
-        var json = new JsonObject
-        {
-            [ConfigKeys.Name] = variant.Name,
-            [SpecReader.Of] = variant.Base.Name,
-            [ConfigKeys.Parameters] = ToJson(variant.Settings),
-        };
-        if (withLabel)
-        {
-            json.Insert(0, ConfigKeys.Label, variant.Label);
-        }
-
-        return json;
-    }
+    internal static JsonObject ToJson(Variant variant, bool withLabel) => WithoutNulls(
+        (ConfigKeys.Label, withLabel ? variant.Label : null),
+        (ConfigKeys.Name, variant.Name),
+        (SpecReader.Of, variant.Base.Name),
+        (ConfigKeys.Parameters, ToJson(variant.Settings)));
 
     private static string OnOneLine(JsonNode json) => Encoding.UTF8.GetString(Write(json, _onOneLine));
 
@@ -116,44 +106,26 @@ public static class ConfigLock
         return buffer.ToArray();
     }
 
-    private static JsonObject Everything(SweepConfig config, Func<ParameterDefinition, bool> isWanted)
-    {
-        var json = Required(config, isWanted);
-        if (config.BoundaryCharts is var (count, changes))
-        {
-            var block = new JsonObject { [ConfigKeys.Count] = count, [ConfigKeys.Parameters] = ToJson(changes) };
-            json.Insert(0, ConfigKeys.BoundaryCharts, block);
-        }
+    private static JsonObject Everything(SweepConfig config, Func<ParameterDefinition, bool> isWanted) => WithoutNulls(
+        (ConfigKeys.BoundaryCharts, config.BoundaryCharts is { } charts ? ToJson(charts) : null),
+        (ConfigKeys.Count, config.Count),
+        (ConfigKeys.Durability, ToJson(config.Durability)),
+        (ConfigKeys.Map, config.Map != MapChoice.Default ? ToJson(config.Map) : null),
+        (ConfigKeys.Name, config.Name),
+        (ConfigKeys.Note, config.Note),
+        (ConfigKeys.Parameters, Section(config.Specs, ParameterSection.Parameters, isWanted)),
+        (ConfigKeys.Protocols, List(config.Protocols, version => ProtocolList.Write(config, version))),
+        (ConfigKeys.Rows, config.RowsEvery == 1 ? ConfigKeys.AllRows : new JsonObject { [ConfigKeys.Every] = config.RowsEvery }),
+        (ConfigKeys.Seed, config.Seed),
+        (ConfigKeys.Superseded, config.HidesSuperseded ? ConfigKeys.Hide : null),
+        (ConfigKeys.Title, config.Title),
+        (ConfigKeys.Weather, Section(config.Specs, ParameterSection.Weather, isWanted)));
 
-        if (config.Map != MapChoice.Default)
-        {
-            (string Key, JsonNode? Value)[] parts =
-                [(ConfigKeys.Across, config.Map.Across?.Key), (ConfigKeys.At, ToJson(config.Map.At)), (ConfigKeys.Up, config.Map.Up?.Key)];
-            var block = new JsonObject(parts.Where(part => part.Value is not null).ToDictionary());
-            json.Insert(json.IndexOf(ConfigKeys.Name), ConfigKeys.Map, block);
-        }
+    private static JsonObject ToJson(BoundaryCharts charts) =>
+        new() { [ConfigKeys.Count] = charts.Count, [ConfigKeys.Parameters] = ToJson(charts.Changes) };
 
-        if (config.HidesSuperseded)
-        {
-            json.Insert(json.IndexOf(ConfigKeys.Title), ConfigKeys.Superseded, ConfigKeys.Hide);
-        }
-
-        return json;
-    }
-
-    private static JsonObject Required(SweepConfig config, Func<ParameterDefinition, bool> isWanted) => new()
-    {
-        [ConfigKeys.Count] = config.Count,
-        [ConfigKeys.Durability] = ToJson(config.Durability),
-        [ConfigKeys.Name] = config.Name,
-        [ConfigKeys.Note] = config.Note,
-        [ConfigKeys.Parameters] = Section(config.Specs, ParameterSection.Parameters, isWanted),
-        [ConfigKeys.Protocols] = List(config.Protocols, version => ProtocolList.Write(config, version)),
-        [ConfigKeys.Rows] = config.RowsEvery == 1 ? ConfigKeys.AllRows : new JsonObject { [ConfigKeys.Every] = config.RowsEvery },
-        [ConfigKeys.Seed] = config.Seed,
-        [ConfigKeys.Title] = config.Title,
-        [ConfigKeys.Weather] = Section(config.Specs, ParameterSection.Weather, isWanted),
-    };
+    private static JsonObject ToJson(MapChoice map) =>
+        WithoutNulls((ConfigKeys.Across, map.Across?.Key), (ConfigKeys.At, ToJson(map.At)), (ConfigKeys.Up, map.Up?.Key));
 
     private static JsonObject Section(SpaceSpecs specs, ParameterSection section, Func<ParameterDefinition, bool> isWanted) => ToJson(
         ParameterSpace.All.Where(definition => definition.Section == section && isWanted(definition))
@@ -194,23 +166,14 @@ public static class ConfigLock
             ? values
             : new JsonObject { [SpecReader.Values] = values, [SpecReader.Weights] = List(weights, weight => weight) };
 
-    private static JsonObject Observations(EmpiricalSpec spec, UnitKind unit)
-    {
-        var json = new JsonObject();
-        if (spec.SourceSha256 is not null)
-        {
-            json[EmpiricalReader.Sha256] = spec.SourceSha256;
-        }
+    private static JsonObject Observations(EmpiricalSpec spec, UnitKind unit) => WithoutNulls(
+        (EmpiricalReader.Sha256, spec.SourceSha256),
+        (EmpiricalReader.Unit, Units.NeedsUnit(unit) ? Units.BaseSuffix(unit) : null),
+        (SpecReader.Values, JsonValue.Create(spec.Values))); // A single node, since there can be a million values.
 
-        if (Units.NeedsUnit(unit))
-        {
-            json[EmpiricalReader.Unit] = Units.BaseSuffix(unit);
-        }
-
-        // A single node, since there can be a million values.
-        json[SpecReader.Values] = JsonValue.Create(spec.Values);
-        return json;
-    }
+    /// <summary>An object with the members that have a value, in the given order.</summary>
+    internal static JsonObject WithoutNulls(params (string Key, JsonNode? Value)[] members) =>
+        new(members.Where(member => member.Value is not null).Select(member => KeyValuePair.Create(member.Key, member.Value)));
 
     private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> toJson) => [.. items.Select(toJson)];
 }

@@ -138,7 +138,7 @@ public sealed class ConfigReader
         if (_root.Find(ConfigKeys.Name) is { Kind: JsonKind.Text } given && !FieldRules.IsName(name))
         {
             var fitting = FieldRules.NearestName(name) is { } nearest ? $"; write {QuotedText.Of(nearest)}" : "";
-            _errors.Add(given, $"expected {FieldRules.NameRule}, found {given.Describe()}{fitting}");
+            _errors.AddExpected(given, FieldRules.NameRule, fitting);
         }
 
         return name;
@@ -182,7 +182,7 @@ public sealed class ConfigReader
 
         if (given.Kind != JsonKind.Object)
         {
-            _errors.Add(given, $"expected \"all\" or an object such as {{\"every\": 100}}, found {given.Describe()}");
+            _errors.AddExpected(given, "\"all\" or an object such as {\"every\": 100}");
             return 1;
         }
 
@@ -195,7 +195,7 @@ public sealed class ConfigReader
         var given = _root.Find(ConfigKeys.Superseded);
         if (given is not (null or { Kind: JsonKind.Text, Text: ConfigKeys.Show or ConfigKeys.Hide }))
         {
-            _errors.Add(given, $"expected \"{ConfigKeys.Show}\" or \"{ConfigKeys.Hide}\", found {given.Describe()}");
+            _errors.AddExpected(given, $"\"{ConfigKeys.Show}\" or \"{ConfigKeys.Hide}\"");
         }
 
         return given?.Text == ConfigKeys.Hide;
@@ -251,8 +251,7 @@ public sealed class ConfigReader
         var parameter = given?.Kind == JsonKind.Text ? ParameterSpace.Find(given.Text) : null;
         if (given is not null && (parameter is null || !OneCluster.CanBeAxis(parameter)))
         {
-            _errors.Add(
-                given, $"expected the key of a time, size, rate or count, such as outage or volume_bytes, found {given.Describe()}");
+            _errors.AddExpected(given, "the key of a time, size, rate or count, such as outage or volume_bytes");
         }
 
         return parameter;

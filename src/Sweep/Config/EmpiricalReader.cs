@@ -54,8 +54,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
             errors.Warnings.Add(new(value.Place, value.Path, message));
         }
 
-        string? digest = null;
-        var observations = inline ? ReadInline(definition, value, unit, out digest) : ReadFile(definition, value, unit, out digest);
+        var observations = inline ? ReadInline(definition, value, unit, out var digest) : ReadFile(definition, value, unit, out digest);
         _observations += observations?.Count ?? 0;
         if (_observations > MaxObservations)
         {
@@ -89,7 +88,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         }
 
         var known = string.Join(", ", Units.WrittenAs(definition.Unit).SelectMany(Units.Suffixes).Where(suffix => suffix.Length > 0));
-        errors.Add(given, $"expected {(known.Length > 0 ? $"one of {known}" : "no unit")}, found {given.Describe()}");
+        errors.AddExpected(given, known.Length > 0 ? $"one of {known}" : "no unit");
         return null;
     }
 
@@ -98,17 +97,15 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
     {
         var source = value.Find(Sha256);
         digest = source?.Text;
-        if (source is not null
-            && (source.Kind != JsonKind.Text || source.Text.Length != SHA256.HashSizeInBytes * 2
-                || !source.Text.All(char.IsAsciiHexDigitLower)))
+        if (source is not null && (source.Kind != JsonKind.Text || !FieldRules.IsSha256(source.Text)))
         {
-            errors.Add(source, $"expected 64 hexadecimal digits in lower case, found {source.Describe()}");
+            errors.AddExpected(source, "64 hexadecimal digits in lower case");
         }
 
         var list = value.Find(SpecReader.Values)!;
         if (list.Items.Count == 0)
         {
-            errors.Add(list, $"expected a list of numbers, found {list.Describe()}");
+            errors.AddExpected(list, "a list of numbers");
             return null;
         }
 
@@ -135,7 +132,7 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
         var file = value.Find(File)!;
         if (file.Kind != JsonKind.Text || file.Text.Length == 0)
         {
-            errors.Add(file, $"expected the name of a file, found {file.Describe()}");
+            errors.AddExpected(file, "the name of a file");
             return null;
         }
 

@@ -19,6 +19,8 @@ internal static class FieldRules
         text.Length is > 0 and <= LongestName && text[0] is not ('_' or '-')
         && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c is '_' or '-');
 
+    public static bool IsSha256(string text) => text.Length == 64 && text.All(char.IsAsciiHexDigitLower);
+
     /// <summary>Turns a text such as "My sweep" into a valid name, or null.</summary>
     public static string? NearestName(string text)
     {
@@ -40,7 +42,7 @@ internal static class FieldRules
         if (value.Kind != JsonKind.Object)
         {
             var keys = required is { Count: > 0 } ? $" with {string.Join(" and ", required.Select(QuotedText.Of))}" : "";
-            errors.Add(value, $"expected an object in {{ }}{keys}, found {value.Describe()}");
+            errors.AddExpected(value, $"an object in {{ }}{keys}");
             return false;
         }
 
@@ -78,11 +80,21 @@ internal static class FieldRules
     {
         if (given.Kind != JsonKind.Text || given.Text.Length > LongestText)
         {
-            errors.Add(
-                given, FormattableString.Invariant($"expected a text of at most {LongestText} characters, found {given.Describe()}"));
+            errors.AddExpected(given, $"a text of at most {LongestText} characters");
         }
 
         return given.Text;
+    }
+
+    /// <summary>Reads one of <paramref name="words"/>, or any text if there are none.</summary>
+    public static string? ReadWord(this ErrorList errors, LocatedValue? given, string[] words)
+    {
+        if (given is not null && words.Length > 0 && !words.Contains(given.Text))
+        {
+            errors.AddExpected(given, string.Join(" or ", words));
+        }
+
+        return given?.Text;
     }
 
     /// <summary>Returns <paramref name="missing"/> if the value is absent or invalid.</summary>
@@ -120,7 +132,7 @@ internal static class FieldRules
             }
         }
 
-        errors.Add(given, $"expected {DescribeDurability}, found {given.Describe()}");
+        errors.AddExpected(given, DescribeDurability);
         return null;
     }
 }

@@ -33,7 +33,7 @@ internal sealed class NumberReader(ErrorList errors)
             return number + 0.0; // Turns −0 into 0.
         }
 
-        errors.Add(value, $"expected {Units.Describe(unit)}, found {value.Describe()}{Hint(unit, value)}");
+        errors.AddExpected(value, Units.Describe(unit), Hint(unit, value));
         return null;
     }
 

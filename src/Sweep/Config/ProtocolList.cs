@@ -40,7 +40,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
 
         if (given.Items.Count == 0)
         {
-            errors.Add(given, $"expected a list of versions such as [\"v1_5\", \"v2\"], found {given.Describe()}");
+            errors.AddExpected(given, "a list of versions such as [\"v1_5\", \"v2\"]");
         }
 
         if (given.Items.Count(IsVariant) is > VariantReader.MostVariants and var count)

@@ -315,21 +315,8 @@ internal static class SchemaWriter
         return whole;
     }
 
-    public static JsonObject List(JsonObject items, int? least = null, int? most = null)
-    {
-        var list = new JsonObject { ["type"] = "array", ["items"] = items };
-        if (least is not null)
-        {
-            list["minItems"] = least;
-        }
-
-        if (most is not null)
-        {
-            list["maxItems"] = most;
-        }
-
-        return list;
-    }
+    public static JsonObject List(JsonObject items, int? least = null, int? most = null) =>
+        ConfigLock.WithoutNulls(("type", "array"), ("items", items), ("minItems", least), ("maxItems", most));
 
     /// <summary>An object with a single key, which names the value's form.</summary>
     private static JsonObject Form(string key, JsonNode value) => Closed(new() { [key] = value }, key);

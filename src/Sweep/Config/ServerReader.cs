@@ -97,15 +97,7 @@ internal sealed class ServerReader(LocatedValue root, ErrorList errors, SpaceSpe
         return [];
     }
 
-    private VolumeOrder ReadOrder(LocatedValue value)
-    {
-        if (!Orders.Contains(value.Text))
-        {
-            errors.Add(value, $"expected {string.Join(" or ", Orders)}, found {value.Describe()}");
-        }
-
-        return (VolumeOrder)Array.IndexOf(Orders, value.Text);
-    }
+    private VolumeOrder ReadOrder(LocatedValue value) => (VolumeOrder)Array.IndexOf(Orders, errors.ReadWord(value, Orders));
 
     private SpaceSpecs[] ReadVolumes(LocatedValue value)
     {

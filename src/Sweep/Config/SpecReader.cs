@@ -64,7 +64,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
             var given = value.Find(Weights)!;
             if (given.Kind != JsonKind.Array || given.Items.Count != list.Items.Count)
             {
-                errors.Add(given, $"expected one weight for each value, found {given.Describe()}");
+                errors.AddExpected(given, "one weight for each value");
                 return false;
             }
 
@@ -139,7 +139,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
             var hint = given.Kind == JsonKind.Text
                 ? NearestKey.Hint(given.Text, [.. ParameterSpace.All.Select(definition => definition.Key)])
                 : "";
-            errors.Add(given, $"expected the name of another parameter, found {given.Describe()}{hint}");
+            errors.AddExpected(given, "the name of another parameter", hint);
         }
 
         var ratio = value.Find(Times) is { } times ? ReadDirect(_ratio, times) : null;
@@ -170,8 +170,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
     {
         if (value.Kind != JsonKind.Array || value.Items.Count != 2)
         {
-            errors.Add(
-                value, $"expected two bounds in a list, [from, to], each {Units.Describe(definition.Unit)}, found {value.Describe()}");
+            errors.AddExpected(value, $"two bounds in a list, [from, to], each {Units.Describe(definition.Unit)}");
             return null;
         }
 

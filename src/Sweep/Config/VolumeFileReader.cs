@@ -91,21 +91,18 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
         errors.ReadText(_file);
         foreach (var (name, _, words) in Keys)
         {
-            if (words.Length > 0 && value.Find(name) is { } word && !words.Contains(word.Text))
-            {
-                errors.Add(word, $"expected {string.Join(" or ", words)}, found {word.Describe()}");
-            }
+            errors.ReadWord(value.Find(name), words);
         }
 
         if (value.Find("size_unit") is { } unit && ByteUnit.Parse(unit.Text) is not { PerS: null })
         {
-            errors.Add(unit, $"expected a unit such as GiB or GB, found {unit.Describe()}");
+            errors.AddExpected(unit, "a unit such as GiB or GB");
         }
 
         if (value.Find("write_rate_unit") is { } per
             && !Units.WrittenAs(UnitKind.EntryRate).Any(kind => Quantity.TryParse($"1{per.Text}", kind, out _)))
         {
-            errors.Add(per, $"expected a unit such as /s or MB/s, found {per.Describe()}");
+            errors.AddExpected(per, "a unit such as /s or MB/s");
         }
 
         var where = value.Find(EmpiricalReader.Where) is { } filters ? new ChoiceKeys(errors).ReadWhere(filters) : [];
@@ -120,7 +117,7 @@ internal sealed class VolumeFileReader(LocatedValue value, ErrorList errors, Spa
             Totals = value.Find("totals")?.Text,
             Repeats = value.Find("repeats")?.Text,
             Nested = value.Find("nested")?.Text,
-            Where = where ?? [],
+            Where = where,
             Spell = ChoiceKeys.Spell,
         };
     }

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using WalSweep.Readers.Files;
 
 namespace WalSweep.Sweep.Results;
@@ -131,19 +130,13 @@ public sealed class AtomicFile : IDisposable
                 BusyFile.Change(_path, () => File.Move(_temporaryPath, _path, overwrite: true));
                 _isPublished = true;
             }
-            catch (BusyFileException) when (File.Exists(_path) && DigestOf(_path).AsSpan().SequenceEqual(DigestOf(_temporaryPath)))
+            catch (BusyFileException) when (File.Exists(_path) && SharedFile.Sha256Of(_path) == SharedFile.Sha256Of(_temporaryPath))
             {
                 // The open file has these bytes already, as when a shard runs twice at once.
             }
 
             FolderFlush.Flush(Path.GetDirectoryName(Path.GetFullPath(_path))!);
         });
-    }
-
-    private static byte[] DigestOf(string path)
-    {
-        using var file = SharedFile.OpenRead(path);
-        return SHA256.HashData(file);
     }
 
     /// <summary>Removes the temporary file unless it was published.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 
@@ -114,8 +113,7 @@ public sealed class FolderAudit
     /// <summary>The least count that keeps all stored rows; 0 if there are none. A part without a receipt counts as whole.</summary>
     internal static long FinishedCount(ResultsLayout layout, PartPlan plan)
     {
-        var files = Directory.Exists(layout.RowsFolder) ? Directory.EnumerateFiles(layout.RowsFolder) : [];
-        if (files.Max(path => ResultsLayout.PartOfFile(Path.GetFileName(path))) is not { } last)
+        if (layout.FindRowFiles().Max(path => ResultsLayout.PartOfFile(Path.GetFileName(path))) is not { } last)
         {
             return 0;
         }
@@ -225,7 +223,7 @@ public sealed class FolderAudit
     private static string? Contradiction(PartReceipt receipt, Part part, long rows) =>
         new Part(receipt.Part, receipt.FirstScenario, receipt.Scenarios) != part ? "is the receipt of other scenarios"
         : receipt.Rows != rows ? string.Create(CultureInfo.InvariantCulture, $"states {receipt.Rows} rows instead of {rows}")
-        : receipt.Sha256.Length != 2 * SHA256.HashSizeInBytes || !receipt.Sha256.All(char.IsAsciiHexDigitLower) ? "states no SHA-256"
+        : !FieldRules.IsSha256(receipt.Sha256) ? "states no SHA-256"
         : null;
 
     /// <summary>Follows symbolic links.</summary>

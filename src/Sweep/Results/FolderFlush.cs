@@ -54,7 +54,7 @@ internal static partial class FolderFlush
         }
     }
 
-    private static int Call(Func<int> system, string folder, int? harmless = null)
+    private static int Call(Func<int> system, string folder, int harmless)
     {
         while (true)
         {

@@ -60,9 +60,7 @@ internal sealed class FolderLock : IDisposable
 
     /// <summary>Locks a file, creating it if needed. Returns null if another process has the lock.</summary>
     /// <exception cref="IOException">The folder is not writable.</exception>
-    public static FolderLock? TryTake(string path) => TryTake(path, FileShare.None);
-
-    private static FolderLock? TryTake(string path, FileShare share)
+    public static FolderLock? TryTake(string path, FileShare share = FileShare.None)
     {
         try
         {

@@ -65,6 +65,11 @@ public sealed record ResultsLayout(string Root)
     /// <summary>The file of a part.</summary>
     public string RowsPath(int part) => Path.Combine(RowsFolder, NameOf(part) + _extension);
 
+    /// <summary>The files of rows that exist, in any order.</summary>
+    internal IEnumerable<string> FindRowFiles() => Directory.Exists(RowsFolder)
+        ? Directory.EnumerateFiles(RowsFolder).Where(path => PartOfFile(Path.GetFileName(path)) is not null)
+        : [];
+
     /// <summary>The receipt of a part.</summary>
     public string ReceiptPath(int part) => Path.Combine(ReceiptsFolder, NameOf(part) + ".json");
 

@@ -21,12 +21,10 @@ internal readonly record struct Shard(int Index, int Count)
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Index}/{Count}");
 
     /// <summary>Parses "3/40"; null if invalid.</summary>
-    public static Shard? Parse(string text)
-    {
-        int slash = text.IndexOf('/', StringComparison.Ordinal);
-        return slash > 0
-            && int.TryParse(text.AsSpan(0, slash), NumberStyles.None, CultureInfo.InvariantCulture, out int index)
-            && int.TryParse(text.AsSpan(slash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out int count)
-            && index < count ? new Shard(index, count) : null;
-    }
+    public static Shard? Parse(string text) =>
+        text.Split('/') is [var first, var second]
+        && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out int index)
+        && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out int count) && index < count
+            ? new Shard(index, count)
+            : null;
 }

@@ -21,10 +21,8 @@ internal sealed record StoredModel(int Version, string Source)
         return receipt is null ? null : new(receipt.Sweep.ModelVersion, layout.ReceiptPath(receipt.Part));
     }
 
-    private static StoredModel? FromRows(ResultsLayout layout) => Directory.Exists(layout.RowsFolder)
-        ? Directory.EnumerateFiles(layout.RowsFolder).Where(path => ResultsLayout.PartOfFile(Path.GetFileName(path)) is not null)
-            .Order(StringComparer.Ordinal).Select(FromFooter).FirstOrDefault(model => model is not null)
-        : null;
+    private static StoredModel? FromRows(ResultsLayout layout) =>
+        layout.FindRowFiles().Order(StringComparer.Ordinal).Select(FromFooter).FirstOrDefault(model => model is not null);
 
     private static StoredModel? FromFooter(string path)
     {

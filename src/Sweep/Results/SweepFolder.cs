@@ -304,8 +304,7 @@ public sealed class SweepFolder : IDisposable
     /// <summary>Rejects a different sweep, unless no part is finished yet.</summary>
     private static void CheckConfig(ResultsLayout layout, SweepConfig? before, SweepConfig now, long? leastCount)
     {
-        if (before is null || !Directory.Exists(layout.RowsFolder)
-            || Directory.EnumerateFiles(layout.RowsFolder).All(path => ResultsLayout.PartOfFile(Path.GetFileName(path)) is null))
+        if (before is null || !layout.FindRowFiles().Any())
         {
             return;
         }

@@ -127,7 +127,7 @@ public sealed class ScenarioReader
 
         if (lines.Items.Count > MostNoteLines)
         {
-            _errors.Add(lines, $"expected a list of at most {MostNoteLines} lines, found {lines.Describe()}");
+            _errors.AddExpected(lines, $"a list of at most {MostNoteLines} lines");
         }
 
         return string.Join('\n', lines.Items.Take(MostNoteLines).Select(_errors.ReadText));

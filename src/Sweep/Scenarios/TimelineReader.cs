@@ -18,9 +18,8 @@ internal sealed class TimelineReader(ErrorList errors, NumberReader numbers)
     /// <summary>Returns the initial states, then the faults. Reports and skips invalid entries.</summary>
     public IReadOnlyList<Fault> Read(LocatedValue root)
     {
-        ReadList(root.Find(ScenarioKeys.Initial), ScenarioParameters.MaxReplicas, "states", item =>
-            ReadFault(item, FaultForm.Starts, "a starting state"));
-        ReadList(root.Find(ScenarioKeys.Timeline), MostFaults, "faults", item => ReadFault(item, FaultForm.All, "a fault"));
+        ReadList(root.Find(ScenarioKeys.Initial), ScenarioParameters.MaxReplicas, FaultForm.Starts, "a starting state", "states");
+        ReadList(root.Find(ScenarioKeys.Timeline), MostFaults, FaultForm.All, "a fault", "faults");
         return _faults;
     }
 
@@ -42,18 +41,17 @@ internal sealed class TimelineReader(ErrorList errors, NumberReader numbers)
         }
     }
 
-    private void ReadList(LocatedValue? given, int most, string what, Func<LocatedValue, Fault?> read)
+    private void ReadList(LocatedValue? given, int most, IReadOnlyList<FaultForm> forms, string singular, string plural)
     {
         if (given is { Kind: not JsonKind.Array } || given?.Items.Count > most)
         {
-            errors.Add(
-                given, string.Create(CultureInfo.InvariantCulture, $"expected a list of at most {most} {what}, found {given.Describe()}"));
+            errors.AddExpected(given, $"a list of at most {most} {plural}");
             return;
         }
 
         foreach (var item in given?.Items ?? [])
         {
-            if (read(item) is { } fault)
+            if (ReadFault(item, forms, singular) is { } fault)
             {
                 _faults.Add(fault);
                 _places.Add(item);
@@ -75,7 +73,7 @@ internal sealed class TimelineReader(ErrorList errors, NumberReader numbers)
             string[] names = [.. forms.Select(form => form.Name)];
             var nearest = given.Kind == JsonKind.Text ? NearestKey.Hint(given.Text, names) : "";
             var hint = nearest.Length > 0 ? nearest : $"; expected one of {string.Join(", ", names)}";
-            errors.Add(given, $"expected {what}, found {given.Describe()}{hint}");
+            errors.AddExpected(given, what, hint);
             return null;
         }
 
