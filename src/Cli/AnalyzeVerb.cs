@@ -6,6 +6,7 @@ using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -46,16 +47,11 @@ internal sealed class AnalyzeVerb : Verb
         {
             if (result.Tokens is [var given] && FormatNamed(given.Value) is null)
             {
-                result.AddError(
-                    $"--format: expected one of {string.Join(", ", _formats.Select(known => known.Name))}, found \"{given.Value}\"");
+                result.AddError(NotOneOf("--format", _formats.Select(known => known.Name), given.Value));
             }
         });
         var rows = new Option<bool>("--rows") { Description = "Recounts the stored rows. Exits with 4 if the stored counts differ." };
-        var map = new Option<string?>("--map")
-        {
-            Description = "Prints the cells of one map instead, such as outage-write-rate.",
-            HelpName = "NAME",
-        };
+        var map = TextOption("--map", "NAME", "Prints the cells of one map instead, such as outage-write-rate.");
         var table = new Option<string?>("--table")
         {
             Description = "Prints one table, such as summary. Without NAME, lists the tables.",
@@ -64,7 +60,7 @@ internal sealed class AnalyzeVerb : Verb
         };
         table.Validators.Add(result =>
         {
-            if (result.Tokens is [{ Value: var name }] && File.Exists(new ResultsLayout(name).ConfigLockPath))
+            if (result.Tokens is [{ Value: var name }] && PathSuggestion.IsResults(name))
             {
                 result.AddError($"--table: expected the name of a table, found a results folder; name the folder first: "
                     + $"{CommandText.Of(Name, name, "--table")}");
@@ -164,7 +160,7 @@ internal sealed class AnalyzeVerb : Verb
         private static SweepMap MapNamed(string name, IReadOnlyList<SweepMap> maps) => maps.FirstOrDefault(map => map.Name == name)
             ?? throw new UsageException(maps.Count == 0
                 ? $"--map: this sweep has no maps, because too few parameters vary; found \"{name}\""
-                : $"--map: expected one of {string.Join(", ", maps.Select(map => map.Name))}, found \"{name}\"");
+                : NotOneOf("--map", maps.Select(map => map.Name), name));
 
         private void WarnOfMissingRows(SweepConfig config)
         {
@@ -179,7 +175,7 @@ internal sealed class AnalyzeVerb : Verb
     }
 
     private static ReportTable TableNamed(string name, ReportTable[] tables) => Array.Find(tables, table => table.Name == name)
-        ?? throw new UsageException($"--table: expected one of {string.Join(", ", tables.Select(table => table.Name))}, found \"{name}\"");
+        ?? throw new UsageException(NotOneOf("--table", tables.Select(table => table.Name), name));
 
     private static string[] Csv(ReportTable table)
     {

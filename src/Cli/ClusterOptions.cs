@@ -4,24 +4,27 @@ using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Space;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
 /// <summary>The options of <c>size</c> that describe the cluster and its retention.</summary>
 internal sealed partial class ClusterOptions
 {
-    private readonly Option<string?> _system = Option("--system", "NAME", $"Sizes for a real system: {SystemProfiles.Names}.");
-    private readonly Option<string?> _segmentSize = Option("--segment-size", "SIZE", "PostgreSQL's WAL segment size. [default: 16MB]");
+    private readonly Option<string?> _system = TextOption("--system", "NAME", $"Sizes for a real system: {SystemProfiles.Names}.");
+    private readonly Option<string?> _segmentSize = TextOption("--segment-size", "SIZE", "PostgreSQL's WAL segment size. [default: 16MB]");
     private readonly Option<string?> _catchupRate =
-        Option("--catchup-rate", "RATE", "How fast a replica replays. [default: 5 × the highest sustained write rate]");
+        TextOption("--catchup-rate", "RATE", "How fast a replica replays. [default: 5 × the highest sustained write rate]");
 
-    private readonly Option<string?> _entrySize = Option("--entry-size", "SIZE", "Size of a WAL entry. [default: 4KiB]");
-    private readonly Option<string?> _window = Option("--checkpoint-window", "SIZE", "WAL that is always kept. [default: 4MiB]");
+    private readonly Option<string?> _entrySize = TextOption("--entry-size", "SIZE", "Size of a WAL entry. [default: 4KiB]");
+    private readonly Option<string?> _window = TextOption("--checkpoint-window", "SIZE", "WAL that is always kept. [default: 4MiB]");
     private readonly Option<string?> _volume =
-        Option("--volume", "SIZE", "Volume size. Shows how much WAL a rebuild needs. [default: 10GiB]");
-    private readonly Option<string?> _rebuildRate = Option("--rebuild-rate", "RATE", "How fast the volume is copied. [default: 200MiB/s]");
-    private readonly Option<string?> _disk = Option("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
-    private readonly Option<string?> _protocol = Option("--protocol", "VERSION", "The version to size for, such as v1_5. [default: v2]");
+        TextOption("--volume", "SIZE", "Volume size. Shows how much WAL a rebuild needs. [default: 10GiB]");
+    private readonly Option<string?> _rebuildRate =
+        TextOption("--rebuild-rate", "RATE", "How fast the volume is copied. [default: 200MiB/s]");
+    private readonly Option<string?> _disk = TextOption("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
+    private readonly Option<string?> _protocol =
+        TextOption("--protocol", "VERSION", "The version to size for, such as v1_5. [default: v2]");
 
     public ClusterOptions()
     {
@@ -30,10 +33,10 @@ internal sealed partial class ClusterOptions
     }
 
     public Option<string?> WriteRate { get; } =
-        Option("--write-rate", "RATE", "How fast the WAL grows, such as 20MB/s, 100GB/day or 5k/s (entries).");
+        TextOption("--write-rate", "RATE", "How fast the WAL grows, such as 20MB/s, 100GB/day or 5k/s (entries).");
 
     public Option<string?> Retention { get; } =
-        Option("--retention", "SIZE", "Your current retention, such as 256MiB, 3d or '10000 entries'. Shows how long it lasts.");
+        TextOption("--retention", "SIZE", "Your current retention, such as 256MiB, 3d or '10000 entries'. Shows how long it lasts.");
 
     /// <summary>The options that conflict with a config.</summary>
     public Option[] Numbers => [_system, _segmentSize, _catchupRate, _entrySize, _window, _volume, _rebuildRate, _disk, _protocol];
@@ -114,8 +117,6 @@ internal sealed partial class ClusterOptions
     }
 
     private static bool IsInEntries(string? rate) => rate is not null && Units.TryParse(rate, UnitKind.EntryRate, out _);
-
-    private static Option<string?> Option(string name, string value, string description) => SizeOptions.Option(name, value, description);
 
     [GeneratedRegex(@"^(?<count>([0-9]{1,3}(,[0-9]{3})+|[0-9.]+)[kMG]?) ?(?<word>entries|entry)?$")]
     private static partial Regex Entries();

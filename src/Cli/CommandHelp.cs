@@ -99,10 +99,7 @@ internal sealed class CommandHelp(HelpAction help, Streams streams) : Synchronou
     private void Write(string heading, IEnumerable<string> lines)
     {
         streams.Give(heading);
-        foreach (string line in lines)
-        {
-            streams.Give($"  {line}");
-        }
+        streams.Give(lines.Select(line => $"  {line}"));
     }
 }
 

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -11,7 +12,6 @@ internal sealed class CompareVerb : Verb
 {
     private const string _page = "compare.md";
     private const string _table = "compare.csv";
-    private static readonly string[] _files = [_page, _table];
 
     public override string Name => "compare";
 
@@ -29,11 +29,7 @@ internal sealed class CompareVerb : Verb
         var folder = SweepArguments.Out("Also writes compare.md and compare.csv into this folder.");
         var protocols = ConfigArguments.ProtocolsOption(
             $"[default: {string.Join(", ", ProtocolVersion.Generations)} and any other that the scenario names]");
-        var config = new Option<string?>("--config")
-        {
-            Description = "Takes the versions from a sweep's config, including its variants.",
-            HelpName = "CONFIG",
-        };
+        var config = TextOption("--config", "CONFIG", "Takes the versions from a sweep's config, including its variants.");
         const string Purpose = "Runs scripted scenarios under each version, side by side. Exits with 4 if an expectation fails.";
         var command = new Command(Name, Purpose) { scenarios, protocols, config, folder };
         scenarios.Validators.Add(result =>
@@ -73,11 +69,7 @@ internal sealed class CompareVerb : Verb
     private static int Compare(
         string[] asked, Func<NamedScenario, IReadOnlyList<ProtocolVersion>> versionsOf, string? folder, Streams streams)
     {
-        foreach (var path in folder is null ? [] : _files.Select(name => Path.Combine(folder, name)))
-        {
-            OutputFile.Require(path);
-        }
-
+        OutputFile.RequireAll(folder, _page, _table);
         var scenarios = ShippedConfigs.Scenarios(asked);
         streams.Warn(scenarios.SelectMany(scenario => scenario.Warnings));
         List<ScenarioComparison> comparisons =
@@ -89,17 +81,14 @@ internal sealed class CompareVerb : Verb
 
         if (folder is not null)
         {
-            WriteFiles(comparisons, folder, streams);
+            OutputFile.WriteText(Path.Combine(folder, _page), output => ComparisonMarkdown.Write(comparisons, output), streams);
+            OutputFile.WriteText(Path.Combine(folder, _table), output => ComparisonCsv.Write(comparisons, output), streams);
         }
 
         streams.Give(ComparisonCell.Legend);
         streams.Give(ComparisonSummary.Totals(comparisons));
         List<string> failures = [.. comparisons.SelectMany(ComparisonSummary.Failures)];
-        foreach (string failure in failures)
-        {
-            streams.Give($"{ComparisonCell.Failed} {failure}");
-        }
-
+        streams.Give(failures.Select(failure => $"{ComparisonCell.Failed} {failure}"));
         return failures.Count == 0 ? ExitCode.Done : ExitCode.Unequal;
     }
 
@@ -140,17 +129,5 @@ internal sealed class CompareVerb : Verb
         }
 
         return table.Of("comparison", "", Enumerable.Range(0, labels.Length));
-    }
-
-    private static void WriteFiles(List<ScenarioComparison> comparisons, string folder, Streams streams)
-    {
-        Write(_page, output => ComparisonMarkdown.Write(comparisons, output));
-        Write(_table, output => ComparisonCsv.Write(comparisons, output));
-        void Write(string name, Action<TextWriter> write)
-        {
-            using var text = new StringWriter();
-            write(text);
-            OutputFile.Write(Path.Combine(folder, name), Encoding.UTF8.GetBytes(text.ToString()), streams);
-        }
     }
 }

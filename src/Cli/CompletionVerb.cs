@@ -1,4 +1,5 @@
 using System.CommandLine;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -28,7 +29,7 @@ internal sealed class CompletionVerb : Verb
         {
             if (result.Tokens is [{ Value.Length: > 0 } given] && !_shells.ContainsKey(given.Value))
             {
-                result.AddError($"SHELL: expected one of {string.Join(", ", _shells.Keys)}, found \"{given.Value}\"");
+                result.AddError(NotOneOf("SHELL", _shells.Keys, given.Value));
             }
         });
         var command = new Command(Name, "Prints a tab completion script. Load it in your shell's startup file.") { shell };

@@ -4,6 +4,7 @@ using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -32,11 +33,8 @@ internal sealed class ConfigArguments(Argument<string> path)
     /// <summary>The option <c>--protocols</c>. Its names are checked later, because a file may define variants.</summary>
     public static Option<string?> ProtocolsOption(string ifAbsent)
     {
-        var option = new Option<string?>(ConfigChange.ProtocolsOption)
-        {
-            Description = $"Versions or variants to run, separated by commas, such as v1_5,v2. {ifAbsent}",
-            HelpName = "v,v",
-        };
+        var option = TextOption(
+            ConfigChange.ProtocolsOption, "v,v", $"Versions or variants to run, separated by commas, such as v1_5,v2. {ifAbsent}");
         option.CompletionSources.Add(Suggestions.Versions);
         return option;
     }
@@ -147,28 +145,12 @@ internal sealed class ConfigArguments(Argument<string> path)
         return CommandText.Of([.. words, _setOption, OperatingSystem.IsWindows() ? ShellText.WithSingleQuotes(setting) : setting]);
     }
 
-    private static Option<string?> CountOption()
-    {
-        var option = new Option<string?>(_countOption)
-        {
-            Description = "Number of scenarios, such as 200k. Overrides the config.",
-            HelpName = "n",
-        };
-        option.Validators.Add(result =>
-        {
-            if (result.Tokens is [{ Value: var text }]
-                && !(Units.TryParse(text, UnitKind.Count, out double count) && count is >= 1 and <= SweepConfig.MaxCount
-                    && count == Math.Floor(count)))
-            {
-                result.AddError(
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"{_countOption}: expected a whole number from 1 to {SweepConfig.MaxCount:#,0}, such as 1000000, 1e6, 1M or 200k, "
-                            + $"found \"{text}\""));
-            }
-        });
-        return option;
-    }
+    private static Option<string?> CountOption() =>
+        TextOption(_countOption, "n", "Number of scenarios, such as 200k. Overrides the config.").Expecting(
+            FormattableString.Invariant($"a whole number from 1 to {SweepConfig.MaxCount:#,0}, such as 1000000, 1e6, 1M or 200k"), IsCount);
+
+    private static bool IsCount(string text) =>
+        Units.TryParse(text, UnitKind.Count, out double count) && count is >= 1 and <= SweepConfig.MaxCount && double.IsInteger(count);
 
     /// <summary>An option that takes KEY=VALUE, any number of times.</summary>
     public static Option<string[]> AssignmentOption(string name, string purpose, string example)

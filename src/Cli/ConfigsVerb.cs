@@ -1,14 +1,13 @@
 using System.CommandLine;
-using System.Text.Json;
 using WalSweep.Readers.Files;
+using WalSweep.Sweep.Config;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
 /// <summary><c>configs</c>: lists, prints or copies the shipped configs.</summary>
 internal sealed class ConfigsVerb : Verb
 {
-    private const string _schemaKey = "$schema";
-
     /// <summary>What each group is for, and the verb that takes its files.</summary>
     private static readonly (string Group, string Purpose, string Verb)[] _groups =
     [
@@ -26,8 +25,7 @@ internal sealed class ConfigsVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var name =
-            new Argument<string?>("NAME") { Description = "The config to print. [default: lists all]", Arity = ArgumentArity.ZeroOrOne };
+        var name = OptionalArgument("NAME", "The config to print. [default: lists all]");
         SweepArguments.RequireWords(name, "the name of a config");
         name.Suggest(() => ShippedConfigs.All().Select(config => config.Name));
         var folder = SweepArguments.Out("Copies it into this folder instead, so that you can edit it.");
@@ -90,7 +88,8 @@ internal sealed class ConfigsVerb : Verb
             throw new UsageException($"{copy} exists already. Choose another folder with --out, or delete it first.");
         }
 
-        if (SchemaOf(text) is { } schema && Path.Combine(Path.GetDirectoryName(path)!, schema) is var source && File.Exists(source))
+        if (ShippedConfig.TextOf(text, ConfigKeys.Schema) is { } schema
+            && Path.Combine(Path.GetDirectoryName(path)!, schema) is var source && File.Exists(source))
         {
             string beside = Path.GetFileName(schema);
             text = text.Replace($"\"{schema}\"", $"\"{beside}\"", StringComparison.Ordinal);
@@ -99,11 +98,5 @@ internal sealed class ConfigsVerb : Verb
 
         OutputFile.Write(copy, Encoding.UTF8.GetBytes(text), streams);
         streams.Say($"To use it: {CommandText.Of(PathSuggestion.CommandFor(copy)!)}");
-    }
-
-    private static string? SchemaOf(string text)
-    {
-        using var json = JsonDocument.Parse(text, ShippedConfig.WithComments);
-        return json.RootElement.TryGetProperty(_schemaKey, out var schema) ? schema.GetString() : null;
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -11,11 +12,7 @@ internal sealed class HelpVerb : Verb
 
     public override Command Build(Streams streams)
     {
-        var verb = new Argument<string?>("COMMAND")
-        {
-            Description = "The command to explain. [default: lists all]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
+        var verb = OptionalArgument("COMMAND", "The command to explain. [default: lists all]");
         string[] names = [.. CommandLine.Verbs.Select(other => other.Name).Except([Name])];
         verb.Suggest(() => names);
         var command = new Command(Name, "Explains a command.") { verb };

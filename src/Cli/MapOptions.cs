@@ -1,5 +1,6 @@
 using System.CommandLine;
 using WalSweep.Sweep.Config;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -7,9 +8,9 @@ namespace WalSweep.Cli;
 internal sealed class MapOptions(string purposeOfAt)
 {
     public Option<string?> Across { get; } =
-        new("--across") { Description = "The horizontal axis of the map of one cluster, such as outage.", HelpName = "KEY" };
+        TextOption("--across", "KEY", "The horizontal axis of the map of one cluster, such as outage.");
 
-    public Option<string?> Up { get; } = new("--up") { Description = "Its vertical axis, such as volume_bytes.", HelpName = "KEY" };
+    public Option<string?> Up { get; } = TextOption("--up", "KEY", "Its vertical axis, such as volume_bytes.");
 
     public Option<string[]> At { get; } = ConfigArguments.AssignmentOption("--at", purposeOfAt, "write_rate=20k/s");
 

@@ -48,7 +48,7 @@ internal sealed class MergeVerb : Verb
     private static int Merge(string root, string[] others, ReportRequest request, Streams streams, CancellationToken stop)
     {
         // The first existing folder defines the sweep.
-        string known = File.Exists(new ResultsLayout(root).ConfigLockPath) || others.Length == 0 ? root : others[0];
+        string known = PathSuggestion.IsResults(root) || others.Length == 0 ? root : others[0];
         var config = StoredSweep.ConfigOf(new ResultsLayout(known));
 
         // Copying can take hours, so check all folders first.

@@ -1,23 +1,13 @@
 using System.CommandLine;
 using WalSweep.Sweep.Results;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
 /// <summary>Output files named by the user: checked before the work starts, and written atomically.</summary>
 internal static class OutputFile
 {
-    public static Option<string?> Option(string name, string description)
-    {
-        var option = new Option<string?>(name) { Description = description, HelpName = "FILE" };
-        option.Validators.Add(result =>
-        {
-            if (result.Tokens is [{ Value.Length: 0 }])
-            {
-                result.AddError($"{name}: expected a file to write, found \"\"");
-            }
-        });
-        return option;
-    }
+    public static Option<string?> Option(string name, string description) => PathOption(name, "FILE", description, "a file to write");
 
     /// <summary>Checks that a file can be written, and reserves it. Ignores a null path.</summary>
     /// <exception cref="UsageException">It is an input of the command, or another of its outputs.</exception>
@@ -43,6 +33,15 @@ internal static class OutputFile
         CommandFiles.Current.WillWrite(path);
     }
 
+    /// <summary>The same for several files in a folder. Ignores a null folder.</summary>
+    public static void RequireAll(string? folder, params IEnumerable<string> names)
+    {
+        foreach (string name in folder is null ? [] : names)
+        {
+            Require(Path.Combine(folder!, name));
+        }
+    }
+
     /// <summary>Also requires the file's folder to exist.</summary>
     /// <inheritdoc cref="Require"/>
     public static void RequireInFolder(string? path)
@@ -65,5 +64,12 @@ internal static class OutputFile
         {
             streams.Say($"wrote {path}");
         }
+    }
+
+    public static void WriteText(string path, Action<TextWriter> write, Streams streams)
+    {
+        using var text = new StringWriter();
+        write(text);
+        Write(path, Encoding.UTF8.GetBytes(text.ToString()), streams);
     }
 }

@@ -57,7 +57,7 @@ internal static class PathSuggestion
         Directory.EnumerateFiles(folder, "*.json", _readable)
             .Where(file => !file.EndsWith(".schema.json", StringComparison.Ordinal) && !PathText.IsSystemFile(file));
 
-    private static bool IsResults(string folder) => File.Exists(new ResultsLayout(folder).ConfigLockPath);
+    public static bool IsResults(string folder) => File.Exists(new ResultsLayout(folder).ConfigLockPath);
 
     /// <summary>Lists a folder's contents, or suggests a similar name if the folder does not exist.</summary>
     private static string? For(string path, string usualFolder, Func<string, IEnumerable<string>> find)

@@ -4,6 +4,7 @@ using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -23,7 +24,7 @@ internal static class ReplayArguments
     }
 
     public static Option<string?> Scenario() =>
-        new(_scenarioOption) { Description = "The scenario's number in its sweep, from 0. Not for scripted scenarios.", HelpName = "N" };
+        TextOption(_scenarioOption, "N", "The scenario's number in its sweep, from 0. Not for scripted scenarios.");
 
     /// <summary>Finds a scenario in a results folder, a config or a script.</summary>
     /// <exception cref="UsageException">The index does not fit the source.</exception>
@@ -58,7 +59,7 @@ internal static class ReplayArguments
             ?? throw new UsageException(
                 subject.Layout is { } layout && StoredSweep.ConfigOf(layout).Protocols.Any(version => version.IsCalled(name))
                     ? $"{argument}: only the program that defines {name} can simulate it"
-                    : $"{argument}: expected one of {string.Join(", ", subject.Source.Protocols)}, found \"{name}\"");
+                    : NotOneOf(argument, subject.Source.Protocols, name));
 
     /// <summary>If the file does not exist, an index implies a sweep.</summary>
     private static bool IsScript(string path, string? index) => File.Exists(path) ? ScenarioReader.IsScenario(path) : index is null;

@@ -8,6 +8,7 @@ using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -22,11 +23,8 @@ internal sealed class ReplayVerb : Verb
     {
         var source = ReplayArguments.Source();
         var scenario = ReplayArguments.Scenario();
-        var protocol = new Option<string?>("--protocol")
-        {
-            Description = "The version to replay. [default: every version of the sweep, or every version that compare runs]",
-            HelpName = "v",
-        };
+        var protocol = TextOption(
+            "--protocol", "v", "The version to replay. [default: every version of the sweep, or every version that compare runs]");
         protocol.CompletionSources.Add(Suggestions.Versions);
         var json = new Option<bool>("--json") { Description = "Prints one JSON object per line (see docs/trace-format.md)." };
         var svg = OutputFile.Option("--svg", "Also draws the timeline of one version into this file.");
@@ -140,11 +138,7 @@ internal sealed class ReplayVerb : Verb
         if (end.Primary.Term > 0)
         {
             streams.Give("Logs at the end:");
-            foreach (var node in end.Nodes)
-            {
-                streams.Give($"  {TextTrace.LogWords(node)}");
-            }
-
+            streams.Give(end.Nodes.Select(node => $"  {TextTrace.LogWords(node)}"));
             streams.Give("");
         }
 
@@ -158,45 +152,26 @@ internal sealed class ReplayVerb : Verb
 
         streams.Give("");
         var (verdict, stored) = Compare(subject, version, row);
-        GiveVerdict(verdict, row, stored, subject, streams);
+        streams.Give(VerdictLines(verdict, row, stored, subject));
         return verdict;
     }
 
-    private static void GiveVerdict(StoredVerdict verdict, TrialRow row, TrialRow? stored, ReplaySubject subject, Streams streams)
+    private static string[] VerdictLines(StoredVerdict verdict, TrialRow row, TrialRow? stored, ReplaySubject subject) => verdict switch
     {
-        switch (verdict)
-        {
-            case StoredVerdict.Equal:
-                streams.Give("Equal to the stored row.");
-                break;
-            case StoredVerdict.Absent:
-                streams.Give($"{subject.Layout!.Root} has no row of this trial.");
-                break;
-            case StoredVerdict.Different:
-                streams.Give("Differs from the stored row:");
-                GiveDifferences(row, stored!, streams);
-                break;
-            case StoredVerdict.OtherModel:
-                int storedVersion = ((SweepReplay)subject.Source).StoredModelVersion;
-                streams.Give(
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"The stored row is from model version {storedVersion}, and this program has {Simulation.ModelVersion}. "
-                            + $"So they may differ:"));
-                GiveDifferences(row, stored!, streams);
-                break;
-            default:
-                break;
-        }
-    }
+        StoredVerdict.Equal => ["Equal to the stored row."],
+        StoredVerdict.Absent => [$"{subject.Layout!.Root} has no row of this trial."],
+        StoredVerdict.Different => ["Differs from the stored row:", .. Differences(row, stored!)],
+        StoredVerdict.OtherModel =>
+        [
+            $"The stored row is from model version {((SweepReplay)subject.Source).StoredModelVersion}, "
+                + $"and this program has {Simulation.ModelVersion}. So they may differ:",
+            .. Differences(row, stored!),
+        ],
+        _ => [],
+    };
 
-    private static void GiveDifferences(TrialRow row, TrialRow stored, Streams streams)
-    {
-        foreach (var column in row.DifferencesFrom(stored))
-        {
-            streams.Give($"  {column}: stored {stored.Text(column)}, replayed {row.Text(column)}");
-        }
-    }
+    private static IEnumerable<string> Differences(TrialRow row, TrialRow stored) =>
+        row.DifferencesFrom(stored).Select(column => $"  {column}: stored {stored.Text(column)}, replayed {row.Text(column)}");
 
     private static (StoredVerdict Verdict, TrialRow? Stored) Compare(ReplaySubject subject, ProtocolVersion version, TrialRow row)
     {

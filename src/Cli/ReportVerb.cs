@@ -3,6 +3,7 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -16,11 +17,7 @@ internal sealed class ReportVerb : Verb
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();
-        var figure = new Option<string?>("--figure")
-        {
-            Description = "Prints one figure as SVG, such as regions. Writes no files.",
-            HelpName = "NAME",
-        };
+        var figure = TextOption("--figure", "NAME", "Prints one figure as SVG, such as regions. Writes no files.");
         var noSlides = SweepArguments.NoSlides();
         var png = SweepArguments.Png();
         var open = SweepArguments.Open();
@@ -81,7 +78,7 @@ internal sealed class ReportVerb : Verb
         ];
         var figure = Array.Find(figures, figure => figure.Name == name) ?? throw new UsageException(figures.Length == 0
             ? $"--figure: the report of {layout.Root} has no figures, found \"{name}\""
-            : $"--figure: expected one of {string.Join(", ", figures.Select(figure => figure.Name))}, found \"{name}\"");
+            : NotOneOf("--figure", figures.Select(figure => figure.Name), name));
         streams.Output.Write(Encoding.UTF8.GetString(SvgWriter.ToBytes(figure)));
         return sweep.CheckFinished("the figure covers", streams);
     }

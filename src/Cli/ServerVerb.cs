@@ -39,11 +39,7 @@ internal sealed class ServerVerb : Verb
             var (file, pictures) = (config.PathIn(result), result.GetValue(folder));
             var server = config.Load(result, streams);
             OutputFile.Require(result.GetValue(table));
-            foreach (string name in pictures is null ? [] : (string[])[_slide, _volumes])
-            {
-                OutputFile.Require(Path.Combine(pictures!, name));
-            }
-
+            OutputFile.RequireAll(pictures, _slide, _volumes);
             if (result.GetResult(path) is not { Tokens.Count: > 0 })
             {
                 string copy = CommandText.Of("configs", ShippedConfigs.Server, "--out", ".");
@@ -89,9 +85,7 @@ internal sealed class ServerVerb : Verb
         streams.Give(streams.Fit(ServerText.Table(study)));
         if (table is not null)
         {
-            using var text = new StringWriter();
-            ServerText.Table(all).WriteCsv(text);
-            OutputFile.Write(table, Encoding.UTF8.GetBytes(text.ToString()), streams);
+            OutputFile.WriteText(table, ServerText.Table(all).WriteCsv, streams);
         }
 
         if (folder is not null)

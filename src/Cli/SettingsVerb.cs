@@ -72,9 +72,7 @@ internal sealed class SettingsVerb : Verb
 
         if (table is not null)
         {
-            using var text = new StringWriter();
-            SettingStudyTable.Of(all).WriteCsv(text);
-            OutputFile.Write(table, Encoding.UTF8.GetBytes(text.ToString()), streams);
+            OutputFile.WriteText(table, SettingStudyTable.Of(all).WriteCsv, streams);
         }
 
         return ExitCode.Done;

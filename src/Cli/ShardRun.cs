@@ -4,28 +4,16 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
 /// <summary><c>run --shard</c>: simulates one machine's share of a sweep. <see cref="MergeVerb"/> writes the report.</summary>
 internal static class ShardRun
 {
-    public static Option<Shard?> Option() => new("--shard")
-    {
-        Description = "Runs shard i of n, counted from 0. Run merge when all shards are done.",
-        HelpName = "i/n",
-        CustomParser = result =>
-        {
-            string text = result.Tokens[0].Value;
-            if (Shard.Parse(text) is { } shard)
-            {
-                return shard;
-            }
-
-            result.AddError($"--shard: expected a shard and the number of shards, such as 0/8 to 7/8, found \"{text}\"");
-            return null;
-        },
-    };
+    public static Option<Shard?> Option() => ParsedOption(
+        "--shard", "i/n", "Runs shard i of n, counted from 0. Run merge when all shards are done.",
+        "a shard and the number of shards, such as 0/8 to 7/8", Shard.Parse);
 
     /// <summary>Simulates the shard's missing parts and returns the exit code.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>

@@ -137,12 +137,12 @@ internal static class ShippedConfigs
 /// <summary>A shipped config or scripted scenario. <paramref name="Name"/> is what users type.</summary>
 internal sealed record ShippedConfig(string Group, string Name, string Path)
 {
-    public static JsonDocumentOptions WithComments { get; } =
-        new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+    public string Title() => TextOf(SharedFile.ReadAllText(Path), ConfigKeys.Title) ?? "";
 
-    public string Title()
+    /// <summary>The text under a top-level key of a config, or null.</summary>
+    public static string? TextOf(string config, string key)
     {
-        using var json = JsonDocument.Parse(SharedFile.ReadAllBytes(Path), WithComments);
-        return json.RootElement.TryGetProperty("title", out var title) ? title.GetString() ?? "" : "";
+        using var json = JsonDocument.Parse(config, new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
+        return json.RootElement.TryGetProperty(key, out var value) ? value.GetString() : null;
     }
 }

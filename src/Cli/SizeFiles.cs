@@ -22,10 +22,7 @@ internal static class SizeFiles
             }
         }
 
-        if (request.OutPath is { } folder)
-        {
-            OutputFile.Require(Path.Combine(folder, SizePicture.Name));
-        }
+        OutputFile.RequireAll(request.OutPath, SizePicture.Name);
     }
 }
 

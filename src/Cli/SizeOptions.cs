@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
 using WalSweep.Sweep.Space;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -10,24 +11,21 @@ namespace WalSweep.Cli;
 internal sealed class SizeOptions
 {
     private readonly Argument<string?> _config =
-        new("CONFIG") { Description = "A sweep's config, in place of the write rate and the outages.", Arity = ArgumentArity.ZeroOrOne };
+        OptionalArgument("CONFIG", "A sweep's config, in place of the write rate and the outages.");
 
-    private readonly Option<string?> _outage = Option("--outage", "TIME", "How long an outage lasts, such as 40s.");
+    private readonly Option<string?> _outage = TextOption("--outage", "TIME", "How long an outage lasts, such as 40s.");
     private readonly Option<string?> _outages =
-        Option("--outages", "FILE", "A log of outages, checks or events: CSV, JSON, Excel or Parquet.");
+        TextOption("--outages", "FILE", "A log of outages, checks or events: CSV, JSON, Excel or Parquet.");
     private readonly Option<string?> _target =
-        Option("--target", "SHARE", "Share of outages to cover. [default: 99%; for a single outage, every start time]");
-    private readonly Option<string?> _perMonth = Option("--per-month", "N", "Outages per month, to estimate rebuilds per month.");
-    private readonly Option<string?> _save = Option("--save", "FILE", "Saves this cluster as a config, for walsweep run.");
+        TextOption("--target", "SHARE", "Share of outages to cover. [default: 99%; for a single outage, every start time]");
+    private readonly Option<string?> _perMonth = TextOption("--per-month", "N", "Outages per month, to estimate rebuilds per month.");
+    private readonly Option<string?> _save = TextOption("--save", "FILE", "Saves this cluster as a config, for walsweep run.");
     private readonly Option<string?> _out = SweepArguments.Out("Writes a slide, sizing.png, into this folder.");
     private readonly Option<bool> _json = new("--json") { Description = "Prints the sizes as JSON." };
     private readonly Option<int?> _threads = SweepArguments.Threads();
     private readonly ClusterOptions _cluster = new();
-    private readonly Option<string?> _history = Option("--writes", "FILE", "A history of writes over time, in place of --write-rate.");
+    private readonly Option<string?> _history = TextOption("--writes", "FILE", "A history of writes over time, in place of --write-rate.");
     private readonly LogOptions _writes = LogOptions.OfWrites(), _log = LogOptions.OfOutages();
-
-    public static Option<string?> Option(string name, string value, string description) =>
-        new(name) { Description = description, HelpName = value };
 
     public void AddTo(Command command)
     {

@@ -3,6 +3,7 @@ using WalSweep.Analysis.Sizing;
 using WalSweep.Readers;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -16,8 +17,7 @@ internal static class SizeValues
     {
         var known = ProtocolVersion.All.Union(others).ToList();
         return name is null ? ProtocolVersion.V2
-            : ProtocolVersion.Find(name, known)
-                ?? throw new UsageException($"{option}: expected one of {string.Join(", ", known)}, found \"{name}\"");
+            : ProtocolVersion.Find(name, known) ?? throw new UsageException(NotOneOf(option, known, name));
     }
 
     /// <summary>The share of outages to cover.</summary>

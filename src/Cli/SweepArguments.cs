@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using WalSweep.Sweep.Running;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -44,18 +45,7 @@ internal static class SweepArguments
 
     public static Option<string?> Out() => Out("Results folder. [default: results/<config name>]");
 
-    public static Option<string?> Out(string description)
-    {
-        var option = new Option<string?>("--out") { Description = description, HelpName = "DIR" };
-        option.Validators.Add(result =>
-        {
-            if (result.Tokens is [{ Value.Length: 0 }])
-            {
-                result.AddError("--out: expected a folder for the results, found \"\"");
-            }
-        });
-        return option;
-    }
+    public static Option<string?> Out(string description) => PathOption("--out", "DIR", description, "a folder for the results");
 
     public static Option<bool> Png() => new("--png")
     {
@@ -72,25 +62,12 @@ internal static class SweepArguments
         Number("--threads", "n", $"Worker threads, up to {_mostThreads}. [default: one per processor, if memory allows]",
             $"a whole number from 1 to {_mostThreads}", 1, _mostThreads);
 
-    /// <summary>An integer option. <paramref name="letter"/> names its value in the help, <paramref name="expected"/> in errors.</summary>
-    public static Option<int?> Number(
-        string name, string letter, string description, string expected, int least, int most = int.MaxValue) => new(name)
-        {
-            Description = description,
-            HelpName = letter,
-            CustomParser = result =>
-            {
-                string text = result.Tokens[0].Value;
-                if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number >= least
-                    && number <= most)
-                {
-                    return number;
-                }
-
-                result.AddError($"{name}: expected {expected}, found \"{text}\"");
-                return null;
-            },
-        };
+    /// <summary>An integer option. <paramref name="value"/> names its value in the help, <paramref name="expected"/> in errors.</summary>
+    public static Option<int?> Number(string name, string value, string description, string expected, int least, int most = int.MaxValue) =>
+        ParsedOption<int>(name, value, description, expected, text =>
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number >= least && number <= most
+                ? number
+                : null);
 
     /// <summary>Defaults to one thread per processor. Slurm may allocate fewer processors than a job can see.</summary>
     public static int OrAllProcessors(int? threads) =>

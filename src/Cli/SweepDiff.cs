@@ -36,10 +36,7 @@ internal static class SweepDiff
         streams.Give(pairs is null
             ? "Not paired: the seed, the weather or the stored rows differ. So part of each difference may be due to chance."
             : $"Paired: the same {NumberText.Counted(compared, "scenario")} with the same faults. All differences come from {causes}.");
-        foreach (string change in Changes(one.Config, other.Config))
-        {
-            streams.Give($"  {change}");
-        }
+        streams.Give(Changes(one.Config, other.Config).Select(change => $"  {change}"));
 
         foreach (var (index, version) in versions.Index())
         {

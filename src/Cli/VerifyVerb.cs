@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Security.Cryptography;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
@@ -75,7 +74,7 @@ internal sealed class VerifyVerb : Verb
         {
             stop.ThrowIfCancellationRequested();
             string path = layout.RowsPath(receipt.Part);
-            if (StorageException.Guard(path, () => DigestOf(path)) != receipt.Sha256)
+            if (StorageException.Guard(path, () => SharedFile.Sha256Of(path)) != receipt.Sha256)
             {
                 streams.Say($"{path} has changed since it was written");
                 damaged++;
@@ -115,11 +114,5 @@ internal sealed class VerifyVerb : Verb
             : obstacle is not null ? "Remove the files that are named above, and run the sweep again with the program that wrote it."
             : "Remove the files that are named above and run the sweep again. Only their parts are simulated again.");
         return ExitCode.Unequal;
-    }
-
-    private static string DigestOf(string path)
-    {
-        using var rows = SharedFile.OpenRead(path);
-        return Convert.ToHexStringLower(SHA256.HashData(rows));
     }
 }

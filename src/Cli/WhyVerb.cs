@@ -5,6 +5,7 @@ using WalSweep.Analysis.Why;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
+using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
@@ -22,17 +23,9 @@ internal sealed class WhyVerb : Verb
     public override Command Build(Streams streams)
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
-        var version = new Argument<string?>("VERSION")
-        {
-            Description = "A version or a variant. [default: v2]",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var badEvent = new Argument<string?>("EVENT")
-        {
-            Description = $"One of {Events}. Without it, all are listed briefly.",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        var than = SizeOptions.Option("--than", "VERSION", "Counts only what this version avoids. [default for slower and the list: v1_5]");
+        var version = OptionalArgument("VERSION", "A version or a variant. [default: v2]");
+        var badEvent = OptionalArgument("EVENT", $"One of {Events}. Without it, all are listed briefly.");
+        var than = TextOption("--than", "VERSION", "Counts only what this version avoids. [default for slower and the list: v1_5]");
         var (folder, threads) =
             (SweepArguments.Out("Writes the examples, their timelines and a chart of the effects here."), SweepArguments.Threads());
         version.CompletionSources.Add(Suggestions.Versions);
@@ -96,10 +89,7 @@ internal sealed class WhyVerb : Verb
     {
         var names = Enumerable.Range(1, WeakSpot.MostExamples).Select(ExampleSearch.NameOf)
             .SelectMany(example => question.Versions.Select(version => TimelineName(example, version)).Prepend($"{example}.json"));
-        foreach (string name in names.Prepend(_effects))
-        {
-            OutputFile.Require(Path.Combine(folder, name));
-        }
+        OutputFile.RequireAll(folder, names.Prepend(_effects));
     }
 
     private static void Write(WeakSpot spot, string? folder, Streams streams)

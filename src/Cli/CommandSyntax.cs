@@ -1,0 +1,52 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+
+namespace WalSweep.Cli;
+
+/// <summary>The kinds of options and arguments. <c>value</c> names a value in the help, and <c>expected</c> in errors.</summary>
+internal static class CommandSyntax
+{
+    public static Argument<string?> OptionalArgument(string name, string description) =>
+        new(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
+
+    public static Option<string?> TextOption(string name, string value, string description) =>
+        new(name) { Description = description, HelpName = value };
+
+    public static Option<string?> PathOption(string name, string value, string description, string expected) =>
+        TextOption(name, value, description).Expecting(expected, text => text.Length > 0);
+
+    public static Option<string?> Expecting(this Option<string?> option, string expected, Func<string, bool> isValid)
+    {
+        option.Validators.Add(result =>
+        {
+            if (result.Tokens is [{ Value: var text }] && !isValid(text))
+            {
+                result.AddError(Unexpected(option.Name, expected, text));
+            }
+        });
+        return option;
+    }
+
+    /// <summary><paramref name="parse"/> returns null for an invalid value.</summary>
+    public static Option<T?> ParsedOption<T>(string name, string value, string description, string expected, Func<string, T?> parse)
+        where T : struct
+    {
+        return new(name) { Description = description, HelpName = value, CustomParser = Parse };
+
+        T? Parse(ArgumentResult result)
+        {
+            var parsed = parse(result.Tokens[0].Value);
+            if (parsed is null)
+            {
+                result.AddError(Unexpected(name, expected, result.Tokens[0].Value));
+            }
+
+            return parsed;
+        }
+    }
+
+    public static string NotOneOf<T>(string name, IEnumerable<T> known, string found) =>
+        Unexpected(name, $"one of {string.Join(", ", known)}", found);
+
+    private static string Unexpected(string name, string expected, string found) => $"{name}: expected {expected}, found \"{found}\"";
+}
