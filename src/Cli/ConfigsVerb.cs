@@ -88,7 +88,7 @@ internal sealed class ConfigsVerb : Verb
             throw new UsageException($"{copy} exists already. Choose another folder with --out, or delete it first.");
         }
 
-        if (ShippedConfig.TextOf(text, ConfigKeys.Schema) is { } schema
+        if (ShippedConfig.TextOf(path, ConfigKeys.Schema) is { } schema
             && Path.Combine(Path.GetDirectoryName(path)!, schema) is var source && File.Exists(source))
         {
             string beside = Path.GetFileName(schema);

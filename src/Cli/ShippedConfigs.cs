@@ -1,4 +1,3 @@
-using System.Text.Json;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
@@ -137,12 +136,9 @@ internal static class ShippedConfigs
 /// <summary>A shipped config or scripted scenario. <paramref name="Name"/> is what users type.</summary>
 internal sealed record ShippedConfig(string Group, string Name, string Path)
 {
-    public string Title() => TextOf(SharedFile.ReadAllText(Path), ConfigKeys.Title) ?? "";
+    public string Title() => TextOf(Path, ConfigKeys.Title) ?? "";
 
-    /// <summary>The text under a top-level key of a config, or null.</summary>
-    public static string? TextOf(string config, string key)
-    {
-        using var json = JsonDocument.Parse(config, new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
-        return json.RootElement.TryGetProperty(key, out var value) ? value.GetString() : null;
-    }
+    /// <summary>The text under a top-level key of a config file, or null.</summary>
+    /// <exception cref="ConfigException">The file is unreadable, or not JSON.</exception>
+    public static string? TextOf(string path, string key) => LocatedJson.Read(LocatedJson.ReadFile(path), path).Find(key)?.Text;
 }

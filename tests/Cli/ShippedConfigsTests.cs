@@ -64,6 +64,16 @@ public sealed class ShippedConfigsTests
             $"{copy} exists already.", TestCli.Run("configs", "flapping", "--out", folder.Path).Errors, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Copying_a_broken_config_names_the_line_of_the_mistake()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["broken.json"], "{\n  \"count\" 5\n}");
+        var (_, errors) = TestCli.Expect(ExitCode.Usage, "configs", folder["broken.json"], "--out", folder["copy"]);
+        Assert.StartsWith($"{folder["broken.json"]}:2:", errors, StringComparison.Ordinal);
+        Assert.False(File.Exists(folder["copy/broken.json"]));
+    }
+
     [Theory]
     [InlineData("\nDid you mean quickstart?\n", "run", "quikstart")]
     [InlineData("\nDid you mean configs/quickstart.json?\n", "plan", "none/quikstart.json")]
