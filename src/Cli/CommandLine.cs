@@ -170,11 +170,7 @@ internal static class CommandCall
     {
         if (call.Errors.Count > 0 && call.Action is ParseErrorAction)
         {
-            foreach (string mistake in CommandMistakes.In(call, example))
-            {
-                streams.Say(mistake);
-            }
-
+            streams.Say(CommandMistakes.In(call, example));
             streams.Say($"Help: {help}");
             return ExitCode.Usage;
         }

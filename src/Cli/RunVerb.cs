@@ -207,25 +207,16 @@ internal sealed class RunVerb : Verb
         return ended.Folder;
     }
 
-    private static Option<TimeSpan?> DurationOption() => new("--for")
-    {
-        Description = "Simulates for this long, such as 8h, and ends the sweep with the count that it reached. Run it again to add more.",
-        HelpName = "TIME",
-        CustomParser = result =>
-        {
-            string text = result.Tokens[0].Value;
+    private static Option<TimeSpan?> DurationOption() => CommandSyntax.ParsedOption(
+        "--for", "TIME",
+        "Simulates for this long, such as 8h, and ends the sweep with the count that it reached. Run it again to add more.",
+        "a time of up to 30d, such as 20s, 30min or 8h", ParseDuration);
 
-            // A bare 8 would be seconds, but is more likely meant as hours.
-            if (text.Any(char.IsLetter) && Units.TryParse(text, UnitKind.Duration, out double seconds)
-                && seconds is > 0 and <= 30 * Units.Day)
-            {
-                return TimeSpan.FromSeconds(seconds);
-            }
-
-            result.AddError($"--for: expected a time of up to 30d, such as 20s, 30min or 8h, found \"{text}\"");
-            return null;
-        },
-    };
+    /// <summary>Requires a unit. A bare 8 would be seconds, but is more likely meant as hours.</summary>
+    private static TimeSpan? ParseDuration(string text) =>
+        text.Any(char.IsLetter) && Units.TryParse(text, UnitKind.Duration, out double seconds) && seconds is > 0 and <= 30 * Units.Day
+            ? TimeSpan.FromSeconds(seconds)
+            : null;
 
     /// <summary>Prints the header before any slow work.</summary>
     private static void Announce(SweepFolder folder, RunRequest request, Streams streams)
@@ -268,11 +259,7 @@ internal sealed class RunVerb : Verb
 
         if (record.Ended == RunEnding.Interrupted)
         {
-            foreach (string hint in runner.Folder.IsShared ? [] : StoredSweep.FinishHint(runner.Folder.Layout, audit.Plan))
-            {
-                streams.Say(hint);
-            }
-
+            streams.Say(runner.Folder.IsShared ? [] : StoredSweep.FinishHint(runner.Folder.Layout, audit.Plan));
             throw new OperationCanceledException(stop);
         }
     }

@@ -46,11 +46,7 @@ internal sealed class ServerVerb : Verb
                 streams.Say($"Using the shipped config. To copy and edit it: {copy}");
             }
 
-            foreach (var note in ServerText.Notes(server))
-            {
-                streams.Say(note);
-            }
-
+            streams.Say(ServerText.Notes(server));
             var study = Run(server, file, SweepArguments.OrAllProcessors(result.GetValue(threads)), streams);
             Write(study, result.GetValue(table), pictures, streams);
             return ExitCode.Done;

@@ -70,11 +70,7 @@ internal sealed class StatusVerb : Verb
         var finish = config.ModelVersion == Simulation.ModelVersion && config.Protocols.All(version => version.IsBuiltIn)
             ? StoredSweep.FinishHint(layout, audit.Plan)
             : [];
-        foreach (string hint in runs.Count > 0 ? [] : finish.Prepend(sweep.ResumeHint))
-        {
-            streams.Say(hint);
-        }
-
+        streams.Say(runs.Count > 0 ? [] : finish.Prepend(sweep.ResumeHint));
         return ExitCode.Incomplete;
     }
 

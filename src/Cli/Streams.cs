@@ -68,13 +68,15 @@ public sealed record Streams(TextWriter Output, TextWriter Errors, bool OutputIs
     /// <summary>Prints a message to standard error.</summary>
     public void Say(string text) => Messages.WriteLine(text);
 
-    internal void Warn(IEnumerable<ConfigError> warnings)
+    internal void Say(IEnumerable<string> messages)
     {
-        foreach (var warning in warnings)
+        foreach (var message in messages)
         {
-            Say($"warning: {warning}");
+            Say(message);
         }
     }
+
+    internal void Warn(IEnumerable<ConfigError> warnings) => Say(warnings.Select(warning => $"warning: {warning}"));
 
     /// <summary>Prints a line of the results to standard output.</summary>
     public void Give(string text) => Output.WriteLine(TerminalText.Plain(text));

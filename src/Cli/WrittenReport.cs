@@ -70,11 +70,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
     {
         if (Files is not null && Page is not null)
         {
-            foreach (string sentence in Page.Cautions.Prepend(Page.Finding ?? Page.Title))
-            {
-                streams.Say(sentence);
-            }
-
+            streams.Say(Page.Cautions.Prepend(Page.Finding ?? Page.Title));
             foreach (var config in Page.Sections.Where(one => one.Id == SafetyTestSection.Id).SelectMany(one => one.Configs))
             {
                 streams.Say($"To repeat the safety test as a sweep: {CommandText.Of("run", Files.Folder.PathOf(config.FileName))}");
