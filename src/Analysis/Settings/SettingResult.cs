@@ -36,8 +36,6 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     /// <summary>A value for each setting of the study.</summary>
     internal IReadOnlyList<double> Values => values;
 
-    internal int Scenarios => scenarios;
-
     /// <summary>Mean time of completed first recoveries.</summary>
     internal double MeanRecoveryS { get; private set; }
 

@@ -5,8 +5,6 @@ internal struct ThriftWriter(ByteBuffer output)
 {
     private int _lastField;
 
-    public readonly ByteBuffer Output => output;
-
     public void Bool(int field, bool value) => Header(field, value ? ThriftType.True : ThriftType.False);
 
     public void Int32(int field, int value)
