@@ -61,7 +61,7 @@ internal static class RecoverySlide
     {
         var inHeading = VersionsOpening.VersionsInHeading(findings);
         var newest = curves.Find(curve => curve.Protocol == inHeading[0].Protocol) ?? curves[^1];
-        return VersionsOpening.Sooner(findings, inHeading, inHeading[0].Protocol.Label) is { Length: > 0 } sooner ? sooner
+        return VersionsOpening.Sooner(findings, inHeading) is { Length: > 0 } sooner ? sooner
             : double.IsFinite(SlowestS(newest))
             ? $"Under {newest.Protocol.Label} half of the recoveries end within {newest.TimeOf(500)}, 99 % within {newest.TimeOf(990)}"
             : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";

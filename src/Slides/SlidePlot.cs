@@ -1,6 +1,5 @@
 using ScottPlot;
 using ScottPlot.AxisPanels;
-using ScottPlot.Plottables;
 using ScottPlot.TickGenerators;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
@@ -55,12 +54,11 @@ internal sealed class SlidePlot
     }
 
     /// <summary>Adds a label on a white background.</summary>
-    internal Text Text(string text, Coordinates at, Alignment alignment, Color colour, bool isBold = false)
+    internal void Text(string text, Coordinates at, Alignment alignment, Color colour, bool isBold = false)
     {
         var label = Plot.Add.Text(text, at);
         (label.Alignment, label.LabelFontColor, label.LabelBold, label.LabelFontSize) = (alignment, colour, isBold, SlideTheme.TextSizePx);
         label.LabelBackgroundColor = Colors.White.WithAlpha(0.85);
-        return label;
     }
 
     internal void Draw(SKCanvas canvas)
@@ -114,16 +112,11 @@ internal readonly struct PanelRow(PixelRect box, int count)
         return new PixelRect(left, left + widthPx, box.Bottom - _xAxisPx, box.Top + _headingPx);
     }
 
-    /// <summary>Draws the name, truncated to fit, and beside it the first of the details that fits.</summary>
-    internal void DrawHeading(SKCanvas canvas, int panel, string name, params string[] details)
+    /// <summary>Draws the name, truncated to fit.</summary>
+    internal void DrawHeading(SKCanvas canvas, int panel, string name)
     {
         var area = AreaOf(panel);
-        var baseline = area.Top - 18;
-        var fitting = _name.Fitting(name, area.Width);
-        _name.Draw(canvas, fitting, area.Left, baseline);
-        var left = _name.WidthPx(fitting) + 20;
-        SlideTheme.Text.Draw(canvas, details.FirstOrDefault(detail => left + SlideTheme.Text.WidthPx(detail) <= area.Width) ?? "",
-            area.Left + left, baseline);
+        _name.Draw(canvas, _name.Fitting(name, area.Width), area.Left, area.Top - 18);
     }
 }
 

@@ -20,9 +20,7 @@ internal sealed class SignedAxis
 
     private SignedAxis(Axis magnitudes) => Magnitudes = magnitudes;
 
-    internal double Least => Magnitudes.Min;
-
-    internal double Most => Magnitudes.Max;
+    private double Least => Magnitudes.Min;
 
     /// <summary>
     /// An axis with round ends and at least two logarithmic decades. NaN and values below <paramref name="floor"/>, which must be

@@ -61,7 +61,7 @@ internal static class PairSection
                 .. PairTables.Timing(pairs, "pair-timing"),
                 PairTables.Questions(findings, pairs, "pairs", "Outcomes compared"),
                 PairTables.Times(pairs, "pair-times", "Times compared: the version minus the one it is compared with"),
-                PairTables.Outcomes(pairs, "fates"),
+                PairTables.Outcomes(pairs),
                 PairTables.Answers(pairs, "answers"),
             ],
         };

@@ -87,7 +87,7 @@ internal static class PairTables
         { IsFolded = true };
 
     /// <summary>The outcomes under one version, cross-tabulated with those under the other.</summary>
-    internal static ReportTable Outcomes(IReadOnlyList<ComparedPair> pairs, string name) =>
+    internal static ReportTable Outcomes(IReadOnlyList<ComparedPair> pairs) =>
         new TableColumns<(ComparedPair Pair, Fate First)>
         {
             Versions<(ComparedPair Pair, Fate First)>(line => line.Pair),
@@ -99,7 +99,7 @@ internal static class PairTables
                 new ReportColumn($"second_{Fates.Column(second)}", Fates.Label(second), BeginsGroup: second == Fates.All[0]),
                 (Func<(ComparedPair Pair, Fate First), ReportCell>)(line =>
                     TableCells.Count(line.Pair.Counts.FatesOf(line.First, second))))),
-        }.Of(name, "Outcome under one version by outcome under the other",
+        }.Of("fates", "Outcome under one version by outcome under the other",
             pairs.SelectMany(pair => Fates.All.Select(first => (pair, first))), line => line.Pair.Versions) with
         { IsFolded = true };
 

@@ -70,6 +70,5 @@ internal static class RebuildRisk
     private static bool HasSynchronousMode(SweepFindings findings) =>
         findings.Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
 
-    private static ReportCell Cell((long Lost, long Trials) count) =>
-        count.Trials == 0 ? new("–", "") : TableCells.Share(count.Lost, count.Trials);
+    private static ReportCell Cell((long Lost, long Trials) count) => TableCells.Share(count.Lost, count.Trials);
 }

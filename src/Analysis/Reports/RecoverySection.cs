@@ -85,7 +85,7 @@ internal static class RecoverySection
         var last = versions[^1].Protocol;
         string[] sentences =
         [
-            VersionsOpening.Sooner(findings, discussed, discussed[0].Protocol.Label),
+            VersionsOpening.Sooner(findings, discussed),
             last != discussed[0].Protocol && last.ComparedWith is { } baseline
                 && TimeDifference.Of(findings, last, baseline) is { CountsClearly: true } times ? times.HowOften(last.Label, baseline) : "",
         ];

@@ -8,8 +8,6 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The totals of the sweep: outcomes and recovery times under each version.</summary>
 internal static class SummarySection
 {
-    internal const string Needless = "rebuilt although catching up was faster";
-
     internal static ReportSection Build(SweepFindings findings) => new("summary", "Totals by version")
     {
         Paragraphs = [.. RecoveryLimitShares.Explained(findings)],
@@ -44,7 +42,7 @@ internal static class SummarySection
                 (new ReportColumn(Fates.Column(outcome), Fates.Label(outcome), BeginsGroup: outcome == Fates.All[0]) { Fate = outcome },
                     (Func<ProtocolSummary, ReportCell>)(line => Share(line, line.Fates[outcome])))),
             { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
-            { "needless_rebuilds", Needless, line => Share(line, line.NeedlessRebuildCount) },
+            { "needless_rebuilds", "rebuilt although catching up was faster", line => Share(line, line.NeedlessRebuildCount) },
             {
                 new ReportColumn("with_losses", Safety("acknowledged writes lost"), BeginsGroup: true),
                 line => TableCells.Count(line.LossCount)

@@ -19,39 +19,25 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     /// <summary>Scenarios in which it recovers clearly sooner and clearly later; null for counts 9 and 10, which lack them.</summary>
     internal (long Sooner, long Later)? Clearly { get; init; }
 
-    /// <summary>The counts that people are shown: the clear ones if there are any. The shares and labels below are of these.</summary>
+    /// <summary>The counts that people are shown: the clear ones if there are any.</summary>
     internal (long Sooner, long Later) Shown => Clearly ?? (Sooner, Later);
 
     internal bool CountsClearly => Clearly is not null;
 
     internal bool IsAlwaysEqual => Sooner + Later == 0;
 
-    internal string SoonerLabel => CountsClearly ? "clearly sooner" : "sooner";
-
-    internal string LaterLabel => CountsClearly ? "clearly later" : "later";
-
-    /// <summary>The qualification that shares from earlier counts need; otherwise empty.</summary>
-    internal string ByAnyAmount => CountsClearly ? "" : ", by any amount";
-
-    /// <summary>Whether the mean differs significantly from zero.</summary>
-    internal bool IsClear => !IntervalS.Contains(0);
-
     /// <summary>Whether neither the mean nor the count of faster recoveries differs significantly.</summary>
-    private bool MayBeChance => !IsClear && McNemar.PValue(Sooner, Later) >= ChangeCounts.Significance;
+    private bool MayBeChance => IntervalS.Contains(0) && McNemar.PValue(Sooner, Later) >= ChangeCounts.Significance;
 
     /// <summary>The mean in words, such as "23.7 s sooner".</summary>
-    internal string Words => MeanS == 0 ? "equal" : $"{NumberText.CountedDuration(Math.Abs(MeanS))} {(MeanS < 0 ? "sooner" : "later")}";
-
-    internal string SoonerShare => NumberText.Percent((double)Shown.Sooner / Scenarios);
-
-    internal string LaterShare => NumberText.Percent((double)Shown.Later / Scenarios);
+    private string Words => MeanS == 0 ? "equal" : $"{NumberText.CountedDuration(Math.Abs(MeanS))} {(MeanS < 0 ? "sooner" : "later")}";
 
     internal long LeftOut => Scenarios - Count;
 
     /// <summary>The mean as a sentence, with what it leaves out.</summary>
-    internal string Mean => LeftOut == 0
+    private string Mean => LeftOut == 0
         ? $"On average it is {Words}."
-        : $"On average it is {Words}, leaving out the {NumberText.Percent((double)LeftOut / Scenarios)} where either has no recovery.";
+        : $"On average it is {Words}, leaving out the {Share(LeftOut)} where either has no recovery.";
 
     /// <summary>The difference between two versions; null if the sweep does not compare them, or too few recover under both.</summary>
     internal static TimeDifference? Of(SweepFindings findings, ProtocolVersion version, ProtocolVersion other)
@@ -75,13 +61,19 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     }
 
     /// <summary>A sentence on how often each version is faster. <paramref name="version"/> is its subject, such as "it".</summary>
-    internal string HowOften(string version, ProtocolVersion other) => $"{DisplayText.Capital(version)} recovers " + (
-        IsAlwaysEqual ? $"as fast as {other.Label}."
-        : Shown == (0, 0) ? $"about as fast as {other.Label} in every scenario."
-        : MayBeChance && !CountsClearly ? $"sooner than {other.Label} about as often as later."
-        : $"{SoonerLabel} than {other.Label} in {SoonerShare} of the scenarios, and {LaterLabel} in {LaterShare}{ByAnyAmount}.");
+    internal string HowOften(string version, ProtocolVersion other) => $"{DisplayText.Capital(version)} recovers " + Shown switch
+    {
+        _ when IsAlwaysEqual => $"as fast as {other.Label}.",
+        (0, 0) => $"about as fast as {other.Label} in every scenario.",
+        var (sooner, later) when CountsClearly =>
+            $"clearly sooner than {other.Label} in {Share(sooner)} of the scenarios, and clearly later in {Share(later)}.",
+        _ when MayBeChance => $"sooner than {other.Label} about as often as later.",
+        _ => $"sooner than {other.Label} in {Share(Sooner)} of the scenarios, and later in {Share(Later)}, by any amount.",
+    };
 
     /// <summary>The same, followed by the mean.</summary>
     internal string InFull(string version, ProtocolVersion other) =>
         MayBeChance ? HowOften(version, other) : $"{HowOften(version, other)} {Mean}";
+
+    private string Share(long count) => NumberText.Percent((double)count / Scenarios);
 }

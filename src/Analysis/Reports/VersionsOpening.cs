@@ -56,9 +56,9 @@ internal static class VersionsOpening
     }
 
     /// <summary>Compares the newest version's recovery with the previous one's; empty if the counts cannot tell.</summary>
-    internal static string Sooner(SweepFindings findings, List<ProtocolSummary> inHeading, string newest) =>
+    internal static string Sooner(SweepFindings findings, List<ProtocolSummary> inHeading) =>
         inHeading.Count > 1 && TimeDifference.Of(findings, inHeading[0].Protocol, inHeading[1].Protocol) is { CountsClearly: true } times
-            ? times.HowOften(newest, inHeading[1].Protocol)
+            ? times.HowOften(inHeading[0].Protocol.Label, inHeading[1].Protocol)
             : "";
 
     /// <summary>What a version loses with a primary, in one sentence.</summary>

@@ -27,8 +27,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
     public void BeginGroup(string style, string? versions = null)
     {
-        Start("g");
-        xml.WriteAttributeString("class", style);
+        Start("g", style);
         if (grids is not null && versions is not null)
         {
             xml.WriteAttributeString("data-versions", DisplayText.Clean(versions));
@@ -43,7 +42,11 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
     void ICanvas.Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
     {
-        StartInCells(area.Box, area.X.CellCount, area.Y.CellCount, style);
+        // The path's unit is a cell, which takes fewer digits than pixels.
+        var (box, x, y) = area;
+        var scale = string.Create(CultureInfo.InvariantCulture, $"{box.Width / x.CellCount:0.####} {-box.Height / y.CellCount:0.####}");
+        Start("path", style);
+        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
         xml.WriteAttributeString("shape-rendering", "crispEdges");
         xml.WriteAttributeString("d", string.Concat(blocks.Select(block =>
             string.Create(CultureInfo.InvariantCulture, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
@@ -52,8 +55,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
 
     void ICanvas.Region(IEnumerable<List<PointPx>> outlines, string style)
     {
-        Start("path");
-        xml.WriteAttributeString("class", style);
+        Start("path", style);
         xml.WriteAttributeString("d", string.Concat(outlines.Select(line => $"{Compact([.. line])}z")));
         xml.WriteEndElement();
     }
@@ -61,16 +63,12 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     void ICanvas.TextAlong(PointPx at, PointPx direction, string text, string style)
     {
         double[] matrix = [direction.X, direction.Y, -direction.Y, direction.X, at.X, at.Y];
-        Start("text");
-        xml.WriteAttributeString("class", style);
+        Start("text", style);
         xml.WriteAttributeString("transform", $"matrix({string.Join(' ', matrix.Select(Number))})");
         xml.WriteAttributeString("text-anchor", "middle");
         xml.WriteString(DisplayText.Clean(text));
         xml.WriteEndElement();
     }
-
-    /// <summary>Writes the pending lines.</summary>
-    internal void End() => EndLines();
 
     public void Rectangle(BoxPx box, string style, string? tooltip = null)
     {
@@ -111,8 +109,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
             (style, anchor, at) = ($"tick {_anchors[(int)anchor][0]}", Anchor.Start, new(Math.Round(at.X), Math.Round(at.Y)));
         }
 
-        Start("text");
-        xml.WriteAttributeString("class", style);
+        Start("text", style);
         if (turned)
         {
             xml.WriteAttributeString("transform", $"translate({Number(at.X)} {Number(at.Y)}) rotate(-90)");
@@ -187,21 +184,20 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
             return;
         }
 
-        Start("path");
-        xml.WriteAttributeString("class", style);
+        Start("path", style);
         xml.WriteAttributeString("d", path.Append(isClosed ? "Z" : "").ToString());
         WriteTooltip(tooltip);
         xml.WriteEndElement();
     }
 
-    private void EndLines()
+    /// <summary>Writes the pending lines.</summary>
+    internal void EndLines()
     {
         if (_lines.Length > 0)
         {
             var path = _lines.ToString();
             _lines.Clear();
-            Start("path");
-            xml.WriteAttributeString("class", _linesStyle);
+            Start("path", _linesStyle);
             xml.WriteAttributeString("d", path);
             xml.WriteEndElement();
         }
@@ -215,29 +211,20 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         }
     }
 
-    /// <summary>Starts a path whose unit is a cell, which takes fewer digits than pixels.</summary>
-    private void StartInCells(BoxPx box, int columns, int rows, string style)
-    {
-        var scale = string.Create(CultureInfo.InvariantCulture, $"{box.Width / columns:0.####} {-box.Height / rows:0.####}");
-        Start("path");
-        xml.WriteAttributeString("class", style);
-        xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
-    }
-
     private void StartRectangle(BoxPx box, string style)
     {
-        Start("rect");
-        xml.WriteAttributeString("class", style);
+        Start("rect", style);
         xml.WriteAttributeString("x", Number(box.X));
         xml.WriteAttributeString("y", Number(box.Y));
         xml.WriteAttributeString("width", Number(box.Width));
         xml.WriteAttributeString("height", Number(box.Height));
     }
 
-    private void Start(string element)
+    private void Start(string element, string style)
     {
         EndLines();
         xml.WriteWhitespace("\n");
         xml.WriteStartElement(element);
+        xml.WriteAttributeString("class", style);
     }
 }

@@ -83,7 +83,7 @@ public static class SvgWriter
         var canvas = new SvgCanvas(xml, grids);
         canvas.Rectangle(new BoxPx(0, 0, figure.WidthPx, figure.HeightPx), "ground");
         figure.Draw(canvas);
-        canvas.End();
+        canvas.EndLines();
         xml.WriteWhitespace("\n");
         xml.WriteEndElement();
         xml.WriteWhitespace("\n");

@@ -111,7 +111,7 @@ public sealed class DifferenceFigure : Figure
         {
             string LabelOf(int kind) => kind == Changes.None ? _neutral : pair.Changes.Label(kind);
             string? NameAt(int x, int y) => cells[x, y].Total > 0 ? LabelOf(shown[x, y].Kind) : null;
-            names ??= new RegionNames(NameAt, area, new MapCurves([], area, [], [])).Place(_kinds.Select(LabelOf));
+            names ??= new RegionNames(NameAt, area).Place(_kinds.Select(LabelOf));
             names.Draw(canvas);
         }
     }

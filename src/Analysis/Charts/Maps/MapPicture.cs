@@ -120,11 +120,11 @@ internal sealed class MapPicture
         _obstacles.AddRange((lines ?? []).Select(line => (line.Spine.From, line.Spine.To, MapLabel.RadiusPx)));
     }
 
-    private MapLabel[] Block(string[] lines, PointPx middle, PointPx direction, bool isOfEdge) =>
+    private MapLabel[] EdgeLabel(string[] lines, PointPx middle, PointPx direction) =>
     [
         .. lines.Select((line, index) => new MapLabel(
             line, middle.Moved(direction.Turned, MapLabel.RadiusPx * ((2 * index) + 1 - lines.Length)), direction, KindAt(middle),
-            isOfEdge)),
+            IsOfEdge: true)),
     ];
 
     /// <summary>The free space around some lines of text; negative if they touch anything.</summary>
@@ -166,7 +166,7 @@ internal sealed class MapPicture
             foreach (var gapPx in (double[])[-1.5, 1.5, -5, 5])
             {
                 var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
-                MapLabel[] At(double distancePx) => Block(lines, middle.Moved(direction.Turned, distancePx), direction, isOfEdge: true);
+                MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
                 if (RoomPx(At(offPx)) >= 0 && RoomPx(At(offPx + gapPx + (3 * Math.Sign(gapPx)))) >= 0)
                 {
                     return At(offPx);

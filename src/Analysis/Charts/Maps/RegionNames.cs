@@ -11,7 +11,7 @@ internal sealed class RegionNames(
     /// <summary>The names of all cells, row by row, cached because the search reads each many times.</summary>
     private readonly string?[] _names = [.. Enumerable.Range(0, columns * rows).Select(cell => nameOf(cell % columns, cell / columns))];
 
-    internal RegionNames(Func<int, int, string?> nameOf, PlotArea area, MapCurves curves)
+    internal RegionNames(Func<int, int, string?> nameOf, PlotArea area, MapCurves? curves = null)
         : this(nameOf, area.X.CellCount, area.Y.CellCount, area.Box, SizeOnPage, curves)
     {
     }
@@ -22,13 +22,13 @@ internal sealed class RegionNames(
     internal List<(string[] Lines, BoxPx Box)> Labels { get; } = [];
 
     /// <summary>Places the names, giving earlier ones priority.</summary>
-    internal RegionNames Place(IEnumerable<string> names, int mostLines = int.MaxValue)
+    internal RegionNames Place(IEnumerable<string> names)
     {
         foreach (var name in names.Where(name => _names.Contains(name)))
         {
             // Try one line, two lines, and a line for each word.
             string[][] forms = [[name], name.Split(' ', 2), name.Split(' ')];
-            _ = Array.Exists(forms, lines => lines.Length <= mostLines && TryPlace(name, lines));
+            _ = Array.Exists(forms, lines => TryPlace(name, lines));
         }
 
         return this;
