@@ -2,7 +2,6 @@ using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 
@@ -43,8 +42,8 @@ internal static class RecoverySlide
             // Headroom above 100 % for the line's width.
             share = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1);
             var plot = new SlidePlot(time, share, area);
-            SlidePlot.SetTicks(plot.Plot.Axes.Left, Ticks.Choose(share, area.Height, SlideTheme.TextSizePx, isVertical: true)
-                .Select(tick => (tick.AtPx / area.Height, tick.Label.Length == 0 ? "" : NumberText.ExactPercent(tick.Value))));
+            var ticks = Ticks.InPercent(Ticks.Choose(share, area.Height, SlideTheme.TextSizePx, isVertical: true));
+            SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
             foreach (var (curve, style) in drawn)
             {
                 var line = curve.PointsUpTo(time.Max).Select(point => plot.At(point.At, point.Share));

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Text;
-
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
@@ -46,8 +44,7 @@ public sealed class RecoveryFigure : Figure
         var panel = new Panel(area) { HasGrid = true };
         return panel with
         {
-            YTicks =
-                [.. panel.YTicks.Select(tick => tick with { Label = tick.Label.Length == 0 ? "" : NumberText.ExactPercent(tick.Value) })],
+            YTicks = Ticks.InPercent(panel.YTicks),
             Layers =
             [
                 .. _content.Curves.Select((curve, index) =>

@@ -15,7 +15,7 @@ public static class ComparisonMarkdown
         List<string> failures = [.. comparisons.SelectMany(ComparisonSummary.Failures)];
         if (failures.Count > 0)
         {
-            output.Write("\n**Failed**\n\n");
+            output.Write("\n**Failed**\n");
             WriteList(failures, output);
         }
 
@@ -46,22 +46,14 @@ public static class ComparisonMarkdown
             .. ComparisonSummary.Unexpected(comparison),
             .. ComparisonSummary.NotRun(comparison) is { } notRun ? [notRun] : Array.Empty<string>(),
         ];
-        if (notChecked.Count > 0)
-        {
-            output.Write("\n");
-            WriteList(notChecked, output);
-        }
-
-        List<string> note = [.. comparison.Scenario.Note.Split('\n').Where(line => line.Length > 0).Select(Escaped)];
-        if (note.Count > 0)
-        {
-            output.Write("\n");
-            WriteList(note, output);
-        }
+        WriteList(notChecked, output);
+        WriteList([.. comparison.Scenario.Note.Split('\n').Where(line => line.Length > 0).Select(Escaped)], output);
     }
 
-    private static void WriteList(IEnumerable<string> lines, TextWriter output)
+    /// <summary>Writes a blank line and the list, or nothing if it is empty.</summary>
+    private static void WriteList(List<string> lines, TextWriter output)
     {
+        output.Write(lines.Count > 0 ? "\n" : "");
         foreach (string line in lines)
         {
             output.Write($"- {line}\n");

@@ -33,9 +33,9 @@ internal sealed class CellNotesWriter
             WriteAxis("y", grid.Y, json);
             WriteFields(grid.Fields, json);
             json.WriteStartArray("cells");
-            for (var cell = 0; cell < grid.X.CellCount * grid.Y.CellCount; cell++)
+            foreach (var (x, y) in PlotArea.CellsOf(grid.X, grid.Y))
             {
-                if (grid.ValuesAt(cell % grid.X.CellCount, cell / grid.X.CellCount) is { } values)
+                if (grid.ValuesAt(x, y) is { } values)
                 {
                     json.WriteStringValue(string.Join(',', values.Select(Html.Shown).Select(Packed)));
                 }

@@ -21,9 +21,9 @@ internal sealed record ComparedPair(int Index, ProtocolVersion First, ProtocolVe
     private bool IsAblation => Second == ProtocolVersion.V2 && !ProtocolVersion.Generations.Contains(First) && !First.IsVariant;
 
     /// <summary>The pairs that are not ablations.</summary>
-    internal static List<ComparedPair> Others(SweepFindings findings) => All(findings).FindAll(pair => !pair.IsAblation);
+    internal static List<ComparedPair> Others(SweepFindings findings) => findings.Pairs.FindAll(pair => !pair.IsAblation);
 
-    internal static List<ComparedPair> Ablations(SweepFindings findings) => All(findings).FindAll(pair => pair.IsAblation);
+    internal static List<ComparedPair> Ablations(SweepFindings findings) => findings.Pairs.FindAll(pair => pair.IsAblation);
 
     internal static List<ComparedPair> All(SweepFindings findings)
     {

@@ -12,7 +12,7 @@ internal static class ControlPlaneShare
     /// <summary>Whether V2 is also compared with an older version on the same control plane.</summary>
     internal static bool IsCompared(SweepFindings findings) =>
         findings.Config.Protocols.Contains(ProtocolVersion.V2)
-        && ComparedPair.All(findings).Any(pair => pair.Second == Shared && pair.First != ProtocolVersion.V2);
+        && findings.Pairs.Exists(pair => pair.Second == Shared && pair.First != ProtocolVersion.V2);
 
     /// <summary>Explains the label of <see cref="Shared"/>, if the sweep has that version.</summary>
     internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Config.Protocols.Contains(Shared)

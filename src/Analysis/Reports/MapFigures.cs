@@ -32,8 +32,7 @@ internal static class MapFigures
             yield return FigureOf(failures) with { NotesFrom = first.Wide, IsFolded = isMinor, IsFileOnly = isMinor };
         }
 
-        var content = ContentOf(findings, map, $"{name}-detail");
-        yield return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true, NotesFrom = first.Wide };
+        yield return Detailed(findings, map, $"{name}-detail") with { NotesFrom = first.Wide };
     }
 
     /// <summary>The detailed figure alone, folded.</summary>
@@ -108,13 +107,7 @@ internal static class MapFigures
 
     private static CellNotes Notes(SweepFindings findings, MapCounts map, IReadOnlyList<int> shown) => new(
         panelIndex => [new("median recovery"), findings.ReplayField(shown[panelIndex])],
-        (panelIndex, xIndex, yIndex) =>
-        {
-            var protocolIndex = shown[panelIndex];
-            var typical = findings.Typical.Of(map.Map).ScenarioOf(
-                protocolIndex, xIndex, yIndex, map.Kinds.CellAt(protocolIndex, xIndex, yIndex).Dominant);
-            return [Recovery(map, protocolIndex, xIndex, yIndex), typical is { } scenario ? $"{scenario}" : ""];
-        });
+        (panelIndex, x, y) => [Recovery(map, shown[panelIndex], x, y), findings.ReplayValue(map, shown[panelIndex], x, y)]);
 
     /// <summary>The median recovery time of a cell. A replica that never recovers is slower than any that does.</summary>
     private static string Recovery(MapCounts map, int protocolIndex, int xIndex, int yIndex)
@@ -125,7 +118,7 @@ internal static class MapFigures
         var count = recoveries + untimed;
         if (count == 0 || QuantileRanks.Nearest(count, 500) > count - outcomes.NotRecovered)
         {
-            return count == 0 ? "" : SettingWords.Never;
+            return count == 0 ? "" : NumberText.Never;
         }
 
         var medianS = map.RecoveryS.Quantile([cell], 500, untimed);

@@ -62,13 +62,13 @@ internal static class PairFigures
     internal static bool HasColour(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, MapCounts map)
     {
         var content = ContentOf(findings, pairs, map, "");
-        return pairs.Any(pair => new PlotArea(default, map.Kinds.X, map.Kinds.Y).Cells
+        return pairs.Any(pair => PlotArea.CellsOf(map.Kinds.X, map.Kinds.Y)
             .Any(cell => content.ChangesAt(pair.Index, cell.X, cell.Y).Shown.Kind != Changes.None));
     }
 
     /// <summary>Whether the outcomes of any pair differ significantly in any cell, however little.</summary>
     internal static bool HasSignificantChange(IReadOnlyList<ComparedPair> pairs, MapCounts map) =>
-        pairs.Any(pair => new PlotArea(default, map.Kinds.X, map.Kinds.Y).Cells.Any(cell =>
+        pairs.Any(pair => PlotArea.CellsOf(map.Kinds.X, map.Kinds.Y).Any(cell =>
             new ChangeCounts((first, second) => map.PairAt(pair.Index, cell.X, cell.Y, first, second)) is var changes
                 && McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance));
 

@@ -53,7 +53,7 @@ internal static class SettingSection
     /// In how many pairs of settings the defaults are beaten, or undecided. Null if fewer than two pairs have enough scenarios at the
     /// defaults, or settings are compared one by one.
     /// </summary>
-    internal static string? DefaultsInPairs(IReadOnlyList<KnobPair> pairs)
+    private static string? DefaultsInPairs(IReadOnlyList<KnobPair> pairs)
     {
         DefaultsVerdict[] reached = [.. pairs.Where(pair => pair.Knobs.Count > 1).Select(pair => pair.Defaults).OfType<DefaultsVerdict>()];
         if (reached.Length <= 1)
@@ -118,13 +118,7 @@ internal static class SettingSection
         // Each choice gets a typical scenario.
         SettingsPanel PanelOf(KnobPair of) => new(found.Version, of, new CellNotes(
             _ => [findings.ReplayField(found.Main)],
-            (_, x, y) =>
-            [
-                findings.Typical.Of(of.Map.Map).ScenarioOf(found.Main, x, y, of.Map.Kinds.CellAt(found.Main, x, y).Dominant) is { } scenario
-                    ? $"{scenario}"
-                    : "",
-            ]));
-
+            (_, x, y) => [findings.ReplayValue(of.Map, found.Main, x, y)]));
         var frontier = new FrontierFigureContent("frontier", $"Efficient choices of {SettingWords.Names(pair)}", origin, PanelOf(pair));
         yield return ReportFigure.Of(shape => new FrontierFigure(frontier, shape));
         if (found.Pairs.Count > 1 && pair.Knobs.Count > 1)

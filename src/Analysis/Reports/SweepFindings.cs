@@ -38,6 +38,10 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         "typical", $"walsweep replay {UsualFolder} --scenario ", $" --protocol {Config.Protocols[protocolIndex].Name}", IsCommand: true,
         TypicalScenarios.Has(Config.Protocols[protocolIndex]) ? TypicalScenarios.None : "");
 
+    /// <summary>A cell's value for <see cref="ReplayField"/>; empty if it has no typical scenario.</summary>
+    internal string ReplayValue(MapCounts map, int protocolIndex, int x, int y) =>
+        $"{Typical.Of(map.Map).ScenarioOf(protocolIndex, x, y, map.Kinds.CellAt(protocolIndex, x, y).Dominant)}";
+
     /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
     internal IReadOnlyList<BoundaryVerdict> Verdicts => LazyInitializer.EnsureInitialized(
         ref _verdicts,

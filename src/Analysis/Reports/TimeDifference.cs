@@ -43,7 +43,7 @@ internal sealed record TimeDifference(double MeanS, Interval IntervalS, long Cou
     internal static TimeDifference? Of(SweepFindings findings, ProtocolVersion version, ProtocolVersion other)
     {
         bool IsOfBoth(ComparedPair pair) => (pair.First, pair.Second) == (other, version) || (pair.First, pair.Second) == (version, other);
-        if (ComparedPair.All(findings).Find(IsOfBoth) is not { } pair
+        if (findings.Pairs.Find(IsOfBoth) is not { } pair
             || pair.Counts.DifferencesOf(PairedTime.Recovery) is not { Count: >= Sample.Least } times)
         {
             return null;

@@ -64,7 +64,7 @@ internal static class TimelineBands
 
     private static string Rate(double perS) => perS > 0 ? $"writes {NumberText.Rate(perS)}" : "no writes";
 
-    private static bool IsOfControlPlane(TraceEvent one) =>
+    internal static bool IsOfControlPlane(TraceEvent one) =>
         one.Kind == EventKind.Fault && one.Fault.Kind is FaultKind.ControlPlaneDown or FaultKind.ControlPlaneUp;
 
     private static TimelineLane ControlPlaneLane(TrialTrace trace, TimelineNotes notes)

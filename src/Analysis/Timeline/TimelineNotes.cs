@@ -16,28 +16,18 @@ internal sealed class TimelineNotes
 
     internal TimelineNotes(IReadOnlyList<TraceEvent> events)
     {
-        var numbers = new Dictionary<string, int>();
-        var firsts = new List<TraceEvent>();
-        var times = new List<List<double>>();
-        foreach (var one in events)
-        {
-            var text = TimelineWords.Of(one);
-            if (!numbers.TryGetValue(text, out var number))
-            {
-                number = numbers[text] = numbers.Count + 1;
-                firsts.Add(one);
-                times.Add([]);
-            }
-
-            times[number - 1].Add(one.After.TimeS);
-            _marks.AddRange(NodesOf(one).Select(node => (node, new TimelineMark(one.After.TimeS, number))));
-        }
-
+        string[] texts = [.. events.Select(TimelineWords.Of)];
         All =
         [
-            .. numbers.Select(pair => new TimelineNote(pair.Value, firsts[pair.Value - 1].Kind == EventKind.Fault, pair.Key,
-                TimelineWords.Facts(firsts[pair.Value - 1]), [.. times[pair.Value - 1].Distinct()])),
+            .. events.Index().GroupBy(one => texts[one.Index], one => one.Item).Select((alike, index) => new TimelineNote(
+                index + 1, alike.First().Kind == EventKind.Fault, alike.Key, TimelineWords.Facts(alike.First()),
+                [.. alike.Select(one => one.After.TimeS).Distinct()])),
         ];
+        var numbers = All.ToDictionary(note => note.Text, note => note.Number);
+        foreach (var (one, text) in events.Zip(texts))
+        {
+            _marks.AddRange(NodesOf(one).Select(node => (node, new TimelineMark(one.After.TimeS, numbers[text]))));
+        }
     }
 
     /// <summary>The notes, ordered by number.</summary>
@@ -50,7 +40,7 @@ internal sealed class TimelineNotes
     internal static IEnumerable<int> NodesOf(TraceEvent one)
     {
         var node = one.Node >= 0 ? one.Node
-            : one.Kind == EventKind.Fault && one.Fault.Kind is FaultKind.ControlPlaneDown or FaultKind.ControlPlaneUp ? ControlPlane
+            : TimelineBands.IsOfControlPlane(one) ? ControlPlane
             : one.After.Primary.Node;
         return one.Steps.OfType<TraceTransition>().Where(change => change.To == ReplicaState.Primary).Select(change => change.Node)
             .Prepend(node).Distinct();

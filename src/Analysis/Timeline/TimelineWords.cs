@@ -132,7 +132,6 @@ internal static class TimelineWords
     {
         var recoveryS = row[RowColumns.RecoveryS];
         var outcome = Fates.Of(row);
-        var label = Fates.Label(outcome);
 
         // The first replica can be back while another is not.
         var inTime = double.IsNaN(recoveryS) ? ""
@@ -140,7 +139,7 @@ internal static class TimelineWords
             : $" in {Seconds(recoveryS)} s";
         var reason = row.Text(RowColumns.Reason);
         var why = reason == Spelling.Of(Cause.Recovered) ? "" : $" ({reason})";
-        return $"{char.ToUpperInvariant(label[0])}{label[1..]}{inTime}{why}. "
+        return $"{DisplayText.Capital(Fates.Label(outcome))}{inTime}{why}. "
             + $"The trial ended at {Seconds(endS)} s ({row.Text(RowColumns.Ended)}).{Failover(row)}";
     }
 

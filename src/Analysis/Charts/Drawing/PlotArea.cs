@@ -10,13 +10,13 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
     internal double YOf(double value) => Box.Bottom - (Y.DrawnAt(value) * Box.Height);
 
     /// <summary>All cells by column and row, from the lowest row upwards.</summary>
-    internal IEnumerable<(int X, int Y)> Cells => CellsOf(X.CellCount, Y.CellCount);
+    internal IEnumerable<(int X, int Y)> Cells => CellsOf(X, Y);
 
-    private static IEnumerable<(int X, int Y)> CellsOf(int columns, int rows)
+    internal static IEnumerable<(int X, int Y)> CellsOf(Axis x, Axis y)
     {
-        for (int cell = 0; cell < columns * rows; cell++)
+        for (int cell = 0; cell < x.CellCount * y.CellCount; cell++)
         {
-            yield return (cell % columns, cell / columns);
+            yield return (cell % x.CellCount, cell / x.CellCount);
         }
     }
 

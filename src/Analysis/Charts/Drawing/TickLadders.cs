@@ -82,16 +82,8 @@ internal static class TickLadders
 
     private static double[] ThirdDecades() => [.. Enumerable.Range(-10, 20).Select(i => TenTo(3 * i))];
 
-    private static double[] PowersOfTwo(int exponentStep)
-    {
-        double[] powers = new double[(60 / exponentStep) + 1];
-        for (int i = 0; i < powers.Length; i++)
-        {
-            powers[i] = 1L << (i * exponentStep);
-        }
-
-        return powers;
-    }
+    private static double[] PowersOfTwo(int exponentStep) =>
+        [.. Enumerable.Range(0, (60 / exponentStep) + 1).Select(i => Math.ScaleB(1, i * exponentStep))];
 
     /// <summary>
     /// The double nearest to a power of ten. The parser rounds exactly; repeated multiplication would not.

@@ -82,7 +82,7 @@ public sealed class DifferenceFigure : Figure
         var (kinds, pair) = (_content.Map.Kinds, _content.Pairs[index]);
         var cells = new Changes[kinds.X.CellCount, kinds.Y.CellCount];
         var shown = new (int Kind, long Net)[kinds.X.CellCount, kinds.Y.CellCount];
-        foreach (var (x, y) in new PlotArea(default, kinds.X, kinds.Y).Cells)
+        foreach (var (x, y) in PlotArea.CellsOf(kinds.X, kinds.Y))
         {
             cells[x, y] = _content.ChangesAt(pair.PairIndex, x, y);
             shown[x, y] = cells[x, y].Shown;
@@ -144,7 +144,7 @@ public sealed class DifferenceFigure : Figure
     private IReadOnlyList<IReadOnlyList<LegendItem>> Legend()
     {
         var kinds = _content.Map.Kinds;
-        var hasEmptyCells = new PlotArea(default, kinds.X, kinds.Y).Cells.Any(cell => kinds.CellAt(0, cell.X, cell.Y).Total == 0);
+        var hasEmptyCells = PlotArea.CellsOf(kinds.X, kinds.Y).Any(cell => kinds.CellAt(0, cell.X, cell.Y).Total == 0);
         return
         [
             [

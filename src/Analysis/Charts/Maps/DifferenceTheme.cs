@@ -29,7 +29,7 @@ internal static class DifferenceTheme
     internal static void CrossOut(ICanvas canvas, int kind, BoxPx box)
     {
         var half = Math.Min(_crossPx, Math.Min(box.Width, box.Height) - 2) / 2;
-        var (x, y) = (box.X + (box.Width / 2), box.Y + (box.Height / 2));
+        var (x, y) = box.Middle;
         if (kind is _lesserLoss or _greaterLoss)
         {
             canvas.Line([new PointPx(x - half, y + half), new PointPx(x + half, y - half)], _crossStyle);

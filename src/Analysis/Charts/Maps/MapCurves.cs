@@ -88,7 +88,7 @@ internal sealed class MapCurves
         _labels.Exists(label => (label.Box with { Y = label.Box.Y - _apartPx, Height = label.Box.Height + (2 * _apartPx) }).Overlaps(box));
 
     /// <summary>Splits a label into two lines of similar length.</summary>
-    private static string[] Halves(string label)
+    internal static string[] Halves(string label)
     {
         int[] spaces = [.. Enumerable.Range(0, label.Length).Where(at => label[at] == ' ')];
         return spaces.Length == 0 ? [label]

@@ -104,9 +104,8 @@ internal sealed class MapPicture
         }
     }
 
-    /// <summary>A text on one line, and then broken at the space nearest to its middle.</summary>
-    private static IEnumerable<string[]> Breaks(string text) => Enumerable.Range(0, text.Length).Where(at => text[at] == ' ')
-        .OrderBy(at => Math.Abs(text.Length - (2 * at))).Take(1).Select(at => new[] { text[..at], text[(at + 1)..] }).Prepend([text]);
+    /// <summary>A text on one line, and then on two.</summary>
+    private static string[][] Breaks(string text) => MapCurves.Halves(text) is [_, _] halves ? [[text], halves] : [[text]];
 
     private List<PointPx> InBox(List<PointPx> points) => points.ConvertAll(InBox);
 

@@ -36,7 +36,7 @@ public sealed class RegionFigure : Figure
         }
 
         _looks = new CellLook?[versions.Count, content.Regions.X.CellCount, content.Regions.Y.CellCount];
-        foreach (var (x, y) in new PlotArea(default, content.Regions.X, content.Regions.Y).Cells)
+        foreach (var (x, y) in PlotArea.CellsOf(content.Regions.X, content.Regions.Y))
         {
             for (var version = 0; version < versions.Count; version++)
             {

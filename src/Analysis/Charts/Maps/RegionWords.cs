@@ -16,7 +16,7 @@ internal static class RegionWords
 
     internal static IEnumerable<FateCounts> AllCells(this CellKinds regions) =>
         from version in Enumerable.Range(0, regions.ProtocolCount)
-        from cell in new PlotArea(default, regions.X, regions.Y).Cells
+        from cell in PlotArea.CellsOf(regions.X, regions.Y)
         select regions.CellAt(version, cell.X, cell.Y);
 
     internal static string Axes(CellKinds cells) => $"{cells.X.Label} and {cells.Y.Label}";

@@ -84,16 +84,7 @@ public sealed class FrontierFigure : Figure
 
         var panel =
             new Panel(new PlotArea(box, x, y)) { HasGrid = true, Layers = [(canvas, area) => DrawSettings(canvas, area, cost, drawn)] };
-        return cost.Measure != CostMeasure.Share
-            ? panel
-            : panel with
-            {
-                YTicks =
-                [
-                    .. panel.YTicks.Select(tick =>
-                        tick.Label.Length > 0 ? tick with { Label = NumberText.ExactPercent(tick.Value) } : tick),
-                ],
-            };
+        return cost.Measure == CostMeasure.Share ? panel with { YTicks = Ticks.InPercent(panel.YTicks) } : panel;
     }
 
     private void DrawSettings(ICanvas canvas, PlotArea area, SettingCost cost, List<(int X, int Y)> drawn)

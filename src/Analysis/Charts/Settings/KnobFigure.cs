@@ -80,19 +80,13 @@ public sealed class KnobFigure : Figure
         var axis = CostAxes.Of(cost, _content.Knobs.SelectMany(settings => settings.Costs.SelectMany(costs => costs)));
         var area = new PlotArea(box, knob.Knob.Axis, axis ?? new Axis(cost.Column, "", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
         var panel = new Panel(area) { HasGrid = true };
+        var ticks = cost.Measure == CostMeasure.Share ? Ticks.InPercent(panel.YTicks) : panel.YTicks;
         return panel with
         {
             HasXLabels = row == SettingCost.All.Count - 1,
             XTitle = area.X.Scale == AxisScale.Logarithmic ? "log scale" : "",
             HasYLabels = columns.BeginsRow(knobIndex),
-            YTicks = axis is null
-                ? []
-                :
-                [
-                    .. panel.YTicks.Select(tick => cost.Measure == CostMeasure.Share && tick.Label.Length > 0
-                        ? tick with { Label = NumberText.ExactPercent(tick.Value) }
-                        : tick),
-                ],
+            YTicks = axis is null ? [] : ticks,
             YTitle = "",
             Layers =
             [
@@ -173,13 +167,13 @@ public sealed class KnobFigure : Figure
         if (_content.Versions.Index().All(version => PointsOf(cost, knob, version.Index).Count < 2))
         {
             canvas.Text(area.Box.Middle with { Y = area.Box.Middle.Y + 4 },
-                !hasAxis && never.Length > 0 ? SettingWords.Never : SettingWords.TooFew, "note", Anchor.Middle);
+                !hasAxis && never.Length > 0 ? NumberText.Never : SettingWords.TooFew, "note", Anchor.Middle);
         }
         else if (never.Length > 0)
         {
-            var halfPx = (DisplayText.WidthPx(SettingWords.Never, Theme.NoteSizePx) / 2) + 2;
+            var halfPx = (DisplayText.WidthPx(NumberText.Never, Theme.NoteSizePx) / 2) + 2;
             var x = never.Average(setting => area.CellBox(setting, 0).Middle.X);
-            canvas.Text(new(Math.Clamp(x, area.Box.X + halfPx, area.Box.Right - halfPx), area.Box.Y + 13), SettingWords.Never, "note",
+            canvas.Text(new(Math.Clamp(x, area.Box.X + halfPx, area.Box.Right - halfPx), area.Box.Y + 13), NumberText.Never, "note",
                 Anchor.Middle);
         }
     }

@@ -93,11 +93,7 @@ internal sealed class SettingStudyFigure : Figure
             Heading = AxisText.Title(panel.Area.Y),
             HasXLabels = isLast,
             XTicks = TicksOf([.. _setting.Values.Select(_setting.Text)], box.Width),
-            YTicks =
-            [
-                .. panel.YTicks.Select(tick =>
-                    measure.IsShare && tick.Label.Length > 0 ? tick with { Label = NumberText.ExactPercent(tick.Value) } : tick),
-            ],
+            YTicks = measure.IsShare ? Ticks.InPercent(panel.YTicks) : panel.YTicks,
             YTitle = "",
             Layers = [.. _lines.Select((line, index) =>
                 (Panel.Layer)((canvas, area) => DrawLine(canvas, area, measure, line, StyleIndex(index))))],

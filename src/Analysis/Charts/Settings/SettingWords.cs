@@ -8,9 +8,6 @@ internal static class SettingWords
 {
     internal const string TooFew = "too few scenarios";
 
-    /// <summary>Shown where most scenarios never recover, so that the median is infinite.</summary>
-    internal const string Never = "never";
-
     internal const string Default = "default";
     internal const string Defaults = "defaults";
 
@@ -54,7 +51,7 @@ internal static class SettingWords
     {
         CostMeasure.ByteSeconds => NumberText.ByteSeconds(value),
         CostMeasure.Share => NumberText.Percent(value),
-        _ => double.IsPositiveInfinity(value) ? Never : CellTimeText.Of(value),
+        _ => double.IsPositiveInfinity(value) ? NumberText.Never : CellTimeText.Of(value),
     };
 
     /// <summary>The cost of a setting, with its interval if it has one.</summary>
