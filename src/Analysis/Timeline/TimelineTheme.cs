@@ -55,68 +55,64 @@ internal static class TimelineTheme
 
     internal static string LabelOf(string curveStyle) => curveStyle + "label";
 
-    internal static string Rules(bool isDark)
+    internal static string Rules(bool isDark) => (isDark ? "" : ShapeRules()) + ColourRules(isDark);
+
+    private static string ShapeRules() => string.Create(CultureInfo.InvariantCulture, $$"""
+        .ws .{{LaneLabelStyle}}{font-size:{{BandSizePx}}px}
+        .ws .number{font-size:{{MarkSizePx}}px;font-weight:700}
+        .ws .head,.ws .stalehead,.ws .tail,.ws .committed,.ws .leader,.ws .moment{fill:none}
+        .ws .head{stroke-width:1.4px}
+        .ws .stalehead{stroke-width:7px}
+        .ws .tail{stroke-width:6px}
+        .ws .committed{stroke-width:1.4px;stroke-dasharray:1 3}
+        .ws .leader{stroke-width:.8px}
+        .ws .moment{stroke-width:.8px;stroke-dasharray:2 3}
+        .ws .headlabel,.ws .staleheadlabel,.ws .taillabel,.ws .committedlabel{font-size:11.5px;font-weight:600}
+        .ws .staleheadlabel,.ws .onhatch{paint-order:stroke;stroke-width:3.2px;stroke-linejoin:round}
+
+        """);
+
+    private static string ColourRules(bool isDark)
     {
-        var css = new StringBuilder();
         var (ink, muted, ground) = (Palette.Ink(isDark), Palette.Muted(isDark), Palette.Ground(isDark));
-        if (!isDark)
-        {
-            css.Append(CultureInfo.InvariantCulture,
-                $".ws .{LaneLabelStyle}{{font-size:{BandSizePx}px}}\n.ws .number{{font-size:{MarkSizePx}px;font-weight:700}}\n");
-            css.Append(".ws .head,.ws .stalehead,.ws .tail,.ws .committed,.ws .leader,.ws .moment{fill:none}\n"
-                + ".ws .head{stroke-width:1.4px}\n.ws .stalehead{stroke-width:7px}\n.ws .tail{stroke-width:6px}\n");
-            css.Append(".ws .committed{stroke-width:1.4px;stroke-dasharray:1 3}\n.ws .leader{stroke-width:.8px}\n"
-                + ".ws .moment{stroke-width:.8px;stroke-dasharray:2 3}\n");
-            css.Append(".ws .headlabel,.ws .staleheadlabel,.ws .taillabel,.ws .committedlabel{font-size:11.5px;font-weight:600}\n"
-                + ".ws .staleheadlabel,.ws .onhatch{paint-order:stroke;stroke-width:3.2px;stroke-linejoin:round}\n");
-        }
+        string Tint(string colour, int percent) => Theme.OnGround(colour, percent, isDark);
+        var states = _states.Select(one =>
+            $".ws .{StyleOf(one.State)}{{fill:{Tint(one.Colour, isDark ? one.DarkPercent : one.LightPercent)}}}\n");
+        var nodes = Enumerable.Range(0, ScenarioParameters.MaxReplicas + 1).Select(node => NodeRules(node, isDark));
+        return string.Concat(states) + string.Concat(nodes) + $$"""
+            .ws .{{HeadStyle}},.ws .{{CommittedStyle}}{stroke:{{ink}}}
+            .ws .{{StaleHeadStyle}}{stroke:{{Tint(Palette.Vermillion, 50)}}}
+            .ws .{{LabelOf(StaleHeadStyle)}}{fill:{{Palette.VermillionText(isDark)}};stroke:{{ground}}}
+            .ws .{{TailStyle}}{stroke:{{Tint(muted, 45)}}}
+            .ws .leader,.ws .moment{stroke:{{muted}}}
+            .ws .taillabel{fill:{{muted}}}
+            .ws .{{WritesStyle}}{fill:{{Tint(ink, 22)}}}
+            .ws .{{BlockedStyle}}{fill:{{Tint(Palette.Vermillion, 60)}}}
+            .ws .{{PacedStyle}}{fill:{{Tint(Palette.Vermillion, 28)}}}
+            .ws .{{StaleStyle}}{fill:{{Tint(ink, 80)}}}
+            .ws .ondark{fill:{{ground}}}
+            .ws .onhatch{stroke:{{ground}}}
+            .ws .{{UpStyle}}{fill:{{Tint(ink, 5)}}}
+            .ws .{{IsolatedStyle}}{fill:{{Palette.Vermillion}}}
+            .ws .{{DownStyle}}{fill:{{ink}}}
+            .ws .{{SlowStyle}}{fill:{{muted}}}
+            .ws .{{BreakStyle}}{fill:{{Tint(ink, 10)}}}
+            .ws .faultmark{fill:{{ink}}}
+            .ws .faultnumber{fill:{{ground}}}
+            .ws .mark{fill:{{ground}};stroke:{{ink}};stroke-width:1px}
 
-        foreach (var (state, colour, lightPercent, darkPercent) in _states)
-        {
-            css.Append(CultureInfo.InvariantCulture,
-                $".ws .{StyleOf(state)}{{fill:{Theme.OnGround(colour, isDark ? darkPercent : lightPercent, isDark)}}}\n");
-        }
+            """;
+    }
 
-        string[] nodes =
+    private static string NodeRules(int node, bool isDark)
+    {
+        string[] colours =
         [
             Palette.YellowLine(isDark), Palette.BlueLine(isDark), Palette.VermillionLine(isDark), Palette.PurpleLine(isDark),
             Palette.GreenLine(isDark),
         ];
-        for (var node = 0; node <= ScenarioParameters.MaxReplicas; node++)
-        {
-            var shape = isDark ? "" : $"fill:none;stroke-width:3px;stroke-dasharray:{_dashes[node]};";
-            var type = isDark ? "" : "font-size:11.5px;font-weight:600;";
-            css.Append(CultureInfo.InvariantCulture,
-                $".ws .{StyleOf(node)}{{{shape}stroke:{nodes[node]}}}\n.ws .{LabelOf(StyleOf(node))}{{{type}fill:{nodes[node]}}}\n");
-        }
-
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .{HeadStyle},.ws .{CommittedStyle}{{stroke:{ink}}}\n"
-                + $".ws .{StaleHeadStyle}{{stroke:{Theme.OnGround(Palette.Vermillion, 50, isDark)}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture, $".ws .{LabelOf(StaleHeadStyle)}{{fill:{Palette.VermillionText(isDark)};stroke:{ground}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .{TailStyle}{{stroke:{Theme.OnGround(muted, 45, isDark)}}}\n.ws .leader,.ws .moment{{stroke:{muted}}}\n"
-                + $".ws .taillabel{{fill:{muted}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .{WritesStyle}{{fill:{Theme.OnGround(ink, 22, isDark)}}}\n"
-                + $".ws .{BlockedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 60, isDark)}}}\n"
-                + $".ws .{PacedStyle}{{fill:{Theme.OnGround(Palette.Vermillion, 28, isDark)}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .{StaleStyle}{{fill:{Theme.OnGround(ink, 80, isDark)}}}\n.ws .ondark{{fill:{ground}}}\n"
-                + $".ws .onhatch{{stroke:{ground}}}\n");
-        css.Append(CultureInfo.InvariantCulture,
-            $".ws .{UpStyle}{{fill:{Theme.OnGround(ink, 5, isDark)}}}\n.ws .{IsolatedStyle}{{fill:{Palette.Vermillion}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .{DownStyle}{{fill:{ink}}}\n.ws .{SlowStyle}{{fill:{muted}}}\n"
-                + $".ws .{BreakStyle}{{fill:{Theme.OnGround(ink, 10, isDark)}}}\n");
-        css.Append(CultureInfo.InvariantCulture,
-            $".ws .faultmark{{fill:{ink}}}\n.ws .faultnumber{{fill:{ground}}}\n.ws .mark{{fill:{ground};stroke:{ink};stroke-width:1px}}\n");
-        return css.ToString();
+        var shape = isDark ? "" : $"fill:none;stroke-width:3px;stroke-dasharray:{_dashes[node]};";
+        var type = isDark ? "" : "font-size:11.5px;font-weight:600;";
+        return $".ws .{StyleOf(node)}{{{shape}stroke:{colours[node]}}}\n.ws .{LabelOf(StyleOf(node))}{{{type}fill:{colours[node]}}}\n";
     }
 }

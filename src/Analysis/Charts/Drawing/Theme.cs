@@ -81,27 +81,13 @@ public static class Theme
         100 * (Int128)count >= 95 * (Int128)total ? 3 : 4 * (Int128)count >= 3 * (Int128)total ? 2 : 2 * (Int128)count >= total ? 1 : 0;
 
     /// <summary>The style sheet of a standalone figure. <paramref name="ownRules"/> is called with <c>isDark</c>.</summary>
-    internal static string StyleSheet(string hatchId, Func<bool, string> ownRules)
-    {
-        var css = new StringBuilder();
-        css.Append(TypeRules());
-        css.Append(CultureInfo.InvariantCulture, $".ws .{NoDataStyle}{{fill:url(#{hatchId})}}\n");
-        AppendColours(css, isDark: false);
-        css.Append(ownRules(false));
-        css.Append("@media screen and (prefers-color-scheme:dark){\n");
-        AppendColours(css, isDark: true);
-        css.Append(ownRules(true));
-        css.Append("}\n");
-        return css.ToString();
-    }
+    internal static string StyleSheet(string hatchId, Func<bool, string> ownRules) =>
+        $"{TypeRules()}.ws .{NoDataStyle}{{fill:url(#{hatchId})}}\n"
+        + $"{ColourRules(isDark: false)}{ownRules(false)}"
+        + $"@media screen and (prefers-color-scheme:dark){{\n{ColourRules(isDark: true)}{ownRules(true)}}}\n";
 
     /// <summary>The rules that all figures of a page share, for a light or dark background.</summary>
-    internal static string PageRules(bool isDark)
-    {
-        var css = new StringBuilder(isDark ? "" : TypeRules());
-        AppendColours(css, isDark);
-        return css.ToString();
-    }
+    internal static string PageRules(bool isDark) => (isDark ? "" : TypeRules()) + ColourRules(isDark);
 
     private static string TypeRules() => string.Create(
         CultureInfo.InvariantCulture,
@@ -125,27 +111,24 @@ public static class Theme
 
         """);
 
-    private static void AppendColours(StringBuilder css, bool isDark)
+    private static string ColourRules(bool isDark)
     {
-        var (ground, ink, muted) = (Palette.Ground(isDark), Palette.Ink(isDark), Palette.Muted(isDark));
-        var (line, hatch) = (Palette.Rule(isDark), Palette.Hatch(isDark));
-        css.Append(CultureInfo.InvariantCulture,
-            $".ws .ground{{fill:{ground}}}\n.ws text{{fill:{ink}}}\n.ws .subtitle,.ws .tick,.ws .note{{fill:{muted}}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .frame,.ws .edge{{stroke:{line}}}\n.ws .{GridStyle}{{stroke:{Palette.GridLine(isDark)}}}\n"
-                + $".ws .hatch{{stroke:{hatch};stroke-width:1.5px}}\n");
-        css.Append(
-            CultureInfo.InvariantCulture,
-            $".ws .curve,.ws .{BandStyle}{{stroke:{ink}}}\n.ws .flag{{fill:{ink};stroke:{ground}}}\n"
-                + $".ws .halo,.ws .region,.ws .curvelabel{{stroke:{ground}}}\n");
-        foreach (Fate fate in Fates.All)
-        {
-            for (int shade = 0; shade < ShadeCount; shade++)
-            {
-                css.Append(CultureInfo.InvariantCulture, $".ws .{FateStyle(fate, shade)}{{fill:{ColourOf(fate, shade, isDark)}}}\n");
-            }
-        }
+        var (ground, ink) = (Palette.Ground(isDark), Palette.Ink(isDark));
+        var outcomes = from fate in Fates.All
+                       from shade in Shades
+                       select $".ws .{FateStyle(fate, shade)}{{fill:{ColourOf(fate, shade, isDark)}}}\n";
+        return $$"""
+            .ws .ground{fill:{{ground}}}
+            .ws text{fill:{{ink}}}
+            .ws .subtitle,.ws .tick,.ws .note{fill:{{Palette.Muted(isDark)}}}
+            .ws .frame,.ws .edge{stroke:{{Palette.Rule(isDark)}}}
+            .ws .{{GridStyle}}{stroke:{{Palette.GridLine(isDark)}}}
+            .ws .hatch{stroke:{{Palette.Hatch(isDark)}};stroke-width:1.5px}
+            .ws .curve,.ws .{{BandStyle}}{stroke:{{ink}}}
+            .ws .flag{fill:{{ink}};stroke:{{ground}}}
+            .ws .halo,.ws .region,.ws .curvelabel{stroke:{{ground}}}
+            {{string.Concat(outcomes)}}
+            """;
     }
 
     /// <summary>The style of a curve with dash pattern 0…<see cref="DashesCount"/> − 1.</summary>
@@ -155,15 +138,8 @@ public static class Theme
     /// <summary>Blends a colour with the background at an opacity in percent.</summary>
     internal static string OnGround(string colour, int percent, bool isDark)
     {
-        string ground = Palette.Ground(isDark);
-        var blended = new StringBuilder("#");
-        for (int at = 1; at < 7; at += 2)
-        {
-            int over = int.Parse(colour.AsSpan(at, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture);
-            int under = int.Parse(ground.AsSpan(at, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture);
-            blended.Append(CultureInfo.InvariantCulture, $"{((over * percent) + (under * (100 - percent)) + 50) / 100:x2}");
-        }
-
-        return blended.ToString();
+        var (over, under) = (Convert.FromHexString(colour[1..]), Convert.FromHexString(Palette.Ground(isDark)[1..]));
+        byte Blend(int channel) => (byte)(((over[channel] * percent) + (under[channel] * (100 - percent)) + 50) / 100);
+        return $"#{Convert.ToHexStringLower([Blend(0), Blend(1), Blend(2)])}";
     }
 }

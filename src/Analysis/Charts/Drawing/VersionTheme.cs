@@ -55,18 +55,10 @@ internal static class VersionTheme
     /// <summary>A version's <c>stroke-dasharray</c>; "none" for a solid line.</summary>
     internal static string DashesOf(int protocolIndex) => _dashes[protocolIndex % _dashes.Length];
 
-    internal static string Rules(bool isDark)
-    {
-        var css = new StringBuilder();
-        for (int i = 0; i < _dashes.Length; i++)
-        {
-            string colour = ColourOf(i, isDark);
-            css.Append(CultureInfo.InvariantCulture,
-                $".ws .{StyleOf(i)}{{fill:none;stroke:{colour};stroke-width:2.2px;stroke-dasharray:{_dashes[i]};stroke-linejoin:round}}\n");
-            css.Append(CultureInfo.InvariantCulture, $".ws .{BandOf(i)}{{fill:{colour};fill-opacity:0.22}}\n");
-            css.Append(CultureInfo.InvariantCulture, $".ws .{FillOf(i)}{{fill:{colour}}}\n");
-        }
+    internal static string Rules(bool isDark) => string.Concat(_dashes.Select((dashes, i) => $$"""
+        .ws .{{StyleOf(i)}}{fill:none;stroke:{{ColourOf(i, isDark)}};stroke-width:2.2px;stroke-dasharray:{{dashes}};stroke-linejoin:round}
+        .ws .{{BandOf(i)}}{fill:{{ColourOf(i, isDark)}};fill-opacity:0.22}
+        .ws .{{FillOf(i)}}{fill:{{ColourOf(i, isDark)}}}
 
-        return css.ToString();
-    }
+        """));
 }

@@ -43,18 +43,13 @@ internal static class DifferenceTheme
 
     internal static string Rules(bool isDark)
     {
-        var css = new StringBuilder();
-        for (int kind = 0; kind < Changes.None; kind++)
-        {
-            for (int shade = 0; shade < Theme.ShadeCount; shade++)
-            {
-                css.Append(CultureInfo.InvariantCulture,
-                    $".ws .{StyleOf(kind, shade)}{{fill:{Theme.OnGround(_colours[kind], Theme.StrengthOf(shade), isDark)}}}\n");
-            }
-        }
+        var changes = from kind in Enumerable.Range(0, Changes.None)
+                      from shade in Theme.Shades
+                      select $".ws .{StyleOf(kind, shade)}{{fill:{Theme.OnGround(_colours[kind], Theme.StrengthOf(shade), isDark)}}}\n";
+        return string.Concat(changes) + $$"""
+            .ws .{{_crossStyle}}{fill:none;stroke-width:1px;stroke:{{Palette.Ink(isDark)}}}
+            .ws .{{NeutralStyle}}{fill:{{Theme.OnGround(Palette.Grey, 18, isDark)}}}
 
-        css.Append(CultureInfo.InvariantCulture, $".ws .{_crossStyle}{{fill:none;stroke-width:1px;stroke:{Palette.Ink(isDark)}}}\n");
-        return css.Append(CultureInfo.InvariantCulture, $".ws .{NeutralStyle}{{fill:{Theme.OnGround(Palette.Grey, 18, isDark)}}}\n")
-            .ToString();
+            """;
     }
 }
