@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 
 namespace WalSweep.Sweep.Rows;
 
@@ -28,23 +27,11 @@ internal readonly ref struct Fields<TRecord>(ReadOnlySpan<TRecord> records, int 
 
         var values = column.AsSpan(firstRow, _records.Length);
         Prefetch.NextBlock<TValue>(values);
-        ref var value = ref MemoryMarshal.GetReference(values);
-        nint offset = 0, size = Unsafe.SizeOf<TRecord>(), index = 0;
-
-        // Unrolled, or half the instructions would be loop overhead.
-        for (; index + 4 <= values.Length; index += 4, offset += 4 * size)
+        nint offset = 0;
+        foreach (ref var value in values)
         {
-            ref var from = ref Unsafe.As<TField, TValue>(ref Unsafe.AddByteOffset(ref field, offset));
-            ref var to = ref Unsafe.Add(ref value, index);
-            to = from;
-            Unsafe.Add(ref to, 1) = Unsafe.AddByteOffset(ref from, size);
-            Unsafe.Add(ref to, 2) = Unsafe.AddByteOffset(ref from, 2 * size);
-            Unsafe.Add(ref to, 3) = Unsafe.AddByteOffset(ref from, 3 * size);
-        }
-
-        for (; index < values.Length; index++, offset += size)
-        {
-            Unsafe.Add(ref value, index) = Unsafe.BitCast<TField, TValue>(Unsafe.AddByteOffset(ref field, offset));
+            value = Unsafe.BitCast<TField, TValue>(Unsafe.AddByteOffset(ref field, offset));
+            offset += Unsafe.SizeOf<TRecord>();
         }
     }
 }

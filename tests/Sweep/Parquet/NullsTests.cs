@@ -7,7 +7,7 @@ public sealed class NullsTests
     [InlineData(0.1)]
     [InlineData(0.5)]
     [InlineData(1)]
-    public void Values_reach_their_rows_in_fours_and_in_pairs(double presentShare)
+    public void Values_reach_their_rows(double presentShare)
     {
         const long None = -1;
         var random = new Random(64);
@@ -21,13 +21,11 @@ public sealed class NullsTests
             }
 
             long[] values = [.. expected.Where(value => value != None)];
-            long[] inFours = [.. values, .. new long[count - values.Length]], inPairs = [.. inFours];
+            long[] rows = [.. values, .. new long[count - values.Length]];
 
-            Nulls.Insert(inFours, values.Length, validity, None);
-            Nulls.InsertInPairs(inPairs, values.Length, validity, None);
+            Nulls.Insert(rows, values.Length, validity, None);
 
-            Assert.Equal(expected, inFours);
-            Assert.Equal(expected, inPairs);
+            Assert.Equal(expected, rows);
         }
     }
 }

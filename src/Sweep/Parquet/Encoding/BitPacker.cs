@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Runtime.Intrinsics;
 
 namespace WalSweep.Sweep.Parquet;
 
@@ -27,11 +26,6 @@ internal static class BitPacker
         {
             PackBytes(MemoryMarshal.AsBytes(values), width, target);
             return;
-        }
-
-        for (; typeof(T) == typeof(int) && width <= 16 && values.Length >= 8; values = values[8..], target = target[width..])
-        {
-            PackEight(MemoryMarshal.Cast<T, int>(values[..8]), width, target);
         }
 
         ulong pending = 0;
@@ -83,11 +77,6 @@ internal static class BitPacker
 
     private static void PackBytes(ReadOnlySpan<byte> values, int width, Span<byte> target)
     {
-        for (; width == 1 && values.Length >= 32; values = values[32..], target = target[4..])
-        {
-            BinaryPrimitives.WriteUInt32LittleEndian(target, Vector256.ShiftLeft(Vector256.Create(values), 7).ExtractMostSignificantBits());
-        }
-
         for (; values.Length >= 8; values = values[8..], target = target[width..])
         {
             BinaryPrimitives.WriteUInt64LittleEndian(target, PackEight(BinaryPrimitives.ReadUInt64LittleEndian(values), width));
@@ -100,20 +89,6 @@ internal static class BitPacker
             values.CopyTo(last);
             BinaryPrimitives.WriteUInt64LittleEndian(target, PackEight(BinaryPrimitives.ReadUInt64LittleEndian(last), width));
         }
-    }
-
-    /// <summary>Packs eight values of up to 16 bits, four per word. With an odd width, the second word starts mid-byte.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void PackEight(ReadOnlySpan<int> values, int width, Span<byte> target)
-    {
-        ulong low = (uint)values[0] | (ulong)(uint)values[1] << width | (ulong)(uint)values[2] << (2 * width)
-            | (ulong)(uint)values[3] << (3 * width);
-        ulong high = (uint)values[4] | (ulong)(uint)values[5] << width | (ulong)(uint)values[6] << (2 * width)
-            | (ulong)(uint)values[7] << (3 * width);
-        int whole = 4 * width & ~7;
-        ulong carried = whole == 64 ? 0 : low >> whole;
-        BinaryPrimitives.WriteUInt64LittleEndian(target, low);
-        BinaryPrimitives.WriteUInt64LittleEndian(target[(whole >> 3)..], high << (4 * width & 7) | carried);
     }
 
     /// <summary>Closes the gaps in three steps: 8×1, 4×2, 2×4, 1×8.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.Intrinsics;
-
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
@@ -28,33 +26,15 @@ internal sealed class DeltaEncoder
         for (int start = 1; start < values.Length; start += BlockSize)
         {
             int count = Math.Min(BlockSize, values.Length - start);
-            long min = Differences(values.Slice(start, count), values.Slice(start - 1, count), _deltas);
+            long min = long.MaxValue;
+            for (int i = 0; i < count; i++)
+            {
+                _deltas[i] = values[start + i] - values[start + i - 1];
+                min = Math.Min(min, _deltas[i]);
+            }
+
             WriteBlock(count, min, output);
         }
-    }
-
-    /// <returns>The smallest difference.</returns>
-    private static long Differences(ReadOnlySpan<long> values, ReadOnlySpan<long> before, Span<long> deltas)
-    {
-        before = before[..values.Length];
-        deltas = deltas[..values.Length];
-        Vector256<long> lows = Vector256.Create(long.MaxValue);
-        int i = 0;
-        for (; i + 4 <= values.Length; i += 4)
-        {
-            Vector256<long> four = Vector256.Create(values.Slice(i, 4)) - Vector256.Create(before.Slice(i, 4));
-            lows = Vector256.Min(lows, four);
-            four.CopyTo(deltas[i..]);
-        }
-
-        long min = Math.Min(Math.Min(lows[0], lows[1]), Math.Min(lows[2], lows[3]));
-        for (; i < values.Length; i++)
-        {
-            deltas[i] = values[i] - before[i];
-            min = Math.Min(min, deltas[i]);
-        }
-
-        return min;
     }
 
     private void WriteBlock(int count, long min, ByteBuffer output)
@@ -64,19 +44,17 @@ internal sealed class DeltaEncoder
         output.WriteZigzag(min);
         int widths = output.Length;
         output.WriteUInt32(0);
-        Vector256<long> least = Vector256.Create(min);
         for (int m = 0; m < Miniblocks && m * MiniblockSize < count; m++)
         {
             Span<long> mini = deltas.Slice(m * MiniblockSize, MiniblockSize);
-            Vector256<long> all = default;
-            for (int i = 0; i < mini.Length; i += 4)
+            long all = 0;
+            foreach (ref long delta in mini)
             {
-                Vector256<long> four = Vector256.Create<long>(mini.Slice(i, 4)) - least;
-                all |= four;
-                four.CopyTo(mini[i..]);
+                delta -= min;
+                all |= delta;
             }
 
-            int width = BitPacker.BitsFor((ulong)(all[0] | all[1] | all[2] | all[3]));
+            int width = BitPacker.BitsFor((ulong)all);
             output.Written[widths + m] = (byte)width;
             BitPacker.Pack<long>(mini, width, output);
         }

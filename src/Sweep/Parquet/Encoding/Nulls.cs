@@ -9,8 +9,6 @@ namespace WalSweep.Sweep.Parquet;
 /// </summary>
 internal static class Nulls
 {
-    private static readonly int[] _lanes = MakeLanes();
-
     public static int CountPresent(ReadOnlySpan<ulong> validity, int rows)
     {
         int present = 0;
@@ -77,87 +75,10 @@ internal static class Nulls
     public static void Insert<T>(Span<T> rows, int present, ReadOnlySpan<ulong> validity, T none)
         where T : unmanaged
     {
-        if (!Vector256.IsHardwareAccelerated && Vector128<T>.Count == 2)
+        // Once as many values as rows are left, they are all in place.
+        for (int row = rows.Length - 1; row >= present; row--)
         {
-            InsertInPairs(rows, present, validity, none);
-            return;
+            rows[row] = (validity[row >> 6] >> (row & 63) & 1) != 0 ? rows[--present] : none;
         }
-
-        int from = present, to = rows.Length;
-        while (from > 0)
-        {
-            if (Vector256<T>.Count == 4 && (to & 3) == 0)
-            {
-                // Loading past the last value is harmless: those rows have already moved, and are masked out.
-                to -= 4;
-                int mask = (int)(validity[to >> 6] >> (to & 63)) & 0xF;
-                from -= BitOperations.PopCount((uint)mask);
-                Vector256<T> four = Vector256.Create<T>(rows.Slice(from, 4));
-                Vector256<int> lanes = Vector256.Create<int>(_lanes.AsSpan(mask * 16, 8));
-                Vector256<T> valid = Vector256.Create<int>(_lanes.AsSpan((mask * 16) + 8, 8)).As<int, T>();
-                four = Vector256.ConditionalSelect(valid, Vector256.Shuffle(four.AsInt32(), lanes).As<int, T>(), Vector256.Create(none));
-                four.CopyTo(rows[to..]);
-                continue;
-            }
-
-            to--;
-            bool isPresent = (validity[to >> 6] >> (to & 63) & 1) != 0;
-            from -= isPresent ? 1 : 0;
-            rows[to] = isPresent ? rows[from] : none;
-        }
-
-        // Only NULLs are left before the first value.
-        rows[..to].Fill(none);
-    }
-
-    /// <summary><see cref="Insert"/> for 64-bit values on a CPU without 256-bit vectors, where a shuffle of four would be a loop.</summary>
-    internal static void InsertInPairs<T>(Span<T> rows, int present, ReadOnlySpan<ulong> validity, T none)
-        where T : unmanaged
-    {
-        int from = present, to = rows.Length;
-        if ((to & 1) != 0)
-        {
-            to--;
-            rows[to] = (validity[to >> 6] >> (to & 63) & 1) != 0 ? rows[--from] : none;
-        }
-
-        int[] table = _lanes;
-        while (from > 0)
-        {
-            to -= 2;
-            int mask = (int)(validity[to >> 6] >> (to & 63)) & 3;
-            from -= (mask & 1) + (mask >> 1);
-            Vector128<int> lanes = Vector128.Create<int>(table.AsSpan(mask * 16, 4));
-            Vector128<T> valid = Vector128.Create<int>(table.AsSpan((mask * 16) + 8, 4)).As<int, T>();
-            Vector128<T> two = Vector128.ShuffleNative(Vector128.Create<T>(rows.Slice(from, 2)).AsInt32(), lanes).As<int, T>();
-            Vector128.ConditionalSelect(valid, two, Vector128.Create(none)).CopyTo(rows[to..]);
-        }
-
-        rows[..to].Fill(none);
-    }
-
-    /// <summary>
-    /// For each combination of four validity bits: eight 32-bit shuffle indices that move packed values to their rows, then eight
-    /// validity masks.
-    /// </summary>
-    private static int[] MakeLanes()
-    {
-        int[] lanes = new int[16 * 16];
-        for (int mask = 0; mask < 16; mask++)
-        {
-            for (int row = 0, next = 0; row < 4; row++)
-            {
-                bool isPresent = (mask >> row & 1) != 0;
-                for (int half = 0; isPresent && half < 2; half++)
-                {
-                    lanes[(mask * 16) + (2 * row) + half] = (2 * next) + half;
-                    lanes[(mask * 16) + 8 + (2 * row) + half] = -1;
-                }
-
-                next += isPresent ? 1 : 0;
-            }
-        }
-
-        return lanes;
     }
 }
