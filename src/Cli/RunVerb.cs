@@ -96,7 +96,7 @@ internal sealed class RunVerb : Verb
             + "Or choose another folder with --out.",
         OtherSweepException { IsOfCount: true } => "Repeat the --count that it was run with, or choose another folder with --out.",
         OtherSweepException { Folder: { } root } =>
-            $"To go on with the sweep that is there: {StoredSweep.ResumeCommandOf(new ResultsLayout(root))}\n"
+            $"To resume the existing sweep: {StoredSweep.ResumeCommandOf(new ResultsLayout(root))}\n"
             + "Choose another folder with --out, or delete this one if you no longer need its rows.",
         ResultsFolderException { Problem: FolderProblem.OtherSweep } =>
             "Choose another folder with --out, or delete this one if you no longer need its rows.",

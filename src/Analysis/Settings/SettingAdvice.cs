@@ -22,7 +22,8 @@ internal static class SettingAdvice
         var at = study.Settings.ToList().FindIndex(setting => !_given.Contains(setting.Definition));
         if (at < 0)
         {
-            return [$"No value is best: {DisplayText.Listed(study.Settings.Select(one => one.Name))} cannot be chosen. {Range(study)}"];
+            var varied = DisplayText.Listed(study.Settings.Select(one => one.Name));
+            return [$"There is no setting to recommend, because this config varies only {varied}. {Range(study)}"];
         }
 
         string Where(SettingResult result) => result.Version.Label + string.Concat(study.Settings.Index().Where(one => one.Index != at)
