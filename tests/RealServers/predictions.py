@@ -120,14 +120,14 @@ def measure(predicted):
 
 
 def check(volume):
-    """Returns the faults. Predictions for twice the true replay rate must miss, or the check would prove nothing."""
+    """Returns the faults. Predictions for twice the true catch-up rate must miss, or the check would prove nothing."""
     wrong = {case: predict(case, cluster_of(case, volume, 2 * LINK_PER_S)) for case in QUICK_CASES}
     results = measure([predict(case, cluster_of(case, volume)) for case in QUICK_CASES])
     faults = [f"not as predicted: {result}" for result in results if not result.is_within(0.25, 2)]
     misled = [dataclasses.replace(wrong[one.case], measured=one.measured, measured_s=one.measured_s) for one in results]
     misses = sum(not result.is_within(0.25, 2) for result in misled)
-    print(f"With twice the true replay rate, {misses} of {len(misled)} predictions miss.")
-    return faults if misses else [*faults, "the check accepts twice the true replay rate"]
+    print(f"With twice the true catch-up rate, {misses} of {len(misled)} predictions miss.")
+    return faults if misses else [*faults, "the check accepts twice the true catch-up rate"]
 
 
 def publish(volume, folder):

@@ -38,7 +38,7 @@ internal sealed class BoundaryVerdict
     {
         BoundaryKind.Retention => $"{Name} catches up until the missed WAL reaches {Share}the retention",
         BoundaryKind.ReplayRate =>
-            $"{Name} stops {(Boundary.EndsRecovery ? "recovering" : "catching up")} when writes reach {Share}the replay rate",
+            $"{Name} stops {(Boundary.EndsRecovery ? "recovering" : "catching up")} when writes reach {Share}the catch-up rate",
         BoundaryKind.ReservationTime => $"{Name} stops catching up when the replay needs more than {Share}the reservation time",
         _ => $"{Name} stops recovering when the WAL written during a copy fills {Share}the device",
     };
@@ -146,7 +146,7 @@ internal sealed class BoundaryVerdict
     internal static string RatioOf(BoundaryKind kind) => kind switch
     {
         BoundaryKind.Retention => "missed WAL ÷ retention",
-        BoundaryKind.ReplayRate => "write rate ÷ replay rate",
+        BoundaryKind.ReplayRate => "write rate ÷ catch-up rate",
         BoundaryKind.ReservationTime => "replay time ÷ reservation time",
         _ => "WAL written during a copy ÷ WAL device",
     };

@@ -60,7 +60,7 @@ internal sealed class V2Boundary
     /// <summary>Whether WAL is streamed during a copy, so that a rebuild needs neither the device nor a replay.</summary>
     internal bool IsStreamed { get; }
 
-    /// <summary>V2 gives up a little before the replay rate, which a logarithmic axis would hide.</summary>
+    /// <summary>V2 gives up a little before the catch-up rate, which a logarithmic axis would hide.</summary>
     internal bool HasLinearAxis => Kind == BoundaryKind.ReplayRate;
 
     /// <summary>The ratios that are drawn. Farther out nothing changes.</summary>

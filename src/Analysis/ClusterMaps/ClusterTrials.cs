@@ -109,7 +109,7 @@ internal sealed record MapPoint(PointPx Place, ScenarioParameters Settings, doub
 
     internal double MissedBytes => Outcome.BacklogEntries * Settings.EntryBytes;
 
-    /// <summary>The write rate ÷ the replay rate.</summary>
+    /// <summary>The write rate ÷ the catch-up rate.</summary>
     internal double Load => Settings.WriteRatePerS / Settings.CatchupRatePerS;
 
     internal double CopyS => Settings.VolumeBytes / Settings.CopyBytesPerS;

@@ -11,7 +11,7 @@ internal enum BoundaryKind
     /// <summary>Missed WAL ÷ retention.</summary>
     Retention,
 
-    /// <summary>Write rate ÷ replay rate.</summary>
+    /// <summary>Write rate ÷ catch-up rate.</summary>
     ReplayRate,
 
     /// <summary>Replay time ÷ reservation time.</summary>
@@ -23,7 +23,7 @@ internal enum BoundaryKind
 
 /// <summary>Where a scenario lies against each of V2's boundaries: inside below 1, beyond from 1 on.</summary>
 /// <param name="Retention">Missed WAL ÷ the WAL that V2 always keeps.</param>
-/// <param name="ReplayRate">Write rate ÷ replay rate, outside bursts.</param>
+/// <param name="ReplayRate">Write rate ÷ catch-up rate, outside bursts.</param>
 /// <param name="ReservationTime">Time to replay the missed WAL while writes go on ÷ reservation time.</param>
 /// <param name="WalDevice">WAL written during a copy ÷ WAL device.</param>
 /// <param name="IsStreamed">Whether that WAL is streamed to the replica, so that the device need not store it.</param>
@@ -34,7 +34,7 @@ internal readonly record struct BoundaryRatios(
     internal const double WellInside = 0.5;
 
     /// <summary>
-    /// Replay time diverges as writes approach the replay rate, which would leave nothing to draw near that boundary. Its scenarios are
+    /// Replay time diverges as writes approach the catch-up rate, which would leave nothing to draw near that boundary. Its scenarios are
     /// therefore selected as if replay had at least this headroom.
     /// </summary>
     internal const double MinReplayHeadroom = 0.1;

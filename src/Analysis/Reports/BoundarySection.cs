@@ -68,7 +68,7 @@ internal static class BoundarySection
                     $"Too few scenarios have one outage and are well inside, so the chart of "
                     + $"{BoundaryVerdict.RatioOf(verdict.Boundary.Kind)} includes every scenario whose other ratios are below 1."),
                 "The chart of the WAL device takes only scenarios that need a copy under V2, because the missed WAL is gone.",
-                "The replay rate is the catch-up rate (catchup_rate), and the reservation time is reservation_ttl.",
+                "In a config, the catch-up rate is catchup_rate, and the reservation time is reservation_ttl.",
                 "A boundary lies where V2 has lost half of the catch-ups, or of the recoveries, that it achieves far inside.",
                 .. NotCrossed(verdicts),
             ],

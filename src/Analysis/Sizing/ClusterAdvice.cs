@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Sizing;
 /// <summary>Sentences shared by all answers about a cluster. <paramref name="isDecimal"/> applies to sizes other than retentions.</summary>
 internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, bool isDecimal)
 {
-    /// <summary>Replay rates are tried up to this multiple of the write rate.</summary>
+    /// <summary>Catch-up rates are tried up to this multiple of the write rate.</summary>
     private const double _maxReplayFactor = 1000;
 
     public OutageTrials Trials => trials;
@@ -220,7 +220,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         _ => CauseWords.Of(obstacle),
     };
 
-    /// <summary>The least replay rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
+    /// <summary>The least catch-up rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
     private double? LeastReplayRate(SizedOutage outage)
     {
         var written = trials.Cluster.History?.Peak.BytesPerS ?? trials.WriteBytesPerS;

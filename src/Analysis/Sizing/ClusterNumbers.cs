@@ -10,7 +10,7 @@ internal sealed record ClusterNumbers
 {
     private const double _leastCapacityBytes = 16.0 * (1L << 30);
 
-    /// <summary>The replay rate is guessed from the busiest period of this length, because a brief spike says nothing about it.</summary>
+    /// <summary>The catch-up rate is guessed from the busiest period of this length, because a brief spike says nothing about it.</summary>
     private const double _sustainedS = 600;
 
     private static readonly Dictionary<string, string> _options = new()
@@ -121,7 +121,7 @@ internal sealed record ClusterNumbers
         }
         catch (ConfigException refusal)
         {
-            // An invalid write rate also makes the derived replay rate invalid. Report that only if the user gave one.
+            // An invalid write rate also makes the derived catch-up rate invalid. Report that only if the user gave one.
             var given = refusal.Errors.Where(error => error.Path != "parameters.catchup_rate" || CatchupRate is not null)
                 .DefaultIfEmpty(refusal.Errors[0]);
             throw new ConfigException(

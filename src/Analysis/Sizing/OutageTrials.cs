@@ -64,7 +64,7 @@ internal sealed class OutageTrials
     /// <summary>The steady rate, or the mean of the history.</summary>
     public double WriteBytesPerS => Cluster.History?.MeanPerS ?? _parameters.WriteRatePerS * _parameters.EntryBytes;
 
-    /// <summary>Finds what an outage needs, within a relative tolerance, optionally at another replay rate.</summary>
+    /// <summary>Finds what an outage needs, within a relative tolerance, optionally at another catch-up rate.</summary>
     public SizedOutage Size(SizedOutage outage, double tolerance = 0, double? replayBytesPerS = null)
     {
         if (outage.IsTooLong)

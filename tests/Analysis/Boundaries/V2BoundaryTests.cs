@@ -187,7 +187,7 @@ public sealed class V2BoundaryTests
         Assert.InRange(verdict.Boundary.Limit!.Value.Value, 0.9, 1);
     }
 
-    /// <summary>Few of its clusters lie near the replay rate, and a small sweep must still show that V2 gives up before it.</summary>
+    /// <summary>Few of its clusters lie near the catch-up rate, and a small sweep must still show that V2 gives up before it.</summary>
     [Fact]
     [Heavy]
     public void A_small_overnight_sweep_finds_all_four_boundaries()

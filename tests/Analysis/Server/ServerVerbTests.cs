@@ -213,7 +213,7 @@ public sealed class ServerVerbTests
     {
         var volumes = ServerScenario.SourceOf(Read(text))(0).Volumes;
 
-        // The default replay rate is five times the write rate, and an idle volume has the least rate that there is.
+        // The default catch-up rate is five times the write rate, and an idle volume has the least rate that there is.
         Assert.Equal(
             [(1.5e9, 2000, 10_000), (20.0 * (1 << 30), 0.001, 0.005)],
             volumes.Select(volume => (volume.VolumeBytes, volume.WriteRatePerS, volume.CatchupRatePerS)));

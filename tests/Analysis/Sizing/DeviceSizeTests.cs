@@ -39,7 +39,7 @@ public sealed class DeviceSizeTests
     public void The_answer_says_how_much_pacing_slows_writes() => Assert.EndsWith(
         "as much as by a full stop of 1.13 min.", Lines($"{Cluster} --outage 40s --catchup-rate 15MB/s")[1], StringComparison.Ordinal);
 
-    /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the replay rate.</summary>
+    /// <summary>A quarter of the writes is 5 MB/s, which may be 90 % of the catch-up rate.</summary>
     [Fact]
     public void The_replay_rate_that_is_needed_allows_for_pacing() => Assert.StartsWith(
         "Replay has to reach 5.56 MB/s.", Lines($"{Cluster} --outage 10s --catchup-rate 2MB/s")[1], StringComparison.Ordinal);

@@ -161,7 +161,7 @@ public sealed class WhyTests
             (string[])["effects.svg", "example-1-v2.svg", "example-1-v1_5.svg"], name => System.Xml.Linq.XDocument.Load(folder[name]));
     }
 
-    /// <summary>Two replicas share the replay rate, so V2 copies both, and no quorum is left for minutes.</summary>
+    /// <summary>Two replicas share the catch-up rate, so V2 copies both, and no quorum is left for minutes.</summary>
     [Fact]
     public void Why_finds_that_brief_outages_of_two_replicas_block_writes() => Assert.Matches(
         @"Replica 1 [a-z ]+ for \d.s[;,][^;(]*replica 2 [a-z ]+ for \d.s \([^)]*\)\. "

@@ -189,21 +189,21 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             ref var term = ref _s.Terms[number];
             var served = Serves ? OwnEntriesOf(Primary, number) : default;
             var held = served;
-            var inStep = default(Stretches);
-            inStep.Add(served);
+            var inSync = default(Stretches);
+            inSync.Add(served);
             for (var node = 0; node <= _s.ReplicaCount; node++)
             {
                 var entries = OwnEntriesOf(node, number);
                 held = Serves ? held : held.HullWith(entries);
                 if (ReplicaAt(node).State == ReplicaState.InSync)
                 {
-                    inStep.Add(entries);
+                    inSync.Add(entries);
                 }
             }
 
             _s.Outcome.LostEntries += term.AcknowledgedOutside(
                 held, Serves ? CountedAfterLsn(in _s.Contents[Primary], in term, _s.HeadEntries) : number == 0 ? 0 : term.StartLsn);
-            _s.Outcome.LeakedEntries += inStep.EntriesOutside(term.ExcludedUpToLsn, term.ExcludedAfterLsn);
+            _s.Outcome.LeakedEntries += inSync.EntriesOutside(term.ExcludedUpToLsn, term.ExcludedAfterLsn);
         }
 
         var hollow = ReplicaAt(Primary).Hollow;
