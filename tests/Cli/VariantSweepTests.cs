@@ -26,6 +26,7 @@ public sealed class VariantSweepTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Settings))]
+    [Heavy]
     public void Its_rows_and_counts_equal_those_of_a_separate_sweep(string version, string settings)
     {
         Run("run", Config(Variant(version, settings)), "--out", _folder["both"], "--no-report", "--check");

@@ -16,6 +16,7 @@ public sealed class PausingTrialTests
     [InlineData(ScenarioFamily.Replicas)]
     [InlineData(ScenarioFamily.Failovers)]
     [InlineData(ScenarioFamily.Throttles)]
+    [Heavy]
     public void Pausing_a_trial_does_not_change_its_outcome(ScenarioFamily family) => Compare(family.Drawing(_seed), Scenarios);
 
     /// <summary>These scenarios have many events at the same time, small event budgets and all the optional settings.</summary>

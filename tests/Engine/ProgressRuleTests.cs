@@ -35,6 +35,7 @@ public sealed class ProgressRuleTests(ITestOutputHelper output)
     [InlineData("v2_1")]
     [InlineData("v2_2")]
     [InlineData("v2_3")]
+    [Heavy]
     public void Hooks_see_the_estimate_until_a_rate_is_learned_and_the_true_rate_afterwards(string name)
     {
         var version = ProtocolVersion.Find(name)!;

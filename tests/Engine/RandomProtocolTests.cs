@@ -35,6 +35,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
     public void Invariants_hold_for_random_protocols_in_failovers() => Check(ScenarioFamily.Failovers.Drawing(_seed));
 
     [Fact]
+    [Heavy]
     public void Invariants_hold_for_random_protocols_when_rates_change() => Check(ScenarioFamily.Throttles.Drawing(_seed));
 
     /// <summary>These scenarios have many events at the same time, slow replicas and all the optional settings.</summary>

@@ -28,6 +28,7 @@ public sealed partial class ScreenOutputTests : IDisposable
     [InlineData("vmstat", "iostat")]
     [InlineData("vmstat -t -w", "iostat")]
     [InlineData("vmstat -d", "iostat")]
+    [Heavy]
     public void Output_for_the_screen_is_refused_with_a_command_that_exports(string command, string exporter) =>
         Assert.Contains(exporter, Suggested(command).Groups["command"].Value, StringComparison.Ordinal);
 

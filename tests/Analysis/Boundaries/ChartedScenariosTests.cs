@@ -15,6 +15,7 @@ public sealed class ChartedScenariosTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Heavy]
     public void The_charts_equal_those_of_their_own_sweep_and_nothing_else_changes()
     {
         Run(Config(_charts), "with");

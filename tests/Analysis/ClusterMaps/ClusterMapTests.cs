@@ -99,6 +99,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
 
     /// <summary>With WALSWEEP_MAPS set to a folder, the pictures are saved there.</summary>
     [Fact]
+    [Heavy]
     public void On_random_configs_labels_stay_apart_and_points_equal_their_replay()
     {
         foreach (var seed in Enumerable.Range(0, 20))

@@ -75,6 +75,7 @@ public sealed class ExploreServerTests
 
     [Theory]
     [MemberData(nameof(Sweeps))]
+    [Heavy]
     public void Every_shipped_sweep_has_maps_whose_dots_are_its_scenarios(string name)
     {
         var (explorer, config) = Of(name);
@@ -202,6 +203,7 @@ public sealed class ExploreServerTests
         Sentence("quickstart", "scenario=0&outage=20min&durability=sync_all"), "caught up", "Writes were blocked", "20 min under");
 
     [Fact]
+    [Heavy]
     public void A_frame_warns_of_trials_that_the_simulator_cut_off() => MessageAssert.InOrder(
         (string)Frame(Of("overnight").Explorer, "from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
         "Raise event_budget", "under V1.5");

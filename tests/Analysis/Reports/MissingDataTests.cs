@@ -27,6 +27,7 @@ public sealed partial class MissingDataTests
 
     [Theory]
     [MemberData(nameof(Named))]
+    [Heavy]
     public void The_suggested_config_has_the_data_that_the_section_lacks(string section, string config)
     {
         var sweep = ConfigReader.Load(Golden.PathOf(config));

@@ -9,6 +9,7 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed class ReproduceSectionTests
 {
     [Fact]
+    [Heavy]
     public void The_figure_option_prints_each_figure_by_name()
     {
         using var folder = new TemporaryFolder();

@@ -52,6 +52,7 @@ public sealed class SupersededTests : IDisposable
 
     /// <summary>Without V2, a map's title is about the last version, which is hidden here.</summary>
     [Fact]
+    [Heavy]
     public void A_hidden_version_may_come_last()
     {
         const string Versions = """protocols=["v2_3", "v2_1"]""";

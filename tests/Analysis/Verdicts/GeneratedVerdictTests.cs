@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class GeneratedVerdictTests(ITestOutputHelper output)
 {
     [Fact]
+    [Heavy]
     public void Verdicts_on_generated_configs_agree_with_a_recount()
     {
         var asked = (Environment.GetEnvironmentVariable("WALSWEEP_VERDICTS") ?? "30").Split('@').Select(int.Parse).ToList();
@@ -36,6 +37,7 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
     [InlineData("the rows give")]
     [InlineData("a large price of v2_2 is missing")]
     [InlineData("clearly better than v1")]
+    [Heavy]
     public void The_checker_finds_a_planted_fault(string fault)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(fault.StartsWith('c') ? "blips" : "rare_burst"));

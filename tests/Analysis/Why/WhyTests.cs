@@ -144,6 +144,7 @@ public sealed class WhyTests
     /// A short burst makes V2 give up, and it then refuses the copy. The example files must run and meet their expectations.
     /// </summary>
     [Fact]
+    [Heavy]
     public void Why_finds_that_a_burst_strands_a_replica()
     {
         using var folder = new TemporaryFolder();
@@ -169,6 +170,7 @@ public sealed class WhyTests
         TestCli.Run("why", "extremes", "v2", "blocks_writes", "--than", "v1_5").Output);
 
     [Fact]
+    [Heavy]
     public void The_answer_is_the_same_on_any_number_of_threads()
     {
         using var folder = new TemporaryFolder();

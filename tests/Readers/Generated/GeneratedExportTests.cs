@@ -27,6 +27,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Heavy]
     public void Nine_in_ten_undamaged_files_with_ordinary_headers_need_no_question()
     {
         // A share says little about a few files, as when one seed is looked at.

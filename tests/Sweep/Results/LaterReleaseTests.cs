@@ -55,6 +55,7 @@ public sealed class LaterReleaseTests
 
     [Theory]
     [MemberData(nameof(Finished))]
+    [Heavy]
     public void A_larger_count_extends_a_released_folder_in_the_same_format(int release, string name)
     {
         using var folder = CopyOf(release, name);

@@ -151,6 +151,7 @@ public sealed class OwnProtocolTests
         Assert.Throws<ArgumentException>(() => ProtocolVersion.Create<Undefined>("undefined", "Undefined"));
 
     [Fact]
+    [Heavy]
     public void The_command_line_reads_results_of_a_custom_protocol_but_cannot_simulate_it()
     {
         using var folder = new TemporaryFolder();
