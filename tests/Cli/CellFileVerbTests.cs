@@ -90,7 +90,7 @@ public sealed class CellFileVerbTests
         Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
         var (rows, cells) = (TemporaryFolder.StampsOf(folder["out"]), TemporaryFolder.HashesOf(CellsOf(folder["out"])));
         var recovery = Path.Combine(CellsOf(folder["out"]), _files[1]);
-        Assert.True(cells[_files[1]].Length > LimitKiB << 10);
+        Assert.True(new FileInfo(recovery).Length > LimitKiB << 10);
         File.WriteAllText(recovery, "old");
         foreach (var (call, exitCode) in (ReadOnlySpan<(string[], int)>)
         [
