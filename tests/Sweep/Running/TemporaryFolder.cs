@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace WalSweep.Tests.Sweep.Running;
 
 /// <summary>A folder that is deleted when the test ends.</summary>
@@ -23,7 +21,7 @@ internal sealed class TemporaryFolder : IDisposable
             string name = System.IO.Path.GetRelativePath(root, path);
             if (!name.StartsWith("runs", StringComparison.Ordinal))
             {
-                files.Add(name, Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))));
+                files.Add(name, SharedFile.Sha256Of(path));
             }
         }
 
