@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>
-/// Folders of Releases 3 and 4 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
+/// Folders of Releases 3 to 5 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
 /// name the shipped configs that wrote them, so they must keep working when those configs change.
 /// </summary>
 public sealed class LaterReleaseTests
@@ -12,17 +12,20 @@ public sealed class LaterReleaseTests
     public static TheoryData<int, string> Finished => new()
     {
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
+        { 5, "overnight" }, { 5, "disks" }, { 5, "failover" },
     };
 
-    /// <summary>The counts are those that both releases reported.</summary>
+    /// <summary>The counts are those that the releases reported.</summary>
     [Theory]
-    [InlineData("overnight", "v2,100,64,35,0,1,99,6,0,0,0,0,99,8.1875,6343.70545561875,")]
-    [InlineData("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,")]
-    [InlineData("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,")]
+    [InlineData("overnight", "v2,100,64,35,0,1,99,6,0,0,0,0,99,8.1875,6343.70545561875,", 3, 4)]
+    [InlineData("overnight", "v2,100,68,31,0,1,99,4,0,0,0,0,99,2.265625,4368.6723951883405,", 5)]
+    [InlineData("overnight", "v1_5_tuned,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 5)]
+    [InlineData("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,", 3, 4, 5)]
+    [InlineData("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", 3, 4, 5)]
     [Heavy]
-    public void The_report_on_a_released_folder_keeps_its_original_counts(string name, string line)
+    public void The_report_on_a_released_folder_keeps_its_original_counts(string name, string line, params int[] releases)
     {
-        foreach (int release in (int[])[3, 4])
+        foreach (int release in releases)
         {
             using var folder = CopyOf(release, name);
             Succeed("report", folder.Path, "--no-slides");
@@ -39,6 +42,14 @@ public sealed class LaterReleaseTests
         Succeed("verify", folder.Path);
         Succeed("analyze", folder.Path, "--rows");
         string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", "v2");
+        Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_variant_in_a_released_folder_replays_to_its_stored_row()
+    {
+        using var folder = CopyOf(5, "overnight");
+        string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", "v1_5_tuned");
         Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
     }
 
@@ -92,6 +103,10 @@ public sealed class LaterReleaseTests
         4,
         "696db9e066d3a2c091c723fd3ffe8cbb93f0f6d705a8bcc4e226f5c8af579fda",
         "bb3614726df163598e9ed92801b64b67f40f8720130bd488059fd81e39d4f0e8")]
+    [InlineData(
+        5,
+        "60513ee1d28d1d799ea1d9495f6f70c5399913e466eaf85ad9bee6d233a0431a",
+        "5c38bb05dd5027a2694bd897772617215d7403af0649f4facbd4b296cab02d11")]
     [Heavy]
     public void A_new_shard_finishes_a_released_quickstart_with_the_same_bytes(int release, string rows, string receipt)
     {
