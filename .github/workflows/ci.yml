@@ -25,7 +25,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The package version includes the number of commits, and .ci/lint compares with an old one.
+          fetch-depth: 0 # The package version includes the number of commits, and .ci/lint and .ci/earlier need old ones.
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
