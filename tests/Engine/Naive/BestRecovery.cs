@@ -44,8 +44,8 @@ internal static class BestRecovery
                 var isNewHead = at != headOnArrival || head == headOnArrival;
                 var becomesPossible = !mayCatchUp && tick == first.CatchupPossibleFrom && isNewHead;
                 mayCatchUp |= becomesPossible;
-                arrived |= mayCatchUp
-                    && Arrives(p, at - position, ref catchupBefore, becomesPossible ? after : before, after, jumped: at != headOnArrival);
+                arrived |= mayCatchUp && Arrives(
+                    p, grid, at - position, ref catchupBefore, becomesPossible ? after : before, after, jumped: at != headOnArrival);
                 if (tick >= start + copyTicks && p.StreamsBesideCopies)
                 {
                     arrived = true;
@@ -53,15 +53,11 @@ internal static class BestRecovery
                 else if (tick >= start + copyTicks)
                 {
                     var rebuilt = bestBase - p.SnapshotLag + (catchupRate * (tick - start - copyTicks));
-                    arrived |= Arrives(p, at - rebuilt, ref rebuildBefore, before, after, jumped: at != headOnArrival);
+                    arrived |= Arrives(p, grid, at - rebuilt, ref rebuildBefore, before, after, jumped: at != headOnArrival);
                 }
             }
 
-            if (tick >= start + copyTicks && copyTicks != Math.Floor(copyTicks))
-            {
-                throw new OffGridException("the time of a copy is not on the grid");
-            }
-
+            grid.Require(tick < start + copyTicks || copyTicks == Math.Floor(copyTicks), "the time of a copy is not on the grid");
             if (arrived)
             {
                 return grid.Seconds(tick - start + p.RoundTrip);
@@ -74,14 +70,11 @@ internal static class BestRecovery
     /// <summary>
     /// Whether the gap is within one barrier now; it must not have become so between two ticks, unless a new term set the head back.
     /// </summary>
-    private static bool Arrives(GridParameters p, double gap, ref double? gapBefore, double rateBefore, double rateAfter, bool jumped)
+    private static bool Arrives(
+        GridParameters p, Grid grid, double gap, ref double? gapBefore, double rateBefore, double rateAfter, bool jumped)
     {
         var barrier = p.OneBarrier(rateBefore);
-        if (!jumped && gapBefore is { } before && before > barrier && gap < barrier)
-        {
-            throw new OffGridException("the best recovery");
-        }
-
+        grid.Require(jumped || !(gapBefore > barrier && gap < barrier), "the best recovery");
         gapBefore = gap;
         return gap <= barrier || gap <= p.OneBarrier(rateAfter);
     }

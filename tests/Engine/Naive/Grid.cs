@@ -6,7 +6,11 @@ internal sealed class OffGridException(string reason) : Exception(reason);
 /// <summary>
 /// The time grid: tick i is the time i·dt, dt = 2^-k. Every conversion that would have to round throws <see cref="OffGridException"/>.
 /// </summary>
-internal sealed class Grid(double dtS)
+/// <remarks>
+/// A grid that <paramref name="rounds"/> takes any scenario: times go to the nearest tick, and an event happens at the first tick after it
+/// is due. The outcome is then only near the engine's.
+/// </remarks>
+internal sealed class Grid(double dtS, bool rounds = false)
 {
     /// <summary>A tick that never comes; far enough from the top that sums of two stay ordered.</summary>
     public const long Never = long.MaxValue / 4;
@@ -15,13 +19,22 @@ internal sealed class Grid(double dtS)
 
     public double DtS { get; } = dtS;
 
+    /// <summary>Throws if something is off the grid, unless the grid rounds.</summary>
+    public void Require(bool onGrid, string reason)
+    {
+        if (!onGrid && !rounds)
+        {
+            throw new OffGridException(reason);
+        }
+    }
+
     /// <summary>The quotient, if it is a double.</summary>
-    public static double Divide(double dividend, double divisor, string what)
+    public double Divide(double dividend, double divisor, string what)
     {
         var quotient = dividend / divisor;
         if (double.IsFinite(quotient) && Math.FusedMultiplyAdd(quotient, divisor, -dividend) != 0)
         {
-            throw new OffGridException($"{what} is not dyadic");
+            Require(false, $"{what} is not dyadic");
         }
 
         return quotient;
@@ -36,23 +49,17 @@ internal sealed class Grid(double dtS)
         }
 
         var ticks = seconds / DtS;
-        if (ticks != Math.Floor(ticks) || Math.Abs(ticks) > 1e9)
-        {
-            throw new OffGridException($"{what} is not on the grid");
-        }
-
-        return (long)ticks;
+        Require(ticks == Math.Floor(ticks) && Math.Abs(ticks) <= 1e9, $"{what} is not on the grid");
+        return (long)Math.Round(ticks);
     }
 
     /// <summary>A rate per second as an amount per tick.</summary>
     public double PerTick(double ratePerS, string what)
     {
         var amount = ratePerS * DtS;
-        if (amount / _finest != Math.Floor(amount / _finest) || Math.Abs(amount) > 1e12)
-        {
-            throw new OffGridException($"{what} does not move by a short dyadic amount per tick");
-        }
-
+        Require(
+            amount / _finest == Math.Floor(amount / _finest) && Math.Abs(amount) <= 1e12,
+            $"{what} does not move by a short dyadic amount per tick");
         return amount;
     }
 

@@ -5,6 +5,7 @@ internal sealed class GridParameters
 {
     public GridParameters(in ScenarioParameters p, ProtocolVersion version, Grid grid)
     {
+        double Entries(double bytes, string what) => grid.Divide(bytes, EntryBytes, what);
         Replicas = p.Replicas;
         Durability = p.Durability;
         Version = version;
@@ -270,6 +271,4 @@ internal sealed class GridParameters
     /// <summary>What is copied for a replica that has missed so many entries; infinitely many: nobody knows.</summary>
     public double BytesToCopy(double missedEntries) =>
         double.IsPositiveInfinity(ChangedFraction) ? VolumeBytes : Math.Min(VolumeBytes, ChangedFraction * missedEntries * EntryBytes);
-
-    private double Entries(double bytes, string what) => Grid.Divide(bytes, EntryBytes, what);
 }

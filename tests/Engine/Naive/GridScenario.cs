@@ -5,7 +5,7 @@ internal sealed record GridScenario(string Name, ScenarioParameters Parameters, 
 {
     /// <summary>The scenario under the naive simulator.</summary>
     public NaiveResult RunNaively(ProtocolVersion version, TextWriter? trace = null) =>
-        NaiveSimulator.Run(Parameters, Timeline, version, DtS, trace);
+        NaiveSimulator.Run(Parameters, Timeline, version, new Grid(DtS), trace);
 
     /// <summary>Everything needed to run it again, times in ticks where that is shorter to read.</summary>
     public string Describe()

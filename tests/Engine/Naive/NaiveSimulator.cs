@@ -11,11 +11,10 @@ internal static class NaiveSimulator
 {
     /// <summary>Runs one trial; every event goes to the trace, if there is one.</summary>
     public static NaiveResult Run(
-        in ScenarioParameters p, IReadOnlyList<Fault> timeline, ProtocolVersion version, double dtS, TextWriter? trace = null)
+        in ScenarioParameters p, IReadOnlyList<Fault> timeline, ProtocolVersion version, Grid grid, TextWriter? trace = null)
     {
         try
         {
-            var grid = new Grid(dtS);
             var trial = new NaiveTrial(new GridParameters(in p, version, grid), timeline, grid, trace);
             return new NaiveResult(trial.Run(), trial.Causes, trial.Words, null);
         }

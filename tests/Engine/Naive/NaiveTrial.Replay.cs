@@ -14,7 +14,7 @@ internal sealed partial class NaiveTrial
     private double ReplayRate(Replica r)
     {
         var sharers = _p.RecoversInTurn ? 1 : _replicas.Count(other => other.Replaying || other == r);
-        return Math.Min(Grid.Divide(_catchupRate, sharers, "a share of catchup_rate"), r.Node.AppliesAtMost);
+        return Math.Min(_grid.Divide(_catchupRate, sharers, "a share of catchup_rate"), r.Node.AppliesAtMost);
     }
 
     /// <summary>Entries per tick at which its position moves now.</summary>

@@ -41,7 +41,7 @@ internal sealed partial class NaiveTrial
             rate += usual - limit;
         }
 
-        var ticks = _p.PlanDelay + Grid.Divide(_p.VolumeBytes, BelievedRebuildRate, "the time of a copy");
+        var ticks = _p.PlanDelay + _grid.Divide(_p.VolumeBytes, BelievedRebuildRate, "the time of a copy");
         return _p.StreamsBesideCopies ? (rate - usual) * ticks : _p.SnapshotLag + (rate * ticks);
     }
 }

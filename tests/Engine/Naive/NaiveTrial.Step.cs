@@ -66,7 +66,7 @@ internal sealed partial class NaiveTrial
     {
         if (_volume.Offered > 0 && _volume.Admitted < _volume.Offered)
         {
-            _measures.BlockedTicks += 1 - Grid.Divide(_volume.Admitted, _volume.Offered, "the admitted part");
+            _measures.BlockedTicks += 1 - _grid.Divide(_volume.Admitted, _volume.Offered, "the admitted part");
         }
 
         _measures.UnavailableTicks += _serving ? 0 : 1;
@@ -92,10 +92,7 @@ internal sealed partial class NaiveTrial
             straight = r.HasPin && _positionsBefore[index] == tailBefore && PinOf(r) == lowest;
         }
 
-        if (!straight || (waitedForPin && lowest > tailBefore))
-        {
-            throw new OffGridException("two lines of the tail cross");
-        }
+        Require(straight && !(waitedForPin && lowest > tailBefore), "two lines of the tail cross");
     }
 
     private void CheckNothingPassed(double headBefore)
@@ -132,11 +129,5 @@ internal sealed partial class NaiveTrial
         }
     }
 
-    private static void Require(bool onGrid, string crossing)
-    {
-        if (!onGrid)
-        {
-            throw new OffGridException(crossing);
-        }
-    }
+    private void Require(bool onGrid, string crossing) => _grid.Require(onGrid, crossing);
 }

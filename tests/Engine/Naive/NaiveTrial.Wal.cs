@@ -9,7 +9,7 @@ internal sealed partial class NaiveTrial
     private void UpdateRates()
     {
         var copying = _replicas.Count(r => r.Copying);
-        _copyBytesPerTick = copying == 0 ? 0 : Grid.Divide(_rebuildRate, copying, "a share of rebuild_rate");
+        _copyBytesPerTick = copying == 0 ? 0 : _grid.Divide(_rebuildRate, copying, "a share of rebuild_rate");
         SpreadBudgets();
         var tailBefore = _volume.Tail;
         _volume.Tail = Math.Max(_volume.Tail, LowestKept());
