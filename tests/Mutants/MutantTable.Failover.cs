@@ -30,7 +30,7 @@ internal static partial class MutantTable
             "isNothing ? term.StartLsn"),
         new("nothing-answers-for-the-past", "Simulator.LogContent.cs", "Branchless.Max(term.StartLsn, Branchless.Min(0, nothingUpToLsn))",
             "term.StartLsn"),
-        new("what-was-not-there-is-held", "Simulator.LogContent.cs", "AfterLsn = Branchless.Max(entries.AfterLsn, _s.Terms[term].StartLsn)",
+        new("what-was-not-there-is-held", "TrialState.Terms.cs", "AfterLsn = Branchless.Max(entries.AfterLsn, Terms[term].StartLsn)",
             "AfterLsn = entries.AfterLsn"),
         new("copies-are-whole", "Simulator.LogContent.cs", "replica.Hollow = ReplicaAt(Primary).Hollow;", "replica.Hollow = default;"),
         new("hollow-entries-are-not-lost", "Simulator.LogContent.cs", "Math.Floor(_s.Parameters.ExtentFraction * new",

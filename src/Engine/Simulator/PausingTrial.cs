@@ -28,17 +28,20 @@ internal sealed class PausingTrial
     /// <summary>Applies faults, and all events up to a time. With +∞ it runs to the end.</summary>
     public void Continue(ReadOnlySpan<Fault> faults, double throughS)
     {
-        if (IsOver)
+        if (!IsOver)
         {
-            return;
+            Continue(_version, faults, Math.BitIncrement(throughS), ref _state);
+            NextEventS = _state.AwaitsFault ? double.PositiveInfinity : _state.NextEventS;
         }
+    }
 
-        _state.PauseS = Math.BitIncrement(throughS);
-        _version.Continue(faults, ref _state);
-        NextEventS = _state.AwaitsFault ? double.PositiveInfinity : _state.VolumeAtS;
-        for (var node = 0; node <= _state.ReplicaCount; node++)
+    /// <summary>Applies faults, and all events before a time, to a trial that has been started. Does nothing once it is over.</summary>
+    public static void Continue(ProtocolVersion version, ReadOnlySpan<Fault> faults, double pauseS, ref TrialState state)
+    {
+        if (state.IsPaused)
         {
-            NextEventS = Math.Min(NextEventS, _state.DueTimes[node].AtS);
+            state.PauseS = pauseS;
+            version.Continue(faults, ref state);
         }
     }
 }

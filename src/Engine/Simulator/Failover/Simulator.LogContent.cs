@@ -187,13 +187,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         for (var number = 0; number < _s.TermCount; number++)
         {
             ref var term = ref _s.Terms[number];
-            var served = Serves ? OwnEntriesOf(Primary, number) : default;
+            var served = Serves ? _s.OwnEntriesOf(Primary, number) : default;
             var held = served;
             var inSync = default(Stretches);
             inSync.Add(served);
             for (var node = 0; node <= _s.ReplicaCount; node++)
             {
-                var entries = OwnEntriesOf(node, number);
+                var entries = _s.OwnEntriesOf(node, number);
                 held = Serves ? held : held.HullWith(entries);
                 if (ReplicaAt(node).State == ReplicaState.InSync)
                 {
@@ -212,13 +212,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             _s.Outcome.LostEntries += Math.Floor(_s.Parameters.ExtentFraction * new Stretch(
                 hollow.AfterLsn, Branchless.Min(hollow.LastLsn, _s.CommittedLsn)).Entries);
         }
-    }
-
-    /// <summary>The entries of a term in a node's log, without those that are only marked as missing (see BeginTerm).</summary>
-    private Stretch OwnEntriesOf(int node, int term)
-    {
-        var entries = _s.Contents[node].EntriesOf(term);
-        return entries with { AfterLsn = Branchless.Max(entries.AfterLsn, _s.Terms[term].StartLsn) };
     }
 
     private void CloseTerms()

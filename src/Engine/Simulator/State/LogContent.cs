@@ -48,6 +48,24 @@ public struct LogContent
 
     internal void Clear() => Count = 0;
 
+    internal void CopyFrom(in LogContent other)
+    {
+        (Count, HeldLsn) = (other.Count, other.HeldLsn);
+        for (var index = 0; index < Count; index++)
+        {
+            _parts[index] = other._parts[index];
+        }
+    }
+
+    internal readonly void AddTo(ref Fingerprint print, bool withHeldLsn)
+    {
+        print.Add(Count, withHeldLsn ? HeldLsn : 0);
+        for (var index = 0; index < Count; index++)
+        {
+            print.Add(_parts[index].Term, _parts[index].LastLsn);
+        }
+    }
+
     /// <summary>Appends entries of a term up to an LSN; does nothing if that is not beyond the last entry.</summary>
     internal void Add(int term, double lastLsn)
     {

@@ -128,6 +128,27 @@ public struct HeadHistory
         return double.PositiveInfinity;
     }
 
+    internal void CopyFrom(in HeadHistory other)
+    {
+        _count = other._count;
+        other._motions[..Math.Min(_count, _capacity)].CopyTo(_motions);
+        if (_count > _capacity)
+        {
+            _older = other._older;
+        }
+    }
+
+    /// <summary>Adds the motions from a time on. If the head stood still at that time, it does not matter since when.</summary>
+    internal readonly void AddTo(ref Fingerprint print, double sinceS)
+    {
+        for (var number = NumberAt(sinceS); number < _count; number++)
+        {
+            ref readonly var motion = ref _motions[number & (_capacity - 1)];
+            print.Add(motion.Value, motion.RatePerS > 0 || motion.SinceS > sinceS ? motion.SinceS : 0);
+            print.Add(motion.RatePerS, _count - number);
+        }
+    }
+
     /// <summary>The motion at a time, and when the next one began (+∞ for the current one).</summary>
     internal readonly Motion MotionAt(double timeS, out double untilS)
     {

@@ -130,6 +130,16 @@ internal struct Stretches
         _count = kept + 1;
     }
 
+    /// <summary>A fingerprint takes numbers in pairs, so the count needs a partner.</summary>
+    public readonly void AddTo(ref Fingerprint print, double partner)
+    {
+        print.Add(_count, partner);
+        for (var index = 0; index < _count; index++)
+        {
+            print.Add(_items[index].AfterLsn, _items[index].LastLsn);
+        }
+    }
+
     /// <summary>Counts the entries outside (afterLsn, lastLsn].</summary>
     public readonly double EntriesOutside(double afterLsn, double lastLsn)
     {

@@ -82,6 +82,13 @@ public partial struct TrialState
         return content;
     }
 
+    /// <summary>The entries of a term in a node's recorded log, without those that are only marked as missing (see BeginTerm).</summary>
+    internal readonly Stretch OwnEntriesOf(int node, int term)
+    {
+        var entries = Contents[node].EntriesOf(term);
+        return entries with { AfterLsn = Branchless.Max(entries.AfterLsn, Terms[term].StartLsn) };
+    }
+
     /// <summary>Appends what a node has received from the stale primaries that it follows, oldest term first.</summary>
     internal readonly void JoinStaleStreams(int node, ref LogContent content)
     {

@@ -168,6 +168,21 @@ public partial struct TrialState
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal readonly double HeadAt(double timeS) => timeS >= HeadMotion.SinceS ? HeadMotion.At(timeS) : Head.At(timeS);
 
+    /// <summary>When the next event other than a fault is due; +∞ if there is none.</summary>
+    internal readonly double NextEventS
+    {
+        get
+        {
+            var atS = VolumeAtS;
+            for (var node = 0; node <= (TracksOnlyFirstReplica ? 1 : ReplicaCount); node++)
+            {
+                atS = Branchless.Min(atS, DueTimes[node].AtS);
+            }
+
+            return atS;
+        }
+    }
+
     /// <summary>The tail now: entries after this position are kept.</summary>
     public readonly double TailEntries => TailIn<FullScope>();
 

@@ -1,0 +1,41 @@
+namespace WalSweep.Engine;
+
+/// <summary>
+/// Remembers what followed from states that a search has met. Its size is fixed: a new state replaces an older one, which costs time but
+/// changes no answer.
+/// </summary>
+/// <remarks>Threads share it without locks. An entry's checksum exposes a read that met a write, and that counts as not seen.</remarks>
+internal sealed class SeenStates(int sizeBits)
+{
+    private readonly Entry[] _entries = new Entry[1 << sizeBits];
+
+    /// <summary><paramref name="events"/> is the most events that any of the sequences needed from that state on.</summary>
+    public bool TryFind(UInt128 state, out SequenceCounts counts, out int events)
+    {
+        var entry = _entries[PlaceOf(state)];
+        (counts, events) = (entry.Counts, entry.Events);
+        return entry.Check == CheckOf(state, in counts, events);
+    }
+
+    public void Remember(UInt128 state, in SequenceCounts counts, int events) =>
+        _entries[PlaceOf(state)] = new() { Check = CheckOf(state, in counts, events), Counts = counts, Events = events };
+
+    private static ulong CheckOf(UInt128 state, in SequenceCounts counts, int events)
+    {
+        var sum = new Fingerprint();
+        sum.Add(counts.Sequences, counts.Undecided + (events / 16_777_216.0));
+        sum.Add(counts.Broken[0], counts.Broken[1]);
+        sum.Add(counts.Broken[2], counts.Broken[3]);
+        var both = state + sum.Value;
+        return Fingerprint.Mix((ulong)both) + (ulong)(both >> 64);
+    }
+
+    private int PlaceOf(UInt128 state) => (int)(Fingerprint.Mix((ulong)state + (ulong)(state >> 64)) >> (64 - sizeBits));
+
+    private struct Entry
+    {
+        public ulong Check;
+        public SequenceCounts Counts;
+        public int Events;
+    }
+}

@@ -1,0 +1,216 @@
+namespace WalSweep.Engine;
+
+/// <summary>
+/// Tries every sequence of one length that has a given beginning, depth first. It continues each trial from a copy of the state that its
+/// beginning left, and skips states that it has seen. It serves one thread, and allocates only for a sequence that it reports.
+/// </summary>
+internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToken stop)
+{
+    /// <summary>Copying, hashing and judging a trial take about as long as this many events.</summary>
+    private const int _workOfSequence = 25;
+
+    /// <summary>Most of these states are met again soon, so a table that fits the processor's cache is enough.</summary>
+    private readonly SeenStates _seenRepaired = new(sizeBits: 14);
+
+    /// <summary>The trial after each number of steps.</summary>
+    private readonly TrialState[] _trials = new TrialState[SequenceSpace.MostSteps + 1];
+    private readonly double[] _moments = new double[SequenceSpace.MostSteps * Moments.Most];
+    private readonly Fault[] _steps = new Fault[SequenceSpace.MostSteps * OpenFaults.MostSteps];
+    private readonly Fault[] _timeline = new Fault[SequenceSpace.MostSteps + OpenFaults.MostSteps];
+    private SequenceJob _job = null!;
+
+    /// <summary>The wanted promises that have no example yet, and the steps of the trial that is being simulated.</summary>
+    private int _missing, _length;
+
+    /// <summary>The steps that can follow a sequence, in the order in which they are tried.</summary>
+    public List<Fault> StepsAfter(SequenceSpace space, ReadOnlySpan<Fault> sequence)
+    {
+        var steps = new List<Fault>();
+        Replay(space, sequence);
+        foreach (var atS in MomentsAfter(space, sequence.Length))
+        {
+            steps.AddRange(OpenFaults.After(sequence).Steps(space, atS, _steps));
+        }
+
+        return steps;
+    }
+
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public void Run(SequenceJob job)
+    {
+        (_job, _missing) = (job, job.Wanted);
+        job.Beginning.CopyTo(_timeline, 0);
+        Replay(job.Space, job.Beginning);
+        try
+        {
+            Extend(job.Beginning.Length, OpenFaults.After(job.Beginning), ref job.Counts);
+        }
+        catch (ModelViolationException violation)
+        {
+            var steps = _timeline[.._length].Select(step => FormattableString.Invariant($"{step.Kind} {step.Node} at {step.TimeS} s"));
+            throw new ModelViolationException($"{violation.Message}, under {job.Space.Version} after {string.Join(", ", steps)}");
+        }
+    }
+
+    private void Replay(SequenceSpace space, ReadOnlySpan<Fault> sequence)
+    {
+        ref var trial = ref _trials[sequence.Length];
+        space.Version.Start(in space.Parameters, ref trial);
+        PausingTrial.Continue(space.Version, sequence, sequence.IsEmpty ? 0 : sequence[^1].TimeS, ref trial);
+    }
+
+    private Span<double> MomentsAfter(SequenceSpace space, int length)
+    {
+        var times = _moments.AsSpan(length * Moments.Most, Moments.Most);
+        _trials[length + 1].CopyFrom(in _trials[length]);
+        if (length == 0)
+        {
+            times[0] = SequenceSpace.StartS;
+            return times[..1];
+        }
+
+        return _trials[length].IsPaused ? Moments.Find(space, ref _trials[length + 1], times) : [];
+    }
+
+    /// <summary>Counts the sequences that go on from the first steps of the timeline.</summary>
+    /// <returns>The most events that any of their trials had. So do the methods below.</returns>
+    private int Extend(int length, OpenFaults open, ref SequenceCounts counts)
+    {
+        stop.ThrowIfCancellationRequested();
+        _length = length;
+        var times = MomentsAfter(_job.Space, length);
+        var mostEvents = _trials[length + 1].Outcome.Events;
+        _job.Work += mostEvents - _trials[length].Outcome.Events;
+        foreach (var atS in times)
+        {
+            Continue([], atS, ref _trials[length]);
+            mostEvents = Math.Max(mostEvents, ExtendAt(atS, length, open, ref counts));
+        }
+
+        return mostEvents;
+    }
+
+    private int ExtendAt(double atS, int length, OpenFaults open, ref SequenceCounts counts)
+    {
+        ref var trial = ref _trials[length];
+        var state = StateOf(in trial, atS, _job.Length - length, open.LostDisks);
+        if (TryRecall(seenBeforeStep, state, in trial, out var found, out var mostEvents) && (found.BrokenPromises & _missing) == 0)
+        {
+            counts.Add(in found);
+            return mostEvents;
+        }
+
+        (found, mostEvents) = (default, trial.Outcome.Events);
+        foreach (ref readonly var step in open.Steps(_job.Space, atS, _steps.AsSpan(length * OpenFaults.MostSteps)))
+        {
+            (_timeline[length], _length) = (step, length + 1);
+            _trials[length + 1].CopyFrom(in trial);
+            if (length + 1 == _job.Length)
+            {
+                mostEvents = Math.Max(mostEvents, Finish(open.After(in step), ref found));
+            }
+            else
+            {
+                Continue(_timeline.AsSpan(length, 1), atS, ref _trials[length + 1]);
+                mostEvents = Math.Max(mostEvents, Extend(length + 1, open.After(in step), ref found));
+            }
+        }
+
+        Remember(seenBeforeStep, state, in found, trial.Outcome.Events, mostEvents);
+        counts.Add(in found);
+        return mostEvents;
+    }
+
+    /// <summary>Applies the last step, repairs everything, and judges how the trial ends.</summary>
+    private int Finish(OpenFaults open, ref SequenceCounts counts)
+    {
+        var length = _job.Length;
+        ref var trial = ref _trials[length];
+        _job.Work += _workOfSequence;
+        var repairS = _job.Space.WellAfterS(_timeline[length - 1].TimeS);
+        var faults = _timeline.AsSpan(length - 1, 1 + open.Repairs(repairS, _timeline.AsSpan(length)));
+
+        // A pause beyond the horizon would look like a fault that is still due.
+        Continue(faults, repairS <= _job.Space.Parameters.HorizonS ? repairS : double.PositiveInfinity, ref trial);
+        var state = StateOf(in trial, repairS, stepsLeft: 0, lostDisks: 0);
+        if (!TryRecall(_seenRepaired, state, in trial, out var found, out var events))
+        {
+            var eventsBefore = trial.Outcome.Events;
+            Continue([], double.PositiveInfinity, ref trial);
+            (found, events) = (default, trial.Outcome.Events);
+            found.Add(Promises.BrokenIn(in trial));
+            Remember(_seenRepaired, state, in found, eventsBefore, events);
+        }
+
+        if (_missing != 0 && (found.BrokenPromises & _missing) is not 0 and var broken)
+        {
+            _job.Report(broken, _timeline.AsSpan(0, length));
+            _missing &= ~broken;
+        }
+
+        counts.Add(in found);
+        return events;
+    }
+
+    private void Continue(ReadOnlySpan<Fault> faults, double pauseS, ref TrialState trial)
+    {
+        var eventsBefore = trial.Outcome.Events;
+        PausingTrial.Continue(_job.Space.Version, faults, pauseS, ref trial);
+        _job.Work += trial.Outcome.Events - eventsBefore;
+    }
+
+    /// <summary>0 for a trial that is over.</summary>
+    private UInt128 StateOf(in TrialState trial, double atS, int stepsLeft, int lostDisks)
+    {
+        if (!trial.IsPaused)
+        {
+            return 0;
+        }
+
+        var print = new Fingerprint();
+        print.Add(_job.SpaceNumber, (stepsLeft * 256) + lostDisks);
+        trial.AddFutureTo(ref print, atS);
+        return print.Value;
+    }
+
+    /// <summary>The same state can be reached with more events behind it. What was found then holds only within the budget.</summary>
+    private bool TryRecall(SeenStates seen, UInt128 state, in TrialState trial, out SequenceCounts found, out int mostEvents)
+    {
+        var isSeen = seen.TryFind(state, out found, out var furtherEvents);
+        mostEvents = trial.Outcome.Events + furtherEvents;
+        return isSeen && state != 0 && mostEvents < _job.Space.Parameters.EventBudget;
+    }
+
+    private void Remember(SeenStates seen, UInt128 state, in SequenceCounts found, int eventsBefore, int mostEvents)
+    {
+        if (state != 0 && mostEvents < _job.Space.Parameters.EventBudget)
+        {
+            seen.Remember(state, in found, mostEvents - eventsBefore);
+        }
+    }
+}
+
+/// <summary>One piece of a search, and its result.</summary>
+/// <param name="Space">Where the sequences come from.</param>
+/// <param name="SpaceNumber">Tells the states of this space from those of others.</param>
+/// <param name="Beginning">The steps that all sequences of this piece begin with; fewer than <paramref name="Length"/>.</param>
+/// <param name="Length">The steps of each sequence.</param>
+/// <param name="Wanted">The promises for which an example is wanted.</param>
+internal sealed record SequenceJob(SequenceSpace Space, int SpaceNumber, Fault[] Beginning, int Length, int Wanted)
+{
+    public SequenceCounts Counts;
+
+    /// <summary>What the piece cost, in events. Unlike the rest of the result, it depends on what other pieces have seen.</summary>
+    public long Work;
+
+    /// <summary>For each wanted promise, the first sequence that breaks it.</summary>
+    public Fault[]?[] Examples { get; } = new Fault[]?[Promises.Count];
+
+    public void Report(int promises, ReadOnlySpan<Fault> sequence)
+    {
+        for (var promise = 0; promise < Promises.Count; promise++)
+        {
+            Examples[promise] = (promises >> promise & 1) != 0 ? sequence.ToArray() : Examples[promise];
+        }
+    }
+}

@@ -1,0 +1,41 @@
+namespace WalSweep.Engine;
+
+/// <summary>The sequences of faults that can be tried on one cluster under one version (docs/check.md).</summary>
+internal sealed class SequenceSpace
+{
+    public const int MostSteps = 12;
+
+    /// <summary>The time of the first step. By then, some writes have been acknowledged.</summary>
+    public const double StartS = 1;
+
+    /// <summary>The parameters must be valid, and the version must not be a variant.</summary>
+    public SequenceSpace(ProtocolVersion version, in ScenarioParameters parameters, StepKinds kinds, int mostLostDisks)
+    {
+        (Version, Parameters, Kinds, MostLostDisks) = (version, parameters, kinds, mostLostDisks);
+        WaitS = parameters.ControlCycleS * (Math.Ceiling(parameters.LeaseTimeoutS / parameters.ControlCycleS) + 2);
+    }
+
+    public readonly ScenarioParameters Parameters;
+
+    public ProtocolVersion Version { get; }
+
+    public StepKinds Kinds { get; }
+
+    public int MostLostDisks { get; }
+
+    /// <summary>Long enough for a failover and for the cycle after it.</summary>
+    public double WaitS { get; }
+
+    /// <summary>
+    /// The first round time that leaves at least <see cref="WaitS"/>. Sequences that differ only in a time that does not matter then meet
+    /// in the same state, and are simulated once from there.
+    /// </summary>
+    public double WellAfterS(double timeS) => Periodic.FirstAtOrAfter(StartS, 2 * WaitS, timeS + WaitS);
+
+    /// <summary>A sequence together with the repairs that follow it.</summary>
+    public Fault[] TimelineOf(ReadOnlySpan<Fault> sequence)
+    {
+        Span<Fault> repairs = stackalloc Fault[OpenFaults.MostSteps];
+        return [.. sequence, .. repairs[..OpenFaults.After(sequence).Repairs(WellAfterS(sequence[^1].TimeS), repairs)]];
+    }
+}
