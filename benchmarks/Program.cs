@@ -1,5 +1,6 @@
 using System.Globalization;
 using WalSweep.Benchmarks;
+using WalSweep.Benchmarks.Engine;
 using WalSweep.Benchmarks.Rows;
 using WalSweep.Benchmarks.Sweeps;
 
@@ -8,5 +9,6 @@ return args switch
     [BitFlips.Verb] => BitFlips.Run(),
     [ManyParts.Verb, var folder, var parts, var config, .. var full] =>
         ManyParts.Run(folder, int.Parse(parts, CultureInfo.InvariantCulture), config, isFull: full is ["full"]),
+    [SearchSpeed.Verb] => SearchSpeed.Run(),
     _ => Tables.Run(args),
 };

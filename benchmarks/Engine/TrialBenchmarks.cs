@@ -1,5 +1,4 @@
 using BenchmarkDotNet.Attributes;
-using WalSweep.Engine;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 

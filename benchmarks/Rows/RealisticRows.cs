@@ -1,4 +1,3 @@
-using WalSweep.Engine;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;

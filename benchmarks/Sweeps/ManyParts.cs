@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using WalSweep.Analysis.Counting;
-using WalSweep.Engine;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;

@@ -45,6 +45,27 @@ internal static class CommandSyntax
         }
     }
 
+    /// <summary>Takes some of the known values by their spelling, with commas between. Without the option, the list is empty.</summary>
+    public static Option<T[]?> ListOption<T>(string name, string value, string what, string ifAbsent, T[] known)
+        where T : struct, Enum
+    {
+        string[] words = [.. known.Select(one => Spelling.Of(one))];
+        var description = $"{what}, separated by commas: {string.Join(", ", words)}. [default: {ifAbsent}]";
+        var option = new Option<T[]?>(name) { Description = description, HelpName = value, Arity = ArgumentArity.ExactlyOne };
+        option.CompletionSources.Add(words);
+        option.CustomParser = result =>
+        {
+            var given = result.Tokens[0].Value.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
+            foreach (string unknown in given.Except(words))
+            {
+                result.AddError(NotOneOf(name, words, unknown));
+            }
+
+            return [.. known.Where(one => given.Contains(Spelling.Of(one)))];
+        };
+        return option;
+    }
+
     public static string NotOneOf<T>(string name, IEnumerable<T> known, string found) =>
         Unexpected(name, $"one of {string.Join(", ", known)}", found);
 

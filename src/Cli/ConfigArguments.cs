@@ -113,9 +113,17 @@ internal sealed class ConfigArguments(Argument<string> path)
     ];
 
     /// <summary>Like <see cref="Load"/>, but prints no warnings.</summary>
-    public SweepConfig Read(ParseResult call, StoredSpecs? stored = null)
+    public SweepConfig Read(ParseResult call, StoredSpecs? stored = null) => Read(call, ChangesIn(call), stored);
+
+    /// <summary>For a command that runs no sweep. The config then needs no name and count, and JSON stands in for a missing one.</summary>
+    public SweepConfig ReadWithoutSweep(ParseResult call, string ifAbsent)
     {
-        var all = ChangesIn(call);
+        ConfigChange[] all = [new(_setOption, ConfigKeys.Name, "unnamed"), new(_countOption, ConfigKeys.Count, "1"), .. ChangesIn(call)];
+        return call.GetValue(path) is null ? ConfigReader.ParseChanged(ifAbsent, _setOption, all) : Read(call, all, stored: null);
+    }
+
+    private SweepConfig Read(ParseResult call, ConfigChange[] all, StoredSpecs? stored)
+    {
         string file = PathIn(call);
         try
         {

@@ -155,7 +155,7 @@ public sealed partial class TerminalWidthTests
     {
         string help = TestCli.RunAt(80, "help").Output;
         Assert.Contains("V2.3", help, StringComparison.Ordinal);
-        Assert.Contains("\nAnswer a question:\n  settings ", help, StringComparison.Ordinal);
+        Assert.Contains("\nAnswer a question:\n  check ", help, StringComparison.Ordinal);
         Assert.All(CommandLine.Verbs, verb =>
         {
             Assert.Contains($"\n  {verb.Name} ", help, StringComparison.Ordinal);

@@ -108,43 +108,39 @@ internal sealed record Example(
         return $"{char.ToUpperInvariant(text[0])}{text[1..]}{(settings.Count == 0 ? "" : $" ({string.Join(", ", settings)})")}.";
     }
 
-    public byte[] ToJson(string title, JsonObject expect)
+    /// <summary>Its scenario file. A <paramref name="timeline"/> replaces its own.</summary>
+    public byte[] ToJson(string title, JsonObject expect, Fault[]? timeline = null, string? note = null)
     {
-        static JsonNode Value(double value, UnitKind unit) =>
-            Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
-        JsonObject Entry(Fault fault)
-        {
-            var form = FaultForm.All.Single(one => one.Kind == fault.Kind);
-            var entry = new JsonObject { [ScenarioKeys.Time] = Value(fault.TimeS, UnitKind.Duration), [ScenarioKeys.Fault] = form.Name };
-            if (form.NamesNode)
-            {
-                entry[ScenarioKeys.Node] = fault.Node;
-            }
-
-            if (form.Value is { } value)
-            {
-                entry[ScenarioKeys.Value] = Value(fault.Value, value.Unit);
-            }
-
-            return entry;
-        }
-
-        var file = new JsonObject
-        {
-            [ConfigKeys.Title] = title,
-            [ConfigKeys.Durability] = Spelling.Of(Durability),
-            [ConfigKeys.Parameters] =
-                new JsonObject(Set.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)Value(Values[one], one.Unit)))),
-            [ScenarioKeys.Timeline] = new JsonArray([.. Timeline.Select(Entry)]),
-            [ScenarioKeys.Expect] = expect,
-        };
-        if (!Variants.IsEmpty)
-        {
-            file.Insert(1, ConfigKeys.Protocols, new JsonArray([.. Variants.Select(one => ConfigLock.ToJson(one, withLabel: true))]));
-        }
-
-        return [.. JsonSerializer.SerializeToUtf8Bytes(file, _indented), (byte)'\n'];
+        JsonNode? variants = Variants.IsEmpty ? null : new JsonArray([.. Variants.Select(one => ConfigLock.ToJson(one, withLabel: true))]);
+        var file = ConfigLock.WithoutNulls(
+            (ConfigKeys.Title, title),
+            (ConfigKeys.Note, note),
+            (ConfigKeys.Protocols, variants),
+            (ConfigKeys.Durability, Spelling.Of(Durability)),
+            (ConfigKeys.Parameters, ParametersToJson()),
+            (ScenarioKeys.Timeline, ToJson(timeline ?? Timeline)),
+            (ScenarioKeys.Expect, expect));
+        return Encoding.UTF8.GetBytes(Indented(file) + "\n");
     }
+
+    public JsonObject ParametersToJson() => new(Set.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)ToJson(Values[one], one.Unit))));
+
+    public static JsonArray ToJson(Fault[] timeline) => new([.. timeline.Select(ToJson)]);
+
+    public static string Indented(JsonNode json) => json.ToJsonString(_indented);
+
+    private static JsonObject ToJson(Fault fault)
+    {
+        var form = FaultForm.All.Single(one => one.Kind == fault.Kind);
+        return ConfigLock.WithoutNulls(
+            (ScenarioKeys.Time, ToJson(fault.TimeS, UnitKind.Duration)),
+            (ScenarioKeys.Fault, form.Name),
+            (ScenarioKeys.Node, form.NamesNode ? fault.Node : null),
+            (ScenarioKeys.Value, form.Value is { } value ? ToJson(fault.Value, value.Unit) : null));
+    }
+
+    private static JsonNode ToJson(double value, UnitKind unit) =>
+        Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
 
     /// <summary>NaN stands for "auto", as in <see cref="ScenarioParameters.For"/>.</summary>
     private double ValueUnder(Variant variant, ParameterDefinition parameter)

@@ -69,6 +69,11 @@ public sealed class ConfigReader
     public static SweepConfig Parse(ReadOnlySpan<byte> text, string file, string folder) =>
         Parse(text, file, folder, [], [], isRecord: false);
 
+    /// <summary>Reads a config from memory and applies overrides.</summary>
+    /// <exception cref="ConfigException">The config is invalid.</exception>
+    internal static SweepConfig ParseChanged(string text, string file, IReadOnlyList<ConfigChange> changes) =>
+        Parse(Encoding.UTF8.GetBytes(text), file, Environment.CurrentDirectory, changes, [], isRecord: false);
+
     private static SweepConfig Load(string path, IReadOnlyList<ConfigChange> changes, IReadOnlyList<ProtocolVersion> own, bool isRecord) =>
         Parse(LocatedJson.ReadFile(path), path, Path.GetDirectoryName(Path.GetFullPath(path))!, changes, own, isRecord);
 

@@ -144,7 +144,7 @@ internal sealed class OneCluster
         return calm;
     }
 
-    private static ParameterSpec Middle(ParameterSpec spec, UnitKind unit) => spec switch
+    public static ParameterSpec Middle(ParameterSpec spec, UnitKind unit) => spec switch
     {
         RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, Middle(multiple.Ratio, UnitKind.Ratio)),
         ChoiceSpec choice => new ConstantSpec(choice.Distribution.Sample(0.5)),

@@ -1,0 +1,46 @@
+using System.Text.Json.Nodes;
+using WalSweep.Analysis.Why;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>A check's result for programs (docs/check.md, "JSON").</summary>
+internal static class CheckJson
+{
+    public static string Text(CheckResult result) => Example.Indented(Of(result));
+
+    private static JsonObject Of(CheckResult result) => new()
+    {
+        ["faults"] = result.Faults,
+        ["interrupted"] = result.Faults < result.Plan.Faults,
+        ["kinds"] = new JsonArray([.. KindsIn(result.Plan.Kinds).Select(kind => (JsonNode)Spelling.Of(kind))]),
+        ["lost_disks"] = result.Plan.LostDisks,
+        ["clusters"] = new JsonArray([.. result.Plan.Clusters.Select(cluster => cluster.Scenario.ParametersToJson())]),
+        ["results"] = new JsonArray([.. result.Versions.Select(Of)]),
+    };
+
+    public static IEnumerable<StepKinds> KindsIn(StepKinds kinds) =>
+        Enum.GetValues<StepKinds>().Where(kind => kind != StepKinds.All && kinds.HasFlag(kind));
+
+    public static JsonObject Of(Counterexample shortest) => new()
+    {
+        ["cluster"] = shortest.Cluster.Number,
+        ["faults"] = shortest.Steps.Length,
+        ["text"] = shortest.Text(),
+        ["timeline"] = Example.ToJson(shortest.Timeline),
+    };
+
+    private static JsonObject Of(VersionResult found) => new()
+    {
+        ["protocol"] = found.Version.Name,
+        ["durability"] = Spelling.Of(found.Mode),
+        ["sequences"] = found.Counts.Sequences,
+        ["undecided"] = found.Counts.Undecided,
+        ["promises"] = new JsonObject(Enum.GetValues<Promise>().Select(promise =>
+            KeyValuePair.Create(Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.Counts.Undecided > 0)))),
+    };
+
+    private static JsonObject Of(Counterexample? shortest, bool isUndecided) => ConfigLock.WithoutNulls(
+        ("result", shortest is not null ? "broken" : isUndecided ? "undecided" : "holds"),
+        ("shortest", shortest is null ? null : Of(shortest)));
+}

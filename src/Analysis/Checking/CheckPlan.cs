@@ -1,0 +1,48 @@
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>What a check tries: every sequence of up to so many steps, for each version and mode, on each cluster.</summary>
+internal sealed record CheckPlan(
+    IReadOnlyList<ProtocolVersion> Versions, IReadOnlyList<Durability> Modes, IReadOnlyList<CheckCluster> Clusters)
+{
+    public const int UsualFaults = 4, UsualLostDisks = 1;
+
+    /// <summary>The config of a check that is given none.</summary>
+    public const string UsualConfig = """{ "name": "check", "count": 1, "protocols": ["v1", "v1_5", "v2", "v2_3"] }""";
+
+    public int Faults { get; init; } = UsualFaults;
+
+    public int LostDisks { get; init; } = UsualLostDisks;
+
+    public StepKinds Kinds { get; init; } = StepKinds.All;
+
+    public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
+    {
+        versions ??= [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+        return new(versions, config.Durability.Modes, CheckCluster.AllOf(config, versions));
+    }
+
+    public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster) =>
+        new(version.Base, cluster.ParametersOf(version, mode), Kinds, LostDisks);
+}
+
+/// <summary>What a check found, for each mode and version in turn.</summary>
+/// <param name="Plan">What it was to try.</param>
+/// <param name="Faults">The length up to which it tried every sequence. It is less than planned after an interruption.</param>
+/// <param name="Versions">The results.</param>
+internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<VersionResult> Versions)
+{
+    public IEnumerable<Counterexample> Counterexamples => Versions.SelectMany(version => version.Shortest).OfType<Counterexample>();
+}
+
+/// <summary>One version under one mode. The search ends early for a version that has broken every promise.</summary>
+/// <param name="Version">The version.</param>
+/// <param name="Mode">The mode.</param>
+/// <param name="Counts">Of all clusters together.</param>
+/// <param name="Shortest">By promise; null where no sequence broke it.</param>
+internal sealed record VersionResult(
+    ProtocolVersion Version, Durability Mode, SequenceCounts Counts, IReadOnlyList<Counterexample?> Shortest)
+{
+    public bool KeepsAll => Counts is { BrokenPromises: 0, Undecided: 0 };
+}

@@ -1,0 +1,173 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>
+/// Carries out a plan on several threads, one length after the other, so that the first sequence to break a promise is a shortest one.
+/// Pieces are added up in a fixed order, so the answer does not depend on the threads.
+/// </summary>
+internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
+{
+    /// <summary>A search that would take longer is refused.</summary>
+    private const double _mostS = 24 * 3600;
+
+    /// <summary>The time for one unit of <see cref="SequenceJob.Work"/> on a usual processor.</summary>
+    private const double _workS = 60e-9;
+
+    /// <summary>After a length with this much work, about half a second's, the growth from length to length is known well enough.</summary>
+    private const long _workToEstimate = 5_000_000;
+
+    /// <summary>The pieces for each cluster, at least, unless the sequences are too short for that.</summary>
+    private const int _pieces = 256;
+
+    private readonly SeenStates _seen = new(sizeBits: Math.Clamp((4 * plan.Faults) + 2, 12, 20));
+    private readonly ConcurrentBag<SequenceSearch> _idle = [];
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly Lock _turn = new();
+    private long _tried;
+    private double _expected, _nextReportS;
+
+    public IProgressSink? Progress { get; init; }
+
+    /// <summary>Gets the expected seconds, once they are known.</summary>
+    public Action<double>? Announce { get; init; }
+
+    /// <summary>After an interruption, returns what the finished lengths found.</summary>
+    /// <exception cref="SearchTooLongException">The search would take more than a day.</exception>
+    /// <exception cref="OperationCanceledException">It was interrupted before any length was finished.</exception>
+    public CheckResult Run()
+    {
+        Subject[] subjects = [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new Subject(plan, version, mode)))];
+        var (length, before) = (1, default(Effort));
+        try
+        {
+            for (; length <= plan.Faults; length++)
+            {
+                var effort = Try(length, subjects);
+                if (length > 1 && length < plan.Faults && (effort.Work >= _workToEstimate || _expected > 0))
+                {
+                    Estimate(length, before, effort);
+                }
+
+                before = effort;
+            }
+        }
+        catch (OperationCanceledException) when (length > 1)
+        {
+            // The lengths before this one are complete.
+        }
+
+        return new(plan, length - 1, [.. subjects.Select(subject => subject.Result)]);
+    }
+
+    private Effort Try(int length, Subject[] subjects)
+    {
+        List<(Subject Subject, int Cluster, SequenceJob Job)> pieces = [];
+        var search = Take();
+        foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Unbroken != 0))
+        {
+            foreach (var (cluster, space) in subject.Spaces.Index())
+            {
+                pieces.AddRange(Beginnings(search, space, length).Select(steps => (subject, cluster,
+                    new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Unbroken))));
+            }
+        }
+
+        _idle.Add(search);
+        InParallel.For(pieces.Count, options, Take, (own, index) => Work(own, pieces[index].Job), _idle.Add);
+        pieces.ForEach(piece => piece.Subject.Add(piece.Cluster, piece.Job));
+        return new(pieces.Sum(piece => piece.Job.Counts.Sequences), pieces.Sum(piece => piece.Job.Work));
+    }
+
+    private SequenceSearch Take() => _idle.TryTake(out var search) ? search : new(_seen, options.CancellationToken);
+
+    private static List<Fault[]> Beginnings(SequenceSearch search, SequenceSpace space, int length)
+    {
+        List<Fault[]> beginnings = [[]];
+        for (var steps = 1; steps < length - 1 && beginnings.Count < _pieces; steps++)
+        {
+            beginnings = [.. beginnings.SelectMany(start => search.StepsAfter(space, start).Select(step => (Fault[])[.. start, step]))];
+        }
+
+        return beginnings;
+    }
+
+    private void Work(SequenceSearch search, SequenceJob job)
+    {
+        search.Run(job);
+        lock (_turn)
+        {
+            _tried += job.Counts.Sequences;
+            if (Progress is not null && _expected > 0 && _clock.Elapsed.TotalSeconds >= _nextReportS)
+            {
+                Progress.Report(new((long)Math.Max(_expected, 1.001 * _tried), 0, _tried, _clock.Elapsed.TotalSeconds));
+                _nextReportS = _clock.Elapsed.TotalSeconds + Progress.Interval.TotalSeconds;
+            }
+        }
+    }
+
+    /// <summary>Assumes that each further length grows as the last did. Only the first estimate can refuse, so that is quick.</summary>
+    private void Estimate(int length, Effort before, Effort last)
+    {
+        var (sequences, work, seconds, isFirst) = ((double)last.Sequences, (double)last.Work, 0.0, _expected == 0);
+        var (threads, fitting, fittingS) = (Math.Min(options.MaxDegreeOfParallelism, Environment.ProcessorCount), length, 0.0);
+        _expected = _tried;
+        for (var next = length + 1; next <= plan.Faults; next++)
+        {
+            _expected += sequences *= (double)last.Sequences / Math.Max(1, before.Sequences);
+            seconds += (work *= (double)last.Work / Math.Max(1, before.Work)) * _workS / threads;
+            (fitting, fittingS) = seconds <= _mostS ? (next, seconds) : (fitting, fittingS);
+        }
+
+        if (isFirst && fitting < plan.Faults)
+        {
+            throw new SearchTooLongException(
+                $"{plan.Faults} faults would take about {Roughly(seconds)} on {NumberText.Counted(threads, "thread")}. "
+                + $"The most that fit into a day are {fitting}, which take about {Roughly(fittingS)}.");
+        }
+
+        if (isFirst)
+        {
+            Announce?.Invoke(seconds);
+        }
+    }
+
+    public static string Roughly(double seconds) => seconds switch
+    {
+        < 90 => NumberText.Counted((long)Math.Max(1, NumberText.TwoDigits(seconds)), "second"),
+        < 90 * 60 => NumberText.Counted((long)Math.Round(seconds / 60), "minute"),
+        < 48 * 3600 => NumberText.Counted((long)Math.Round(seconds / 3600), "hour"),
+        < 1000 * 86_400 => NumberText.Counted((long)NumberText.TwoDigits(seconds / 86_400), "day"),
+        _ => NumberText.Counted((long)NumberText.TwoDigits(seconds / (365 * 86_400)), "year"),
+    };
+
+    private readonly record struct Effort(long Sequences, long Work);
+
+    /// <summary>A version under a mode, with what has been found so far.</summary>
+    private sealed class Subject(CheckPlan plan, ProtocolVersion version, Durability mode)
+    {
+        private readonly Counterexample?[] _shortest = new Counterexample?[Promises.Count];
+        private SequenceCounts _counts;
+
+        public SequenceSpace[] Spaces { get; } = [.. plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster))];
+
+        public int Unbroken => Promises.All & ~_counts.BrokenPromises;
+
+        public VersionResult Result => new(version, mode, _counts, _shortest);
+
+        public void Add(int cluster, SequenceJob job)
+        {
+            _counts.Add(in job.Counts);
+            foreach (var (promise, steps) in job.Examples.Index().Where(example => example.Item is not null))
+            {
+                _shortest[promise] ??= new(version, (Promise)promise, plan.Clusters[cluster], job.Space, steps!);
+            }
+        }
+    }
+}
+
+/// <summary>A search that would take more than a day. The message names the length that fits.</summary>
+internal sealed class SearchTooLongException(string message) : ArgumentException(message);

@@ -1,0 +1,137 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Scenarios;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>A check's result in words: a table for each mode, and then what was tried.</summary>
+internal static class CheckText
+{
+    /// <summary>Below this, a column is too narrow for a sentence, and the table becomes a list.</summary>
+    private const int _narrowestColumn = 20;
+
+    private const int _widestColumn = 40, _widestProse = 120;
+
+    private static readonly (StepKinds Kind, string Words)[] _kinds =
+    [
+        (StepKinds.Link, "a cut link"), (StepKinds.Crash, "a crash"), (StepKinds.Isolation, "a node cut off from the control plane"),
+        (StepKinds.Control, "an outage of the control plane"), (StepKinds.Disk, "a lost disk"),
+    ];
+
+    public static string Wording(Promise promise) => promise switch
+    {
+        Promise.Lost => "No acknowledged write is lost",
+        Promise.CameBack => "No discarded write comes back",
+        Promise.NoPrimary => "A primary serves again",
+        _ => "Every replica recovers",
+    };
+
+    public static string Cell(VersionResult found, Promise promise)
+    {
+        var (all, undecided) = (found.Counts.Sequences, found.Counts.Undecided);
+        return found.Shortest[(int)promise] is { } shortest ? $"BROKEN on cluster {shortest.Cluster.Number}. {shortest.Text()}"
+            : undecided == 0 ? $"holds in all {NumberText.Counted(all, "sequence")}"
+            : $"undecided in {NumberText.Count(undecided)} of {NumberText.Counted(all, "sequence")}"
+                + (undecided < all ? "; holds in the others" : "");
+    }
+
+    public static IEnumerable<string> Lines(CheckResult result, int width)
+    {
+        IEnumerable<string> Prose(string text) => TerminalLayout.Wrap(text, Math.Min(width, _widestProse));
+        List<string> lines = [];
+        foreach (var ofMode in result.Versions.GroupBy(found => found.Mode))
+        {
+            lines.AddRange([.. Prose(Heading([.. ofMode], result.Faults)), "", .. Table([.. ofMode], width)]);
+        }
+
+        if (result.Versions.Any(found => found.Counts.Undecided > 0))
+        {
+            lines.AddRange([.. Prose(
+                "An undecided trial ran into event_budget, horizon or the limit of 64 terms, so it shows nothing. To raise the first: "
+                + "--set parameters.event_budget=1M"), ""]);
+        }
+
+        lines.AddRange(["What was tried:", .. TerminalLayout.List(Tried(result), Math.Min(width, _widestProse)), ""]);
+        lines.AddRange([.. Clusters(result.Plan, width), ""]);
+        lines.AddRange(Prose(
+            "\"Holds\" covers only these sequences, times and clusters. Longer sequences, other times, other clusters, bursts, "
+            + "slow nodes and lost payloads can still break a promise. The safety test in a sweep's report samples some of those."));
+        return lines;
+    }
+
+    private static string Heading(List<VersionResult> versions, int faults)
+    {
+        List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
+        var answer = versions switch
+        {
+            _ when keeping.Count > 0 => $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all four promises",
+            [{ Counts.BrokenPromises: not 0 } only] => $"{only.Version.Label} breaks a promise",
+            _ when versions.TrueForAll(found => found.Counts.BrokenPromises != 0) => "every version breaks a promise",
+            _ => "no version is shown to keep all four promises",
+        };
+        var heading = $"Under {Spelling.Of(versions[0].Mode)}, with up to {NumberText.Counted(faults, "fault")}, {answer}.";
+        return versions[0].Mode == Durability.BestEffort
+            ? $"{heading} This mode acknowledges a write before any replica has it, so the mode itself allows losses."
+            : heading;
+    }
+
+    /// <summary>Ends with an empty line.</summary>
+    private static IEnumerable<string> Table(List<VersionResult> versions, int width)
+    {
+        const int Gaps = 3 * Promises.Count;
+        var promises = Enum.GetValues<Promise>();
+        var columnWidth = Math.Min(_widestColumn, (width - versions.Max(found => found.Version.Label.Length) - Gaps) / Promises.Count);
+        if (columnWidth < _narrowestColumn)
+        {
+            return versions.SelectMany(found => (IEnumerable<string>)
+            [
+                found.Version.Label,
+                .. promises.SelectMany(promise => TerminalLayout.Wrap($"  {Wording(promise)}: {Cell(found, promise)}", width, "  ")),
+                "",
+            ]);
+        }
+
+        IEnumerable<string[]> Row(string first, Func<Promise, string> cell)
+        {
+            List<string>[] cells = [[first], .. promises.Select(promise => TerminalLayout.Wrap(cell(promise), columnWidth))];
+            return Enumerable.Range(0, cells.Max(lines => lines.Count) + 1)
+                .Select(line => (string[])[.. cells.Select(lines => lines.ElementAtOrDefault(line) ?? "")]);
+        }
+
+        var rows = Row("", Wording).Concat(versions.SelectMany(found => Row(found.Version.Label, promise => Cell(found, promise))));
+        return new TerminalLayout([], [.. rows], new bool[Promises.Count + 1]).Lines(int.MaxValue);
+    }
+
+    private static IEnumerable<(string Name, string Text)> Tried(CheckResult result)
+    {
+        var plan = result.Plan;
+        var kinds = _kinds.Where(one => plan.Kinds.HasFlag(one.Kind) && (one.Kind != StepKinds.Disk || plan.LostDisks > 0))
+            .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words);
+        var restarts = (plan.Kinds & (StepKinds.Crash | StepKinds.Disk)) != 0 ? " A node restarts at its old address or a new one." : "";
+        yield return ("  steps", $"Up to {result.Faults}. A step begins or ends one of these: {string.Join(", ", kinds)}.{restarts}");
+        yield return ("  times",
+            "The first step comes at 1 s. Each later one comes at once, in the middle of each state that the cluster then goes through, "
+            + "just before a promotion, or after the last change of state.");
+        yield return ("  the end", "Everything is repaired once a failover has had time to happen, and the trial runs to its end.");
+    }
+
+    /// <summary>The parameters in which the clusters differ, and those that are not the defaults.</summary>
+    private static IEnumerable<string> Clusters(CheckPlan plan, int width)
+    {
+        string[] ValuesOf(ParameterDefinition parameter) =>
+        [
+            .. plan.Clusters.Select(cluster => cluster.Scenario.Resolve())
+                .Select(resolved => Units.Format(parameter.Field!.Value.Get(ref resolved), parameter.Unit)),
+        ];
+        var set = ScriptParameters.All.Where(one => plan.Clusters.Any(cluster => cluster.Scenario.Values.ContainsKey(one)))
+            .ToLookup(one => ValuesOf(one).Distinct().Count() > 1);
+        var table = new TerminalLayout(
+            ["cluster", .. plan.Clusters.Select(cluster => $"{cluster.Number}")],
+            [.. set[true].Select(one => (string[])[one.Key, .. ValuesOf(one)])],
+            [false, .. plan.Clusters.Select(_ => true)]);
+        var shared = set[false].Prepend(VolumeParameters.Replicas).Except(set[true]).Select(one => $"{one.Key} {ValuesOf(one)[0]}");
+        var own = plan.Versions.Any(version => version is Variant { Settings.Count: > 0 }) ? " A variant has its own settings." : "";
+        var rest = $"{(plan.Clusters.Count == 1 ? "Cluster 1 has" : "All have")} {string.Join(", ", shared)}, and otherwise the defaults.";
+        return [.. set[true].Any() ? table.Lines(width) : [], .. TerminalLayout.Wrap(rest + own, Math.Min(width, _widestProse))];
+    }
+}

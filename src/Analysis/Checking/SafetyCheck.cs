@@ -1,0 +1,71 @@
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>Tries every short sequence of faults on a version, as <c>walsweep check</c> does.</summary>
+public static class SafetyCheck
+{
+    /// <summary>Checks a version on all processors. Four faults take seconds, and each further one about 30 times as long.</summary>
+    /// <param name="version">A built-in version, one of your own (<see cref="ProtocolVersion.Create"/>), or a config's variant.</param>
+    /// <param name="faults">The most steps in a sequence, 1 to 12. At most one of them is a lost disk.</param>
+    /// <param name="durability">The durability mode.</param>
+    /// <param name="config">The clusters keep to its values and ranges. Its weather, versions and mode are not used.</param>
+    /// <param name="stop">Cancels the search.</param>
+    /// <returns>One result for each <see cref="Promise"/>, in that order.</returns>
+    /// <exception cref="ArgumentException">An argument is out of range, or the search would take more than a day.</exception>
+    /// <exception cref="ModelViolationException">A hook gave an illegal answer. The message has the sequence.</exception>
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public static IReadOnlyList<PromiseResult> Run(
+        ProtocolVersion version, int faults = CheckPlan.UsualFaults, Durability durability = Durability.SyncQuorum,
+        SweepConfig? config = null, CancellationToken stop = default)
+    {
+        ArgumentNullException.ThrowIfNull(version);
+        ArgumentOutOfRangeException.ThrowIfLessThan(faults, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(faults, SequenceSpace.MostSteps);
+        if (!Enum.IsDefined(durability))
+        {
+            throw new ArgumentOutOfRangeException(nameof(durability), durability, "no such mode");
+        }
+
+        config ??= ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []);
+        var plan = CheckPlan.Of(config, [version]) with { Faults = faults, Modes = [durability] };
+        var found = new CheckSearch(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
+        stop.ThrowIfCancellationRequested();
+        return [.. Enum.GetValues<Promise>().Select(promise => new PromiseResult(found.Versions[0], promise))];
+    }
+}
+
+/// <summary>Whether a version kept a promise, and if not, the shortest sequence that breaks it.</summary>
+public sealed class PromiseResult
+{
+    private readonly string _text;
+
+    internal PromiseResult(VersionResult found, Promise promise)
+    {
+        var shortest = found.Shortest[(int)promise];
+        (Promise, Sequences, Undecided) = (promise, found.Counts.Sequences, found.Counts.Undecided);
+        (Timeline, Parameters, _text) = (shortest?.Timeline ?? [], shortest?.Space.Parameters, CheckText.Cell(found, promise));
+    }
+
+    /// <summary>The promise.</summary>
+    public Promise Promise { get; }
+
+    /// <summary>Whether any sequence broke it.</summary>
+    public bool IsBroken => Timeline.Count > 0;
+
+    /// <summary>How many sequences were tried, on all clusters together.</summary>
+    public long Sequences { get; }
+
+    /// <summary>How many of them ended at one of the simulator's limits, and so show nothing.</summary>
+    public long Undecided { get; }
+
+    /// <summary>The shortest sequence that breaks the promise, followed by the repairs. Empty if there is none.</summary>
+    public IReadOnlyList<Fault> Timeline { get; }
+
+    /// <summary>The cluster on which that sequence breaks it; null if there is none.</summary>
+    public ScenarioParameters? Parameters { get; }
+
+    /// <summary>The promise and its cell in the table of <c>walsweep check</c>.</summary>
+    public override string ToString() => $"{CheckText.Wording(Promise)}: {_text}";
+}

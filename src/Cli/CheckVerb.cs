@@ -1,0 +1,164 @@
+using System.CommandLine;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Timeline;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Replay;
+using WalSweep.Sweep.Scenarios;
+using static WalSweep.Cli.CommandSyntax;
+
+namespace WalSweep.Cli;
+
+/// <summary><c>check</c>: tries every short sequence of faults, and shows the shortest that breaks each promise.</summary>
+internal sealed class CheckVerb : Verb
+{
+    /// <summary>A search that is expected to take longer says so first.</summary>
+    private const double _longS = 60;
+
+    private static readonly string[] _endings = [ScenarioReader.Ending, ".svg"];
+
+    public override string Name => "check";
+
+    public override string Example => "walsweep check --protocols v2,v2_3 --durability sync_all --out found";
+
+    public override Command Build(Streams streams)
+    {
+        var path = new Argument<string>("CONFIG")
+        {
+            Description = "A config with the versions and the ranges of the clusters. [default: V1, V1.5, V2 and V2.3]",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        SweepArguments.RequireWords(path, "a config");
+        path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
+        var config = new ConfigArguments(path) { HasCount = false };
+        var faults = SweepArguments.Number("--faults", "n", $"The most steps in a sequence. [default: {CheckPlan.UsualFaults}]",
+            $"a whole number from 1 to {SequenceSpace.MostSteps}", 1, SequenceSpace.MostSteps);
+        var disks = SweepArguments.Number("--lost-disks", "n", $"The most lost disks in a sequence. [default: {CheckPlan.UsualLostDisks}]",
+            $"a whole number from 0 to {SequenceSpace.MostSteps}", 0, SequenceSpace.MostSteps);
+        var kinds = ListOption("--kinds", "k,k", "The kinds of fault", "all", [.. CheckJson.KindsIn(StepKinds.All)]);
+        var modes = ListOption("--durability", "m,m", "The modes", "the config's, or sync_quorum", Enum.GetValues<Durability>());
+        var folder = SweepArguments.Out("Writes each shortest sequence into this folder, as a scenario file and a picture.");
+        var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
+        var strict = new Option<bool>("--strict") { Description = "Exits with 4 if a promise is broken, or 3 if one is undecided." };
+        var threads = SweepArguments.Threads();
+        const string Purpose = "Tries every short sequence of faults, and shows the shortest that breaks each promise.";
+        var command = new Command(Name, Purpose) { faults, disks, kinds, modes, folder, json, strict, threads };
+        config.AddTo(command);
+        command.SetAction(call =>
+        {
+            var plan = CheckPlan.Of(Load(config, call, streams));
+            plan = plan with
+            {
+                Faults = call.GetValue(faults) ?? plan.Faults,
+                LostDisks = call.GetValue(disks) ?? plan.LostDisks,
+                Kinds = call.GetValue(kinds) is [_, ..] chosen ? chosen.Aggregate((some, more) => some | more) : plan.Kinds,
+                Modes = call.GetValue(modes) is [_, ..] given ? given : plan.Modes,
+            };
+            Require(plan, call.GetValue(folder));
+            var result = Search(plan, SweepArguments.OrAllProcessors(call.GetValue(threads)), streams);
+            streams.Give(call.GetValue(json) ? [CheckJson.Text(result)] : CheckText.Lines(result, streams.Width));
+            Write(result, call.GetValue(folder), streams);
+            return ExitCodeOf(result, call.GetValue(strict), streams);
+        });
+        return command;
+    }
+
+    public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
+
+    private static SweepConfig Load(ConfigArguments arguments, ParseResult call, Streams streams)
+    {
+        if (Array.Find(arguments.ChangesIn(call), change => change.Path.Split('.')[0] == ConfigKeys.Weather) is { } weather)
+        {
+            throw new UsageException($"--set {weather.Path}: check makes its own faults, so the weather has no effect. See --kinds.");
+        }
+
+        var config = arguments.ReadWithoutSweep(call, CheckPlan.UsualConfig);
+        streams.Warn(config.Warnings);
+        return config;
+    }
+
+    private static void Require(CheckPlan plan, string? folder)
+    {
+        if (plan is { Kinds: StepKinds.Disk, LostDisks: 0 })
+        {
+            throw new UsageException("--kinds disk with --lost-disks 0 leaves no fault to try.");
+        }
+
+        var longest = plan.Versions.FirstOrDefault(version => !FieldRules.IsName(Counterexample.NameOf(version, Promise.NotRecovered)));
+        if (folder is not null && longest is not null)
+        {
+            throw new UsageException($"--out: the name {longest.Name} is too long for the name of a scenario file. Shorten it.");
+        }
+
+        OutputFile.RequireAll(folder, FilesOf(plan));
+    }
+
+    private static CheckResult Search(CheckPlan plan, int threads, Streams streams)
+    {
+        using var interruption = new Interruption();
+        using var awake = new Awake();
+        try
+        {
+            return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
+                new CheckSearch(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
+                {
+                    Progress = progress,
+                    Announce = seconds => streams.Say(
+                        seconds < _longS || streams.ErrorsAreTerminal ? [] : [$"This will take about {CheckSearch.Roughly(seconds)}."]),
+                }.Run());
+        }
+        catch (SearchTooLongException refusal)
+        {
+            throw new UsageException($"--faults: {refusal.Message} To go deeper, narrow the search with --kinds or --protocols.");
+        }
+    }
+
+    /// <summary>With several modes, each has a folder of its own.</summary>
+    private static string PlaceOf(CheckPlan plan, Durability mode, ProtocolVersion version, Promise promise) =>
+        Path.Combine(plan.Modes.Count > 1 ? Spelling.Of(mode) : "", Counterexample.NameOf(version, promise));
+
+    private static IEnumerable<string> FilesOf(CheckPlan plan) =>
+        from mode in plan.Modes
+        from version in plan.Versions
+        from promise in Enum.GetValues<Promise>()
+        from ending in _endings
+        select PlaceOf(plan, mode, version, promise) + ending;
+
+    private static void Write(CheckResult result, string? folder, Streams streams)
+    {
+        if (folder is null)
+        {
+            return;
+        }
+
+        HashSet<string> written = [];
+        foreach (var found in result.Counterexamples)
+        {
+            var place = PlaceOf(result.Plan, found.Space.Parameters.Durability, found.Version, found.Promise);
+            var (file, picture, json) = (place + _endings[0], place + _endings[1], found.ToJson());
+            OutputFile.Write(Path.Combine(folder, file), json, streams);
+            var scenario = ScenarioReader.Parse(json, file);
+            var (source, version) = (ScriptReplay.Of(scenario), scenario.Versions.First(found.Version.Equals));
+            var figure = TimelineFigure.Of(source, source.Record(version), source.Row(version));
+            OutputFile.Write(Path.Combine(folder, picture), SvgWriter.ToBytes(figure), streams);
+            written.UnionWith([file, picture]);
+        }
+
+        List<string> earlier = [.. FilesOf(result.Plan).Except(written).Where(name => File.Exists(Path.Combine(folder, name)))];
+        streams.Say(written.Count == 0 ? [$"No promise was broken, so nothing was written to {folder}."] : []);
+        streams.Say(earlier.Count > 0 ? [$"Note: these files in {folder} belong to an earlier answer: {string.Join(", ", earlier)}"] : []);
+    }
+
+    private static int ExitCodeOf(CheckResult result, bool isStrict, Streams streams)
+    {
+        if (result.Faults < result.Plan.Faults)
+        {
+            streams.Say($"Interrupted. The result covers every sequence of up to {NumberText.Counted(result.Faults, "fault")}.");
+            return ExitCode.Interrupted;
+        }
+
+        return !isStrict || result.Versions.All(found => found.KeepsAll) ? ExitCode.Done
+            : result.Counterexamples.Any() ? ExitCode.Unequal : ExitCode.Incomplete;
+    }
+}

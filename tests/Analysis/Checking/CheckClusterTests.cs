@@ -1,0 +1,68 @@
+using WalSweep.Analysis.Checking;
+
+namespace WalSweep.Tests.Analysis.Checking;
+
+public sealed class CheckClusterTests
+{
+    [Fact]
+    public void The_usual_clusters_lie_on_both_sides_of_each_ratio()
+    {
+        var clusters = ClustersOf("");
+        Func<ScenarioParameters, bool>[] sides =
+        [
+            p => p.FsyncS > p.LatencyS,
+            p => p.CatchupRatePerS > 2 * p.WriteRatePerS,
+            p => p.RetentionBytes > 120 * p.WriteRatePerS * p.EntryBytes,
+            p => p.VolumeBytes / p.RebuildRateBytesPerS > p.LeaseTimeoutS,
+            p => p.VolumeBytes / p.RebuildRateBytesPerS * p.WriteRatePerS * p.EntryBytes > p.WalCapacityBytes,
+            p => p.InflightEntries > 10 * p.WriteRatePerS,
+        ];
+        Assert.All(sides, side => Assert.Equal(2, clusters.Select(side).Distinct().Count()));
+    }
+
+    [Fact]
+    public void A_fixed_value_is_in_every_cluster()
+    {
+        var clusters = ClustersOf("""  "fsync": "2ms", "catchup_rate": {"of": "write_rate", "times": 3}  """);
+        Assert.All(clusters, p => Assert.Equal((0.002, 0.001, 3 * p.WriteRatePerS), (p.FsyncS, p.LatencyS, p.CatchupRatePerS)));
+    }
+
+    [Fact]
+    public void A_choice_of_replicas_is_spread_over_the_clusters() =>
+        Assert.Equal([1, 2, 4], ClustersOf("""  "replicas": {"choice": [1, 2, 4]}  """).Select(p => p.Replicas).Distinct().Order());
+
+    [Theory]
+    [InlineData("overnight")]
+    [InlineData("extremes")]
+    [InlineData("seaweedfs")]
+    [InlineData("knobs")]
+    [InlineData("disks")]
+    public void Clusters_are_valid_and_within_the_ranges_of_a_shipped_config(string name)
+    {
+        var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
+        var plan = CheckPlan.Of(config);
+        foreach (var cluster in plan.Clusters)
+        {
+            var p = cluster.Scenario.Resolve();
+            Assert.All(config.Specs.Varied.Where(one => one.Field is not null), one =>
+                Assert.InRange(one.Field!.Value.Get(ref p), config.Specs.Support(one).Min, config.Specs.Support(one).Max));
+            Assert.All(plan.Versions, version =>
+            {
+                var own = cluster.ParametersOf(version, Durability.SyncAll);
+                Assert.Empty(new Scenario(in own, []).Validate());
+            });
+        }
+    }
+
+    [Fact]
+    public void Clusters_that_a_config_makes_alike_count_once() => Assert.Single(ClustersOf("""
+        "fsync": "1ms", "write_rate": "1k/s", "catchup_rate": "3k/s", "retention_bytes": "1GiB", "volume_bytes": "1GiB",
+        "control_cycle": "5s"
+        """));
+
+    private static List<ScenarioParameters> ClustersOf(string parameters)
+    {
+        var config = ConfigReader.ParseChanged($$"""{"name": "x", "count": 1, "parameters": { {{parameters}} } }""", "x", []);
+        return [.. CheckPlan.Of(config).Clusters.Select(cluster => cluster.Scenario.Resolve())];
+    }
+}

@@ -1,0 +1,148 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Tests.Engine.Naive;
+
+namespace WalSweep.Tests.Analysis.Checking;
+
+/// <summary>What the check finds in the built-in versions, and in V1.5 with some of V2's safety rules.</summary>
+public sealed class FindingsTests
+{
+    private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []));
+
+    private interface IChoice
+    {
+        static abstract bool IsTaken { get; }
+    }
+
+    [Fact]
+    public void Two_faults_leave_V2_and_V2_3_without_a_primary()
+    {
+        Durability[] synchronous = [Durability.SyncQuorum, Durability.SyncAll];
+        var found = Run(_usual with { Faults = 2, Versions = [ProtocolVersion.V2, ProtocolVersion.V23], Modes = synchronous });
+        Assert.All(found.Versions, version => Assert.Equal(
+            "The primary loses its link; 19 s later, the new primary (node 1) loses its disk.",
+            version.Shortest[(int)Promise.NoPrimary]?.Text()));
+    }
+
+    [Fact]
+    public void V2_loses_writes_if_the_disk_dies_while_both_replicas_are_rebuilt()
+    {
+        var lost = Run(_usual with { Faults = 3, Versions = [ProtocolVersion.V2] }).Versions[0].Shortest[(int)Promise.Lost];
+        Assert.EndsWith("it loses its disk while nodes 1 and 2 are being rebuilt.", lost?.Text(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Without_lost_disks_V2_3_keeps_every_promise() =>
+        Assert.True(Run(_usual with { Faults = 3, LostDisks = 0, Versions = [ProtocolVersion.V23] }).Versions[0].KeepsAll);
+
+    [Fact]
+    [Heavy]
+    public void Any_two_of_the_three_safety_rules_lose_writes_or_bring_them_back()
+    {
+        ProtocolVersion[] designs =
+        [
+            ProtocolVersion.Create<V15With<No, Yes, Yes>>("no_promotion", "No promotion"),
+            ProtocolVersion.Create<V15With<Yes, No, Yes>>("no_epoch", "No epoch"),
+            ProtocolVersion.Create<V15With<Yes, Yes, No>>("no_truncation", "No truncation"),
+        ];
+        Assert.All(designs, design => Assert.Contains(SafetyCheck.Run(design), one => one.IsBroken && one.Promise <= Promise.CameBack));
+    }
+
+    [Fact]
+    [Heavy]
+    public void With_all_three_rules_only_the_primary_can_be_missing()
+    {
+        var results = SafetyCheck.Run(ProtocolVersion.Create<V15With<Yes, Yes, Yes>>("three_rules", "Three rules"));
+        Assert.Equal([Promise.NoPrimary], results.Where(one => one.IsBroken).Select(one => one.Promise));
+        Assert.All(results, one => Assert.Equal(0, one.Undecided));
+    }
+
+    [Fact]
+    public void The_public_call_returns_a_scenario_that_breaks_the_promise()
+    {
+        var results = SafetyCheck.Run(ProtocolVersion.Create<V15With<Yes, Yes, No>>("two_rules", "Two rules"), faults: 3);
+        var (lost, parameters) = (results[(int)Promise.Lost], results[(int)Promise.Lost].Parameters!.Value);
+        var version = ProtocolVersion.Create<V15With<Yes, Yes, No>>("again", "Again");
+        Assert.True(Simulation.Run(version, new Scenario(in parameters, [.. lost.Timeline])).LostEntries > 0);
+        Assert.Equal(0.005, parameters.FsyncS);
+        Assert.StartsWith("No acknowledged write is lost: BROKEN", $"{lost}", StringComparison.Ordinal);
+    }
+
+    /// <summary>The times are not on the second simulator's grid, so it rounds them, and its counts may be a few entries off.</summary>
+    [Fact]
+    [Heavy]
+    public void The_manual_has_the_findings_and_the_second_simulator_agrees_on_every_sequence()
+    {
+        var result = Run(_usual with { Modes = Enum.GetValues<Durability>() });
+        DerivedTable.Check("docs/check.md", "## What it finds",
+        [
+            $"| mode | version | {string.Join(" | ", Enum.GetValues<Promise>().Select(promise => $"`{Spelling.Of(promise)}`"))} |",
+            "|---|---|--:|--:|--:|--:|",
+            .. result.Versions.Select(found => $"| `{Spelling.Of(found.Mode)}` | {found.Version.Label} | "
+                + $"{string.Join(" | ", found.Shortest.Select(shortest => shortest is null ? "–" : $"{shortest.Steps.Length}"))} |"),
+        ]);
+        Assert.All(result.Versions, found => Assert.Equal(0, found.Counts.Undecided));
+        Assert.All(result.Counterexamples, found =>
+        {
+            // The second simulator visits every tick, so a trial that is stuck ends soon after the repairs.
+            var (p, timeline) = (found.Space.Parameters, found.Timeline);
+            var whole = Simulation.Run(found.Version, new Scenario(in p, timeline));
+            p.HorizonS = Math.Ceiling(whole.Ended == Ending.Completed ? whole.EndS : timeline[^1].TimeS) + 100;
+            var engine = Simulation.Run(found.Version, new Scenario(in p, timeline));
+            var grid = new Grid(Math.Min(p.LatencyS / 2, p.FsyncS), rounds: true);
+            var naive = NaiveSimulator.Run(in p, timeline, found.Version, grid).Outcome!.Value;
+            static (Ending, bool, bool) Gist(Outcome outcome) => (outcome.Ended, outcome.LostEntries > 0, outcome.LeakedEntries > 0);
+            Assert.Equal(Gist(whole), Gist(naive));
+            Assert.Equal((engine.Promotions, engine.Rebuilds), (naive.Promotions, naive.Rebuilds));
+            Assert.Equal(engine.LostEntries, naive.LostEntries, tolerance: 2);
+            Assert.Equal(engine.LeakedEntries, naive.LeakedEntries, tolerance: 2);
+        });
+    }
+
+    private static CheckResult Run(CheckPlan plan) => new CheckSearch(plan, new() { MaxDegreeOfParallelism = 2 }).Run();
+
+    private readonly struct Yes : IChoice
+    {
+        public static bool IsTaken => true;
+    }
+
+    private readonly struct No : IChoice
+    {
+        public static bool IsTaken => false;
+    }
+
+    /// <summary>V1.5 as another program would write it, with a choice of V2's promotion, new epoch on restart and truncation.</summary>
+    private readonly struct V15With<TPromotion, TEpoch, TTruncation> : IProtocol
+        where TPromotion : IChoice
+        where TEpoch : IChoice
+        where TTruncation : IChoice
+    {
+        public static bool StartsEpochOnRestart => TEpoch.IsTaken;
+
+        public static bool TruncatesDivergentTail => TTruncation.IsTaken;
+
+        public static bool DropsExcludedFromRequired => ProtocolV15.DropsExcludedFromRequired;
+
+        public static bool HoldsBeforePromotion => ProtocolV15.HoldsBeforePromotion;
+
+        public static RetentionRule Retention => ProtocolV15.Retention;
+
+        public static RebuildOrders OrdersRebuilds => ProtocolV15.OrdersRebuilds;
+
+        public static bool ObeysWhoeverWrites => ProtocolV15.ObeysWhoeverWrites;
+
+        public static FencingRule Fencing => ProtocolV15.Fencing;
+
+        public static int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
+            TPromotion.IsTaken ? ProtocolV2.PromotionPolicy(reports, in view) : ProtocolV15.PromotionPolicy(reports, in view);
+
+        public static LaggingTreatment CanAttemptCatchup(in ContactView view) => ProtocolV15.CanAttemptCatchup(in view);
+
+        public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => ProtocolV15.CatchupConvergencePolicy(in view);
+
+        public static GapVerdict RecoverabilityPolicy(in GapView view) => ProtocolV15.RecoverabilityPolicy(in view);
+
+        public static RejoinRoute RestartRejoinPolicy(in RestartView view) => ProtocolV15.RestartRejoinPolicy(in view);
+
+        public static RebuildVerdict GrantsRebuild(in RebuildView view) => ProtocolV15.GrantsRebuild(in view);
+    }
+}

@@ -1,0 +1,97 @@
+using System.Text.Json.Nodes;
+using WalSweep.Analysis.Checking;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Cli;
+
+/// <summary><c>check</c>: its files, exit codes and refusals.</summary>
+public sealed class CheckVerbTests
+{
+    [Fact]
+    public void Any_thread_count_gives_the_same_answer()
+    {
+        string[] answers =
+            [.. ((string[])["1", "7"]).Select(threads => TestCli.Run("check", "--faults", "3", "--json", "--threads", threads).Output)];
+        Assert.Equal(answers[0], answers[1]);
+        var v2 = JsonNode.Parse(answers[0])!["results"]![2]!;
+        Assert.Equal(
+            ["lost broken", "came_back holds", "no_primary broken", "not_recovered broken"],
+            v2["promises"]!.AsObject().Select(promise => $"{promise.Key} {promise.Value!["result"]}"));
+        Assert.Equal(2, (int)v2["promises"]!["no_primary"]!["shortest"]!["faults"]!);
+    }
+
+    [Fact]
+    public void Each_file_breaks_its_promise_when_compare_runs_it()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["my.json"], """
+            { "protocols": ["v2",
+              { "name": "tuned", "of": "v1_5", "parameters": { "retention_bytes": { "of": "volume_bytes", "times": 0.1 } } }] }
+            """);
+        TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "3", "--out", folder["found"]);
+        string[] names = ["tuned-came_back", "tuned-lost", "v2-lost", "v2-no_primary", "v2-not_recovered"];
+        Assert.Equal(
+            names.SelectMany(name => (string[])[$"{name}.json", $"{name}.svg"]),
+            Directory.GetFiles(folder["found"]).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        var compared = TestCli.Expect(ExitCode.Done, "compare", folder["found"]).Output;
+        Assert.Contains("All 6 expectations hold", compared, StringComparison.Ordinal);
+        TestCli.Expect(ExitCode.Done, "replay", folder["found/tuned-lost.json"], "--protocol", "tuned");
+
+        var errors = TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "2", "--out", folder["found"]).Errors;
+        Assert.Contains("belong to an earlier answer: tuned-lost.json", errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Several_modes_get_a_table_and_a_folder_each()
+    {
+        using var folder = new TemporaryFolder();
+        var (output, _) = TestCli.Expect(
+            ExitCode.Done, "check", "--faults", "2", "--protocols", "v2_3", "--durability", "sync_all,best_effort", "--out", folder["out"]);
+        Assert.StartsWith("Under best_effort, with up to 2 faults, V2.3 breaks a promise.", output, StringComparison.Ordinal);
+        Assert.Single(output.ReplaceLineEndings(" ").Split("the mode itself allows losses")[1..]);
+        Assert.True(File.Exists(folder["out/best_effort/v2_3-lost.json"]) && File.Exists(folder["out/sync_all/v2_3-no_primary.json"]));
+    }
+
+    [Theory]
+    [InlineData(ExitCode.Unequal, "V2.3 breaks a promise")]
+    [InlineData(ExitCode.Done, "V2.3 keeps all four promises", "--lost-disks", "0")]
+    [InlineData(ExitCode.Done, "A step begins or ends one of these: a cut link, a crash.", "--kinds", "link,crash")]
+    [InlineData(ExitCode.Incomplete, "undecided in", "--kinds", "link", "--set", "parameters.event_budget=12")]
+    [InlineData(ExitCode.Incomplete, "undecided in", "--kinds", "link", "--set", "parameters.horizon=5min")]
+    public void Strict_fails_unless_every_promise_holds(int exitCode, string expected, params string[] more)
+    {
+        string[] arguments = ["check", "--faults", "2", "--protocols", "v2_3", .. more];
+        Assert.Contains(expected, TestCli.Expect(exitCode, [.. arguments, "--strict"]).Output, StringComparison.Ordinal);
+        TestCli.Expect(ExitCode.Done, arguments);
+    }
+
+    [Theory]
+    [InlineData("The most that fit into a day are 6", "--faults", "9", "--threads", "1")]
+    [InlineData("a whole number from 1 to 12", "--faults", "0")]
+    [InlineData("one of link, crash, isolation, control, disk", "--kinds", "links")]
+    [InlineData("one of best_effort, sync_quorum, sync_all", "--durability", "sync")]
+    [InlineData("leaves no fault to try", "--kinds", "disk", "--lost-disks", "0")]
+    [InlineData("the weather has no effect", "--set", "weather.outage=1s")]
+    [InlineData("is a scripted scenario", "flapping")]
+    public void Mistakes_are_named(string expected, params string[] arguments) =>
+        Assert.Contains(expected, TestCli.Expect(ExitCode.Usage, ["check", .. arguments]).Errors, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(60)]
+    [InlineData(100)]
+    public void The_answer_fits_the_terminal(int width) =>
+        Assert.All(TestCli.RunAt(width, "check", "--faults", "2").Output.Split('\n'), line => Assert.InRange(line.Length, 0, width));
+
+    [Fact]
+    public void An_interrupted_search_reports_the_length_that_it_finished()
+    {
+        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []));
+        using var stop = new CancellationTokenSource();
+        var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
+        var interrupted = new CheckSearch(plan, options) { Announce = _ => stop.Cancel() }.Run();
+        var shorter = new CheckSearch(plan with { Faults = 3 }, new() { MaxDegreeOfParallelism = 2 }).Run();
+        Assert.Equal(3, interrupted.Faults);
+        Assert.Equal(CheckText.Lines(shorter, 120), CheckText.Lines(interrupted, 120));
+        Assert.Contains("\"interrupted\": true", CheckJson.Text(interrupted), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,60 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+
+namespace WalSweep.Tests.Engine.Sequences;
+
+/// <summary>A field that decides how a trial goes on, but is not in its fingerprint, would make the search skip sequences.</summary>
+public sealed class FingerprintTests
+{
+    private static readonly string[] _leftOut =
+    [
+        // Measures, and the causes that only they name.
+        "PinnedUntilS", "NobodyEligible", "UnservedSinceS", "PeakEntries", "PinnedEntryS", "CausesSeen", "FirstReplica", "Best",
+        "FirstStreamEndedS", "FirstIsOver", "FirstCaughtUp", "FirstRebuilt", "FirstHasRebuildCause", "FirstRebuildCause", "HoldSinceS",
+        "WatchedCommitted", "HighestCatchupPerS", "HighestRebuildBytesPerS", "StaleSinceS", "StaleRetries", "StreamEndedS",
+        "ReachableAgainS", "GapWhenReachable", "AdmittedWhenReachable", "CatchupWhenReachable", "PayloadMarkWhenReachable",
+        "NeedlessIfRebuilt",
+
+        // The same whenever a trial pauses, or set again when it goes on.
+        "DirtyNodes", "VolumeDirty", "CommitDirty", "HasJustRefused", "NextFault", "NextFaultS", "PauseS", "IsPaused", "AwaitsFault",
+
+        // They follow from the parameters.
+        "AlwaysKept", "ClientsPerS", "KeepEntries", "CapacityEntries", "UncommittedEntries", "ReservationEntries", "PromisedCopies",
+        "RebuildReservationEntries", "SnapshotLagEntries", "SharedBytesPerS", "TracksOnlyFirstReplica",
+
+        // They follow from fields that are in it, or only choose between two ways to the same result.
+        "HeadMotion", "StaleFraction", "InSync", "LiveInSync", "FailedReplicas", "Replaying", "Copying", "Believed", "FirstNode",
+        "ContactMatters",
+
+        // Only faults that a search lacks can change them.
+        "PayloadMarkLsn", "BaseNewer", "SpikeStartS", "SpikeEndS", "ExtraS", "AppliesPerS", "Hollow", "HollowSinceLsn", "SecondWayDecides",
+        "BarrierFails", "CopiesNewerBase",
+    ];
+
+    [Theory]
+    [InlineData(typeof(TrialState))]
+    [InlineData(typeof(Replica))]
+    [InlineData(typeof(Term))]
+    public void Every_field_is_in_the_fingerprint_or_has_a_reason_not_to_be(Type type)
+    {
+        var source = Golden.Read("src/Engine/Sequences/TrialState.Future.cs").Split("void AddFutureTo(")[1];
+        var used = Regex.Matches(Regex.Replace(source, "//.*", ""), @"\w+").Select(word => word.Value);
+        var fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Select(field => Regex.Match(field.Name, @"\w+").Value);
+        Assert.Empty(fields.Except(used).Except(_leftOut));
+    }
+
+    [Fact]
+    public void The_fingerprint_has_room_for_a_trial_with_the_most_terms()
+    {
+        var p = ScenarioParameters.For([], p => p with { Replicas = ScenarioParameters.MaxReplicas });
+        var restarts = Enumerable.Range(1, Term.Most - 1)
+            .SelectMany(number => (Fault[])[new(10 * number, FaultKind.Crash), new((10 * number) + 1, FaultKind.RestartSameAddress)]);
+        var (trial, print) = (new TrialState(), new Fingerprint());
+        ProtocolVersion.V15.Start(in p, ref trial);
+        PausingTrial.Continue(ProtocolVersion.V15, [.. restarts], pauseS: 1000, ref trial);
+        trial.AddFutureTo(ref print, 1000);
+        Assert.Equal(Term.Most, trial.TermCount);
+        Assert.NotEqual(UInt128.Zero, print.Value);
+    }
+}
