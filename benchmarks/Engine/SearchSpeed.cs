@@ -14,7 +14,7 @@ internal static class SearchSpeed
     /// <summary>Prints a row for each version of the usual check, over all its clusters.</summary>
     public static int Run()
     {
-        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, Verb, []));
+        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, Verb, []));
         Console.WriteLine("| version | sequences | plain, a second | search, a second | ratio |\n|---|--:|--:|--:|--:|");
         foreach (var version in plan.Versions)
         {

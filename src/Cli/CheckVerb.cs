@@ -5,6 +5,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
+using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using static WalSweep.Cli.CommandSyntax;
 
@@ -26,21 +27,23 @@ internal sealed class CheckVerb : Verb
     {
         var path = new Argument<string>("CONFIG")
         {
-            Description = "A config with the versions and the ranges of the clusters. [default: V1, V1.5, V2 and V2.3]",
+            Description = "A config that lists the versions and limits the parameters. [default: V1, V1.5, V2 and V2.3]",
             Arity = ArgumentArity.ZeroOrOne,
         };
         SweepArguments.RequireWords(path, "a config");
         path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         var config = new ConfigArguments(path) { HasCount = false };
-        var faults = SweepArguments.Number("--faults", "n", $"The most steps in a sequence. [default: {CheckPlan.UsualFaults}]",
+        var faults = SweepArguments.Number("--faults", "n",
+            $"The most steps in a sequence. Each starts or ends a fault. [default: {CheckPlan.DefaultFaults}]",
             $"a whole number from 1 to {SequenceSpace.MostSteps}", 1, SequenceSpace.MostSteps);
-        var disks = SweepArguments.Number("--lost-disks", "n", $"The most lost disks in a sequence. [default: {CheckPlan.UsualLostDisks}]",
+        var disks = SweepArguments.Number(
+            "--lost-disks", "n", $"The most lost disks in a sequence. [default: {CheckPlan.DefaultLostDisks}]",
             $"a whole number from 0 to {SequenceSpace.MostSteps}", 0, SequenceSpace.MostSteps);
         var kinds = ListOption("--kinds", "k,k", "The kinds of fault", "all", [.. CheckJson.KindsIn(StepKinds.All)]);
         var modes = ListOption("--durability", "m,m", "The modes", "the config's, or sync_quorum", Enum.GetValues<Durability>());
         var folder = SweepArguments.Out("Writes each shortest sequence into this folder, as a scenario file and a picture.");
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
-        var strict = new Option<bool>("--strict") { Description = "Exits with 4 if a promise is broken, or 3 if one is undecided." };
+        var strict = new Option<bool>("--strict") { Description = "Exits with 4 if a promise is broken or undecided." };
         var threads = SweepArguments.Threads();
         const string Purpose = "Tries every short sequence of faults, and shows the shortest that breaks each promise.";
         var command = new Command(Name, Purpose) { faults, disks, kinds, modes, folder, json, strict, threads };
@@ -73,7 +76,7 @@ internal sealed class CheckVerb : Verb
             throw new UsageException($"--set {weather.Path}: check makes its own faults, so the weather has no effect. See --kinds.");
         }
 
-        var config = arguments.ReadWithoutSweep(call, CheckPlan.UsualConfig);
+        var config = arguments.ReadWithoutSweep(call, CheckPlan.DefaultConfig);
         streams.Warn(config.Warnings);
         return config;
     }
@@ -92,6 +95,10 @@ internal sealed class CheckVerb : Verb
         }
 
         OutputFile.RequireAll(folder, FilesOf(plan));
+        if (folder is not null)
+        {
+            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
+        }
     }
 
     private static CheckResult Search(CheckPlan plan, int threads, Streams streams)
@@ -132,7 +139,7 @@ internal sealed class CheckVerb : Verb
             return;
         }
 
-        HashSet<string> written = [];
+        var (written, replay) = (new HashSet<string>(), "");
         foreach (var found in result.Counterexamples)
         {
             var place = PlaceOf(result.Plan, found.Space.Parameters.Durability, found.Version, found.Promise);
@@ -143,10 +150,13 @@ internal sealed class CheckVerb : Verb
             var figure = TimelineFigure.Of(source, source.Record(version), source.Row(version));
             OutputFile.Write(Path.Combine(folder, picture), SvgWriter.ToBytes(figure), streams);
             written.UnionWith([file, picture]);
+            replay = CommandText.Of("replay", Path.Combine(folder, file), "--protocol", found.Version.Name);
         }
 
-        List<string> earlier = [.. FilesOf(result.Plan).Except(written).Where(name => File.Exists(Path.Combine(folder, name)))];
-        streams.Say(written.Count == 0 ? [$"No promise was broken, so nothing was written to {folder}."] : []);
+        var ofAnyMode = FilesOf(result.Plan with { Modes = Enum.GetValues<Durability>() })
+            .Concat(FilesOf(result.Plan with { Modes = [default] }));
+        List<string> earlier = [.. ofAnyMode.Except(written).Where(name => File.Exists(Path.Combine(folder, name)))];
+        streams.Say(written.Count == 0 ? $"No promise was broken, so {folder} got no files." : $"To follow one event by event: {replay}");
         streams.Say(earlier.Count > 0 ? [$"Note: these files in {folder} belong to an earlier answer: {string.Join(", ", earlier)}"] : []);
     }
 
@@ -154,11 +164,10 @@ internal sealed class CheckVerb : Verb
     {
         if (result.Faults < result.Plan.Faults)
         {
-            streams.Say($"Interrupted. The result covers every sequence of up to {NumberText.Counted(result.Faults, "fault")}.");
+            streams.Say($"Interrupted. The result covers every sequence of up to {NumberText.Counted(result.Faults, "step")}.");
             return ExitCode.Interrupted;
         }
 
-        return !isStrict || result.Versions.All(found => found.KeepsAll) ? ExitCode.Done
-            : result.Counterexamples.Any() ? ExitCode.Unequal : ExitCode.Incomplete;
+        return !isStrict || result.Versions.All(found => found.KeepsAll) ? ExitCode.Done : ExitCode.Unequal;
     }
 }

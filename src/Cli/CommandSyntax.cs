@@ -50,12 +50,13 @@ internal static class CommandSyntax
         where T : struct, Enum
     {
         string[] words = [.. known.Select(one => Spelling.Of(one))];
-        var description = $"{what}, separated by commas: {string.Join(", ", words)}. [default: {ifAbsent}]";
+        var description = $"{what}, separated by commas: {string.Join(", ", words)}, or all. [default: {ifAbsent}]";
         var option = new Option<T[]?>(name) { Description = description, HelpName = value, Arity = ArgumentArity.ExactlyOne };
         option.CompletionSources.Add(words);
         option.CustomParser = result =>
         {
             var given = result.Tokens[0].Value.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries);
+            given = given is ["all"] ? words : given;
             foreach (string unknown in given.Except(words))
             {
                 result.AddError(NotOneOf(name, words, unknown));

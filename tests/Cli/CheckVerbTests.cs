@@ -47,7 +47,7 @@ public sealed class CheckVerbTests
         using var folder = new TemporaryFolder();
         var (output, _) = TestCli.Expect(
             ExitCode.Done, "check", "--faults", "2", "--protocols", "v2_3", "--durability", "sync_all,best_effort", "--out", folder["out"]);
-        Assert.StartsWith("Under best_effort, with up to 2 faults, V2.3 breaks a promise.", output, StringComparison.Ordinal);
+        Assert.StartsWith("Under best_effort, in up to 2 steps, V2.3 breaks a promise.", output, StringComparison.Ordinal);
         Assert.Single(output.ReplaceLineEndings(" ").Split("the mode itself allows losses")[1..]);
         Assert.True(File.Exists(folder["out/best_effort/v2_3-lost.json"]) && File.Exists(folder["out/sync_all/v2_3-no_primary.json"]));
     }
@@ -55,9 +55,9 @@ public sealed class CheckVerbTests
     [Theory]
     [InlineData(ExitCode.Unequal, "V2.3 breaks a promise")]
     [InlineData(ExitCode.Done, "V2.3 keeps all four promises", "--lost-disks", "0")]
-    [InlineData(ExitCode.Done, "A step begins or ends one of these: a cut link, a crash.", "--kinds", "link,crash")]
-    [InlineData(ExitCode.Incomplete, "undecided in", "--kinds", "link", "--set", "parameters.event_budget=12")]
-    [InlineData(ExitCode.Incomplete, "undecided in", "--kinds", "link", "--set", "parameters.horizon=5min")]
+    [InlineData(ExitCode.Done, "A step starts or ends a fault: a cut link, a crash.", "--kinds", "link,crash")]
+    [InlineData(ExitCode.Unequal, "ran out of events", "--kinds", "link", "--set", "parameters.event_budget=12")]
+    [InlineData(ExitCode.Unequal, "reached the horizon", "--kinds", "link", "--set", "parameters.horizon=5min")]
     public void Strict_fails_unless_every_promise_holds(int exitCode, string expected, params string[] more)
     {
         string[] arguments = ["check", "--faults", "2", "--protocols", "v2_3", .. more];
@@ -66,7 +66,7 @@ public sealed class CheckVerbTests
     }
 
     [Theory]
-    [InlineData("The most that fit into a day are 6", "--faults", "9", "--threads", "1")]
+    [InlineData("The most that fits in a day is ", "--faults", "9", "--threads", "1")]
     [InlineData("a whole number from 1 to 12", "--faults", "0")]
     [InlineData("one of link, crash, isolation, control, disk", "--kinds", "links")]
     [InlineData("one of best_effort, sync_quorum, sync_all", "--durability", "sync")]
@@ -83,9 +83,20 @@ public sealed class CheckVerbTests
         Assert.All(TestCli.RunAt(width, "check", "--faults", "2").Output.Split('\n'), line => Assert.InRange(line.Length, 0, width));
 
     [Fact]
+    [Heavy]
+    public void Progress_comes_with_an_estimate_that_is_near_the_truth()
+    {
+        var (plan, progress) = (CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [])), new LastProgress());
+        plan = plan with { Kinds = StepKinds.Link, Faults = 6, Versions = [ProtocolVersion.V1] };
+        var found = new CheckSearch(plan, new() { MaxDegreeOfParallelism = 2 }) { Progress = progress }.Run();
+        Assert.Equal(found.Versions[0].Counts.Sequences, progress.Last.Done);
+        Assert.InRange(progress.First.Count, progress.Last.Done / 2, 2 * progress.Last.Done);
+    }
+
+    [Fact]
     public void An_interrupted_search_reports_the_length_that_it_finished()
     {
-        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []));
+        var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
         using var stop = new CancellationTokenSource();
         var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
         var interrupted = new CheckSearch(plan, options) { Announce = _ => stop.Cancel() }.Run();
@@ -93,5 +104,16 @@ public sealed class CheckVerbTests
         Assert.Equal(3, interrupted.Faults);
         Assert.Equal(CheckText.Lines(shorter, 120), CheckText.Lines(interrupted, 120));
         Assert.Contains("\"interrupted\": true", CheckJson.Text(interrupted), StringComparison.Ordinal);
+    }
+
+    private sealed class LastProgress : IProgressSink
+    {
+        public RunProgress First { get; private set; }
+
+        public RunProgress Last { get; private set; }
+
+        public TimeSpan Interval => TimeSpan.Zero;
+
+        public void Report(in RunProgress progress) => (First, Last) = (First.Count == 0 ? progress : First, progress);
     }
 }

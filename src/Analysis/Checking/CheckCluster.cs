@@ -10,23 +10,21 @@ namespace WalSweep.Analysis.Checking;
 /// <summary>A cluster on which sequences are tried: a scenario without faults, and its number from 1.</summary>
 internal sealed record CheckCluster(int Number, Example Scenario)
 {
-    /// <summary>Long enough for a full WAL device and for repeated copies, unless the config has a horizon.</summary>
-    private const double _horizonS = 30 * Units.Day;
-
     /// <summary>Each moves the ratios that change what a protocol does (docs/check.md, "The clusters").</summary>
     private static readonly Action<Fitting>[] _kinds =
     [
         _ => { },
 
         // A replica can be ahead of the primary's disk. Gaps are replayed, but two replays at once cannot gain on the writes.
-        cluster => cluster.Ratio(Fsync, 5, Latency).Ratio(CatchupRate, 1.5, WriteRate).Aim(RetentionBytes, 1024 * cluster.WriteBytesPerS),
+        cluster => cluster.Ratio(Fsync, 5, Latency).Ratio(CatchupRate, 1.5, WriteRate)
+            .SetNear(RetentionBytes, 1024 * cluster.WriteBytesPerS),
 
         // The same replays, and so few writes that they do not block while commits have stopped. Copies are long.
-        cluster => cluster.Aim(WriteRate, 100).Ratio(CatchupRate, 1.5, WriteRate).Aim(VolumeBytes, 512 * cluster[RebuildRate]),
+        cluster => cluster.SetNear(WriteRate, 100).Ratio(CatchupRate, 1.5, WriteRate).SetNear(VolumeBytes, 512 * cluster[RebuildRate]),
 
         // Almost every gap needs a copy, and everything is over sooner than a lease.
-        cluster => cluster.Ratio(Fsync, 5, Latency).Ratio(CatchupRate, 50, WriteRate).Aim(RetentionBytes, cluster[CheckpointWindow])
-            .Aim(VolumeBytes, cluster[RebuildRate] / 2).Ratio(ControlCycle, 0.1, LeaseTimeout),
+        cluster => cluster.Ratio(Fsync, 5, Latency).Ratio(CatchupRate, 50, WriteRate).SetNear(RetentionBytes, cluster[CheckpointWindow])
+            .SetNear(VolumeBytes, cluster[RebuildRate] / 2).Ratio(ControlCycle, 0.1, LeaseTimeout),
 
         // The disk is faster than the link, and the WAL that is written during a copy does not fit the device.
         cluster => cluster.Ratio(Fsync, 0.1, Latency).Overflow(2),
@@ -40,7 +38,7 @@ internal sealed record CheckCluster(int Number, Example Scenario)
         {
             var fitting = new Fitting(config.Specs, variants);
             var (fewest, most) = config.Specs.Support(VolumeParameters.Replicas);
-            fitting.AimInRange(VolumeParameters.Replicas, fewest + (index % (most - fewest + 1)));
+            fitting.SetNearInRange(VolumeParameters.Replicas, fewest + (index % (most - fewest + 1)));
             fit(fitting);
             return fitting.ToScenario();
         });
@@ -66,7 +64,7 @@ internal sealed record CheckCluster(int Number, Example Scenario)
         public double this[ParameterDefinition parameter] => _specs.Support(parameter).Min;
 
         /// <summary>Takes the allowed value that is nearest to a target, unless the cluster would then be invalid.</summary>
-        public Fitting Aim(ParameterDefinition parameter, double target)
+        public Fitting SetNear(ParameterDefinition parameter, double target)
         {
             var spec = config[parameter] switch
             {
@@ -82,21 +80,21 @@ internal sealed record CheckCluster(int Number, Example Scenario)
             return this;
         }
 
-        public Fitting AimInRange(ParameterDefinition parameter, double target) =>
-            config[parameter] is DrawnSpec ? Aim(parameter, target) : this;
+        public Fitting SetNearInRange(ParameterDefinition parameter, double target) =>
+            config[parameter] is DrawnSpec ? SetNear(parameter, target) : this;
 
         /// <summary>If the first parameter cannot go far enough, the second goes the other way within its range.</summary>
         public Fitting Ratio(ParameterDefinition parameter, double times, ParameterDefinition of) =>
-            Aim(parameter, times * this[of]).AimInRange(of, this[parameter] / times);
+            SetNear(parameter, times * this[of]).SetNearInRange(of, this[parameter] / times);
 
         /// <summary>Makes a copy so long that its WAL is a multiple of the device.</summary>
         public void Overflow(double times)
         {
             double Shortfall() => times * this[WalCapacityBytes] / (WriteBytesPerS * this[VolumeBytes] / this[RebuildRate]);
-            Aim(VolumeBytes, this[VolumeBytes] * Shortfall());
-            AimInRange(WalCapacityBytes, this[WalCapacityBytes] / Shortfall());
-            AimInRange(RebuildRate, this[RebuildRate] / Shortfall());
-            AimInRange(WriteRate, this[WriteRate] * Shortfall());
+            SetNear(VolumeBytes, this[VolumeBytes] * Shortfall());
+            SetNearInRange(WalCapacityBytes, this[WalCapacityBytes] / Shortfall());
+            SetNearInRange(RebuildRate, this[RebuildRate] / Shortfall());
+            SetNearInRange(WriteRate, this[WriteRate] * Shortfall());
         }
 
         public Example ToScenario()
@@ -108,7 +106,11 @@ internal sealed record CheckCluster(int Number, Example Scenario)
                 Variants = [.. variants.Select(variant => Example.Fixed(variant, Resolve(_specs.For(variant)), _specs))],
             };
             scenario = scenario with { Values = scenario.Values.Remove(ScriptParameters.ControlPhase) };
-            return _specs[Horizon] is AutoSpec ? scenario.With(Horizon, _horizonS) : scenario;
+
+            // Each step may wait for a full WAL device and a copy, and a rebuild may be repeated.
+            var longS = 20 * ((this[WalCapacityBytes] / WriteBytesPerS) + (this[VolumeBytes] / this[RebuildRate]));
+            var horizonS = Math.Clamp(Math.Ceiling(longS / Units.Day) * Units.Day, 30 * Units.Day, Horizon.Max);
+            return _specs[Horizon] is AutoSpec ? scenario.With(Horizon, horizonS) : scenario;
         }
 
         private static ConstantSpec Nearest(DrawnSpec drawn, double target, UnitKind unit)

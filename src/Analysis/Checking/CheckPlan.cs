@@ -6,20 +6,21 @@ namespace WalSweep.Analysis.Checking;
 internal sealed record CheckPlan(
     IReadOnlyList<ProtocolVersion> Versions, IReadOnlyList<Durability> Modes, IReadOnlyList<CheckCluster> Clusters)
 {
-    public const int UsualFaults = 4, UsualLostDisks = 1;
+    public const int DefaultFaults = 4, DefaultLostDisks = 1;
 
     /// <summary>The config of a check that is given none.</summary>
-    public const string UsualConfig = """{ "name": "check", "count": 1, "protocols": ["v1", "v1_5", "v2", "v2_3"] }""";
+    public const string DefaultConfig = """{ "name": "check", "count": 1 }""";
 
-    public int Faults { get; init; } = UsualFaults;
+    public int Faults { get; init; } = DefaultFaults;
 
-    public int LostDisks { get; init; } = UsualLostDisks;
+    public int LostDisks { get; init; } = DefaultLostDisks;
 
     public StepKinds Kinds { get; init; } = StepKinds.All;
 
     public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
     {
-        versions ??= [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+        var listsNone = config.Protocols == ProtocolVersion.Generations;
+        versions ??= listsNone ? [.. config.Protocols, ProtocolVersion.V23] : [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
         return new(versions, config.Durability.Modes, CheckCluster.AllOf(config, versions));
     }
 

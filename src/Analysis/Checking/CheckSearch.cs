@@ -40,7 +40,8 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     /// <exception cref="OperationCanceledException">It was interrupted before any length was finished.</exception>
     public CheckResult Run()
     {
-        Subject[] subjects = [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new Subject(plan, version, mode)))];
+        VersionSearch[] subjects =
+            [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new VersionSearch(plan, version, mode)))];
         var (length, before) = (1, default(Effort));
         try
         {
@@ -63,36 +64,36 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         return new(plan, length - 1, [.. subjects.Select(subject => subject.Result)]);
     }
 
-    private Effort Try(int length, Subject[] subjects)
+    private Effort Try(int length, VersionSearch[] subjects)
     {
-        List<(Subject Subject, int Cluster, SequenceJob Job)> pieces = [];
+        List<(VersionSearch VersionSearch, int Cluster, SequenceJob Job)> pieces = [];
         var search = Take();
         foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Unbroken != 0))
         {
             foreach (var (cluster, space) in subject.Spaces.Index())
             {
-                pieces.AddRange(Beginnings(search, space, length).Select(steps => (subject, cluster,
+                pieces.AddRange(Prefixes(search, space, length).Select(steps => (subject, cluster,
                     new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Unbroken))));
             }
         }
 
         _idle.Add(search);
         InParallel.For(pieces.Count, options, Take, (own, index) => Work(own, pieces[index].Job), _idle.Add);
-        pieces.ForEach(piece => piece.Subject.Add(piece.Cluster, piece.Job));
+        pieces.ForEach(piece => piece.VersionSearch.Add(piece.Cluster, piece.Job));
         return new(pieces.Sum(piece => piece.Job.Counts.Sequences), pieces.Sum(piece => piece.Job.Work));
     }
 
     private SequenceSearch Take() => _idle.TryTake(out var search) ? search : new(_seen, options.CancellationToken);
 
-    private static List<Fault[]> Beginnings(SequenceSearch search, SequenceSpace space, int length)
+    private static List<Fault[]> Prefixes(SequenceSearch search, SequenceSpace space, int length)
     {
-        List<Fault[]> beginnings = [[]];
-        for (var steps = 1; steps < length - 1 && beginnings.Count < _pieces; steps++)
+        List<Fault[]> prefixes = [[]];
+        for (var steps = 1; steps < length - 1 && prefixes.Count < _pieces; steps++)
         {
-            beginnings = [.. beginnings.SelectMany(start => search.StepsAfter(space, start).Select(step => (Fault[])[.. start, step]))];
+            prefixes = [.. prefixes.SelectMany(start => search.StepsAfter(space, start).Select(step => (Fault[])[.. start, step]))];
         }
 
-        return beginnings;
+        return prefixes;
     }
 
     private void Work(SequenceSearch search, SequenceJob job)
@@ -125,8 +126,8 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         if (isFirst && fitting < plan.Faults)
         {
             throw new SearchTooLongException(
-                $"{plan.Faults} faults would take about {Roughly(seconds)} on {NumberText.Counted(threads, "thread")}. "
-                + $"The most that fit into a day are {fitting}, which take about {Roughly(fittingS)}.");
+                $"{plan.Faults} steps would take about {Roughly(seconds)} on {NumberText.Counted(threads, "thread")}. "
+                + $"The most that fits in a day is {fitting} (about {Roughly(fittingS)}).");
         }
 
         if (isFirst)
@@ -147,7 +148,7 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     private readonly record struct Effort(long Sequences, long Work);
 
     /// <summary>A version under a mode, with what has been found so far.</summary>
-    private sealed class Subject(CheckPlan plan, ProtocolVersion version, Durability mode)
+    private sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Durability mode)
     {
         private readonly Counterexample?[] _shortest = new Counterexample?[Promises.Count];
         private SequenceCounts _counts;

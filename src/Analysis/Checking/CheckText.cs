@@ -44,11 +44,9 @@ internal static class CheckText
             lines.AddRange([.. Prose(Heading([.. ofMode], result.Faults)), "", .. Table([.. ofMode], width)]);
         }
 
-        if (result.Versions.Any(found => found.Counts.Undecided > 0))
+        foreach (var note in Undecided(result))
         {
-            lines.AddRange([.. Prose(
-                "An undecided trial ran into event_budget, horizon or the limit of 64 terms, so it shows nothing. To raise the first: "
-                + "--set parameters.event_budget=1M"), ""]);
+            lines.AddRange([.. Prose(note), ""]);
         }
 
         lines.AddRange(["What was tried:", .. TerminalLayout.List(Tried(result), Math.Min(width, _widestProse)), ""]);
@@ -57,6 +55,20 @@ internal static class CheckText
             "\"Holds\" covers only these sequences, times and clusters. Longer sequences, other times, other clusters, bursts, "
             + "slow nodes and lost payloads can still break a promise. The safety test in a sweep's report samples some of those."));
         return lines;
+    }
+
+    private static IEnumerable<string> Undecided(CheckResult result)
+    {
+        if (result.Versions.Sum(found => found.Counts.OutOfEvents) is > 0 and var outOfEvents)
+        {
+            yield return $"Undecided trials that ran out of events or of the 64 terms: {NumberText.Count(outOfEvents)}. "
+                + "Try --set parameters.event_budget=1M";
+        }
+
+        if (result.Versions.Sum(found => found.Counts.OutOfTime) is > 0 and var outOfTime)
+        {
+            yield return $"Undecided trials that reached the horizon: {NumberText.Count(outOfTime)}. Try --set parameters.horizon=3650d";
+        }
     }
 
     private static string Heading(List<VersionResult> versions, int faults)
@@ -69,7 +81,7 @@ internal static class CheckText
             _ when versions.TrueForAll(found => found.Counts.BrokenPromises != 0) => "every version breaks a promise",
             _ => "no version is shown to keep all four promises",
         };
-        var heading = $"Under {Spelling.Of(versions[0].Mode)}, with up to {NumberText.Counted(faults, "fault")}, {answer}.";
+        var heading = $"Under {Spelling.Of(versions[0].Mode)}, in up to {NumberText.Counted(faults, "step")}, {answer}.";
         return versions[0].Mode == Durability.BestEffort
             ? $"{heading} This mode acknowledges a write before any replica has it, so the mode itself allows losses."
             : heading;
@@ -108,11 +120,13 @@ internal static class CheckText
         var kinds = _kinds.Where(one => plan.Kinds.HasFlag(one.Kind) && (one.Kind != StepKinds.Disk || plan.LostDisks > 0))
             .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words);
         var restarts = (plan.Kinds & (StepKinds.Crash | StepKinds.Disk)) != 0 ? " A node restarts at its old address or a new one." : "";
-        yield return ("  steps", $"Up to {result.Faults}. A step begins or ends one of these: {string.Join(", ", kinds)}.{restarts}");
+        yield return ("  steps", $"Up to {result.Faults}. A step starts or ends a fault: {string.Join(", ", kinds)}.{restarts}");
         yield return ("  times",
-            "The first step comes at 1 s. Each later one comes at once, in the middle of each state that the cluster then goes through, "
-            + "just before a promotion, or after the last change of state.");
-        yield return ("  the end", "Everything is repaired once a failover has had time to happen, and the trial runs to its end.");
+            "The first step comes after about 1 s. Each later one comes at once, halfway through each state that follows, just before "
+            + "a promotion, after the last change of state, or once an absent replica's WAL is gone.");
+        yield return ("  the end",
+            "Everything is repaired once a failover has had time to happen, and the trial runs to its end. Then a primary must serve "
+            + "if one node has every acknowledged write, and the replicas must recover if a primary serves.");
     }
 
     /// <summary>The parameters in which the clusters differ, and those that are not the defaults.</summary>
@@ -129,9 +143,10 @@ internal static class CheckText
             ["cluster", .. plan.Clusters.Select(cluster => $"{cluster.Number}")],
             [.. set[true].Select(one => (string[])[one.Key, .. ValuesOf(one)])],
             [false, .. plan.Clusters.Select(_ => true)]);
-        var shared = set[false].Prepend(VolumeParameters.Replicas).Except(set[true]).Select(one => $"{one.Key} {ValuesOf(one)[0]}");
+        var shared = set[false].Prepend(VolumeParameters.Replicas).Except(set[true]).Select(one => $"{one.Key} = {ValuesOf(one)[0]}");
         var own = plan.Versions.Any(version => version is Variant { Settings.Count: > 0 }) ? " A variant has its own settings." : "";
-        var rest = $"{(plan.Clusters.Count == 1 ? "Cluster 1 has" : "All have")} {string.Join(", ", shared)}, and otherwise the defaults.";
+        var where = plan.Clusters.Count == 1 ? "In cluster 1" : "In all clusters";
+        var rest = $"{where}: {string.Join(", ", shared)}. Other parameters have their defaults.";
         return [.. set[true].Any() ? table.Lines(width) : [], .. TerminalLayout.Wrap(rest + own, Math.Min(width, _widestProse))];
     }
 }

@@ -12,24 +12,34 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     /// <summary>The name of its files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
 
-    /// <summary>The steps as a sentence.</summary>
+    /// <summary>The steps as a sentence. It names the promotions between them, since a step may have to follow one closely.</summary>
     public string Text()
     {
-        var (text, trial, named) = (new StringBuilder(), new TrialState(), "");
+        var (parts, trial, named) = (new List<string>(), new TrialState(), -1);
         Space.Version.Start(in Space.Parameters, ref trial);
-        foreach (var (index, step) in Steps.Index())
+        foreach (var step in Steps)
         {
-            PausingTrial.Continue(Space.Version, [], step.TimeS, ref trial);
-            var gapS = index == 0 ? 0 : step.TimeS - Steps[index - 1].TimeS;
-            var node = step.NamesNode ? NameIn(in trial, step.Node) : "";
-            text.Append(index == 0 ? "" : gapS == 0 ? "; at once, " : $"; {NumberText.Duration(gapS)} later, ");
-            var copies = gapS > 0 ? CopiesIn(in trial) : "";
-            text.Append(TextOf(step, node == named ? "it" : node)).Append(copies);
-            named = copies.Length > 0 ? "" : node;
+            var sinceS = trial.NowS;
+            while (trial is { IsPaused: true, AwaitsFault: false } && trial.NextEventS < step.TimeS)
+            {
+                var promotions = trial.Result.Promotions;
+                PausingTrial.Continue(Space.Version, [], Math.BitIncrement(trial.NextEventS), ref trial);
+                if (trial.Result.Promotions > promotions)
+                {
+                    parts.Add($"node {trial.PrimaryNode} is promoted");
+                    (sinceS, named) = (trial.NowS, trial.PrimaryNode);
+                }
+            }
+
+            var when = parts.Count == 0 ? "" : step.TimeS == sinceS ? "at once, " : $"{NumberText.Duration(step.TimeS - sinceS)} later, ";
+            var copies = step.TimeS > sinceS ? CopiesIn(in trial) : "";
+            parts.Add(when + TextOf(step, step.Node == named ? "it" : NameIn(in trial, step.Node)) + copies);
+            named = step.NamesNode && copies.Length == 0 ? step.Node : -1;
             PausingTrial.Continue(Space.Version, [step], step.TimeS, ref trial);
         }
 
-        return $"{DisplayText.Capital(text.ToString().Replace('\u00a0', ' '))}.";
+        var end = Promise == Promise.NotRecovered ? $" {WhyNotRecovered()}" : "";
+        return $"{DisplayText.Capital(string.Join("; ", parts).Replace('\u00a0', ' '))}.{end}";
     }
 
     /// <summary>A scenario file that expects the promise to be broken.</summary>
@@ -40,7 +50,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         {
             Promise.Lost => ("Acknowledged writes are lost", new JsonObject { ["lost_entries"] = "> 0" }),
             Promise.CameBack => ("Discarded writes come back", new() { ["leaked_entries"] = "> 0" }),
-            Promise.NoPrimary => ("No primary ever serves", new() { ["ended"] = Spelling.Of(outcome.Ended), ["lost_entries"] = 0 }),
+            Promise.NoPrimary =>
+                ("The volume is left without a primary", new() { ["ended"] = Spelling.Of(outcome.Ended), ["lost_entries"] = 0 }),
             _ => ("A replica never recovers", new() { ["ended"] = Spelling.Of(outcome.Ended) }),
         };
         var scenario = Cluster.Scenario with
@@ -49,8 +60,23 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
             Variants = Cluster.Scenario.Variants.FindAll(Version.Equals),
         };
         var note = $"Under {Version.Label}: {Text()} Then everything is repaired.";
-        var title = $"{what} after {NumberText.Counted(Steps.Length, "fault")}";
+        var title = $"{what} after {NumberText.Counted(Steps.Length, "step")}";
         return scenario.ToJson(title, new() { [Version.Name] = expected }, Timeline, note);
+    }
+
+    private string WhyNotRecovered()
+    {
+        var end = new TrialState();
+        Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline), ref end);
+        var node = Enumerable.Range(0, end.ReplicaCount + 1)
+            .First(one => end.ReplicaOf(one).State is not (ReplicaState.InSync or ReplicaState.Primary));
+        return end.ReplicaOf(node) switch
+        {
+            { State: ReplicaState.Failed } => $"Node {node} is given up after its last rebuild.",
+            { State: ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild } => $"The replay to node {node} never catches up.",
+            { RefusedAtS: >= 0 } => $"Node {node} needs a rebuild, which is refused.",
+            _ => $"Node {node} stays out of sync.",
+        };
     }
 
     private static string NameIn(in TrialState trial, int node)

@@ -17,7 +17,7 @@ public static class SafetyCheck
     /// <exception cref="ModelViolationException">A hook gave an illegal answer. The message has the sequence.</exception>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static IReadOnlyList<PromiseResult> Run(
-        ProtocolVersion version, int faults = CheckPlan.UsualFaults, Durability durability = Durability.SyncQuorum,
+        ProtocolVersion version, int faults = CheckPlan.DefaultFaults, Durability durability = Durability.SyncQuorum,
         SweepConfig? config = null, CancellationToken stop = default)
     {
         ArgumentNullException.ThrowIfNull(version);
@@ -28,7 +28,7 @@ public static class SafetyCheck
             throw new ArgumentOutOfRangeException(nameof(durability), durability, "no such mode");
         }
 
-        config ??= ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []);
+        config ??= ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []);
         var plan = CheckPlan.Of(config, [version]) with { Faults = faults, Modes = [durability] };
         var found = new CheckSearch(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
         stop.ThrowIfCancellationRequested();

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Timeline;
 
@@ -140,8 +141,11 @@ internal static class TimelineWords
         var reason = row.Text(RowColumns.Reason);
         var why = reason == Spelling.Of(Cause.Recovered) ? "" : $" ({reason})";
         return $"{DisplayText.Capital(Fates.Label(outcome))}{inTime}{why}. "
-            + $"The trial ended at {Seconds(endS)} s ({row.Text(RowColumns.Ended)}).{Failover(row)}";
+            + $"The trial ended at {WithUnit(endS)} ({row.Text(RowColumns.Ended)}).{Failover(row)}";
     }
+
+    /// <summary>Exact seconds, unless they are more than a day.</summary>
+    private static string WithUnit(double timeS) => timeS > Units.Day ? NumberText.Duration(timeS) : $"{Seconds(timeS)} s";
 
     /// <summary>What a lost primary cost; empty if none was lost.</summary>
     private static string Failover(TrialRow row)
@@ -156,7 +160,7 @@ internal static class TimelineWords
         string[] parts =
         [
             promotions > 0 ? NumberText.Counted((long)promotions, "promotion") : "",
-            unavailableS > 0 ? $"{Seconds(unavailableS)} s without a primary" : "",
+            unavailableS > 0 ? $"{WithUnit(unavailableS)} without a primary" : "",
             lost > 0 ? $"{NumberText.Count((long)lost)} acknowledged entries lost" : "no acknowledged entry lost",
             leaked > 0 ? $"{NumberText.Count((long)leaked)} dropped entries came back" : "",
         ];

@@ -23,12 +23,12 @@ internal static class Promises
 {
     public const int Count = 4, All = (1 << Count) - 1;
 
-    /// <summary>In place of a set: the trial ended at one of the simulator's limits.</summary>
-    public const int Undecided = 1 << Count;
+    /// <summary>In place of a set: the trial is undecided, because it ran out of events or terms, or of time.</summary>
+    public const int OutOfEvents = 1 << Count, OutOfTime = 2 << Count;
 
     public static int Only(Promise promise) => 1 << (int)promise;
 
-    /// <summary>The promises that a trial broke, or <see cref="Undecided"/>.</summary>
+    /// <summary>The promises that a trial broke, or why it is undecided.</summary>
     public static int BrokenIn(in TrialState state)
     {
         ref readonly var outcome = ref state.Outcome;
@@ -37,7 +37,7 @@ internal static class Promises
         var isAtHorizon = outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
         if (outcome.Ended == Ending.EventBudget || (isAtHorizon && Math.Min(state.NextFaultS, state.NextEventS) < double.PositiveInfinity))
         {
-            return Undecided;
+            return isAtHorizon ? OutOfTime : OutOfEvents;
         }
 
         return (outcome.LostEntries > 0 ? Only(Promise.Lost) : 0)
@@ -76,10 +76,14 @@ internal static class Promises
 internal struct SequenceCounts
 {
     public long Sequences;
-    public long Undecided;
+
+    /// <summary>The undecided ones, by their limit.</summary>
+    public long OutOfEvents, OutOfTime;
 
     /// <summary>The sequences that broke each promise.</summary>
     public PerPromise Broken;
+
+    public readonly long Undecided => OutOfEvents + OutOfTime;
 
     /// <summary>The promises that any sequence broke.</summary>
     public readonly int BrokenPromises
@@ -100,7 +104,8 @@ internal struct SequenceCounts
     public void Add(int broken)
     {
         Sequences++;
-        Undecided += broken == Promises.Undecided ? 1 : 0;
+        OutOfEvents += broken == Promises.OutOfEvents ? 1 : 0;
+        OutOfTime += broken == Promises.OutOfTime ? 1 : 0;
         for (var promise = 0; promise < Promises.Count; promise++)
         {
             Broken[promise] += broken >> promise & 1;
@@ -110,7 +115,8 @@ internal struct SequenceCounts
     public void Add(in SequenceCounts other)
     {
         Sequences += other.Sequences;
-        Undecided += other.Undecided;
+        OutOfEvents += other.OutOfEvents;
+        OutOfTime += other.OutOfTime;
         for (var promise = 0; promise < Promises.Count; promise++)
         {
             Broken[promise] += other.Broken[promise];

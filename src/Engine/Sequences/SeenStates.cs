@@ -23,7 +23,8 @@ internal sealed class SeenStates(int sizeBits)
     private static ulong CheckOf(UInt128 state, in SequenceCounts counts, int events)
     {
         var sum = new Fingerprint();
-        sum.Add(counts.Sequences, counts.Undecided + (events / 16_777_216.0));
+        sum.Add(counts.Sequences, events);
+        sum.Add(counts.OutOfEvents, counts.OutOfTime);
         sum.Add(counts.Broken[0], counts.Broken[1]);
         sum.Add(counts.Broken[2], counts.Broken[3]);
         var both = state + sum.Value;

@@ -1,8 +1,8 @@
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Tries every sequence of one length that has a given beginning, depth first. It continues each trial from a copy of the state that its
-/// beginning left, and skips states that it has seen. It serves one thread, and allocates only for a sequence that it reports.
+/// Tries every sequence of one length that has a given prefix, depth first. It continues each trial from a copy of the state that its
+/// prefix left, and skips states that it has seen. It serves one thread, and allocates only for a sequence that it reports.
 /// </summary>
 internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToken stop)
 {
@@ -14,7 +14,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
 
     /// <summary>The trial after each number of steps.</summary>
     private readonly TrialState[] _trials = new TrialState[SequenceSpace.MostSteps + 1];
-    private readonly double[] _moments = new double[SequenceSpace.MostSteps * Moments.Most];
+    private readonly double[] _times = new double[SequenceSpace.MostSteps * StepTimes.Most];
     private readonly Fault[] _steps = new Fault[SequenceSpace.MostSteps * OpenFaults.MostSteps];
     private readonly Fault[] _timeline = new Fault[SequenceSpace.MostSteps + OpenFaults.MostSteps];
     private SequenceJob _job = null!;
@@ -27,7 +27,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     {
         var steps = new List<Fault>();
         Replay(space, sequence);
-        foreach (var atS in MomentsAfter(space, sequence.Length))
+        foreach (var atS in TimesAfter(space, sequence.Length))
         {
             steps.AddRange(OpenFaults.After(sequence).Steps(space, atS, _steps));
         }
@@ -39,11 +39,11 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     public void Run(SequenceJob job)
     {
         (_job, _missing) = (job, job.Wanted);
-        job.Beginning.CopyTo(_timeline, 0);
-        Replay(job.Space, job.Beginning);
+        job.Prefix.CopyTo(_timeline, 0);
+        Replay(job.Space, job.Prefix);
         try
         {
-            Extend(job.Beginning.Length, OpenFaults.After(job.Beginning), ref job.Counts);
+            Extend(job.Prefix.Length, OpenFaults.After(job.Prefix), ref job.Counts);
         }
         catch (ModelViolationException violation)
         {
@@ -59,17 +59,17 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         PausingTrial.Continue(space.Version, sequence, sequence.IsEmpty ? 0 : sequence[^1].TimeS, ref trial);
     }
 
-    private Span<double> MomentsAfter(SequenceSpace space, int length)
+    private Span<double> TimesAfter(SequenceSpace space, int length)
     {
-        var times = _moments.AsSpan(length * Moments.Most, Moments.Most);
+        var times = _times.AsSpan(length * StepTimes.Most, StepTimes.Most);
         _trials[length + 1].CopyFrom(in _trials[length]);
         if (length == 0)
         {
-            times[0] = SequenceSpace.StartS;
+            times[0] = space.StartS;
             return times[..1];
         }
 
-        return _trials[length].IsPaused ? Moments.Find(space, ref _trials[length + 1], times) : [];
+        return _trials[length].IsPaused ? StepTimes.Find(space, ref _trials[length + 1], times) : [];
     }
 
     /// <summary>Counts the sequences that go on from the first steps of the timeline.</summary>
@@ -78,7 +78,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     {
         stop.ThrowIfCancellationRequested();
         _length = length;
-        var times = MomentsAfter(_job.Space, length);
+        var times = TimesAfter(_job.Space, length);
         var mostEvents = _trials[length + 1].Outcome.Events;
         _job.Work += mostEvents - _trials[length].Outcome.Events;
         foreach (var atS in times)
@@ -127,7 +127,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         var length = _job.Length;
         ref var trial = ref _trials[length];
         _job.Work += _workOfSequence;
-        var repairS = _job.Space.WellAfterS(_timeline[length - 1].TimeS);
+        var repairS = _job.Space.AfterWaitS(_timeline[length - 1].TimeS);
         var faults = _timeline.AsSpan(length - 1, 1 + open.Repairs(repairS, _timeline.AsSpan(length)));
 
         // A pause beyond the horizon would look like a fault that is still due.
@@ -193,10 +193,10 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
 /// <summary>One piece of a search, and its result.</summary>
 /// <param name="Space">Where the sequences come from.</param>
 /// <param name="SpaceNumber">Tells the states of this space from those of others.</param>
-/// <param name="Beginning">The steps that all sequences of this piece begin with; fewer than <paramref name="Length"/>.</param>
+/// <param name="Prefix">The steps that all sequences of this piece begin with; fewer than <paramref name="Length"/>.</param>
 /// <param name="Length">The steps of each sequence.</param>
 /// <param name="Wanted">The promises for which an example is wanted.</param>
-internal sealed record SequenceJob(SequenceSpace Space, int SpaceNumber, Fault[] Beginning, int Length, int Wanted)
+internal sealed record SequenceJob(SequenceSpace Space, int SpaceNumber, Fault[] Prefix, int Length, int Wanted)
 {
     public SequenceCounts Counts;
 

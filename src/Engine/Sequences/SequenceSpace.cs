@@ -5,14 +5,12 @@ internal sealed class SequenceSpace
 {
     public const int MostSteps = 12;
 
-    /// <summary>The time of the first step. By then, some writes have been acknowledged.</summary>
-    public const double StartS = 1;
-
     /// <summary>The parameters must be valid, and the version must not be a variant.</summary>
     public SequenceSpace(ProtocolVersion version, in ScenarioParameters parameters, StepKinds kinds, int mostLostDisks)
     {
         (Version, Parameters, Kinds, MostLostDisks) = (version, parameters, kinds, mostLostDisks);
         WaitS = parameters.ControlCycleS * (Math.Ceiling(parameters.LeaseTimeoutS / parameters.ControlCycleS) + 2);
+        StartS = FirstStepS(in parameters);
     }
 
     public readonly ScenarioParameters Parameters;
@@ -23,6 +21,9 @@ internal sealed class SequenceSpace
 
     public int MostLostDisks { get; }
 
+    /// <summary>The time of the first step.</summary>
+    public double StartS { get; }
+
     /// <summary>Long enough for a failover and for the cycle after it.</summary>
     public double WaitS { get; }
 
@@ -30,12 +31,23 @@ internal sealed class SequenceSpace
     /// The first round time that leaves at least <see cref="WaitS"/>. Sequences that differ only in a time that does not matter then meet
     /// in the same state, and are simulated once from there.
     /// </summary>
-    public double WellAfterS(double timeS) => Periodic.FirstAtOrAfter(StartS, 2 * WaitS, timeS + WaitS);
+    public double AfterWaitS(double timeS) => Periodic.FirstAtOrAfter(StartS, 2 * WaitS, timeS + WaitS);
 
     /// <summary>A sequence together with the repairs that follow it.</summary>
     public Fault[] TimelineOf(ReadOnlySpan<Fault> sequence)
     {
         Span<Fault> repairs = stackalloc Fault[OpenFaults.MostSteps];
-        return [.. sequence, .. repairs[..OpenFaults.After(sequence).Repairs(WellAfterS(sequence[^1].TimeS), repairs)]];
+        return [.. sequence, .. repairs[..OpenFaults.After(sequence).Repairs(AfterWaitS(sequence[^1].TimeS), repairs)]];
+    }
+
+    /// <summary>
+    /// 1 s, if a write has been acknowledged by then. Where the primary's disk is slower than the link, the step also needs a write that
+    /// the replicas have and that disk lacks. With few writes, that is so only just after one.
+    /// </summary>
+    private static double FirstStepS(in ScenarioParameters p)
+    {
+        var writeS = p.WriteRatePerS > 0 ? Math.Max(2, Math.Ceiling(p.WriteRatePerS)) / p.WriteRatePerS : 1;
+        var mayMissWrite = p.FsyncS > p.LatencyS && p.WriteRatePerS * (p.FsyncS - p.LatencyS) < 1;
+        return mayMissWrite ? StepTimes.MiddleS(writeS + p.LatencyS, writeS + p.FsyncS) : p.WriteRatePerS < 2 ? writeS : 1;
     }
 }

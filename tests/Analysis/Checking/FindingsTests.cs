@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Checking;
 /// <summary>What the check finds in the built-in versions, and in V1.5 with some of V2's safety rules.</summary>
 public sealed class FindingsTests
 {
-    private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []));
+    private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
 
     private interface IChoice
     {
@@ -19,7 +19,7 @@ public sealed class FindingsTests
         Durability[] synchronous = [Durability.SyncQuorum, Durability.SyncAll];
         var found = Run(_usual with { Faults = 2, Versions = [ProtocolVersion.V2, ProtocolVersion.V23], Modes = synchronous });
         Assert.All(found.Versions, version => Assert.Equal(
-            "The primary loses its link; 19 s later, the new primary (node 1) loses its disk.",
+            "The primary loses its link; node 1 is promoted; 1.5 ms later, it loses its disk.",
             version.Shortest[(int)Promise.NoPrimary]?.Text()));
     }
 
@@ -28,6 +28,18 @@ public sealed class FindingsTests
     {
         var lost = Run(_usual with { Faults = 3, Versions = [ProtocolVersion.V2] }).Versions[0].Shortest[(int)Promise.Lost];
         Assert.EndsWith("it loses its disk while nodes 1 and 2 are being rebuilt.", lost?.Text(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("100/s")]
+    [InlineData("20/s")]
+    [InlineData("0.3/s")]
+    public void Few_writes_do_not_hide_a_replica_that_is_ahead_of_the_primary(string writeRate)
+    {
+        var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.write_rate", writeRate)]);
+        var found = Run(CheckPlan.Of(config, [ProtocolVersion.V15]) with { Faults = 2 }).Versions[0];
+        Assert.Equal("The primary crashes; at once, it restarts.", found.Shortest[(int)Promise.CameBack]?.Text());
+        Assert.Equal(0, found.Counts.Undecided);
     }
 
     [Fact]
@@ -83,6 +95,10 @@ public sealed class FindingsTests
         Assert.All(result.Versions, found => Assert.Equal(0, found.Counts.Undecided));
         Assert.All(result.Counterexamples, found =>
         {
+            var compared = ScenarioComparison.Run(ScenarioReader.Parse(found.ToJson(), "found.json"), [found.Version]).Results[0];
+            Assert.NotEmpty(compared.Expected);
+            Assert.Empty(compared.Failed);
+
             // The second simulator visits every tick, so a trial that is stuck ends soon after the repairs.
             var (p, timeline) = (found.Space.Parameters, found.Timeline);
             var whole = Simulation.Run(found.Version, new Scenario(in p, timeline));

@@ -26,7 +26,7 @@ internal sealed class PlainEnumeration(SequenceSpace space)
     {
         var open = OpenFaults.After(_timeline.AsSpan(0, done));
         Span<Fault> steps = stackalloc Fault[OpenFaults.MostSteps];
-        foreach (var atS in done == 0 ? [SequenceSpace.StartS] : TimesAfter(done))
+        foreach (var atS in done == 0 ? [space.StartS] : TimesAfter(done))
         {
             foreach (var step in open.Steps(space, atS, steps))
             {
@@ -37,7 +37,7 @@ internal sealed class PlainEnumeration(SequenceSpace space)
                 }
                 else
                 {
-                    Judge(length, open.After(in step).Repairs(space.WellAfterS(atS), _timeline.AsSpan(length)));
+                    Judge(length, open.After(in step).Repairs(space.AfterWaitS(atS), _timeline.AsSpan(length)));
                 }
             }
         }
@@ -56,7 +56,7 @@ internal sealed class PlainEnumeration(SequenceSpace space)
 
     private List<double> TimesAfter(int done)
     {
-        var watcher = new Watcher(done, []);
+        var watcher = new Watcher(space, done, []);
         Simulation.Run(space.Version, new Scenario(in space.Parameters, _timeline.AsSpan(0, done)), ref _state, ref watcher);
         if (watcher.Seen is not [var first, ..])
         {
@@ -64,39 +64,47 @@ internal sealed class PlainEnumeration(SequenceSpace space)
         }
 
         // Events that are due together count as one. They show nothing if the budget ends among them.
-        var instants = watcher.Seen.Skip(1).GroupBy(one => one.AtS).Select(together => (First: together.First(), Last: together.Last()))
-            .TakeWhile(instant => instant.First.Events - 1 < first.Events + Moments.MostEvents).Select(instant => instant.Last).ToList();
-        if (_state.Outcome.Ended == Ending.EventBudget && instants.Count > 0 && instants[^1].AtS == _state.NextEventS)
+        var instants = watcher.Seen.Skip(1).GroupBy(one => one.AtS).Select(together => together.Last()).ToList();
+        var endsEarly = _state.Outcome.Ended == Ending.EventBudget;
+        if (endsEarly && instants.Count > 0 && instants[^1].AtS == _state.NextEventS)
         {
             instants.RemoveAt(instants.Count - 1);
         }
 
         List<double> times = [first.AtS];
-        var (since, phases) = (first, new HashSet<long>());
-        foreach (var now in instants)
+        var (since, last, phases, changes) = (first, first, new HashSet<long>(), 0);
+        bool GoesOn() => changes < StepTimes.MostChanges && !last.IsQuiet && !(last.OnlySyncs && last.AtS > since.AtS + space.WaitS);
+        foreach (var now in instants.TakeWhile(_ => GoesOn()))
         {
             if (now.Phase != since.Phase)
             {
-                var isNew = now.AtS - since.AtS >= Moments.ShortestStretchS && phases.Add(since.Phase);
-                times.AddRange(isNew ? [Moments.MiddleS(since.AtS, now.AtS)] : []);
+                var isNew = now.AtS - since.AtS >= StepTimes.ShortestStretchS && phases.Add(since.Phase);
+                times.AddRange(isNew ? [StepTimes.MiddleS(since.AtS, now.AtS)] : []);
                 times.AddRange(now.Primary != since.Primary && now.AtS > times[^1] ? [now.AtS] : []);
-                since = now;
+                (since, changes) = (now, changes + 1);
             }
+
+            last = now;
         }
 
-        return [.. times, space.WellAfterS(since.AtS)];
+        times.Add(space.AfterWaitS(since.AtS));
+        var isGoneLater = !(endsEarly && GoesOn()) && last.WalIsGoneS > times[^1] && last.WalIsGoneS < space.Parameters.HorizonS;
+        return isGoneLater ? [.. times, space.AfterWaitS(last.WalIsGoneS)] : times;
     }
 
-    private readonly record struct Sight(double AtS, int Events, long Phase, int Primary);
+    private readonly record struct Sight(double AtS, long Phase, int Primary, bool IsQuiet, bool OnlySyncs, double WalIsGoneS);
 
     /// <summary>Notes the state after the last fault, and after each later event.</summary>
-    private readonly record struct Watcher(int Faults, List<Sight> Seen) : ITrialObserver
+    private readonly record struct Watcher(SequenceSpace Space, int Faults, List<Sight> Seen) : ITrialObserver
     {
         public void OnEvent(in TrialState state, in ScenarioParameters parameters, EventKind kind, int node, Fault fault)
         {
             if (state.NextFault == Faults)
             {
-                Seen.Add(new(state.NowS, state.Result.Events, Moments.PhaseOf(in state), state.PrimaryNode));
+                var isQuiet = StepTimes.IsQuiet(Space, in state, lastChangeS: state.NowS);
+                var onlySyncs = StepTimes.IsQuiet(Space, in state, lastChangeS: double.NegativeInfinity);
+                var goneS = StepTimes.WalIsGoneS(in state);
+                Seen.Add(new(state.NowS, StepTimes.PhaseOf(in state), state.PrimaryNode, isQuiet, onlySyncs, goneS));
             }
         }
     }

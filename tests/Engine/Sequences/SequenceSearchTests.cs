@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Engine.Sequences;
 /// </summary>
 public sealed class SequenceSearchTests
 {
-    private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.UsualConfig, "check", []));
+    private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
 
     public static TheoryData<string, Durability> VersionsAndModes
     {
@@ -41,8 +41,8 @@ public sealed class SequenceSearchTests
     {
         foreach (var cluster in _usual.Clusters)
         {
-            // One cluster goes a step further, and another for each mode.
-            var length = LongTier.IsOn || cluster.Number == 2 + (int)mode ? 4 : 3;
+            // Four steps take a minute, so outside the long tier only one cluster has them.
+            var length = LongTier.IsOn || (name, mode, cluster.Number) == ("v2", Durability.SyncQuorum, 3) ? 4 : 3;
             RequireSame(_usual.SpaceOf(ProtocolVersion.Find(name)!, mode, cluster), length, $"cluster {cluster.Number}");
         }
     }
@@ -80,6 +80,38 @@ public sealed class SequenceSearchTests
         Assert.InRange((double)job.Work / job.Counts.Sequences, 1, 28);
     }
 
+    [Fact]
+    public void Frequent_syncs_hide_no_promotion()
+    {
+        var p = _usual.Clusters[0].Scenario.Resolve() with { SyncIntervalS = 0.02, EventBudget = 1_000_000 };
+        var steps = new SequenceSearch(new(sizeBits: 12), default)
+            .StepsAfter(new(ProtocolVersion.V15, in p, StepKinds.Crash, mostLostDisks: 0), [new(1, FaultKind.Crash)]);
+        Assert.Contains(20.0015, steps.Select(step => step.TimeS));
+    }
+
+    [Theory]
+    [InlineData("v1_5")]
+    [InlineData("v2")]
+    [InlineData("v2_3")]
+    public void The_last_time_comes_after_an_absent_replica_has_lost_its_WAL(string name)
+    {
+        var space = _usual.SpaceOf(ProtocolVersion.Find(name)!, Durability.SyncQuorum, _usual.Clusters[1]);
+        Fault down = new(1, FaultKind.LinkDown, Node: 1);
+        var steps = new SequenceSearch(new(sizeBits: 12), default).StepsAfter(space, [down]);
+        double[] times = [.. steps.Select(step => step.TimeS).Distinct()];
+        int RebuildsAfter(double upS) =>
+            Simulation.Run(space.Version, new(in space.Parameters, [down, new(upS, FaultKind.LinkUp, 1)])).Rebuilds;
+        Assert.Equal((0, 1), (RebuildsAfter(times[^2]), RebuildsAfter(times[^1])));
+    }
+
+    [Fact]
+    public void An_illegal_answer_of_a_hook_is_reported_with_its_sequence()
+    {
+        var version = ProtocolVersion.Create<PromotesNobodyReal>("unreal", "Unreal");
+        var failure = Assert.Throws<ModelViolationException>(() => SafetyCheck.Run(version, faults: 1));
+        Assert.EndsWith("under unreal after LinkDown 0 at 1 s", failure.Message, StringComparison.Ordinal);
+    }
+
     /// <summary>This is why the search does not treat the replicas as interchangeable: ties go to the lowest node number.</summary>
     [Fact]
     public void Swapping_the_replicas_can_change_whether_a_promise_holds()
@@ -103,7 +135,7 @@ public sealed class SequenceSearchTests
     [InlineData(1.497, 20, 10)]
     [InlineData(3, 2051, 1000)]
     public void A_step_in_a_stretch_comes_at_a_round_time_near_its_middle(double fromS, double untilS, double expectedS) =>
-        Assert.Equal(expectedS, Moments.MiddleS(fromS, untilS));
+        Assert.Equal(expectedS, StepTimes.MiddleS(fromS, untilS));
 
     /// <summary>The clusters have every setting that the fingerprint must know of, and some have few events to spend.</summary>
     private static SequenceCounts CompareRandomSpaces(int firstSeed, int count)
@@ -133,7 +165,8 @@ public sealed class SequenceSearchTests
     private static SequenceCounts RequireSame(SequenceSpace space, int length, string what)
     {
         static string Describe(SequenceCounts counts, Fault[]?[] examples) =>
-            $"{counts.Sequences} sequences, {counts.Undecided} undecided, broken {string.Join(' ', counts.Broken[..].ToArray())}, "
+            $"{counts.Sequences} sequences, {counts.OutOfEvents} and {counts.OutOfTime} undecided, "
+            + $"broken {string.Join(' ', counts.Broken[..].ToArray())}, "
             + string.Join("; ", examples.Select(steps => string.Join(", ", steps ?? [])));
         var job = new SequenceJob(space, 0, [], length, Promises.All);
         new SequenceSearch(new(sizeBits: 16), default).Run(job);
@@ -141,5 +174,10 @@ public sealed class SequenceSearchTests
         var (expected, found) = (Describe(plain.Counts, plain.Examples), Describe(job.Counts, job.Examples));
         Assert.True(expected == found, $"{what}\nplain:  {expected}\nsearch: {found}");
         return job.Counts;
+    }
+
+    private readonly struct PromotesNobodyReal : IVariantOfV2
+    {
+        static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) => reports.Length;
     }
 }

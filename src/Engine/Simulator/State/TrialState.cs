@@ -169,11 +169,14 @@ public partial struct TrialState
     internal readonly double HeadAt(double timeS) => timeS >= HeadMotion.SinceS ? HeadMotion.At(timeS) : Head.At(timeS);
 
     /// <summary>When the next event other than a fault is due; +∞ if there is none.</summary>
-    internal readonly double NextEventS
+    internal readonly double NextEventS => Branchless.Min(VolumeAtS, NextOfNodesS);
+
+    /// <summary>The same for the events of replicas alone.</summary>
+    internal readonly double NextOfNodesS
     {
         get
         {
-            var atS = VolumeAtS;
+            var atS = double.PositiveInfinity;
             for (var node = 0; node <= (TracksOnlyFirstReplica ? 1 : ReplicaCount); node++)
             {
                 atS = Branchless.Min(atS, DueTimes[node].AtS);

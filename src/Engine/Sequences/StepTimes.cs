@@ -1,13 +1,13 @@
 namespace WalSweep.Engine;
 
 /// <summary>Takes the times of a next step from what the trial does without one (docs/check.md, "The times").</summary>
-internal static class Moments
+internal static class StepTimes
 {
-    /// <summary>A trial may repeat itself for ever, so only this many events are looked at.</summary>
-    public const int MostEvents = 200;
+    /// <summary>A trial may repeat itself for ever, so only this many changes of its phase are looked at.</summary>
+    public const int MostChanges = 100;
 
-    /// <summary>An event can add two times: the one before it, and the middle of the stretch after it.</summary>
-    public const int Most = 2 * (MostEvents + 2);
+    /// <summary>Two times for each change, the first time, and two at the end.</summary>
+    public const int Most = (2 * MostChanges) + 3;
 
     /// <summary>Anything shorter is a rounding error between events that are due together.</summary>
     public const double ShortestStretchS = 1e-6;
@@ -15,13 +15,13 @@ internal static class Moments
     /// <summary>Lists the times in ascending order. It runs the trial on, which must be paused at its last step.</summary>
     public static Span<double> Find(SequenceSpace space, ref TrialState trial, Span<double> times)
     {
-        Span<long> seen = stackalloc long[MostEvents + 2];
-        var (count, states, lastEvent) = (0, 0, trial.Outcome.Events + MostEvents);
+        Span<long> seen = stackalloc long[MostChanges];
+        var (count, states, changes) = (0, 0, 0);
         var (sinceS, phase, primary) = (trial.NowS, PhaseOf(in trial), trial.Primary);
         times[count++] = sinceS;
-        while (trial is { IsPaused: true, AwaitsFault: false } && trial.Outcome.Events < lastEvent
-            && trial.NextEventS is var eventS && eventS <= space.Parameters.HorizonS)
+        while (trial.IsPaused && changes < MostChanges && !IsQuiet(space, in trial, sinceS))
         {
+            var eventS = trial.NextEventS;
             PausingTrial.Continue(space.Version, [], Math.BitIncrement(eventS), ref trial);
             if (!trial.IsPaused || PhaseOf(in trial) == phase)
             {
@@ -40,11 +40,43 @@ internal static class Moments
                 times[count++] = eventS;
             }
 
-            (sinceS, phase, primary) = (eventS, PhaseOf(in trial), trial.Primary);
+            (sinceS, phase, primary, changes) = (eventS, PhaseOf(in trial), trial.Primary, changes + 1);
         }
 
-        times[count++] = space.WellAfterS(sinceS);
+        times[count++] = space.AfterWaitS(sinceS);
+        if (trial.IsPaused && WalIsGoneS(in trial) is var goneS && goneS > times[count - 1] && goneS < space.Parameters.HorizonS)
+        {
+            times[count++] = space.AfterWaitS(goneS);
+        }
+
         return times[..count];
+    }
+
+    /// <summary>Whether nothing more will happen, apart from periodic syncs that have changed nothing for a whole wait.</summary>
+    public static bool IsQuiet(SequenceSpace space, in TrialState trial, double lastChangeS)
+    {
+        var othersAreDue = trial.PrimaryAtS < double.PositiveInfinity || trial.NextOfNodesS < double.PositiveInfinity;
+        var onlySyncs = !othersAreDue && trial.VolumeAtS == trial.NextSyncS;
+        var isSettled = trial.Serves && trial.LiveInSync + trial.FailedReplicas == trial.ReplicaCount
+            && trial.LostSinceS == double.PositiveInfinity && trial.NextOfNodesS == double.PositiveInfinity;
+        return isSettled || trial.NextEventS > space.Parameters.HorizonS || (onlySyncs && trial.NowS > lastChangeS + space.WaitS);
+    }
+
+    /// <summary>When a quiet trial no longer has the WAL of any absent replica; 0 if none is absent, or writes have stopped.</summary>
+    public static double WalIsGoneS(in TrialState trial)
+    {
+        var goneS = 0.0;
+        for (var node = 0; node <= trial.ReplicaCount && trial.AdmittedPerS > 0; node++)
+        {
+            ref readonly var replica = ref trial.Replicas[node];
+            if (node != trial.Primary && !replica.Present && replica.DiskValid)
+            {
+                // Pins end by events, which are over by now. The window moves on without one.
+                goneS = Math.Max(goneS, Math.Max(trial.NowS, trial.HeadMotion.ReachesAtS(replica.Position.Value + trial.AlwaysKept)));
+            }
+        }
+
+        return goneS;
     }
 
     /// <summary>Who is primary, whether it serves and writes block, and each replica's state, stage and whether it is known.</summary>
