@@ -3,6 +3,7 @@ using WalSweep.Analysis.Comparison;
 using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
+using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
@@ -35,7 +36,7 @@ internal sealed class CompareVerb : Verb
         scenarios.Validators.Add(result =>
         {
             foreach (string word in result.Tokens.Select(token => token.Value)
-                .Where(word => ProtocolVersion.Find(word) is not null && !Path.Exists(word)))
+                .Where(word => ProtocolVersion.Find(word, Variant.Named) is not null && !Path.Exists(word)))
             {
                 result.AddError($"SCENARIO: {word} is a version; choose versions with --protocols {word}");
             }
@@ -55,7 +56,9 @@ internal sealed class CompareVerb : Verb
     /// <summary>The versions that <c>--protocols</c> names, or else the config's, or else the scenario's own.</summary>
     private static IReadOnlyList<ProtocolVersion> VersionsOf(NamedScenario scenario, string? names, SweepConfig? config)
     {
-        if (config?.Protocols.FirstOrDefault(one => one.IsVariant && scenario.Listed.Any(own => own.Name == one.Name)) is { } twice)
+        bool IsDefinedTwice(ProtocolVersion one) =>
+            one.IsVariant && scenario.Listed.Any(own => own.Name == one.Name && !ReferenceEquals(own, one));
+        if (config?.Protocols.FirstOrDefault(IsDefinedTwice) is { } twice)
         {
             throw new UsageException($"--config: {scenario.Name} defines {twice} itself. Leave out --config, or rename one of the two.");
         }

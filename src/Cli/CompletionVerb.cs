@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
@@ -94,5 +95,5 @@ internal static class Suggestions
         argument.CompletionSources.Add(_ => values().Select(value => new System.CommandLine.Completions.CompletionItem(value)));
     }
 
-    public static string[] Versions { get; } = [.. ProtocolVersion.All.Select(version => version.Name)];
+    public static string[] Versions { get; } = [.. Variant.Named.Select(version => version.Name)];
 }

@@ -4,6 +4,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
@@ -62,7 +63,8 @@ internal sealed class DiffVerb : Verb
 
     /// <summary>Whether two results folders are meant, even if one of them is misspelt.</summary>
     private static bool AreSweeps(string? source, IReadOnlyList<Token> others) =>
-        others is [var other] && ProtocolVersion.Find(other.Value) is null && (Directory.Exists(source) || Directory.Exists(other.Value));
+        others is [var other] && ProtocolVersion.Find(other.Value, Variant.Named) is null
+        && (Directory.Exists(source) || Directory.Exists(other.Value));
 
     private static void Show(ReplaySource source, TracePair pair, Streams streams)
     {

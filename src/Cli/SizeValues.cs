@@ -15,7 +15,7 @@ internal static class SizeValues
     /// <summary>Accepts a name or a label, such as v2_1 or V2.1, of a built-in version or of one of <paramref name="others"/>.</summary>
     public static ProtocolVersion Version(string? name, string option = "--protocol", params IEnumerable<ProtocolVersion> others)
     {
-        var known = ProtocolVersion.All.Union(others).ToList();
+        var known = ProtocolVersion.All.Union(others).UnionBy(Variant.Named, version => version.Name).ToList();
         return name is null ? ProtocolVersion.V2
             : ProtocolVersion.Find(name, known) ?? throw new UsageException(NotOneOf(option, known, name));
     }

@@ -15,12 +15,12 @@ public class HookAnswerTests
     {
         var outcome = Run<RoundThenChase>(_volume, _outage);
         Assert.Equal(99, outcome.BestRecoveryS, tolerance: 0.1);
-        Assert.Equal(Run<V2NoConvergenceBudget>(_volume, _outage).RecoveryS, outcome.RecoveryS, tolerance: 1e-6);
+        Assert.Equal(ChasingFromTheStart().RecoveryS, outcome.RecoveryS, tolerance: 1e-6);
     }
 
     [Fact]
     public void An_early_final_barrier_waits_for_the_replay() =>
-        Assert.Equal(OutcomeText.Of(Run<V2NoConvergenceBudget>(_volume, _outage)), OutcomeText.Of(Run<AlwaysFinal>(_volume, _outage)));
+        Assert.Equal(OutcomeText.Of(ChasingFromTheStart()), OutcomeText.Of(Run<AlwaysFinal>(_volume, _outage)));
 
     [Fact]
     public void A_gap_without_history_is_rebuilt_whatever_the_protocol_says()
@@ -146,6 +146,9 @@ public class HookAnswerTests
 
     private static Outcome Run<TProtocol>(ScenarioParameters p, Fault[] timeline)
         where TProtocol : struct, IProtocol => Simulation.Run(Create<TProtocol>(), new Scenario(in p, timeline));
+
+    private static Outcome ChasingFromTheStart() =>
+        Simulation.Run(ProtocolVersion.V2WithoutConvergenceBudget, new Scenario(in _volume, _outage));
 
     private static void AssertViolation<TProtocol>(Fault[] timeline, params string[] facts)
         where TProtocol : struct, IProtocol => AssertFails<ModelViolationException>(() => Run<TProtocol>(_volume, timeline), facts);

@@ -7,7 +7,6 @@ public sealed class PrecompilingTests
     [InlineData(typeof(ProtocolV1))]
     [InlineData(typeof(ProtocolV15))]
     [InlineData(typeof(ProtocolV2))]
-    [InlineData(typeof(V2SharedControl))]
     [InlineData(typeof(ProtocolV21))]
     [InlineData(typeof(ProtocolV22))]
     [InlineData(typeof(ProtocolV23))]

@@ -79,24 +79,24 @@ public class TrialMemoryTests
     private static void CheckLayout<TScope>()
         where TScope : struct, IScope
     {
-        var simulator = default(Simulator<ProtocolV2, TScope, NoObserver>);
+        var simulator = default(Simulator<Compiled<ProtocolV2>, TScope, NoObserver>);
         Assert.False(RuntimeHelpers.IsReferenceOrContainsReferences<TrialState>());
         Assert.True(Unsafe.AreSame(
-            ref Unsafe.As<Simulator<ProtocolV2, TScope, NoObserver>, TrialState>(ref simulator),
-            ref Fields<ProtocolV2, TScope, NoObserver>.StateOf(ref simulator)));
+            ref Unsafe.As<Simulator<Compiled<ProtocolV2>, TScope, NoObserver>, TrialState>(ref simulator),
+            ref Fields<Compiled<ProtocolV2>, TScope, NoObserver>.StateOf(ref simulator)));
 
         // Any further field would lie outside the caller's state.
         var fields = simulator.GetType().GetFields(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.Public);
         Assert.Equal([typeof(TrialState), typeof(NoObserver)], fields.Select(field => field.FieldType));
     }
 
-    private static class Fields<TProtocol, TScope, TObserver>
-        where TProtocol : struct, IProtocol
+    private static class Fields<TRules, TScope, TObserver>
+        where TRules : struct, IRules
         where TScope : struct, IScope
         where TObserver : struct, ITrialObserver
     {
         [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_s")]
-        public static extern ref TrialState StateOf(ref Simulator<TProtocol, TScope, TObserver> simulator);
+        public static extern ref TrialState StateOf(ref Simulator<TRules, TScope, TObserver> simulator);
     }
 
     private struct StateKeeper : ITrialObserver

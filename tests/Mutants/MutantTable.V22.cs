@@ -34,7 +34,7 @@ internal static partial class MutantTable
         new("copies-ignore-the-device", "RebuildView.cs", "Branchless.Min(p.RebuildReservationBytes, p.WalCapacityBytes)",
             "p.RebuildReservationBytes"),
         new("copies-start-on-newer-bases", "Simulator.Rebuild.cs", " & !_s.BaseNewer & ", " & "),
-        new("copies-start-beside-others", "Simulator.Rebuild.cs", " & (!TProtocol.RecoversInTurn | (_s.Copying == 0))", ""),
+        new("copies-start-beside-others", "Simulator.Rebuild.cs", " & (!Rules.RecoversInTurn | (_s.Copying == 0))", ""),
         new("retries-skip-the-backoff", "Simulator.Rebuild.cs", "cause, _s.NowS + _s.Parameters.RebuildBackoffS",
             "cause, _s.NowS + PlanningS"),
         new("early-reservations-limit-sessions", "Simulator.Wal.cs", "replica.HasSession ? double.PositiveInfinity : ", ""),

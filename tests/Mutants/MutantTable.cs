@@ -5,7 +5,9 @@ internal static partial class MutantTable
 {
     /// <summary>All of them, hooks first.</summary>
     public static IReadOnlyList<Mutant> All =>
-        [.. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23()];
+    [
+        .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(), .. Rules(),
+    ];
 
     private static Mutant[] Hooks() =>
     [

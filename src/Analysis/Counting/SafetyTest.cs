@@ -101,7 +101,7 @@ internal sealed class SafetyTest
     private static SweepConfig ConfigOf(SweepConfig sweep, Dictionary<ParameterDefinition, ParameterSpec> changes)
     {
         ProtocolVersion Changed(ProtocolVersion version) => version is Variant own
-            ? new Variant(own.Name, own.Label, own.Base, own.Settings.ExceptBy(changes.Keys, setting => setting.Key).ToDictionary())
+            ? own.WithSettings(own.Settings.ExceptBy(changes.Keys, setting => setting.Key).ToDictionary())
             : version;
         return sweep.With([.. sweep.Protocols.Select(Changed)])
             .Sample("-safety", "What is lost if the primary fails too?", MostScenarios, changes);

@@ -15,14 +15,16 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
     /// <summary>Whether the horizon is "auto", and so grows with the work of the whole server.</summary>
     public bool ExtendsHorizon { get; init; } = true;
 
-    /// <summary>Returns a thread-safe function that draws a config's scenarios by number.</summary>
-    public static Func<long, ServerScenario> SourceOf(SweepConfig config)
+    /// <summary>Returns a thread-safe function that draws a config's scenarios by number, with a variant's settings if given.</summary>
+    public static Func<long, ServerScenario> SourceOf(SweepConfig config, Variant? variant = null)
     {
+        SpaceSpecs Own(SpaceSpecs specs) => variant is null ? specs : specs.For(variant);
         var bySpecs = config.Server!.Volumes.Distinct()
-            .ToDictionary(specs => specs, specs => new ScenarioSource(specs, config.Durability, config.Seed));
+            .ToDictionary(specs => specs, specs => new ScenarioSource(Own(specs), config.Durability, config.Seed));
         ScenarioSource[] sources = [.. config.Server.Volumes.Select(specs => bySpecs[specs])];
         var nodeLosses = config.Specs.Support(WeatherParameters.DiskLossProbability).Max > 0 ? NodeLossesOf(config) : null;
-        return scenario => Draw(sources, scenario, config.Specs[RecoveryParameters.Horizon] is AutoSpec).WithLostDisk(nodeLosses, scenario);
+        var isHorizonAuto = Own(config.Specs)[RecoveryParameters.Horizon] is AutoSpec;
+        return scenario => Draw(sources, scenario, isHorizonAuto).WithLostDisk(nodeLosses, scenario);
     }
 
     /// <summary>Caps each volume's rates at the link's bandwidth, and gives all volumes one horizon.</summary>

@@ -85,18 +85,22 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
         {
             Name = (one.Schedule.AtOnce < server.Volumes.Count ? one.Schedule : new(default, double.PositiveInfinity)).InWords(isEmpty),
         });
-        var alike = results.GroupBy(one => (one.Version, one.BandwidthBytesPerS, one.Name)).ToList();
-        var (draw, done) = (ServerScenario.SourceOf(config), 0);
+        var alike = results.GroupBy(one => (one.Version, one.BandwidthBytesPerS, one.Name)).GroupBy(same => same.Key.Version as Variant)
+            .Select(ofVariant => (Draw: ServerScenario.SourceOf(config, ofVariant.Key), Groups: ofVariant.ToList())).ToList();
+        var done = 0;
         InParallel.For((int)config.Count, options, () => new ServerTrial(server.Volumes.Count), (trial, number) =>
         {
-            var scenario = draw(number);
-            foreach (var same in alike)
+            foreach (var (draw, groups) in alike)
             {
-                var (version, bandwidth, schedule, _) = same.First();
-                var outcome = trial.Run(version, scenario, bandwidth, schedule, options.CancellationToken);
-                foreach (var result in same)
+                var scenario = draw(number);
+                foreach (var same in groups)
                 {
-                    result.Outcomes[number] = outcome;
+                    var (version, bandwidth, schedule, _) = same.First();
+                    var outcome = trial.Run(version.Base, scenario, bandwidth, schedule, options.CancellationToken);
+                    foreach (var result in same)
+                    {
+                        result.Outcomes[number] = outcome;
+                    }
                 }
             }
 
@@ -114,9 +118,9 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
     /// <summary>Simulates a scenario again, and returns what each volume did.</summary>
     public (ServerScenario Scenario, Volume[] Volumes) Replay(ServerResult result, int number)
     {
-        var (scenario, trial) = (ServerScenario.SourceOf(Config)(number), new ServerTrial(VolumeCount));
+        var (scenario, trial) = (ServerScenario.SourceOf(Config, result.Version as Variant)(number), new ServerTrial(VolumeCount));
         Array.ForEach(trial.Volumes, volume => volume.Steps = []);
-        trial.Run(result.Version, scenario, result.BandwidthBytesPerS, result.Schedule);
+        trial.Run(result.Version.Base, scenario, result.BandwidthBytesPerS, result.Schedule);
         return (scenario, trial.Volumes);
     }
 }

@@ -42,6 +42,7 @@ internal static class TimelineBands
 
         return primary.Node != node ? In(one.State)
             : primary.IsFenced ? new(TimelineBandKind.Unserved, "primary, fenced", "fenced")
+            : primary.WaitsForReplicas ? new(TimelineBandKind.Unserved, "primary, waiting for replicas", "waiting")
             : !primary.IsServing ? new(TimelineBandKind.Unserved, "primary, stopped", "stopped")
             : state.IsBlocked ? HeldBack(WhoOf(primary.Epoch, namesEpochs), "writes blocked", "blocked")
             : state.IsFull

@@ -56,7 +56,7 @@ internal sealed record Example(
         var settings = variant.ChangesIn(specs).Where(one => variant.Settings.ContainsKey(one) || own[one] != one.Default)
             .ToDictionary(
                 one => one, one => ScriptParameters.IsFixed(own[one]) ? own[one] : new ConstantSpec(one.Field!.Value.Get(ref drawn)));
-        return new(variant.Name, variant.Label, variant.Base, settings);
+        return variant.WithSettings(settings);
     }
 
     /// <summary>A parameter with its value, as a scenario file spells them.</summary>

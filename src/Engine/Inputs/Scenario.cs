@@ -143,6 +143,8 @@ internal static class ScenarioRules
         Require(p.VolumeBytes > 0 && p.RebuildRateBytesPerS > 0, "volume_bytes and rebuild_rate must be positive");
         Require(p.RebuildAttempts >= 1 && p.RebuildBackoffS > 0, "rebuild_attempts must be at least 1 and rebuild_backoff positive");
         Require(p.LeaseTimeoutS > 0, "lease_timeout must be positive");
+        Require(p.LagLimitEntries >= 0 && p.HeartbeatIntervalS > 0 && double.IsFinite(p.HeartbeatIntervalS),
+            "lag_limit_entries must not be negative, and heartbeat_interval must be positive");
         Require(p.StaleClientShare is >= 0 and <= 1 && p.ExtentFraction is >= 0 and <= 1,
             "stale_client_share and extent_fraction must lie between 0 and 1");
         Require(p.MinWriteShare is >= 0 and <= 1, "min_write_share must lie between 0 and 1");

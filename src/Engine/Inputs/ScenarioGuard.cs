@@ -117,6 +117,8 @@ internal static class ScenarioGuard
         RequireAmount(p.ProbeFromRatePerS, nameof(p.ProbeFromRatePerS));
         Require(p.MinWriteShare is >= 0 and <= 1, p.MinWriteShare, nameof(p.MinWriteShare), "0 to 1");
         Require(p.RateEstimate is >= 0.01 and <= 100, p.RateEstimate, nameof(p.RateEstimate), "0.01 to 100");
+        RequireAmount(p.LagLimitEntries, nameof(p.LagLimitEntries));
+        RequirePeriod(p.HeartbeatIntervalS, nameof(p.HeartbeatIntervalS));
     }
 
     /// <summary>Accepts the usual timelines without branching on the kind of fault, which the CPU cannot predict.</summary>

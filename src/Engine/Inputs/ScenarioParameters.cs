@@ -208,6 +208,12 @@ public struct ScenarioParameters
     /// <summary>What hooks take the rates of a replay and a copy to be, as a multiple of the truth, until they have watched one.</summary>
     public double RateEstimate = 1;
 
+    /// <summary>How far a node may be behind the primary's last heartbeat, and still be promoted by <c>lag_limit</c>, in entries.</summary>
+    public double LagLimitEntries = 100;
+
+    /// <summary>How often the primary tells the control plane its head, for <c>lag_limit</c>, in seconds.</summary>
+    public double HeartbeatIntervalS = 25;
+
     /// <summary>Events after which the trial ends, faults included.</summary>
     public int EventBudget = 10_000;
 

@@ -179,6 +179,7 @@ public struct InvariantObserver : ITrialObserver
             primary.State == ReplicaState.Primary && !primary.Live && !primary.Pinned, "the primary is somebody's replica", state.Primary);
         check.Require(!state.Serves || !primary.Is(Hindrances.ProcessDown), "a primary serves that is not there", state.Primary);
         check.Require(!state.Serves || !primary.Blank, "a primary serves without its disk", state.Primary);
+        check.Require(!state.Serves || !state.EpochIsNew, "a primary serves before its epoch is established", state.Primary);
         check.Require(state.Serves || state.AdmittedPerS == 0, "writes go on without a primary that serves");
         check.Require(!state.IsStalePrimary(state.Primary), "the primary is taken for one that was replaced", state.Primary);
     }

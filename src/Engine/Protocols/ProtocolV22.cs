@@ -22,7 +22,12 @@ public readonly struct ProtocolV22 : IProtocol
 
     /// <summary>Hook 2: as V2.1, but it paces writes that would keep the replica out, and chooses only a copy that can start.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view)
+    public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => Converge(in view, default(Compiled<ProtocolV22>));
+
+    /// <summary>Hook 2 beside any rules, which say whether a copy would be granted.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static ConvergenceVerdict Converge<TRules>(in ReplayView view, in TRules rules)
+        where TRules : struct, IRules
     {
         ref readonly var limits = ref view.Limits;
         var replayPerS = view.ReplayRatePerS;
@@ -35,7 +40,7 @@ public readonly struct ProtocolV22 : IProtocol
         // Pacing closes the gap as a faster replay would.
         var heldBackPerS = HeldBackPerS(view.AdmittedRatePerS, limitPerS);
         var verdict = ProtocolV21.CatchupConvergencePolicy(view with { ReplayRatePerS = replayPerS + heldBackPerS });
-        var waitsInVain = verdict.Step == ReplayStep.Abort && !(view.CanCopyNow && GrantsRebuild(view.Rebuild).Granted);
+        var waitsInVain = verdict.Step == ReplayStep.Abort && !(view.CanCopyNow && rules.GrantsRebuild(view.Rebuild).Granted);
         return (waitsInVain ? new(ReplayStep.ChaseHead) : verdict) with { WriteLimitPerS = limitPerS };
     }
 

@@ -41,7 +41,12 @@ public readonly struct ProtocolV23 : IProtocol
 
     /// <summary>Rules 2 to 4: replays unless a copy is faster and harmless, and paces writes that would keep the replica out.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view)
+    public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => Converge(in view, default(Compiled<ProtocolV23>));
+
+    /// <inheritdoc cref="ProtocolV22.Converge"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static ConvergenceVerdict Converge<TRules>(in ReplayView view, in TRules rules)
+        where TRules : struct, IRules
     {
         if (view.RemainderEntries <= view.BarrierEntries)
         {
@@ -63,7 +68,7 @@ public readonly struct ProtocolV23 : IProtocol
         // Pacing closes the gap as a faster replay would.
         var heldBackPerS = paces ? Branchless.Max(0, writesPerS - Branchless.Max(_writesPerReplayed * replayPerS, leastPerS)) : 0;
         var copies = view.RemainderEntries > ProtocolV21.BreakEvenEntries(replayPerS + heldBackPerS, writesPerS, view.CopyBytes, in limits)
-            && !view.AfterRebuild && !view.IsNeeded && view.CanCopyNow && GrantsRebuild(view.Rebuild).Granted;
+            && !view.AfterRebuild && !view.IsNeeded && view.CanCopyNow && rules.GrantsRebuild(view.Rebuild).Granted;
         return copies ? new(ReplayStep.Abort, Cause.CopyingFaster)
             : new(ReplayStep.ChaseHead) { WritesPerReplayedEntry = paces ? _writesPerReplayed : 0 };
     }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Engine;
 
 // Compiles the simulator for each version.
@@ -20,11 +22,24 @@ public abstract partial class ProtocolVersion
     /// <summary>Runs a <see cref="PausingTrial"/> until its next pause.</summary>
     internal abstract void Continue(ReadOnlySpan<Fault> faults, ref TrialState state);
 
-    private sealed class Of<TProtocol>(string name, string label, ProtocolVersion? comparedWith = null)
+    /// <summary>A version that follows a mix of rules. Making one compiles nothing.</summary>
+    internal static ProtocolVersion Mix(string name, string label, RuleSet rules, ProtocolVersion? comparedWith = null) =>
+        new Simulated<MixedRules>(name, label, comparedWith, new(rules), rules);
+
+    private static Simulated<Compiled<TProtocol>> Of<TProtocol>(
+        string name, string label, Behaviour? rules, ProtocolVersion? comparedWith = null)
+        where TProtocol : struct, IProtocol => new(name, label, comparedWith, default, rules is { } version ? RuleSet.Of(version) : null);
+
+    /// <summary>The simulator is compiled once for each type of rules: once for each version, and once for all mixes.</summary>
+    private sealed class Simulated<TRules>(string name, string label, ProtocolVersion? comparedWith, TRules rules, RuleSet? ruleSet)
         : ProtocolVersion(name, label, comparedWith)
-        where TProtocol : struct, IProtocol
+        where TRules : struct, IRules
     {
-        public override RetentionRule Retention => TProtocol.Retention;
+        private readonly MixedRules _mix = rules is MixedRules mix ? mix : default;
+
+        public override RetentionRule Retention => rules.Retention;
+
+        internal override RuleSet? Rules => ruleSet;
 
         public override bool CatchesUpInRounds
         {
@@ -53,33 +68,49 @@ public abstract partial class ProtocolVersion
                     AdmittedRatePerS = 1,
                     ReplayRatePerS = 2,
                 };
-                return TProtocol.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
+                return rules.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
             }
         }
 
         internal override void Run(in Scenario scenario, Scope scope, ref TrialState state)
         {
+            Prepare(ref state);
             switch (scope)
             {
                 case Scope.OneFaultyReplica:
-                    Simulator<TProtocol, OneFaultyReplicaScope, NoObserver>.Run(in scenario, ref state);
+                    Simulator<TRules, OneFaultyReplicaScope, NoObserver>.Run(in scenario, ref state);
                     break;
                 case Scope.TwoReplicas:
-                    Simulator<TProtocol, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
+                    Simulator<TRules, TwoReplicasScope, NoObserver>.Run(in scenario, ref state);
                     break;
                 default:
-                    Simulator<TProtocol, FullScope, NoObserver>.Run(in scenario, ref state);
+                    Simulator<TRules, FullScope, NoObserver>.Run(in scenario, ref state);
                     break;
             }
         }
 
-        internal override void Start(in ScenarioParameters parameters, ref TrialState state) =>
-            Simulator<TProtocol, PausingScope, NoObserver>.Start(in parameters, ref state);
+        internal override void Start(in ScenarioParameters parameters, ref TrialState state)
+        {
+            Prepare(ref state);
+            Simulator<TRules, PausingScope, NoObserver>.Start(in parameters, ref state);
+        }
 
         internal override void Continue(ReadOnlySpan<Fault> faults, ref TrialState state) =>
-            Simulator<TProtocol, PausingScope, NoObserver>.Continue(faults, ref state);
+            Simulator<TRules, PausingScope, NoObserver>.Continue(faults, ref state);
 
-        internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer) =>
-            Simulator<TProtocol, FullScope, TObserver>.Run(in scenario, ref state, ref observer);
+        internal override void Run<TObserver>(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
+        {
+            Prepare(ref state);
+            Simulator<TRules, FullScope, TObserver>.Run(in scenario, ref state, ref observer);
+        }
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        private void Prepare(ref TrialState state)
+        {
+            if (typeof(TRules) == typeof(MixedRules))
+            {
+                state.Mix = _mix;
+            }
+        }
     }
 }

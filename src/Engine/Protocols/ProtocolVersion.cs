@@ -3,41 +3,42 @@ namespace WalSweep.Engine;
 /// <summary>A version of the replication protocol. Each is a single object, so versions are compared by reference.</summary>
 /// <remarks>
 /// This is the only table of versions: configurations, rows, reports and the command line take names and labels from
-/// here. A new version is a struct in a file of its own and one line here: in <see cref="Generations"/> if sweeps run
-/// it by default, otherwise in <see cref="All"/>. Other programs add theirs with <see cref="Create"/>.
+/// here. A new design is a mix of rules (docs/rules.md), not a new struct. Other programs add theirs with <see cref="Create"/>.
 /// </remarks>
 public abstract partial class ProtocolVersion
 {
     /// <summary>Excludes a replica that falls behind and rebuilds it.</summary>
-    public static readonly ProtocolVersion V1 = new Of<ProtocolV1>("v1", "V1");
+    public static readonly ProtocolVersion V1 = Of<ProtocolV1>("v1", "V1", Behaviour.V1);
 
     /// <summary>Keeps WAL for a replica that falls behind and lets it chase the head.</summary>
-    public static readonly ProtocolVersion V15 = new Of<ProtocolV15>("v1_5", "V1.5");
+    public static readonly ProtocolVersion V15 = Of<ProtocolV15>("v1_5", "V1.5", Behaviour.V15);
 
     /// <summary>Recoverability check, reservation, catch-up within budgets, else an explicit rebuild.</summary>
-    public static readonly ProtocolVersion V2 = new Of<ProtocolV2>("v2", "V2");
+    public static readonly ProtocolVersion V2 = Of<ProtocolV2>("v2", "V2", Behaviour.V2);
 
     /// <summary>V2 that gives up a catch-up only where copying the volume looks faster.</summary>
-    public static readonly ProtocolVersion V21 = new Of<ProtocolV21>("v2_1", "V2.1", V2);
+    public static readonly ProtocolVersion V21 = Of<ProtocolV21>("v2_1", "V2.1", Behaviour.V21, V2);
 
     /// <summary>V2.1 that reserves WAL from the break on, and slows writes where nothing else would bring a replica back.</summary>
-    public static readonly ProtocolVersion V22 = new Of<ProtocolV22>("v2_2", "V2.2", V2);
+    public static readonly ProtocolVersion V22 = Of<ProtocolV22>("v2_2", "V2.2", Behaviour.V22, V2);
 
     /// <summary>The version that WalSweep proposes: V2 that keeps a replica's WAL, and paces writes by a recovery's progress.</summary>
-    public static readonly ProtocolVersion V23 = new Of<ProtocolV23>("v2_3", "V2.3", V2);
+    public static readonly ProtocolVersion V23 = Of<ProtocolV23>("v2_3", "V2.3", Behaviour.V23, V2);
 
     /// <summary>V2 whose new addresses and rebuild orders wait for the control plane, as those of V1.5 do.</summary>
-    public static readonly ProtocolVersion V2SharedControl = new Of<V2SharedControl>("v2_shared_control", "V2 shared control", V15);
+    public static readonly ProtocolVersion V2SharedControl =
+        Mix("v2_shared_control", "V2 shared control", V2Without(Rule.Rejoin).With(Rule.RebuildOrders, Behaviour.V15), V15);
 
     /// <summary>V2 in which replicas recover one at a time, as in V2.1.</summary>
-    public static readonly ProtocolVersion V2InTurn = new Of<V2InTurn>("v2_in_turn", "V2 in turn", V2);
+    public static readonly ProtocolVersion V2InTurn =
+        Mix("v2_in_turn", "V2 in turn", RuleSet.Of(Behaviour.V2).With(Rule.Turns, Behaviour.V21), V2);
 
     /// <summary>V2 without reservations: it keeps WAL for every replica that is behind.</summary>
-    public static readonly ProtocolVersion V2WithoutReservation = new Of<V2NoReservation>("v2_no_reservation", "V2 no reservation");
+    public static readonly ProtocolVersion V2WithoutReservation = Mix("v2_no_reservation", "V2 no reservation", V2Without(Rule.Retention));
 
     /// <summary>V2 without limits on rounds, entries and time of a catch-up.</summary>
     public static readonly ProtocolVersion V2WithoutConvergenceBudget =
-        new Of<V2NoConvergenceBudget>("v2_no_convergence_budget", "V2 no budget");
+        Mix("v2_no_convergence_budget", "V2 no budget", V2Without(Rule.Convergence));
 
     private protected ProtocolVersion(string name, string label, ProtocolVersion? comparedWith) =>
         (Name, Label, ComparedWith) = (name, label, comparedWith);
@@ -57,9 +58,9 @@ public abstract partial class ProtocolVersion
         V21,
         V2WithoutReservation,
         V2WithoutConvergenceBudget,
-        new Of<V2NoExplicitReassignment>("v2_no_explicit_reassignment", "V2 no reassignment"),
-        new Of<V2NoLineagePromotion>("v2_no_lineage_promotion", "V2 no lineage"),
-        new Of<V2NoPromotionHold>("v2_no_promotion_hold", "V2 no hold"),
+        Mix("v2_no_explicit_reassignment", "V2 no reassignment", V2Without(Rule.Rejoin)),
+        Mix("v2_no_lineage_promotion", "V2 no lineage", V2Without(Rule.Promotion)),
+        Mix("v2_no_promotion_hold", "V2 no hold", V2Without(Rule.PromotionHold)),
         V22,
         V23,
     ];
@@ -74,15 +75,18 @@ public abstract partial class ProtocolVersion
     public ProtocolVersion? ComparedWith { get; }
 
     /// <summary>
-    /// The version whose rules it follows. That is the version itself, unless it is a variant: a version to which a config gives settings
-    /// of its own.
+    /// The version under which to run its scenarios. That is the version itself, unless it is a variant: a version to which a config gives
+    /// settings or rules of its own.
     /// </summary>
     public virtual ProtocolVersion Base => this;
 
     internal bool IsVariant => Base != this;
 
+    /// <summary>Its choice of each rule; null for another program's protocol.</summary>
+    internal virtual RuleSet? Rules => null;
+
     /// <summary>Whether WalSweep itself can simulate it. Only the program that defines any other protocol can simulate that.</summary>
-    internal bool IsBuiltIn => All.Contains(Base);
+    internal bool IsBuiltIn => Rules is not null;
 
     /// <summary>What keeps WAL for recovery under it.</summary>
     public abstract RetentionRule Retention { get; }
@@ -121,7 +125,7 @@ public abstract partial class ProtocolVersion
             Require(Enum.IsDefined(route), "RestartRejoinPolicy must return a value that RejoinRoute defines", route.ToString());
         }
 
-        return new Of<TProtocol>(name, label, V2);
+        return Of<TProtocol>(name, label, rules: null, V2);
 
         static void Require(bool holds, string rule, string given)
         {
@@ -131,6 +135,9 @@ public abstract partial class ProtocolVersion
             }
         }
     }
+
+    /// <summary>V2 with one rule as V1.5 has it.</summary>
+    private static RuleSet V2Without(Rule rule) => RuleSet.Of(Behaviour.V2).With(rule, Behaviour.V15);
 
     internal static bool IsName(string name) =>
         name.Length is > 0 and <= 64 && char.IsAsciiLetterLower(name[0])

@@ -47,8 +47,9 @@ public partial struct TrialState
         print.Add(VolumeAtS, VolumeAtS < double.PositiveInfinity ? VolumeRank : 0);
         print.Add(PrimaryAtS, PrimaryAtS < double.PositiveInfinity ? PrimaryRank : 0);
         print.Add(Branchless.Max(LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
-        print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, NextSyncS);
-        print.Add((PinnedNodes >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, AbsentAreNeeded ? 1 : 0);
+        print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, 0);
+        print.Add((PinnedNodes >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, NextSyncS);
+        print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), Fingerprint.Flags(AbsentAreNeeded, EpochIsNew, IsEstablishing));
         for (var node = 0; node <= ReplicaCount; node++)
         {
             print.Add(DueTimes[node].AtS, DueTimes[node].AtS < double.PositiveInfinity ? DueTimes[node].Rank : 0);
@@ -66,7 +67,7 @@ public partial struct TrialState
 
     /// <summary>The time that the primary's next timer counts from, other than the end of its lease.</summary>
     private readonly double TimerStartS(double atS) =>
-        LostSinceS < double.PositiveInfinity ? Branchless.Max(AskFromS, atS) : Serves ? 0 : HeardSinceS;
+        LostSinceS < double.PositiveInfinity ? Branchless.Max(AskFromS, atS) : PrimaryRuns ? 0 : HeardSinceS;
 
     private readonly void AddNode(ref Fingerprint target, in Replica node, double atS)
     {
@@ -75,7 +76,7 @@ public partial struct TrialState
         var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank);
         print.Add(node.BaseLsn, flags + (32 * ((int)node.State + (16 * ((int)node.Stage + (8 * (int)node.Hindered))))));
         var noticesLater = Parameters.RestartNoticeS > 0 && node.Is(Hindrances.ProcessDown);
-        var hasPosition = isPrimary ? !Serves && !Fenced : !node.Live || node.Pinned;
+        var hasPosition = isPrimary ? !PrimaryRuns : !node.Live || node.Pinned;
         print.Add(noticesLater ? node.ProcessDownSinceS : 0, hasPosition ? node.Position.Value : 0);
         if (isPrimary && Outcome.Promotions == 0)
         {

@@ -60,6 +60,10 @@ internal static class Periodic
     public static double FirstAtOrAfter(double phaseS, double periodS, double fromS) =>
         phaseS + (FirstIndex(phaseS, periodS, fromS) * periodS);
 
+    /// <summary>The last of those times that is strictly before <paramref name="untilS"/>.</summary>
+    public static double LastBefore(double phaseS, double periodS, double untilS) =>
+        phaseS + ((FirstIndex(phaseS, periodS, untilS) - 1) * periodS);
+
     /// <summary>
     /// The first of the times anchor + k·period, k ≥ 1, that is at or after <paramref name="fromS"/> and strictly after
     /// <paramref name="afterS"/>.

@@ -47,18 +47,18 @@ internal sealed class PausingTrial
 }
 
 // The event loop treats a pause as one more fault at the end of the timeline, and returns before it.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     public static void Start(in ScenarioParameters parameters, ref TrialState state)
     {
         state.Begin(in parameters);
-        Unsafe.As<TrialState, Simulator<TProtocol, TScope, NoObserver>>(ref state).Begin([]);
+        Unsafe.As<TrialState, Simulator<TRules, TScope, NoObserver>>(ref state).Begin([]);
         state.IsPaused = true;
     }
 
     public static void Continue(ReadOnlySpan<Fault> faults, ref TrialState state)
     {
-        ref var simulator = ref Unsafe.As<TrialState, Simulator<TProtocol, TScope, NoObserver>>(ref state);
+        ref var simulator = ref Unsafe.As<TrialState, Simulator<TRules, TScope, NoObserver>>(ref state);
         state.IsPaused = state.AwaitsFault = false;
         simulator.SeekFault(0, faults);
         simulator.RunToEnd(faults);

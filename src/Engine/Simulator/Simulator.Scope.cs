@@ -5,7 +5,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // Facts that are constants in a narrow scope (IScope). The rules read them here, so the compiler can drop dead branches.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private static bool CommitsCanRest => !TScope.OneFaultyReplica;
 
@@ -14,10 +14,10 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private static bool HasSpikes => !TScope.OneFaultyReplica;
 
     /// <summary>Whether stalled commits, a full device or pacing can throttle writes. Slowing them needs the full scope.</summary>
-    private static bool CanStayThrottled
+    private readonly bool CanStayThrottled
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => CommitsCanRest || !Reserves || TProtocol.PacesWrites;
+        get => CommitsCanRest || !Reserves || Rules.PacesWrites;
     }
 
     private readonly int Primary

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
@@ -7,11 +8,11 @@ namespace WalSweep.Engine;
 /// this type applies the decisions. It allocates nothing, and its speed depends on the number of instructions per
 /// event.
 /// </summary>
-/// <typeparam name="TProtocol">The protocol version.</typeparam>
+/// <typeparam name="TRules">The protocol: a compiled version, or any mix of rules.</typeparam>
 /// <typeparam name="TScope">What can happen in the scenario.</typeparam>
 /// <typeparam name="TObserver">Who watches; <see cref="NoObserver"/> for nobody.</typeparam>
-internal partial struct Simulator<TProtocol, TScope, TObserver>
-    where TProtocol : struct, IProtocol
+internal partial struct Simulator<TRules, TScope, TObserver>
+    where TRules : struct, IRules
     where TScope : struct, IScope
     where TObserver : struct, ITrialObserver
 {
@@ -19,6 +20,14 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     // nearly every field. The observer then lies outside that buffer, so it may be used only if it is watching (TrialMemoryTests).
     private TrialState _s;
     private TObserver _observer;
+
+    /// <summary>A mix finds its answers in the state. A compiled version has no fields, so it never reads them.</summary>
+    [UnscopedRef]
+    private readonly ref TRules Rules
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => ref Unsafe.As<MixedRules, TRules>(ref Unsafe.AsRef(in _s.Mix));
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double HeadAt(double timeS) => _s.HeadAt(timeS);
@@ -34,13 +43,14 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// </summary>
     /// <exception cref="ModelViolationException">A bug: the simulator broke its own rules.</exception>
     public static void Run(in Scenario scenario, ref TrialState state) =>
-        Unsafe.As<TrialState, Simulator<TProtocol, TScope, NoObserver>>(ref state).RunTrial(in scenario);
+        Unsafe.As<TrialState, Simulator<TRules, TScope, NoObserver>>(ref state).RunTrial(in scenario);
 
     /// <summary>Runs with an observer, in a copy of the state. Both are copied back, even after an exception.</summary>
     /// <inheritdoc cref="Run(in Scenario, ref TrialState)"/>
     public static void Run(in Scenario scenario, ref TrialState state, scoped ref TObserver observer)
     {
-        var simulator = new Simulator<TProtocol, TScope, TObserver> { _observer = observer };
+        var simulator = new Simulator<TRules, TScope, TObserver> { _observer = observer };
+        simulator._s.Mix = state.Mix;
         try
         {
             simulator.RunTrial(in scenario);
@@ -114,7 +124,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.PinnedUntilS = 0;
         _s.PinnedNodes = _s.PacingNodes = 0;
         _s.Full = _s.Slowed = false;
-        if (TProtocol.WatchesForNeed)
+        if (Rules.WatchesForNeed)
         {
             _s.AbsentAreNeeded = _s.HasJustRefused = false;
         }
@@ -223,13 +233,18 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             atS = Branchless.Min(atS, DueOf(FirstOf(others)).AtS);
         }
 
-        return TObserver.IsWatching || DeviceIsFull || TProtocol.PacesWrites || TProtocol.WatchesForNeed ? _s.NowS : atS;
+        return TObserver.IsWatching || DeviceIsFull || Rules.PacesWrites || Rules.WatchesForNeed ? _s.NowS : atS;
     }
 
     /// <summary>Updates what depends on the event: the commit, the device, the head, and what is due next for the volume.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {
+        if (TScope.AllRules && Rules.EstablishesEpochs && _s.IsEstablishing)
+        {
+            Establish();
+        }
+
         if (_s.CommitDirty)
         {
             UpdateCommitting();
@@ -245,7 +260,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             Admit();
         }
 
-        if (TProtocol.WatchesForNeed)
+        if (Rules.WatchesForNeed)
         {
             WatchForNeed();
         }

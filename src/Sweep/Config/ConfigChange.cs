@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using WalSweep.Readers.Files;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Sweep.Config;
 
@@ -89,10 +90,10 @@ internal sealed record ConfigChange(string Origin, string Path, string Value)
         {
             bool IsNamed(LocatedValue item, string key) => name.Equals(item.Find(key)?.Text, StringComparison.OrdinalIgnoreCase);
             var variant = listed.FirstOrDefault(item => IsNamed(item, ConfigKeys.Name) || IsNamed(item, ConfigKeys.Label));
-            if (variant is null && ProtocolVersion.Find(name) is null)
+            if (variant is null && ProtocolVersion.Find(name, Variant.Named) is null)
             {
                 var known = listed.Select(item => item.Find(ConfigKeys.Name)?.Text).OfType<string>()
-                    .Concat(ProtocolVersion.All.Select(version => version.Name));
+                    .Union(Variant.Named.Select(version => version.Name));
                 errors.Add(Place, "", $"expected one of {string.Join(", ", known)}, found {QuotedText.Of(name)}");
                 return null;
             }

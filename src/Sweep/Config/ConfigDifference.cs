@@ -33,7 +33,12 @@ public sealed record ConfigDifference(IReadOnlyList<string> Changes, long CountB
         foreach (var (old, now) in before.Protocols.OfType<Variant>().Join(
             after.Protocols.OfType<Variant>(), old => old.Name, now => now.Name, (old, now) => (old, now)))
         {
-            Compare($"the base of {now}", old.Base.Name, now.Base.Name);
+            Compare($"the base of {now}", old.Of.Name, now.Of.Name);
+            foreach (var rule in old.Of == now.Of ? Rule.All : [])
+            {
+                Compare($"the rule {rule} of {now}", old.Rules!.Value.WordOf(rule), now.Rules!.Value.WordOf(rule));
+            }
+
             foreach (var definition in ParameterSpace.All)
             {
                 Compare($"{definition.Key} of {now}", SettingOf(old, definition), SettingOf(now, definition));

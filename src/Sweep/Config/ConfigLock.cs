@@ -88,8 +88,11 @@ public static class ConfigLock
     internal static JsonObject ToJson(Variant variant, bool withLabel) => WithoutNulls(
         (ConfigKeys.Label, withLabel ? variant.Label : null),
         (ConfigKeys.Name, variant.Name),
-        (SpecReader.Of, variant.Base.Name),
-        (ConfigKeys.Parameters, ToJson(variant.Settings)));
+        (SpecReader.Of, variant.Of.Name),
+        (ConfigKeys.Parameters, ToJson(variant.Settings)),
+        (ConfigKeys.Rules, !variant.OwnRules.Any() ? null : new JsonObject(variant.OwnRules
+            .OrderBy(own => own.Rule.Name, StringComparer.Ordinal)
+            .Select(own => KeyValuePair.Create(own.Rule.Name, (JsonNode?)own.Word)))));
 
     private static string OnOneLine(JsonNode json) => Encoding.UTF8.GetString(Write(json, _onOneLine));
 

@@ -88,11 +88,7 @@ public sealed class ConfigReader
         if (serverCommandWith is not null)
         {
             config.Server = new ServerReader(reader._root, reader._errors, config.Specs, folder, serverCommandWith).Read();
-            if (config.Protocols.FirstOrDefault(version => version.IsVariant) is { } variant)
-            {
-                reader._errors.Add(reader._root.Find(ConfigKeys.Protocols)!,
-                    $"a server has no variants; put the settings of {variant} under {QuotedText.Of(ConfigKeys.Parameters)}");
-            }
+            reader.CheckVariantsOnVolumes(config);
         }
         else if (reader._root.Find(ServerSpec.Key) is { } server)
         {
@@ -132,6 +128,19 @@ public sealed class ConfigReader
             Map = ReadMap(specs, protocols),
             Warnings = _errors.Warnings,
         };
+    }
+
+    /// <summary>A variant's settings must also suit each volume of a server's list.</summary>
+    private void CheckVariantsOnVolumes(SweepConfig config)
+    {
+        var breaches = from variant in config.Protocols.OfType<Variant>()
+                       from volume in config.Server?.Volumes.Distinct() ?? []
+                       from breach in SpaceRules.Check(volume.For(variant))
+                       select $"{variant} does not suit a volume of the list. {breach.Concerned[0].Key}: {breach.Message}";
+        if (_errors.IsEmpty && breaches.FirstOrDefault() is { } first)
+        {
+            _errors.Add(_root.Find(ConfigKeys.Protocols)!, first);
+        }
     }
 
     private bool LacksNewParameter(ParameterDefinition definition) =>

@@ -150,6 +150,7 @@ internal static class ConfigKeys
     public const string Label = "label";
     public const string Outcomes = "outcomes";
     public const string Retention = "retention";
+    public const string Rules = "rules";
     public const string Rounds = "rounds";
     public const string Durability = "durability";
     public const string Rows = "rows";

@@ -28,7 +28,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
             ("reservations_from_break", RetentionRule.ReservationsFromBreak),
         ];
 
-    private IEnumerable<ProtocolVersion> Known => [.. ProtocolVersion.All, .. own];
+    private IEnumerable<ProtocolVersion> Known => [.. own, .. Variant.Named];
 
     /// <summary>Reads the list. Its order does not matter.</summary>
     public IReadOnlyList<ProtocolVersion> Read(LocatedValue? given, VariantReader variants)
@@ -101,7 +101,8 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         ];
 
     /// <summary>A key for a stable sort from row order into the order for readers, where each variant follows its base.</summary>
-    public static int ReadingPlaceOf(ProtocolVersion version) => ProtocolVersion.All.TakeWhile(earlier => earlier != version.Base).Count();
+    public static int ReadingPlaceOf(ProtocolVersion version) =>
+        ProtocolVersion.All.TakeWhile(earlier => earlier != ((version as Variant)?.Of ?? version)).Count();
 
     /// <summary>A version's entry in the config lock.</summary>
     public static JsonNode Write(SweepConfig config, ProtocolVersion version) =>
@@ -125,7 +126,8 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         var version = item.Kind == JsonKind.Text ? ProtocolVersion.Find(item.Text, Known) : null;
         if (version is null)
         {
-            errors.AddUnknown(item.Place, list.Path, $"unknown version {item.Describe()}; expected one of {string.Join(", ", Known)}");
+            var names = string.Join(", ", Variant.Named.Concat(own));
+            errors.AddUnknown(item.Place, list.Path, $"unknown version {item.Describe()}; expected one of {names}");
         }
 
         return version;

@@ -227,16 +227,22 @@ internal static class SchemaWriter
     /// <param name="otherSetting">A form that a variant's settings can take, but those parameters cannot.</param>
     public static JsonObject Versions(JsonObject? otherSetting = null)
     {
-        static JsonObject BuiltIn() => OneOf(ProtocolVersion.All.SelectMany(version => new[] { version.Name, version.Label }));
+        static JsonObject BuiltIn() => OneOf(Variant.Named.SelectMany(version => new[] { version.Name, version.Label }));
+        static JsonObject Requiring(string key) => new() { ["required"] = new JsonArray(key) };
+        static JsonObject Choices(Rule rule) => Described(
+            string.Join(' ', rule.Choices.Select(choice => $"{Rule.WordOf(rule.NameOf(choice.Behaviour))} {choice.Phrase}.")),
+            OneOf(rule.Accepted.Select(Rule.WordOf)));
         var keys = new JsonObject
         {
             [ConfigKeys.Name] = Described("Its name in rows and commands.", Pattern("^[a-z][a-z0-9_]{0,63}$")),
             [ConfigKeys.Label] = Described("Its name in reports. Default: the name.", AnyText()),
-            [SpecReader.Of] = Described("The version whose rules it follows.", BuiltIn()),
+            [SpecReader.Of] = Described("The version that it starts from.", BuiltIn()),
+            [ConfigKeys.Rules] =
+                Described("The rules that it takes from other versions.", Closed(Members(Rule.All, rule => rule.Name, Choices))),
             [ConfigKeys.Parameters] = SharedParameters(VariantReader.Settable, otherSetting),
         };
-        var variant = Described(
-            "A variant: a version with settings of its own.", Closed(keys, ConfigKeys.Name, SpecReader.Of, ConfigKeys.Parameters));
+        var variant = Described("A variant: a version with rules or settings of its own.", Closed(keys, ConfigKeys.Name, SpecReader.Of));
+        variant["anyOf"] = new JsonArray(Requiring(ConfigKeys.Rules), Requiring(ConfigKeys.Parameters));
         var versions = List(AnyOf(BuiltIn(), variant), least: 1);
         versions["uniqueItems"] = true;
         return versions;

@@ -14,7 +14,7 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
 
     private const string _sameFaults = "All versions must meet the same faults, so compare this in two sweeps";
 
-    private static readonly string[] _keys = [ConfigKeys.Name, ConfigKeys.Label, SpecReader.Of, ConfigKeys.Parameters];
+    private static readonly string[] _keys = [ConfigKeys.Name, ConfigKeys.Label, SpecReader.Of, ConfigKeys.Rules, ConfigKeys.Parameters];
 
     /// <summary>The parameters that the faults depend on, apart from the weather.</summary>
     private static readonly Dictionary<ParameterDefinition, string> _fixedByFaults = new()
@@ -30,18 +30,24 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
     /// <summary>Adds errors and returns null if the variant has no valid name or base.</summary>
     public Variant? Read(LocatedValue item)
     {
-        errors.CheckKeys(item, _keys, required: [ConfigKeys.Name, SpecReader.Of, ConfigKeys.Parameters], WhereItBelongs);
+        errors.CheckKeys(item, _keys, required: [ConfigKeys.Name, SpecReader.Of], WhereItBelongs);
+        if (item.Members.All(member => member.Key is ConfigKeys.Name or ConfigKeys.Label or SpecReader.Of))
+        {
+            errors.Add(item, $"a variant needs {QuotedText.Of(ConfigKeys.Rules)} or {QuotedText.Of(ConfigKeys.Parameters)}");
+        }
+
         var name = ReadName(
             item, ConfigKeys.Name, ProtocolVersion.IsName, "1 to 64 lower-case letters, digits and \"_\", beginning with a letter");
         var label = item.Find(ConfigKeys.Label) is null ? name
             : ReadName(item, ConfigKeys.Label, ProtocolVersion.IsLabel, "1 to 40 characters on one line, without spaces around them");
-        var (rules, settings) = (ReadBase(item), parameters.ReadChanges(item, WhyNotSettable));
-        if (name is null || label is null || rules is null)
+        var (of, settings) = (ReadBase(item), parameters.ReadChanges(item, WhyNotSettable));
+        var rules = ReadRules(item.Find(ConfigKeys.Rules), of?.Rules ?? default);
+        if (name is null || label is null || of is null)
         {
             return null;
         }
 
-        var variant = new Variant(name, label, rules, settings);
+        var variant = new Variant(name, label, (of as Variant)?.Of ?? of, rules, settings);
         if (errors.IsEmpty)
         {
             RequireSameFaults(variant, item);
@@ -62,7 +68,40 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
             ? $"; a variant has no weather of its own. {_sameFaults}"
         : key == ConfigKeys.Durability ? "; all versions have the same durability, so compare modes in two sweeps"
         : ParameterSpace.Find(key) is not null ? $"; it belongs under {QuotedText.Of(ConfigKeys.Parameters)}"
+        : Rule.Find(key) is not null ? $"; it belongs under {QuotedText.Of(ConfigKeys.Rules)}"
         : null;
+
+    private RuleSet ReadRules(LocatedValue? given, RuleSet rules)
+    {
+        if (given is null)
+        {
+            return rules;
+        }
+
+        errors.CheckKeys(given, [.. Rule.All.Select(rule => rule.Name)], elsewhere: key =>
+            ParameterSpace.Find(key) is null ? null : $"; it is a setting, and belongs under {QuotedText.Of(ConfigKeys.Parameters)}");
+        foreach (var (key, _, value) in given.Members)
+        {
+            if (Rule.Find(key) is not { } rule)
+            {
+                continue;
+            }
+
+            if (value.Kind == JsonKind.Text && rule.Parse(value.Text) is { } behaviour)
+            {
+                rules = rules.With(rule, behaviour);
+                continue;
+            }
+
+            string[] words = [.. rule.Accepted.Select(Rule.WordOf)];
+            var hint = NearestKey.Find(value.Text, words) is { } word ? $"; did you mean {QuotedText.Of(word)}?"
+                : ParameterSpace.Find(key) is null ? ""
+                : $"; the setting of this name belongs under {QuotedText.Of(ConfigKeys.Parameters)}";
+            errors.AddExpected(value, $"one of {string.Join(", ", words)}", hint);
+        }
+
+        return rules;
+    }
 
     private string? ReadName(LocatedValue item, string key, Func<string, bool> isValid, string rule)
     {
@@ -85,16 +124,14 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
     private ProtocolVersion? ReadBase(LocatedValue item)
     {
         var given = item.Find(SpecReader.Of);
-        var rules = given is { Kind: JsonKind.Text } ? ProtocolVersion.Find(given.Text) : null;
-        if (given is not null && rules is null)
+        var of = given is { Kind: JsonKind.Text } ? ProtocolVersion.Find(given.Text, Variant.Named) : null;
+        if (given is not null && of is null)
         {
             errors.AddUnknown(
-                given.Place,
-                given.Path,
-                $"expected a built-in version ({string.Join(", ", ProtocolVersion.All)}), found {given.Describe()}");
+                given.Place, given.Path, $"expected a built-in version ({string.Join(", ", Variant.Named)}), found {given.Describe()}");
         }
 
-        return rules;
+        return of;
     }
 
     /// <summary>A setting also changes the faults if one of them is a multiple of it.</summary>

@@ -122,7 +122,8 @@ internal static class PolicyFacts
     public static PolicyDecision Of(int node, RestartView view, RejoinRoute route) =>
         new(PolicyHooks.Rejoin, node, Spelling.Of(route), null, [Fact.Of("new_address", view.NewAddress)]);
 
-    public static PolicyDecision Of(int primary, ReadOnlySpan<CandidateReport> reports, in PromotionView view, int chosen)
+    public static PolicyDecision Of(
+        int primary, ReadOnlySpan<CandidateReport> reports, in PromotionView view, int chosen, bool limitsLag = false)
     {
         var reported = new List<IReadOnlyList<Fact>>();
         foreach (ref readonly var report in reports)
@@ -133,7 +134,8 @@ internal static class PolicyFacts
         // The decision concerns the new primary, or the old one if nobody is chosen.
         var node = chosen < 0 ? primary : reports[chosen].Node;
         var verdict = chosen < 0 ? "nobody" : string.Create(CultureInfo.InvariantCulture, $"node_{node}");
-        IReadOnlyList<Fact> facts = [Fact.Of("durability", view.Durability), Fact.Of("nodes", view.Nodes), Fact.Of("epoch", view.Epoch)];
+        Fact[] gate = limitsLag ? [Fact.Of("heartbeat_lsn", view.HeartbeatLsn), Fact.Of("lag_limit_entries", view.LagLimitEntries)] : [];
+        Fact[] facts = [Fact.Of("durability", view.Durability), Fact.Of("nodes", view.Nodes), Fact.Of("epoch", view.Epoch), .. gate];
         return new(PolicyHooks.Promotion, node, verdict, chosen < 0 ? Cause.NoEligibleCandidate : null, facts) { Reports = reported };
     }
 

@@ -124,11 +124,12 @@ public static class TextTrace
 
     /// <summary>For example: node 0, epoch 0, fenced.</summary>
     private static string Describe(TracePrimary primary) =>
-        Invariant($"node {primary.Node}, epoch {primary.Epoch}{(primary.IsServing ? "" : primary.IsFenced ? ", fenced" : ", stopped")}");
+        Invariant($"node {primary.Node}, epoch {primary.Epoch}")
+        + (primary.IsServing ? "" : primary.IsFenced ? ", fenced" : primary.WaitsForReplicas ? ", waiting for replicas" : ", stopped");
 
     private static string Describe(TraceNode node, TracePrimary primary)
     {
-        var isAtHead = node.IsLive || (node.Node == primary.Node && (primary.IsServing || primary.IsFenced));
+        var isAtHead = node.IsLive || (node.Node == primary.Node && primary.Runs);
         var stale = node.Stale is null ? "" : ", stale primary";
         return isAtHead ? $"{node.State}" : $"{node.State}{stale} {Position(node.PositionEntries)}{(node.IsPinned ? " pinned" : "")}";
     }

@@ -6,8 +6,8 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
     private readonly List<TraceStep> _steps = [];
 
     // The traces of earlier versions keep the keys and facts that programs already read.
-    private readonly bool _showsPacing = !IsBefore(ProtocolVersion.V22, version);
-    private readonly bool _showsProgress = !IsBefore(ProtocolVersion.V23, version);
+    private readonly bool _showsPacing = Paces(Behaviour.V22, version);
+    private readonly bool _showsProgress = Paces(Behaviour.V23, version);
     private TraceState? _before;
 
     public static bool IsWatching => true;
@@ -40,7 +40,7 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
         _steps.Add(PolicyFacts.Of(node, view, route));
 
     public readonly void OnPromotion(in TrialState state, ReadOnlySpan<CandidateReport> reports, in PromotionView view, int chosen) =>
-        _steps.Add(PolicyFacts.Of(state.PrimaryNode, reports, in view, chosen));
+        _steps.Add(PolicyFacts.Of(state.PrimaryNode, reports, in view, chosen, version?.Rules?[Rule.Promotion] == Behaviour.LagLimit));
 
     public readonly void OnTruncation(in TrialState state, int node, double droppedEntries) =>
         _steps.Add(new TraceTruncation(node, droppedEntries));
@@ -59,8 +59,9 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
 
     public readonly void OnEnd(in TrialState state) => atEnd?.Invoke(Snapshot(in state));
 
-    private static bool IsBefore(ProtocolVersion later, ProtocolVersion? version) =>
-        ProtocolVersion.All.TakeWhile(earlier => earlier != later).Contains(version?.Base);
+    /// <summary>Whether a version may pace writes as this one or a later one does. Another program's protocol may do anything.</summary>
+    private static bool Paces(Behaviour since, ProtocolVersion? version) =>
+        version?.Rules is not { } rules || rules[Rule.Convergence] >= since || rules[Rule.RebuildGrant] >= since;
 
     private readonly TraceState Snapshot(in TrialState state) =>
         TraceState.Of(in state) with { IsPaced = _showsPacing ? state.IsPaced : null };

@@ -23,7 +23,8 @@ public sealed record TraceState(
             nodes[node] = TraceNode.Of(in state, node);
         }
 
-        return new(state.NowS, new(state.PrimaryNode, state.PrimaryTerm, state.PrimaryEpoch, state.IsServing, state.IsFenced),
+        var primary = new TracePrimary(state.PrimaryNode, state.PrimaryTerm, state.PrimaryEpoch, state.IsServing, state.IsFenced);
+        return new(state.NowS, primary with { WaitsForReplicas = state.IsEstablishing },
             state.HeadEntries, state.TailEntries, state.WindowEntries, state.WatchedCommittedLsn,
             state.IsCommitting, state.OfferedRatePerS, state.AdmittedPerS, state.IsBlocked, state.IsFull, nodes);
     }
@@ -34,7 +35,13 @@ public sealed record TraceState(
 /// fenced primary rejects writes because its lease expired.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TracePrimary(int Node, int Term, int Epoch, bool IsServing, bool IsFenced);
+public sealed record TracePrimary(int Node, int Term, int Epoch, bool IsServing, bool IsFenced)
+{
+    /// <summary>Under the promotion rule <c>established</c>: too few replicas have joined its epoch for it to serve.</summary>
+    internal bool WaitsForReplicas { get; init; }
+
+    internal bool Runs => IsServing || IsFenced || WaitsForReplicas;
+}
 
 /// <summary>
 /// A node's state as the primary sees it, its session stage, and whether it gets the live stream. The position is the head for a live
@@ -49,7 +56,7 @@ public sealed record TraceNode(
     {
         ref readonly var replica = ref state.ReplicaOf(node);
         StalePrimaryView? stale = state.IsStalePrimary(node) ? state.StalePrimaryOf(node) : null;
-        var isAtHead = replica.IsLive || (node == state.PrimaryNode && (state.IsServing || state.IsFenced));
+        var isAtHead = replica.IsLive || (node == state.PrimaryNode && state.PrimaryRuns);
         var (position, ratePerS) = isAtHead ? (state.HeadEntries, state.AdmittedPerS)
             : stale is { } own ? (own.HeadEntries, own.RatePerS)
             : (replica.PositionAt(state.NowS), replica.PositionRatePerS);

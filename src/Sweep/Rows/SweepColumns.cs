@@ -84,15 +84,19 @@ public static class SweepMetadata
     ];
 
     /// <summary>
-    /// The parameters that have no column: constants, fixed multiples and rules. Then the base of each variant. New parameters at their
-    /// default are omitted, so that older and newer parts match.
+    /// The parameters that have no column: constants, fixed multiples and rules. Then the base and own rules of each variant. New
+    /// parameters at their default are omitted, so that older and newer parts match.
     /// </summary>
     public static IEnumerable<KeyValuePair<string, string>> Settled(SweepConfig config) =>
         ParameterSpace.All.Except(config.OwnParameters)
         .Where(definition => config.Specs[definition] is not (DrawnSpec or RelativeSpec { Ratio: DrawnSpec }))
             .Where(definition => !definition.IsNew || !ConfigLock.IsDefault(config.Specs, definition))
             .Select(definition => Of(config, definition))
-        .Concat(config.Protocols.OfType<Variant>().Select(one => KeyValuePair.Create($"{KeyPrefix}variant.{one}", one.Base.Name)));
+        .Concat(config.Protocols.OfType<Variant>().SelectMany(Of));
+
+    private static IEnumerable<KeyValuePair<string, string>> Of(Variant variant) => variant.OwnRules
+        .Select(own => KeyValuePair.Create($"{KeyPrefix}rule.{variant}.{own.Rule}", own.Word))
+        .Prepend(KeyValuePair.Create($"{KeyPrefix}variant.{variant}", variant.Of.Name));
 
     private static KeyValuePair<string, string> Of(SweepConfig config, ParameterDefinition definition)
     {

@@ -44,7 +44,8 @@ public sealed class NamedScenario
     internal IReadOnlyList<ProtocolVersion> Listed { get; init; } = ProtocolVersion.Generations;
 
     /// <summary>The built-in versions, and its own variants.</summary>
-    internal IReadOnlyList<ProtocolVersion> KnownVersions => ProtocolList.InOrder([.. ProtocolVersion.All.Union(Listed)]);
+    internal IReadOnlyList<ProtocolVersion> KnownVersions =>
+        ProtocolList.InOrder([.. Listed.UnionBy(Variant.Named, version => version.Name)]);
 
     /// <summary>The specs behind <see cref="Parameters"/>, to which a variant's settings are applied.</summary>
     internal SpaceSpecs? Specs { get; init; }

@@ -76,7 +76,7 @@ public sealed class ScenarioReader
         var listed = new ProtocolList(_errors, [], isRecord: false)
             .Read(_root.Find(ConfigKeys.Protocols), new VariantReader(_errors, _parameters, specs));
         var expectations = _root.Find(ScenarioKeys.Expect) is { } expected
-            ? new ExpectationReader(_errors).Read(expected, [.. ProtocolVersion.All.Union(listed)])
+            ? new ExpectationReader(_errors).Read(expected, [.. listed.UnionBy(Variant.Named, version => version.Name)])
             : [];
         _errors.ThrowIfAny();
 

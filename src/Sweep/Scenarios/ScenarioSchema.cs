@@ -57,7 +57,7 @@ public static class ScenarioSchema
     /// <summary>Editors suggest the built-in names. Any other key may be a label or a variant.</summary>
     private static JsonObject ByVersion()
     {
-        var versions = Closed(Members(ProtocolVersion.All, version => version.Name, _ => Reference(_row)));
+        var versions = Closed(Members(Variant.Named, version => version.Name, _ => Reference(_row)));
         versions["additionalProperties"] = Reference(_row);
         return versions;
     }

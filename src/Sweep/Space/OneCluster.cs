@@ -79,7 +79,7 @@ internal sealed class OneCluster
 
     /// <summary>The same version, with the middle values of any settings of its own.</summary>
     public static ProtocolVersion Fixed(ProtocolVersion version) => version is Variant own
-        ? new Variant(own.Name, own.Label, own.Base, own.Settings.ToDictionary(one => one.Key, one => Middle(one.Value, one.Key.Unit)))
+        ? own.WithSettings(own.Settings.ToDictionary(one => one.Key, one => Middle(one.Value, one.Key.Unit)))
         : version;
 
     /// <summary>The mode that promises safety without waiting for every replica, if the sweep has it.</summary>

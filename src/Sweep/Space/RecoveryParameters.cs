@@ -125,6 +125,14 @@ public static class RecoveryParameters
         35, "lease_timeout", UnitKind.Duration, 1e-3, Hour, new((ref p) => ref p.LeaseTimeoutS),
         "How long a primary may be silent before the control plane replaces it. Under V2 it also stops serving then.");
 
+    internal static readonly ParameterDefinition LagLimitEntries = _all.Add(
+        96, "lag_limit_entries", UnitKind.Count, 0, 1e15, new((ref p) => ref p.LagLimitEntries),
+        "How far a replica may be behind the primary's last heartbeat, and still be promoted by the rule lag_limit.", allowsNone: true);
+
+    internal static readonly ParameterDefinition HeartbeatInterval = _all.Add(
+        97, "heartbeat_interval", UnitKind.Duration, 1e-3, Hour, new((ref p) => ref p.HeartbeatIntervalS),
+        "How often the primary reports its LSN to the control plane. Only the promotion rule lag_limit reads it.");
+
     public static readonly ParameterDefinition StaleClientShare = _all.Add(
         38, "stale_client_share", UnitKind.Ratio, 0, 1, new((ref p) => ref p.StaleClientShare),
         "Share of the clients that keep writing to a replaced primary for as long as it accepts writes.");

@@ -1,16 +1,36 @@
 namespace WalSweep.Sweep.Space;
 
 /// <summary>
-/// A version with settings of its own. It follows the rules of its <see cref="Base"/>, on scenarios that are drawn with these settings
+/// A version with rules or settings of its own. It runs as its <see cref="Base"/>, on scenarios that are drawn with these settings
 /// (<see cref="SpaceSpecs.For"/>). Each parameter has its own random numbers, so everything else is drawn as for the other versions.
 /// </summary>
 internal sealed class Variant(
-    string name, string label, ProtocolVersion rules, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> settings)
-    : ProtocolVersion(name, label, comparedWith: rules)
+    string name, string label, ProtocolVersion of, RuleSet rules, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> settings)
+    : ProtocolVersion(name, label, comparedWith: of)
 {
+    /// <summary>V1.5 with the two gates that SeaweedFS built for it (docs/rules.md).</summary>
+    public static readonly Variant V15AsBuilt =
+        new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
+
+    public Variant(string name, string label, ProtocolVersion of, RuleSet rules)
+        : this(name, label, of, rules, new Dictionary<ParameterDefinition, ParameterSpec>())
+    {
+    }
+
+    /// <summary>What can be named without being defined: the built-in versions, and the variant that WalSweep ships.</summary>
+    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt];
+
+    /// <summary>The built-in version that it starts from.</summary>
+    public ProtocolVersion Of => ComparedWith!;
+
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 
-    public override ProtocolVersion Base => ComparedWith!;
+    /// <summary>The rules in which it differs from <see cref="Of"/>, each with its choice as a config spells it.</summary>
+    public IEnumerable<(Rule Rule, string Word)> OwnRules => rules.DifferencesFrom(Of.Rules!.Value).Select(one => (one, rules.WordOf(one)));
+
+    public override ProtocolVersion Base { get; } = All.FirstOrDefault(version => version.Rules == rules) ?? Mix(name, label, rules, of);
+
+    internal override RuleSet? Rules => rules;
 
     public override RetentionRule Retention => Base.Retention;
 
@@ -18,7 +38,9 @@ internal sealed class Variant(
 
     /// <summary>The engine cannot tell whether a scenario has the variant's settings, so it refuses rather than ignore them.</summary>
     private NotSupportedException NeedsOwnScenario =>
-        new($"{Name} has settings of its own: draw its scenarios with SweepConfig.CreateSource(version), and run them under version.Base");
+        new($"{Name} is a variant: draw its scenarios with SweepConfig.CreateSource(version), and run them under version.Base");
+
+    public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) => new(Name, Label, Of, rules, other);
 
     /// <summary>The parameters that its settings change: those that it sets, and all multiples of them.</summary>
     public HashSet<ParameterDefinition> ChangesIn(SpaceSpecs specs)
@@ -36,8 +58,8 @@ internal sealed class Variant(
         return changed;
     }
 
-    // Equal by name, so that two sweeps with different settings for it can be compared.
-    public override bool Equals(object? obj) => obj is Variant other && other.Name == Name && other.Base == Base;
+    // Equal by name, so that two sweeps with different settings or rules for it can be compared.
+    public override bool Equals(object? obj) => obj is Variant other && other.Name == Name && other.Of == Of;
 
     public override int GetHashCode() => Name.GetHashCode(StringComparison.Ordinal);
 

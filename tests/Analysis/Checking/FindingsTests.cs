@@ -8,10 +8,7 @@ public sealed class FindingsTests
 {
     private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
 
-    private interface IChoice
-    {
-        static abstract bool IsTaken { get; }
-    }
+    private static readonly Rule[] _safetyRules = [Rule.Promotion, Rule.EpochOnRestart, Rule.Truncation];
 
     [Fact]
     public void Two_faults_leave_V2_and_V2_3_without_a_primary()
@@ -48,32 +45,37 @@ public sealed class FindingsTests
 
     [Fact]
     [Heavy]
-    public void Any_two_of_the_three_safety_rules_lose_writes_or_bring_them_back()
-    {
-        ProtocolVersion[] designs =
-        [
-            ProtocolVersion.Create<V15With<No, Yes, Yes>>("no_promotion", "No promotion"),
-            ProtocolVersion.Create<V15With<Yes, No, Yes>>("no_epoch", "No epoch"),
-            ProtocolVersion.Create<V15With<Yes, Yes, No>>("no_truncation", "No truncation"),
-        ];
-        Assert.All(designs, design => Assert.Contains(SafetyCheck.Run(design), one => one.IsBroken && one.Promise <= Promise.CameBack));
-    }
+    public void Any_two_of_the_three_safety_rules_lose_writes_or_bring_them_back() => Assert.All(_safetyRules, without =>
+        Assert.Contains(SafetyCheck.Run(V15With(_safetyRules.Except([without]))), one => one.IsBroken && one.Promise <= Promise.CameBack));
 
     [Fact]
     [Heavy]
     public void With_all_three_rules_only_the_primary_can_be_missing()
     {
-        var results = SafetyCheck.Run(ProtocolVersion.Create<V15With<Yes, Yes, Yes>>("three_rules", "Three rules"));
+        var results = SafetyCheck.Run(V15With(_safetyRules));
         Assert.Equal([Promise.NoPrimary], results.Where(one => one.IsBroken).Select(one => one.Promise));
         Assert.All(results, one => Assert.Equal(0, one.Undecided));
+    }
+
+    /// <summary>The long tier goes as far as the manual says: five steps on three nodes, and four on five.</summary>
+    [Theory]
+    [InlineData(2, 4)]
+    [InlineData(4, 3)]
+    [Heavy]
+    public void With_established_epochs_both_designs_keep_every_promise(int replicas, int faults)
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("examples/rules/established.json"),
+            [new("--set", "parameters.replicas", replicas.ToString(CultureInfo.InvariantCulture))]);
+        var plan = CheckPlan.Of(config) with { Faults = faults + (LongTier.IsOn ? 1 : 0) };
+        Assert.Equal([true, true, true, true], Run(plan).Versions.Select(version => version.KeepsAll));
     }
 
     [Fact]
     public void The_public_call_returns_a_scenario_that_breaks_the_promise()
     {
-        var results = SafetyCheck.Run(ProtocolVersion.Create<V15With<Yes, Yes, No>>("two_rules", "Two rules"), faults: 3);
+        var results = SafetyCheck.Run(ProtocolVersion.Create<V15WithoutTruncation>("two_rules", "Two rules"), faults: 3);
         var (lost, parameters) = (results[(int)Promise.Lost], results[(int)Promise.Lost].Parameters!.Value);
-        var version = ProtocolVersion.Create<V15With<Yes, Yes, No>>("again", "Again");
+        var version = ProtocolVersion.Create<V15WithoutTruncation>("again", "Again");
         Assert.True(Simulation.Run(version, new Scenario(in parameters, [.. lost.Timeline])).LostEntries > 0);
         Assert.Equal(0.005, parameters.FsyncS);
         Assert.StartsWith("No acknowledged write is lost: BROKEN", $"{lost}", StringComparison.Ordinal);
@@ -116,25 +118,15 @@ public sealed class FindingsTests
 
     private static CheckResult Run(CheckPlan plan) => new CheckSearch(plan, new() { MaxDegreeOfParallelism = 2 }).Run();
 
-    private readonly struct Yes : IChoice
-    {
-        public static bool IsTaken => true;
-    }
+    private static ProtocolVersion V15With(IEnumerable<Rule> rules) =>
+        ProtocolVersion.Mix("mix", "Mix", rules.Aggregate(RuleSet.Of(Behaviour.V15), (mix, rule) => mix.With(rule, Behaviour.V2)));
 
-    private readonly struct No : IChoice
+    /// <summary>V1.5 as another program would write it, with V2's promotion and new epoch on restart.</summary>
+    private readonly struct V15WithoutTruncation : IProtocol
     {
-        public static bool IsTaken => false;
-    }
+        public static bool StartsEpochOnRestart => true;
 
-    /// <summary>V1.5 as another program would write it, with a choice of V2's promotion, new epoch on restart and truncation.</summary>
-    private readonly struct V15With<TPromotion, TEpoch, TTruncation> : IProtocol
-        where TPromotion : IChoice
-        where TEpoch : IChoice
-        where TTruncation : IChoice
-    {
-        public static bool StartsEpochOnRestart => TEpoch.IsTaken;
-
-        public static bool TruncatesDivergentTail => TTruncation.IsTaken;
+        public static bool TruncatesDivergentTail => false;
 
         public static bool DropsExcludedFromRequired => ProtocolV15.DropsExcludedFromRequired;
 
@@ -149,7 +141,7 @@ public sealed class FindingsTests
         public static FencingRule Fencing => ProtocolV15.Fencing;
 
         public static int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
-            TPromotion.IsTaken ? ProtocolV2.PromotionPolicy(reports, in view) : ProtocolV15.PromotionPolicy(reports, in view);
+            ProtocolV2.PromotionPolicy(reports, in view);
 
         public static LaggingTreatment CanAttemptCatchup(in ContactView view) => ProtocolV15.CanAttemptCatchup(in view);
 

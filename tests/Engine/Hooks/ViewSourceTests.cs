@@ -35,7 +35,7 @@ public partial class ViewSourceTests
     public void Hooks_read_only_parameters_that_a_real_primary_is_configured_with()
     {
         string folder = Golden.PathOf("src/Engine/Protocols");
-        var files = Directory.EnumerateFiles(folder, "Protocol*.cs").Append(Path.Combine(folder, "Ablations.cs"));
+        var files = Directory.EnumerateFiles(folder, "Protocol*.cs").Concat(Directory.EnumerateFiles(Path.Combine(folder, "Rules")));
         var source = string.Concat(files.Select(File.ReadAllText));
         Assert.Equal(_settings.Order(), Read().Matches(source).Select(match => match.Groups[1].Value).Distinct().Order());
 

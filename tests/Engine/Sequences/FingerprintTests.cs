@@ -18,8 +18,8 @@ public sealed class FingerprintTests
         // The same whenever a trial pauses, or set again when it goes on.
         "DirtyNodes", "VolumeDirty", "CommitDirty", "HasJustRefused", "NextFault", "NextFaultS", "PauseS", "IsPaused", "AwaitsFault",
 
-        // They follow from the parameters.
-        "AlwaysKept", "ClientsPerS", "KeepEntries", "CapacityEntries", "UncommittedEntries", "ReservationEntries", "PromisedCopies",
+        // They follow from the parameters and the version.
+        "Mix", "AlwaysKept", "ClientsPerS", "KeepEntries", "CapacityEntries", "UncommittedEntries", "ReservationEntries", "PromisedCopies",
         "RebuildReservationEntries", "SnapshotLagEntries", "SharedBytesPerS", "TracksOnlyFirstReplica",
 
         // They follow from fields that are in it, or only choose between two ways to the same result.

@@ -22,6 +22,8 @@ public sealed class VariantReaderTests
     [InlineData("""{ "name": "mine", "label": "v2.2", "of": "v1_5", "parameters": {} }""", "built-in version", "label")]
     [InlineData("""{ "name": "My own", "of": "v1_5", "parameters": {} }""", "lower-case")]
     [InlineData("""{ "name": "mine", "of": "v7", "parameters": {} }""", "protocols[1].of", "v1_5")]
+    [InlineData("""{ "name": "mine", "of": "v2" }""", "needs \"rules\" or \"parameters\"")]
+    [InlineData("""{ "name": "mine", "of": "v2", "promotion": "v1" }""", "belongs under \"rules\"")]
     [InlineData("""{ "name": "mine", "parameters": {} }""", "\"of\" is missing")]
     [InlineData("""{ "name": "mine", "of": "v2", "parameters": {}, "weather": {} }""", "no weather of its own")]
     [InlineData("""{ "name": "mine", "of": "v2", "parameters": {}, "durability": "sync_all" }""", "same durability")]
@@ -30,6 +32,48 @@ public sealed class VariantReaderTests
     [InlineData(
         """{ "name": "a", "of": "v2", "parameters": {} }, { "name": "b", "label": "A", "of": "v1", "parameters": {} }""", "mistaken")]
     public void A_wrong_variant_is_refused(string variant, params string[] facts) => MessageAssert.Names(Refusal(variant), facts);
+
+    [Theory]
+    [InlineData("""{ "promotoin": "v2" }""", "protocols[1].rules", "did you mean \"promotion\"")]
+    [InlineData("""{ "promotion": "establised" }""", "protocols[1].rules.promotion", "did you mean \"established\"")]
+    [InlineData("""{ "truncation": "established" }""", "expected one of v1, v1_5, v2, v2_1, v2_2, v2_3, found")]
+    [InlineData("""{ "fencing": true }""", "expected one of v1")]
+    [InlineData("""{ "lag_limit_entries": 5 }""", "belongs under \"parameters\"")]
+    [InlineData("""{ "promotion_hold": "5s" }""", "belongs under \"parameters\"")]
+    [InlineData("""["promotion"]""", "expected an object")]
+    public void A_wrong_rule_is_refused_with_a_suggestion(string rules, params string[] facts) =>
+        MessageAssert.Names(Refusal($$"""{ "name": "mine", "of": "v1_5", "rules": {{rules}} }"""), facts);
+
+    [Fact]
+    public void The_lock_file_has_only_the_rules_that_differ_and_a_changed_rule_makes_another_sweep()
+    {
+        static SweepConfig With(string rules) => Parse($$"""{ "name": "mine", "of": "v1_5", "rules": { {{rules}} } }""");
+        var config = With("""  "promotion": "V2.3", "lagging": "v2" """);
+        Assert.Equal(ConfigLock.Write(With("""  "promotion": "v2" """)), ConfigLock.Write(config));
+        Assert.Equal(config.Protocols[1].Rules, ConfigReader.Parse(ConfigLock.Write(config), "lock", "").Protocols[1].Rules);
+
+        var other = With("""  "promotion": "lag_limit" """);
+        Assert.NotEqual(ConfigLock.Digest(other), ConfigLock.Digest(config));
+        Assert.Equal(["the rule promotion of mine was v2 and is now lag_limit"], ConfigDifference.Between(config, other).Changes);
+    }
+
+    /// <summary>Release 5 refuses the key, so it stays out of the lock file of a variant that has only settings.</summary>
+    [Fact]
+    public void A_variant_without_rules_of_its_own_is_stored_as_before() => Assert.Equal(
+        """{"name":"mine","of":"v2","parameters":{}}""",
+        ConfigLock.ToJson((Variant)Parse("""{ "name": "mine", "of": "v2", "rules": {} }""").Protocols[1], withLabel: false).ToJsonString());
+
+    [Fact]
+    public void V1_5_as_built_can_be_named_started_from_and_redefined()
+    {
+        var built = Variant.V15AsBuilt.Rules;
+        Assert.Equal(built, Parse("\"V1.5 as built\"").Protocols[1].Rules);
+        var tuned = Parse("""{ "name": "mine", "of": "v1_5_built", "parameters": { "lag_limit_entries": 5 } }""").Protocols[1];
+        Assert.Equal((built, ProtocolVersion.V15), (tuned.Rules, tuned.ComparedWith));
+
+        // A config for Release 5 may have used the name.
+        Assert.Equal(ProtocolVersion.V1, Parse("""{ "name": "v1_5_built", "of": "v1", "parameters": {} }""").Protocols[1].Base);
+    }
 
     [Fact]
     public void Too_many_variants_are_refused() => MessageAssert.Names(

@@ -3,12 +3,12 @@ namespace WalSweep.Engine;
 /// <summary>
 /// A protocol version: five pure decisions (hooks), then the details of each. The simulator applies the
 /// decisions; it knows no version by name. All members are static, so that
-/// <see cref="Simulator{TProtocol, TScope, TObserver}"/> is compiled for each version with the decisions inlined.
+/// <see cref="Simulator{TRules, TScope, TObserver}"/> is compiled for each version with the decisions inlined.
 /// </summary>
 /// <remarks>
-/// A new version is a struct that implements this interface, and one line in <see cref="ProtocolVersion"/>. A version
-/// that changes one rule of V2 states only that rule (<see cref="IVariantOfV2"/>). A hook sees only what a real node
-/// could know, so the rates of a replay and a copy are estimates at first (<see cref="ScenarioParameters.RateEstimate"/>).
+/// Another program's protocol is a struct that implements this interface. One that changes a few rules of V2 states only those
+/// (<see cref="IVariantOfV2"/>). A hook sees only what a real node could know, so the rates of a replay and a copy are estimates at first
+/// (<see cref="ScenarioParameters.RateEstimate"/>).
 /// <para>.NET 10 cannot precompile a call to a static member that a struct inherits from an interface. So the versions of the usual
 /// sweeps state every member. Other protocols are compiled when first used, and are then just as fast.</para>
 /// </remarks>

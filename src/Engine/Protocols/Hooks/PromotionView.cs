@@ -4,7 +4,14 @@ namespace WalSweep.Engine;
 /// <param name="Durability">The mode writes were acknowledged under.</param>
 /// <param name="Nodes">Nodes of the volume, the lost primary included.</param>
 /// <param name="Epoch">The epoch of the lost primary, the newest that exists.</param>
-public readonly record struct PromotionView(Durability Durability, int Nodes, int Epoch);
+public readonly record struct PromotionView(Durability Durability, int Nodes, int Epoch)
+{
+    /// <summary>The head that the lost primary reported in its last heartbeat. Known only to <c>lag_limit</c>.</summary>
+    internal double HeartbeatLsn { get; init; }
+
+    /// <summary>The setting of the same name, for <c>lag_limit</c>.</summary>
+    internal double LagLimitEntries { get; init; }
+}
 
 /// <summary>What a running node reports when a primary is to be chosen.</summary>
 public readonly record struct CandidateReport
@@ -34,6 +41,9 @@ public readonly record struct CandidateReport
     /// The last entry that may have been committed as far as it knows: where its log ended when it was last in sync or primary.
     /// </summary>
     public required double PossiblyCommittedLsn { get; init; }
+
+    /// <summary>False while a copy has overwritten its disk and is not complete.</summary>
+    internal bool HasValidDisk => RecoverablePrefixLsn > double.NegativeInfinity;
 }
 
 /// <summary>What stops a primary that has lost its lease and does not know of its successor.</summary>

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §12 and §13: who becomes primary, and how everybody joins a new term.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [InlineArray(ScenarioParameters.MaxReplicas)]
     private struct Reports
@@ -27,8 +27,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
 
         ReadOnlySpan<CandidateReport> reports = all[..count];
-        var view = new PromotionView(_s.Parameters.Durability, _s.ReplicaCount + 1, _s.Epoch);
-        var chosen = TProtocol.PromotionPolicy(reports, in view);
+        var view = new PromotionView(_s.Parameters.Durability, _s.ReplicaCount + 1, _s.Epoch)
+        {
+            HeartbeatLsn = Rules.ReadsHeartbeats ? _s.HeartbeatLsn : 0,
+            LagLimitEntries = Rules.ReadsHeartbeats ? _s.Parameters.LagLimitEntries : 0,
+        };
+        var chosen = Rules.PromotionPolicy(reports, in view);
         if (chosen >= count)
         {
             throw new ModelViolationException(
@@ -185,7 +189,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         StartContents();
         AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
         _s.TailFloor = Branchless.Min(TailEntries, startLsn);
-        BeginTerm(startLsn, TProtocol.StartsEpochOnRestart);
+        BeginTerm(startLsn, Rules.StartsEpochOnRestart);
         if (!primary.Is(Hindrances.LinkDown))
         {
             RegainReach();
@@ -199,7 +203,6 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     {
         _s.Epoch += newEpoch ? 1 : 0;
         ReplicaAt(Primary).Epoch = _s.Epoch;
-        ExcludeAllBut(in _s.Contents[Primary]);
         _s.CommittedLsn = Branchless.Min(_s.CommittedLsn, startLsn);
         _s.Terms[_s.TermCount] = Term.Begin(startLsn, _s.Epoch, _s.CommittedLsn);
         if (_s.Contents[Primary].Count == 0)
@@ -224,7 +227,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.HeadMotion = Motion.Still(startLsn, _s.NowS);
         _s.Head.BeginStill(startLsn, _s.NowS);
         _s.Blocked = _s.Full = false;
-        Serve();
+        ServeOrWait(newEpoch);
         _s.Committing = _s.Parameters.Durability == Durability.BestEffort;
         KeepUncommitted();
         Admit();
@@ -251,7 +254,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         replica.BrokenAtS = double.NegativeInfinity;
         switch (replica.State)
         {
-            case ReplicaState.InSync when TProtocol.ObeysWhoeverWrites && replica.Reachable && replica.Known && !replica.Blank
+            case ReplicaState.InSync when Rules.ObeysWhoeverWrites && replica.Reachable && replica.Known && !replica.Blank
                 && replica.Position.Value >= _s.HeadEntries:
                 // Nobody checks the replica's entries beyond the new head.
                 replica.Epoch = _s.Epoch;

@@ -5,7 +5,7 @@ namespace WalSweep.Engine;
 
 // docs/model.md §14: the content of each node's log, and whether acknowledged entries survive. Nothing is recorded during the first term,
 // since all entries belong to it.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private void StartContents()
     {
@@ -19,7 +19,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             ref var replica = ref ReplicaAt(node);
             _s.Contents[node].Clear();
-            if (replica.DiskValid && (!IsPrimary(node) || !(Serves || _s.Fenced)))
+            if (replica.DiskValid && (!IsPrimary(node) || !_s.PrimaryRuns))
             {
                 _s.Contents[node].Add(term: 0, Math.Floor(replica.Position.Value));
             }
@@ -29,7 +29,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>Brings the primary's log up to date.</summary>
     private void ExtendPrimary()
     {
-        if (Serves || _s.Fenced)
+        if (_s.PrimaryRuns)
         {
             _s.Contents[Primary].Add(_s.TermCount - 1, Math.Floor(_s.HeadEntries));
         }
@@ -100,7 +100,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         ExtendPrimary();
         ref var content = ref _s.Contents[node];
         ref var primary = ref _s.Contents[Primary];
-        if (TProtocol.TruncatesDivergentTail)
+        if (Rules.TruncatesDivergentTail)
         {
             var divergesAfterLsn = content.AgreesUpTo(in primary);
             if (TObserver.IsWatching && content.LastLsn > divergesAfterLsn)
@@ -152,11 +152,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
+    /// <summary>Excludes the entries of earlier terms that the present one began without.</summary>
     private void ExcludeAllBut(in LogContent content)
     {
         // A term that starts with nothing valid excludes nothing that was written before the trial.
-        var isNothing = content.Count == 0 || (content.Count == 1 && content.LastLsn <= _s.Terms[content[0].Term].StartLsn);
-        for (var number = 0; number < _s.TermCount; number++)
+        var isNothing = content.Count == 1 && content.LastLsn <= _s.Terms[content[0].Term].StartLsn;
+        for (var number = 0; number < _s.TermCount - 1; number++)
         {
             ref var term = ref _s.Terms[number];
             var kept = content.EntriesOf(number);

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §12: whether the primary serves and has its lease, and how its faults affect the replicas.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void BeginPrimary()
@@ -11,7 +11,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.Primary = 0;
         _s.FirstNode = 1;
         _s.Serves = true;
-        _s.Fenced = _s.NobodyEligible = _s.ContactMatters = false;
+        _s.Fenced = _s.IsEstablishing = _s.EpochIsNew = _s.NobodyEligible = _s.ContactMatters = false;
         _s.PrimaryAtS = _s.LostSinceS = double.PositiveInfinity;
         _s.TermCount = 1;
         _s.Epoch = 0;
@@ -19,6 +19,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.StaleFraction = 0;
         _s.PayloadMarkLsn = double.NegativeInfinity;
         _s.BaseNewer = _s.HasRefusedRebuild = false;
+        if (TScope.AllRules)
+        {
+            (_s.HeardSinceS, _s.HeartbeatLsn) = (double.NegativeInfinity, Rules.ReadsHeartbeats ? 0 : double.NaN);
+        }
+
         ReplicaAt(0).BeginAsPrimary();
         DueOf(0).AtS = double.PositiveInfinity;
     }
@@ -49,7 +54,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (_s.LostSinceS < double.PositiveInfinity)
         {
             var expiresS = _s.LostSinceS + _s.Parameters.LeaseTimeoutS;
-            if (TProtocol.Fencing == FencingRule.AtLeaseExpiry && Serves)
+            if (Rules.Fencing == FencingRule.AtLeaseExpiry && _s.PrimaryRuns && !_s.Fenced)
             {
                 Consider(expiresS, EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
             }
@@ -60,7 +65,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                     ref atS, ref rank);
             }
         }
-        else if (!Serves && !_s.ControlPlaneDown)
+        else if (!_s.PrimaryRuns && !_s.ControlPlaneDown)
         {
             Consider(
                 Branchless.Max(_s.HeardSinceS + _s.Parameters.RegistrationDelayS, _s.ControlPlaneSinceS),
@@ -74,6 +79,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private void ApplyPrimaryFault(in Fault fault, ref Replica primary)
     {
+        NoteHeartbeat();
         switch (fault.Kind)
         {
             case FaultKind.Crash:
@@ -90,7 +96,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             case FaultKind.LinkUp:
                 primary.Set(Hindrances.LinkDown, on: false);
                 UpdateLease(in primary);
-                if (Serves || _s.Fenced)
+                if (_s.PrimaryRuns)
                 {
                     RegainReach();
                 }
@@ -110,7 +116,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 break;
             default:
                 primary.Set(Hindrances.ProcessDown, on: false);
-                if (!TProtocol.StartsEpochOnRestart && !primary.Blank)
+                if (!Rules.StartsEpochOnRestart && !primary.Blank)
                 {
                     BeginTermInPlace();
                 }
@@ -127,13 +133,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             ExtendPrimary();
         }
 
-        if (Serves || _s.Fenced)
+        if (_s.PrimaryRuns)
         {
             primary.Position = Motion.Still(Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)), _s.NowS);
         }
 
         CeaseServing();
-        _s.Fenced = false;
+        _s.Fenced = _s.IsEstablishing = false;
         LoseReach();
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
@@ -289,10 +295,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         _s.LostSinceS = double.PositiveInfinity;
         _s.HeardSinceS = _s.NowS;
-        if (_s.Fenced)
+        var resumesWrites = _s.Fenced && !_s.IsEstablishing;
+        _s.Fenced = false;
+        if (resumesWrites)
         {
             // Writes resume before the replicas are measured.
-            _s.Fenced = false;
             Serve();
             Admit();
         }

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §13: a primary that was replaced and does not know it.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>The nodes that keep acknowledging to the old primary after a promotion, if it still serves.</summary>
     private int FollowersOfStalePrimary(int promoted)
@@ -19,7 +19,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             }
         }
 
-        return TProtocol.Fencing == FencingRule.None && Serves ? followers : 0;
+        return Rules.Fencing == FencingRule.None && Serves ? followers : 0;
     }
 
     /// <summary>The old primary does not know of its successor. If it still serves, it goes on writing.</summary>
@@ -36,7 +36,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (Serves || !old.Is(Hindrances.ProcessDown))
         {
             // If it has restarted but not resumed, it has only what was durable at its crash.
-            var lastLsn = Serves || _s.Fenced ? Math.Floor(_s.HeadEntries) : old.Position.Value;
+            var lastLsn = _s.PrimaryRuns ? Math.Floor(_s.HeadEntries) : old.Position.Value;
             old.Position = Motion.Still(lastLsn, _s.NowS);
             _s.Contents[node].Add(_s.TermCount - 1, lastLsn);
         }
@@ -59,7 +59,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         stale.Acknowledges = true;
         _s.StaleNodes |= Only(node);
         var goesOn = _s.Parameters.Durability == Durability.BestEffort
-            || (TProtocol.Fencing == FencingRule.None && BitOperations.PopCount((uint)followers) >= AlwaysRequired);
+            || (Rules.Fencing == FencingRule.None && BitOperations.PopCount((uint)followers) >= AlwaysRequired);
         if (!goesOn)
         {
             stale.Acknowledges = false;

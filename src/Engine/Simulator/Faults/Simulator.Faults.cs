@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §4 and §9: what faults do, mainly to a live replica's stream.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void ApplyFault(in Fault fault)
@@ -42,6 +42,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 MoveStalePrimaries();
                 return;
             case FaultKind.ControlPlaneDown:
+                NoteHeartbeat();
                 _s.ControlPlaneDown = true;
                 Touch(AllReplicas);
                 TouchPrimary();
@@ -132,7 +133,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     {
         replica.Set(Hindrances.ProcessDown, on: false);
         var view = new RestartView(newAddress);
-        var route = TProtocol.RestartRejoinPolicy(in view);
+        var route = Rules.RestartRejoinPolicy(in view);
         if (TObserver.IsWatching)
         {
             _observer.OnRestart(in _s, node, view, route);
@@ -330,7 +331,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     private LaggingTreatment TreatmentOf(int node, ContactView view)
     {
-        var treatment = TProtocol.CanAttemptCatchup(in view);
+        var treatment = Rules.CanAttemptCatchup(in view);
         if (TObserver.IsWatching)
         {
             _observer.OnContact(in _s, node, view, treatment);

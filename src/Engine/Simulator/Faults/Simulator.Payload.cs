@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §15 and §16: payloads outside the WAL, the base for rebuilds, and starting states.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>
     /// Payloads of entries up to the checkpoint are lost. Reservations keep theirs; other replays go on and do not
@@ -48,7 +48,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private void ChangeBase(bool newer)
     {
         _s.BaseNewer = newer;
-        Touch(TProtocol.WatchesForCopy ? AllReplicas : 0);
+        Touch(Rules.WatchesForCopy ? AllReplicas : 0);
         if (!newer)
         {
             AskAllAgain();

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §11: episodes, the first recovery, and the best one for the WAL that was kept.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private bool IsFirstRecovery(int node) => node == _s.FirstReplica && !_s.FirstIsOver;
 

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8 and §17: what hooks 2 and 3 are asked, and how their answers are checked.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private GapView ViewGap(in Replica replica, double divergentEntries) => new(
@@ -18,7 +18,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private GapVerdict JudgeGap(int node, in GapView view)
     {
-        var verdict = TProtocol.RecoverabilityPolicy(in view);
+        var verdict = Rules.RecoverabilityPolicy(in view);
         if (TObserver.IsWatching)
         {
             _observer.OnGap(in _s, node, in view, verdict);
@@ -49,22 +49,22 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void CheckWriteLimit(string question, double limitPerS, double byProgress)
+    private readonly void CheckWriteLimit(string question, double limitPerS, double byProgress)
     {
-        if (TProtocol.PacesWrites ? !(limitPerS >= 0) : limitPerS != 0)
+        if (Rules.PacesWrites ? !(limitPerS >= 0) : limitPerS != 0)
         {
             ThrowBadLimit(question, limitPerS, "per second");
         }
 
-        if (TProtocol.PacesWrites ? !(byProgress >= 0) : byProgress != 0)
+        if (Rules.PacesWrites ? !(byProgress >= 0) : byProgress != 0)
         {
             ThrowBadLimit(question, byProgress, "by progress");
         }
     }
 
-    private static void ThrowBadLimit(string question, double limit, string unit) =>
+    private readonly void ThrowBadLimit(string question, double limit, string unit) =>
         throw new ModelViolationException(FormattableString.Invariant($"{question} limits writes to {limit} {unit}, ")
-            + (TProtocol.PacesWrites ? "but a limit must be positive, or 0 for none" : $"but {nameof(IProtocol.PacesWrites)} is false"));
+            + (Rules.PacesWrites ? "but a limit must be positive, or 0 for none" : $"but {nameof(IProtocol.PacesWrites)} is false"));
 
     private static void ThrowUndefined(string question, string type, int value) =>
         throw new ModelViolationException(FormattableString.Invariant($"{question} answers with {value}, which {type} does not define"));
@@ -78,7 +78,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ConvergenceVerdict Judge(int node, in Replica replica, double position)
     {
-        var verdict = TProtocol.CatchupConvergencePolicy(ViewReplay(in replica, position));
+        var verdict = Rules.CatchupConvergencePolicy(ViewReplay(in replica, position));
         CheckWriteLimit(nameof(IProtocol.CatchupConvergencePolicy), verdict.WriteLimitPerS, verdict.WritesPerReplayedEntry);
         if (verdict.Step == ReplayStep.FinalBarrier && _s.HeadEntries - position > BarrierEntriesOf(in replica))
         {

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: handshake, replay, final barrier, and the return to InSync.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private void BeginHandshake(ref Replica replica)
     {
@@ -50,11 +50,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         replica.Sessions++;
         Enter(node, ref replica, ReplicaState.CatchingUp, Cause.GapRecoverable);
-        if (TProtocol.Retention != RetentionRule.CheckpointOnly)
+        if (Rules.Retention != RetentionRule.CheckpointOnly)
         {
             Pin(node, ref replica);
             replica.PinExpiresS = Reserves ? _s.NowS + ReplayTtlS : double.PositiveInfinity;
-            if (TProtocol.JudgesByGain)
+            if (Rules.JudgesByGain)
             {
                 LimitStalls(ref replica);
             }
@@ -136,7 +136,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             _s.Outcome.TransferredBytes += replica.Copied.At(_s.NowS);
             _s.Copying--;
-            Touch(TProtocol.RecoversInTurn ? AllReplicas : 0);
+            Touch(Rules.RecoversInTurn ? AllReplicas : 0);
             if (RatesAreShared && _s.Copying != 0)
             {
                 ShareCopy();
@@ -170,7 +170,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double EndOfRoundS(in Replica replica, double target)
     {
         // Another replica's turn may begin just as this one reaches its target.
-        var isThere = TProtocol.RecoversInTurn && replica.Position.At(_s.NowS) >= target;
+        var isThere = Rules.RecoversInTurn && replica.Position.At(_s.NowS) >= target;
         return isThere ? _s.NowS : Branchless.Max(_s.NowS, replica.Position.ReachesAtS(target));
     }
 
@@ -227,10 +227,10 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static double SetTarget(ref Replica replica, double position, double head)
+    private readonly double SetTarget(ref Replica replica, double position, double head)
     {
         // A protocol that is asked in the middle of a replay can be less than one entry behind the head.
-        var target = TProtocol.JudgesByGain ? Branchless.Max(Math.Floor(head), position) : Math.Floor(head);
+        var target = Rules.JudgesByGain ? Branchless.Max(Math.Floor(head), position) : Math.Floor(head);
         replica.Target = target;
         replica.RoundEntries = target - position;
         return target;
@@ -253,7 +253,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         EndStage(node, ref replica);
         ForgetSpike(ref replica);
         replica.Stage = SessionStage.FinalBarrier;
-        replica.PinExpiresS = TProtocol.JudgesByGain ? double.PositiveInfinity : replica.PinExpiresS;
+        replica.PinExpiresS = Rules.JudgesByGain ? double.PositiveInfinity : replica.PinExpiresS;
         var roundTripS = RoundTripS(in replica);
         replica.BarrierFails = roundTripS > _s.Parameters.BarrierTimeoutS;
         replica.WaitEndsS = _s.NowS + Branchless.Min(roundTripS, _s.Parameters.BarrierTimeoutS);
@@ -282,7 +282,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         replica.SessionEndedS = _s.NowS;
         replica.HoldSinceS = _s.NowS;
-        if (TProtocol.HoldsBeforePromotion && _s.Parameters.PromotionHoldS > 0)
+        if (Rules.HoldsBeforePromotion && _s.Parameters.PromotionHoldS > 0)
         {
             Enter(node, ref replica, ReplicaState.PromotionHold, Cause.BarrierAcknowledged);
             replica.HoldOverAtS = _s.NowS + _s.Parameters.PromotionHoldS;

@@ -4,26 +4,30 @@ namespace WalSweep.Engine;
 
 // docs/model.md §8: how a replica that is out of sync is found, made known, and given an order. Periodic times are
 // computed here when they are needed.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
-    /// <summary>Whether a restarted process can be unknown at its new address. A compile-time constant for each version.</summary>
-    private static bool MayHaveStaleAddress
+    /// <summary>Whether a restarted process can be unknown at its new address.</summary>
+    private readonly bool MayHaveStaleAddress
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         get =>
-            TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: true)) == RejoinRoute.AddressRefresh
-            || TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.AddressRefresh;
+            Rules.RestartRejoinPolicy(new RestartView(NewAddress: true)) == RejoinRoute.AddressRefresh
+            || Rules.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.AddressRefresh;
     }
 
-    /// <summary>Whether a probe can find a restarted process that has not registered. A compile-time constant for each version.</summary>
-    private static bool ProbesOldAddress
+    /// <summary>Whether a probe can find a restarted process that has not registered.</summary>
+    private readonly bool ProbesOldAddress
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.RegistrationOrProbe;
+        get => Rules.RestartRejoinPolicy(new RestartView(NewAddress: false)) == RejoinRoute.RegistrationOrProbe;
     }
 
     /// <summary>The control plane knows every address, so its orders carry one. An orchestrator has to be told.</summary>
-    private static bool OrderCarriesAddress => TProtocol.OrdersRebuilds == RebuildOrders.ControlPlaneCycle;
+    private readonly bool OrderCarriesAddress
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Rules.OrdersRebuilds == RebuildOrders.ControlPlaneCycle;
+    }
 
     /// <summary>Finds what is due next for a replica, from its state alone.</summary>
     /// <remarks>
@@ -40,7 +44,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
                 return new(_s.NowS, EventOrder.DataRank(EventKind.TooSlow, node));
             }
 
-            return TProtocol.HoldsBeforePromotion && replica.HoldOverAtS <= replica.OverdueAtS
+            return Rules.HoldsBeforePromotion && replica.HoldOverAtS <= replica.OverdueAtS
                 ? new(replica.HoldOverAtS, EventOrder.TimerRank(EventKind.HoldOver, node))
                 : new(replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node));
         }
@@ -61,7 +65,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         var atS = LimitS(in replica, out var limitKind);
         var rank = EventOrder.DataRank(limitKind, node);
         Consider(replica.OverdueAtS, EventOrder.TimerRank(EventKind.AcknowledgementOverdue, node), ref atS, ref rank);
-        if (TProtocol.Retention != RetentionRule.CheckpointOnly)
+        if (Rules.Retention != RetentionRule.CheckpointOnly)
         {
             Consider(replica.PinExpiresS, EventOrder.TimerRank(EventKind.Expiry, node), ref atS, ref rank);
         }
@@ -90,11 +94,11 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         }
     }
 
-    /// <summary>Whether clients write enough for replicas to be probed.</summary>
+    /// <summary>Whether clients write enough for replicas to be probed, or the primary waits for them to join it.</summary>
     private bool Probes
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !TScope.AllRules || _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS;
+        get => !TScope.AllRules || _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS || (Rules.EstablishesEpochs && _s.IsEstablishing);
     }
 
     /// <summary>The next probe, registration, address refresh or rebuild order for a replica without a session.</summary>
@@ -120,12 +124,12 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (waitsForOrder)
         {
             kind = EventKind.RebuildOrder;
-            return TProtocol.RecoversInTurn && _s.Copying != 0 ? double.PositiveInfinity
-                : TProtocol.OrdersRebuilds == RebuildOrders.ControlPlaneCycle ? CycleOrderS(in replica) : OrchestratorOrderS(in replica);
+            return Rules.RecoversInTurn && _s.Copying != 0 ? double.PositiveInfinity
+                : Rules.OrdersRebuilds == RebuildOrders.ControlPlaneCycle ? CycleOrderS(in replica) : OrchestratorOrderS(in replica);
         }
 
         if (replica.State == ReplicaState.Lagging && Probes
-            && TProtocol.CanAttemptCatchup(ViewContact(in replica)) != LaggingTreatment.Wait)
+            && Rules.CanAttemptCatchup(ViewContact(in replica)) != LaggingTreatment.Wait)
         {
             kind = EventKind.Probe;
             return Periodic.FirstTick(replica.AnchorS, _s.Parameters.ReconnectIntervalS, _s.NowS, replica.SessionEndedS);
@@ -165,7 +169,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         var fromS = Branchless.Max(replica.NotBeforeS, replica.ReachableSinceS + _s.Parameters.HeartbeatDelayS);
 
         // A replica that had to wait for its turn may have missed cycles.
-        return FirstCycleS(TProtocol.RecoversInTurn ? Branchless.Max(fromS, _s.NowS) : fromS);
+        return FirstCycleS(Rules.RecoversInTurn ? Branchless.Max(fromS, _s.NowS) : fromS);
     }
 
     /// <summary>
@@ -226,7 +230,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
         // Only a replica that answers is probed. With this constant, the compiler knows the decision.
         var view = new ContactView(Answers: true);
-        if ((TObserver.IsWatching ? TreatmentOf(node, view) : TProtocol.CanAttemptCatchup(in view)) == LaggingTreatment.Exclude)
+        if ((TObserver.IsWatching ? TreatmentOf(node, view) : Rules.CanAttemptCatchup(in view)) == LaggingTreatment.Exclude)
         {
             ExcludeLagging(node, ref replica);
         }

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §21: the rates that hooks see, until a replay or a copy has shown the true ones.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>How long replays or copies must go on before their rate is known, in seconds.</summary>
     private const double _watchS = 1;
@@ -86,7 +86,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         _s.WatchedWork = -1;
         UpdateBeliefs();
         AskAllAgain();
-        for (var node = FirstNode; node <= LastNode && TProtocol.JudgesByGain; node++)
+        for (var node = FirstNode; node <= LastNode && Rules.JudgesByGain; node++)
         {
             // No rate equals NaN, so hook 2 is asked again.
             ReplicaAt(node).AskedHeadPerS = double.NaN;

@@ -3,12 +3,12 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: how fast replicas replay, and what a protocol is asked when a rate changes.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
-    private static bool TimesStalls
+    private readonly bool TimesStalls
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.JudgesByGain && !ReservesFromBreak;
+        get => Rules.JudgesByGain && Rules.Retention == RetentionRule.WindowAndReservations;
     }
 
     private readonly double ReplayTtlS
@@ -24,7 +24,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>A replica's replay rate, or what it would be if it began now. When replicas take turns, the rate during its turn.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double ReplayPerS(in Replica replica) =>
-        TProtocol.RecoversInTurn ? AppliedPerS(in replica, _s.Parameters.CatchupRatePerS)
+        Rules.RecoversInTurn ? AppliedPerS(in replica, _s.Parameters.CatchupRatePerS)
         : IsReplaying(in replica) ? replica.Position.RatePerS
         : AppliedPerS(in replica, ShareOf(_s.Parameters.CatchupRatePerS, _s.Replaying + 1));
 
@@ -39,16 +39,16 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             ShareReplay();
         }
 
-        if (TProtocol.JudgesByGain)
+        if (Rules.JudgesByGain)
         {
             replica.AskedHeadPerS = UnpacedPerS;
             replica.AskedReplayPerS = replica.Position.RatePerS;
-            if (TProtocol.WatchesForCopy)
+            if (Rules.WatchesForCopy)
             {
                 replica.AskedCanCopy = CanCopyNow;
             }
 
-            if (TProtocol.WatchesForNeed)
+            if (Rules.WatchesForNeed)
             {
                 replica.AskedIsNeeded = AbsentAreNeeded;
             }
@@ -60,8 +60,8 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private void ShareReplay()
     {
         AddUpPins();
-        var rate = ShareOf(_s.Parameters.CatchupRatePerS, TProtocol.RecoversInTurn ? 1 : _s.Replaying);
-        var turn = TProtocol.RecoversInTurn ? FirstInTurn() : -1;
+        var rate = ShareOf(_s.Parameters.CatchupRatePerS, Rules.RecoversInTurn ? 1 : _s.Replaying);
+        var turn = Rules.RecoversInTurn ? FirstInTurn() : -1;
         for (var node = FirstNode; node <= LastNode; node++)
         {
             ref var replica = ref ReplicaAt(node);
@@ -97,14 +97,15 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         return first;
     }
 
-    /// <summary>
-    /// Whether another replica replays that is no slower, and would therefore compete for the turn. V2 never reads the answer, and is asked
-    /// so often that finding it would show in its speed.
-    /// </summary>
+    /// <summary>Whether another replica replays that is no slower, and would therefore compete for the turn.</summary>
+    /// <remarks>In the narrow scopes this has no branch, so the compiler drops it for a hook that does not read the answer.</remarks>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool OthersReplay(in Replica replica) =>
-        (typeof(TProtocol) != typeof(ProtocolV2) || TObserver.IsWatching)
-        && RatesAreShared && _s.Replaying > (IsReplaying(in replica) ? 1 : 0) && (!TScope.AllRules || AnyAsFastReplays(in replica));
+    private bool OthersReplay(in Replica replica)
+    {
+        var isReplaying = (uint)(replica.Stage - SessionStage.Chase) <= SessionStage.Round - SessionStage.Chase;
+        var othersReplay = RatesAreShared & (_s.Replaying > Unsafe.BitCast<bool, byte>(isReplaying));
+        return TScope.AllRules ? othersReplay && AnyAsFastReplays(in replica) : othersReplay;
+    }
 
     private bool AnyAsFastReplays(in Replica replica)
     {
@@ -120,7 +121,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>A slow replica lets faster ones go first, or it could keep them waiting for ever.</summary>
     private readonly bool GoesFirst(in Replica one, in Replica other)
     {
-        var leadEntries = TProtocol.ReplaysSmallestGapFirst ? one.Position.At(_s.NowS) - other.Position.At(_s.NowS) : 0;
+        var leadEntries = Rules.ReplaysSmallestGapFirst ? one.Position.At(_s.NowS) - other.Position.At(_s.NowS) : 0;
         return one.AppliesPerS != other.AppliesPerS ? one.AppliesPerS > other.AppliesPerS
             : leadEntries != 0 ? leadEntries > 0
             : one.StateSinceS < other.StateSinceS;
@@ -129,9 +130,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     /// <summary>Whether the protocol judges by gain, and something that it watches has changed since hook 2 was last asked.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool MustAskAgain(in Replica replica) =>
-        TProtocol.JudgesByGain && (replica.AskedHeadPerS != UnpacedPerS || replica.AskedReplayPerS != replica.Position.RatePerS
-            || (TProtocol.WatchesForCopy && replica.AskedCanCopy != CanCopyNow)
-            || (TProtocol.WatchesForNeed && replica.AskedIsNeeded != AbsentAreNeeded));
+        Rules.JudgesByGain && (replica.AskedHeadPerS != UnpacedPerS || replica.AskedReplayPerS != replica.Position.RatePerS
+            || (Rules.WatchesForCopy && replica.AskedCanCopy != CanCopyNow)
+            || (Rules.WatchesForNeed && replica.AskedIsNeeded != AbsentAreNeeded));
 
     /// <summary>Whether a replica that is out of sync may have the only other copy of the acknowledged writes, or of the volume.</summary>
     private readonly bool AbsentAreNeeded

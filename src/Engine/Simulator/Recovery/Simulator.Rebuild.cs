@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: rebuilds, from the verdict that one is needed to the end of its copy.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Whether live WAL is streamed to a replica during its copy, instead of being kept.</summary>
     private bool StreamsBesideCopy
@@ -15,7 +15,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private readonly bool CanCopyNow
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !_s.ControlPlaneDown & !_s.BaseNewer & (!TProtocol.RecoversInTurn | (_s.Copying == 0));
+        get => !_s.ControlPlaneDown & !_s.BaseNewer & (!Rules.RecoversInTurn | (_s.Copying == 0));
     }
 
     private void RequireRebuild(int node, ref Replica replica, Cause cause)
@@ -30,7 +30,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double PlanningS
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.OrdersRebuilds == RebuildOrders.Orchestrator ? _s.Parameters.PlanDelayS : 0;
+        get => Rules.OrdersRebuilds == RebuildOrders.Orchestrator ? _s.Parameters.PlanDelayS : 0;
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -52,7 +52,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             WritesWait = !Committing && ReadyWithoutCopy() < RequiredAcknowledgements,
             OthersReplay = OthersReplay(in replica),
         };
-        var verdict = TProtocol.GrantsRebuild(in view);
+        var verdict = Rules.GrantsRebuild(in view);
         CheckWriteLimit(nameof(IProtocol.GrantsRebuild), verdict.WriteLimitPerS, verdict.WriteBudgetEntries);
         if (TObserver.IsWatching)
         {
@@ -95,7 +95,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private void Readmit(int node, ref Replica replica)
     {
         replica.RefusedAtS = double.NaN;
-        if (Math.Floor(_s.HeadEntries) > replica.Position.Value || (TProtocol.TruncatesDivergentTail && IsLaterTerm))
+        if (Math.Floor(_s.HeadEntries) > replica.Position.Value || (Rules.TruncatesDivergentTail && IsLaterTerm))
         {
             Enter(node, ref replica, ReplicaState.Lagging, Cause.GapRecoverable);
             BeginHandshake(ref replica);
@@ -131,13 +131,13 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         {
             Pin(node, ref replica);
             replica.PinExpiresS =
-                Reserves && TProtocol.LimitsRebuildReservations ? _s.NowS + _s.Parameters.RebuildReservationTtlS : double.PositiveInfinity;
+                Reserves && Rules.LimitsRebuildReservations ? _s.NowS + _s.Parameters.RebuildReservationTtlS : double.PositiveInfinity;
         }
 
         replica.Copied = Motion.Still(0, _s.NowS);
         replica.Stage = SessionStage.Copy;
         _s.Copying++;
-        Touch(TProtocol.RecoversInTurn ? AllReplicas : 0);
+        Touch(Rules.RecoversInTurn ? AllReplicas : 0);
         ShareCopy();
     }
 
@@ -207,7 +207,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         Enter(node, ref replica, ReplicaState.CatchUpAfterRebuild, Cause.CopyComplete);
         TakeBase(node, ref replica);
         BeginSession(ref replica);
-        if (TProtocol.JudgesByGain)
+        if (Rules.JudgesByGain)
         {
             LimitStalls(ref replica);
         }
@@ -234,7 +234,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             return;
         }
 
-        if (!TProtocol.GivesUpReplicas)
+        if (!Rules.GivesUpReplicas)
         {
             LoseRebuild(node, ref replica, cause, _s.NowS + _s.Parameters.RebuildBackoffS);
             return;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §8: a replica goes from one state to another.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>Whether the trial can end once no fault or node event is pending.</summary>
     private bool IsSettled

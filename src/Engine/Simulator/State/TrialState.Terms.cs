@@ -12,6 +12,21 @@ public partial struct TrialState
     /// <summary>Whether the primary has fenced itself because its lease ran out.</summary>
     public readonly bool IsFenced => Fenced;
 
+    /// <summary>Whether the primary has begun its term and has not crashed since. It may still be fenced, or wait for replicas.</summary>
+    internal readonly bool PrimaryRuns => Serves || Fenced || IsEstablishing;
+
+    /// <summary>The head at the primary's last heartbeat before a time, which must not be before now (docs/model.md §23).</summary>
+    internal readonly double HeartbeatLsnAt(double timeS)
+    {
+        if (!Serves || LostSinceS < double.PositiveInfinity || ControlPlaneDown)
+        {
+            return HeartbeatLsn;
+        }
+
+        var tickS = Periodic.LastBefore(Parameters.ControlPhaseS, Parameters.HeartbeatIntervalS, timeS);
+        return Math.Floor(HeadAt(Branchless.Max(tickS, Branchless.Max(HeardSinceS, ControlPlaneSinceS))));
+    }
+
     /// <summary>Whether a node goes on writing as primary although it has been replaced. False if there is no such node.</summary>
     public readonly bool IsStalePrimary(int node) => (uint)node <= (uint)ReplicaCount && (StaleNodes >> node & 1) != 0;
 
@@ -57,7 +72,7 @@ public partial struct TrialState
 
         if (node == Primary)
         {
-            content.Add(PrimaryTerm, Serves || Fenced ? Math.Floor(HeadEntries) : TermCount > 1 ? content.LastLsn : replica.Position.Value);
+            content.Add(PrimaryTerm, PrimaryRuns ? Math.Floor(HeadEntries) : TermCount > 1 ? content.LastLsn : replica.Position.Value);
             return content;
         }
 

@@ -7,7 +7,7 @@ namespace WalSweep.Engine;
 
 /// <summary>
 /// All that a trial needs besides its timeline: the scenario's numbers, and what changes. A worker owns it and reuses
-/// it from trial to trial; <see cref="Simulator{TProtocol, TScope, TObserver}"/> resets what it uses. Times are in seconds,
+/// it from trial to trial; <see cref="Simulator{TRules, TScope, TObserver}"/> resets what it uses. Times are in seconds,
 /// positions in entries.
 /// </summary>
 public partial struct TrialState
@@ -62,6 +62,11 @@ public partial struct TrialState
     internal int PrimaryRank;
     internal bool Serves;
     internal bool Fenced;
+
+    // Whether too few replicas have joined the epoch for it to serve, and whether the primary runs and waits for them.
+    internal bool EpochIsNew;
+    internal bool IsEstablishing;
+
     internal bool NobodyEligible;
     internal double UnservedSinceS;
     internal double LostSinceS;
@@ -125,6 +130,9 @@ public partial struct TrialState
     internal Cause FirstRebuildCause;
     internal bool NeedlessIfRebuilt;
 
+    // The protocol's answers, if it is a mix of rules.
+    internal MixedRules Mix;
+
     // The scenario's numbers, and what follows from them alone.
     internal ScenarioParameters Parameters;
     internal double KeepEntries;
@@ -152,6 +160,7 @@ public partial struct TrialState
     // Not needed in narrow scopes.
     internal double HighestRebuildBytesPerS;
     internal double SharedBytesPerS;
+    internal double HeartbeatLsn; // NaN unless the promotion rule reads it.
     internal double PauseS;
     internal bool IsPaused;
     internal bool AwaitsFault;

@@ -3,13 +3,13 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §3 and §5: the head, what is committed, and when writes block.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>True for sync_all under a version that drops excluded replicas: any number of InSync replicas is enough.</summary>
     private bool RequiresThoseInSync
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => CommitsCanRest && TProtocol.DropsExcludedFromRequired && _s.Parameters.Durability == Durability.SyncAll;
+        get => CommitsCanRest && Rules.DropsExcludedFromRequired && _s.Parameters.Durability == Durability.SyncAll;
     }
 
     /// <summary>How many replica acknowledgements a write needs now.</summary>
@@ -148,7 +148,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Admit()
     {
-        if (TProtocol.PacesWrites)
+        if (Rules.PacesWrites)
         {
             NoteUnpacedRate();
         }

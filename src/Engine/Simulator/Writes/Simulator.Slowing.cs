@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §3 and §7: writes are slowed down before the WAL device is full, or paced so that a replica can recover.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
     /// <summary>
     /// Full speed resumes below this share of the mark. Without hysteresis, a log that drains about as fast as it fills would cross the
@@ -33,7 +33,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private readonly int PacingNodes
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.PacesWrites ? _s.PacingNodes : 0;
+        get => Rules.PacesWrites ? _s.PacingNodes : 0;
     }
 
     /// <summary>
@@ -42,7 +42,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     private double UnpacedPerS
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.PacesWrites ? _s.UnpacedPerS : HeadRatePerS;
+        get => Rules.PacesWrites ? _s.UnpacedPerS : HeadRatePerS;
     }
 
     /// <summary>
@@ -72,7 +72,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Pace(int node, ref Replica replica, double limitPerS)
     {
-        if (TProtocol.PacesWrites)
+        if (Rules.PacesWrites)
         {
             replica.WriteLimitPerS = limitPerS;
             _s.PacingNodes = limitPerS > 0 ? _s.PacingNodes | Only(node) : _s.PacingNodes & ~Only(node);
@@ -88,7 +88,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void PaceCopy(int node, ref Replica replica, RebuildVerdict verdict)
     {
-        if (TProtocol.PacesWrites)
+        if (Rules.PacesWrites)
         {
             replica.BudgetEndsLsn = verdict.WriteBudgetEntries > 0 ? _s.HeadEntries + verdict.WriteBudgetEntries : double.PositiveInfinity;
             Pace(node, ref replica, replica.BudgetEndsLsn < double.PositiveInfinity ? double.PositiveInfinity : verdict.WriteLimitPerS);
@@ -111,9 +111,9 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
 
     /// <summary>A copy has changed its rate, so its budget must be spread again.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void ForgetPace(ref Replica replica)
+    private readonly void ForgetPace(ref Replica replica)
     {
-        if (TProtocol.PacesWrites && replica.BudgetEndsLsn < double.PositiveInfinity)
+        if (Rules.PacesWrites && replica.BudgetEndsLsn < double.PositiveInfinity)
         {
             replica.WriteLimitPerS = double.PositiveInfinity;
         }

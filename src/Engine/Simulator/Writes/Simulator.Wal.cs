@@ -3,17 +3,25 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 // docs/model.md §6 and §7: what WAL is kept, and what happens when it does not fit.
-internal partial struct Simulator<TProtocol, TScope, TObserver>
+internal partial struct Simulator<TRules, TScope, TObserver>
 {
-    private static bool Reserves
+    private readonly bool Reserves
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TProtocol.Retention >= RetentionRule.WindowAndReservations;
+        get => Rules.Retention >= RetentionRule.WindowAndReservations;
     }
 
-    private static bool ReservesFromBreak => TProtocol.Retention == RetentionRule.ReservationsFromBreak;
+    private readonly bool ReservesFromBreak
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Rules.Retention == RetentionRule.ReservationsFromBreak;
+    }
 
-    private static bool PinsWal => TProtocol.Retention == RetentionRule.Holds;
+    private readonly bool PinsWal
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => Rules.Retention == RetentionRule.Holds;
+    }
 
     /// <summary>Whether a rebuild's WAL is kept only as far back as the retention.</summary>
     private bool RollsRebuildTail
@@ -80,7 +88,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
             ReplayRatePerS = BelievedPerS(AppliedPerS(in replica, _s.Parameters.CatchupRatePerS)),
             UsualRatePerS = _s.Parameters.WriteRatePerS,
         };
-        var wantedEntries = TProtocol.ReserveWhileAway(in view);
+        var wantedEntries = Rules.ReserveWhileAway(in view);
         if (double.IsNaN(wantedEntries))
         {
             throw new ModelViolationException($"{nameof(IProtocol.ReserveWhileAway)} answers with NaN");
@@ -160,7 +168,7 @@ internal partial struct Simulator<TProtocol, TScope, TObserver>
         if (Reserves)
         {
             return !replica.IsRebuild ? _s.AlwaysKept + _s.ReservationEntries
-                : TProtocol.LimitsRebuildReservations ? _s.RebuildReservationEntries : double.PositiveInfinity;
+                : Rules.LimitsRebuildReservations ? _s.RebuildReservationEntries : double.PositiveInfinity;
         }
 
         var isLimited = replica.IsRebuild ? RollsRebuildTail : PinsWal;

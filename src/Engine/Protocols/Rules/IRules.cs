@@ -1,0 +1,115 @@
+namespace WalSweep.Engine;
+
+/// <summary>
+/// What the simulator asks of a protocol. The members are those of <see cref="IProtocol"/>, but of an instance, so that the answers can be
+/// either constants of a type (<see cref="Compiled{TProtocol}"/>) or data (<see cref="MixedRules"/>).
+/// </summary>
+internal interface IRules
+{
+    bool DropsExcludedFromRequired { get; }
+
+    bool HoldsBeforePromotion { get; }
+
+    bool JudgesByGain { get; }
+
+    bool RecoversInTurn { get; }
+
+    bool ReplaysSmallestGapFirst { get; }
+
+    bool WatchesForCopy { get; }
+
+    bool WatchesForNeed { get; }
+
+    bool PacesWrites { get; }
+
+    RetentionRule Retention { get; }
+
+    bool LimitsRebuildReservations { get; }
+
+    bool GivesUpReplicas { get; }
+
+    RebuildOrders OrdersRebuilds { get; }
+
+    bool StartsEpochOnRestart { get; }
+
+    bool TruncatesDivergentTail { get; }
+
+    bool ObeysWhoeverWrites { get; }
+
+    FencingRule Fencing { get; }
+
+    /// <summary>Whether hook 5 needs the LSN of the primary's last heartbeat.</summary>
+    bool ReadsHeartbeats { get; }
+
+    /// <summary>Whether a primary serves only once enough replicas have joined its epoch.</summary>
+    bool EstablishesEpochs { get; }
+
+    LaggingTreatment CanAttemptCatchup(in ContactView view);
+
+    ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view);
+
+    GapVerdict RecoverabilityPolicy(in GapView view);
+
+    RebuildVerdict GrantsRebuild(in RebuildView view);
+
+    double ReserveWhileAway(in AbsenceView view);
+
+    RejoinRoute RestartRejoinPolicy(in RestartView view);
+
+    int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view);
+}
+
+/// <summary>A protocol whose answers are compiled into the simulator. It has no fields, and each member is inlined.</summary>
+internal readonly struct Compiled<TProtocol> : IRules
+    where TProtocol : struct, IProtocol
+{
+    public bool DropsExcludedFromRequired => TProtocol.DropsExcludedFromRequired;
+
+    public bool HoldsBeforePromotion => TProtocol.HoldsBeforePromotion;
+
+    public bool JudgesByGain => TProtocol.JudgesByGain;
+
+    public bool RecoversInTurn => TProtocol.RecoversInTurn;
+
+    public bool ReplaysSmallestGapFirst => TProtocol.ReplaysSmallestGapFirst;
+
+    public bool WatchesForCopy => TProtocol.WatchesForCopy;
+
+    public bool WatchesForNeed => TProtocol.WatchesForNeed;
+
+    public bool PacesWrites => TProtocol.PacesWrites;
+
+    public RetentionRule Retention => TProtocol.Retention;
+
+    public bool LimitsRebuildReservations => TProtocol.LimitsRebuildReservations;
+
+    public bool GivesUpReplicas => TProtocol.GivesUpReplicas;
+
+    public RebuildOrders OrdersRebuilds => TProtocol.OrdersRebuilds;
+
+    public bool StartsEpochOnRestart => TProtocol.StartsEpochOnRestart;
+
+    public bool TruncatesDivergentTail => TProtocol.TruncatesDivergentTail;
+
+    public bool ObeysWhoeverWrites => TProtocol.ObeysWhoeverWrites;
+
+    public FencingRule Fencing => TProtocol.Fencing;
+
+    public bool ReadsHeartbeats => false;
+
+    public bool EstablishesEpochs => false;
+
+    public LaggingTreatment CanAttemptCatchup(in ContactView view) => TProtocol.CanAttemptCatchup(in view);
+
+    public ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => TProtocol.CatchupConvergencePolicy(in view);
+
+    public GapVerdict RecoverabilityPolicy(in GapView view) => TProtocol.RecoverabilityPolicy(in view);
+
+    public RebuildVerdict GrantsRebuild(in RebuildView view) => TProtocol.GrantsRebuild(in view);
+
+    public double ReserveWhileAway(in AbsenceView view) => TProtocol.ReserveWhileAway(in view);
+
+    public RejoinRoute RestartRejoinPolicy(in RestartView view) => TProtocol.RestartRejoinPolicy(in view);
+
+    public int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) => TProtocol.PromotionPolicy(reports, in view);
+}

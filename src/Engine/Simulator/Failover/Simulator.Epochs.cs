@@ -1,0 +1,57 @@
+using System.Runtime.CompilerServices;
+
+namespace WalSweep.Engine;
+
+// docs/model.md §23: what two promotion rules need besides the reports: the primary's last heartbeat, and a wait before it serves.
+internal partial struct Simulator<TRules, TScope, TObserver>
+{
+    /// <summary>Call before anything that can end the primary's heartbeats. Until then, their LSN follows from the head.</summary>
+    private void NoteHeartbeat()
+    {
+        if (TScope.AllRules && Rules.ReadsHeartbeats)
+        {
+            _s.HeartbeatLsn = _s.HeartbeatLsnAt(_s.NowS);
+        }
+    }
+
+    /// <summary>Lets the primary of a new term serve, or makes it wait for replicas to join its epoch.</summary>
+    private void ServeOrWait(bool newEpoch)
+    {
+        _s.EpochIsNew |= Rules.EstablishesEpochs && newEpoch && AlwaysRequired > 0;
+        if (!_s.EpochIsNew)
+        {
+            ServeTerm();
+            return;
+        }
+
+        _s.UnservedSinceS = Serves ? _s.NowS : _s.UnservedSinceS;
+        _s.Serves = false;
+        _s.IsEstablishing = true;
+        TakeClients();
+    }
+
+    /// <summary>Ends the wait once enough replicas are live, unless the primary is fenced.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Establish()
+    {
+        var joined = 0;
+        for (var node = 0; node <= _s.ReplicaCount; node++)
+        {
+            joined += ReplicaAt(node).Live ? 1 : 0;
+        }
+
+        if (joined >= AlwaysRequired && !_s.Fenced)
+        {
+            _s.EpochIsNew = _s.IsEstablishing = false;
+            ServeTerm();
+            Touch(AllReplicas | (1 << Primary));
+        }
+    }
+
+    /// <summary>From now on clients can see which entries the term lacks. Only that discards them.</summary>
+    private void ServeTerm()
+    {
+        ExcludeAllBut(in _s.Contents[Primary]);
+        Serve();
+    }
+}

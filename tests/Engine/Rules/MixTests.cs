@@ -1,0 +1,100 @@
+using System.Runtime;
+
+namespace WalSweep.Tests.Engine.Rules;
+
+/// <summary>A mix of rules is data, and behaves as the versions that its rules come from.</summary>
+public sealed class MixTests
+{
+    private static readonly ProtocolVersion[] _versions = [.. ProtocolVersion.Generations, .. ProtocolVersion.Successors];
+
+    public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
+
+    [Theory]
+    [MemberData(nameof(Families))]
+    public void A_mix_with_every_rule_of_a_version_gives_its_outcomes_to_the_bit(ScenarioFamily family)
+    {
+        var (next, mixes) = (family.Drawing(71), Array.ConvertAll(_versions, version => RandomMixes.Version(version.Rules!.Value)));
+        for (var trial = 0; trial < (LongTier.IsOn ? 100_000 : 1000); trial++)
+        {
+            var scenario = next();
+            foreach (var (version, mix) in _versions.Zip(mixes))
+            {
+                Assert.Equal(OutcomeText.Of(scenario.Run(version)), OutcomeText.Of(scenario.Run(mix)));
+            }
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Families))]
+    public void Random_mixes_keep_the_invariants_and_give_the_same_outcome_in_every_scope(ScenarioFamily family)
+    {
+        var (next, random, state) = (family.Drawing(72), new Random(72), new TrialState());
+        for (var trial = 0; trial < (LongTier.IsOn ? 500_000 : 5000); trial++)
+        {
+            var (scenario, mix) = (next(), RandomMixes.Version(RandomMixes.Draw(random)));
+            var invariants = default(InvariantObserver);
+            invariants.Reset();
+            try
+            {
+                var watched = Simulation.Run(mix, scenario.Scenario, ref state, ref invariants);
+                Assert.Equal(OutcomeText.Of(watched), OutcomeText.Of(scenario.Run(mix)));
+            }
+            catch (Exception failure) when (failure is ModelViolationException or Xunit.Sdk.XunitException)
+            {
+                Assert.Fail($"trial {trial}: {failure.Message}\n{mix.Rules}\n{RandomSweepTests.Trace(scenario, mix)}");
+            }
+        }
+    }
+
+    [Fact]
+    public void Every_choice_of_every_rule_changes_some_outcome()
+    {
+        var random = new Random(73);
+        Func<TestScenario>[] sources = [.. Enum.GetValues<ScenarioFamily>().Select(family => family.Drawing(73))];
+        bool Differ(Rule rule, Behaviour one, Behaviour other) => Enumerable.Range(0, 20_000).Any(trial =>
+        {
+            var (scenario, rest) = (sources[trial % sources.Length](), RandomMixes.Draw(random));
+            string Under(Behaviour choice) => OutcomeText.Of(scenario.Run(RandomMixes.Version(rest.With(rule, choice))));
+            return Under(one) != Under(other);
+        });
+        Assert.Empty(from rule in Rule.All
+                     from one in rule.Choices
+                     from other in rule.Choices
+                     where one.Behaviour < other.Behaviour && !Differ(rule, one.Behaviour, other.Behaviour)
+                     select $"{rule}: {one.Behaviour} and {other.Behaviour}");
+    }
+
+    [Fact]
+    public void Hundreds_of_mixes_allocate_nothing_and_are_not_compiled_one_by_one()
+    {
+        var (random, scenario, state) = (new Random(74), ScenarioFamily.Failovers.Drawing(74)(), new TrialState());
+        ProtocolVersion[] Draw() => [.. Enumerable.Range(0, 500).Select(_ => RandomMixes.Version(RandomMixes.Draw(random)))];
+        void Run(ProtocolVersion[] mixes)
+        {
+            foreach (var mix in mixes)
+            {
+                Simulation.Run(mix, scenario.Scenario, ref state);
+            }
+        }
+
+        var (first, second) = (Draw(), Draw());
+        Run(first);
+        long compiled = JitInfo.GetCompiledMethodCount(currentThread: true);
+        Run(second);
+        Assert.InRange(JitInfo.GetCompiledMethodCount(currentThread: true) - compiled, 0, 20);
+        Assert.Equal(0, Allocations.EachTime(() => Run(second)));
+    }
+
+    [Fact]
+    public void The_manual_shows_each_rule_under_each_version()
+    {
+        static string Versions(Rule rule, Behaviour choice) => choice > Behaviour.V23 ? $"`{Rule.WordOf(choice)}`"
+            : string.Join(", ", _versions.Where(version => version.Rules!.Value[rule] == choice).Select(version => $"`{version}`"));
+        var rows = from rule in Rule.All
+                   from choice in rule.Choices.Index()
+                   let isFirstOfAxis = choice.Index == 0 && Rule.All.First(other => other.Axis == rule.Axis) == rule
+                   select $"| {(isFirstOfAxis ? $"**{rule.Axis}**" : "")} | {(choice.Index == 0 ? $"`{rule}`" : "")} "
+                       + $"| {Versions(rule, choice.Item.Behaviour)} | {choice.Item.Phrase} |";
+        DerivedTable.Check("docs/rules.md", "## The rules", ["| axis | rule | value | what it does |", "|---|---|---|---|", .. rows]);
+    }
+}

@@ -1,0 +1,20 @@
+namespace WalSweep.Mutants;
+
+// docs/model.md §22 and §23.
+internal static partial class MutantTable
+{
+    private static Mutant[] Rules() =>
+    [
+        new("mix-ignores-divergent-tails", "MixedRules.cs", "_rebuildsDivergent && view.DivergentEntries > 0", "false"),
+        new("mix-checks-reservations-it-lacks", "MixedRules.cs", "Reserves => Retention >= RetentionRule.WindowAndReservations;",
+            "Reserves => true;"),
+        new("lag-limit-promotes-rebuilding-nodes", "Promotions.cs", "isBetter && report.HasValidDisk &&", "isBetter &&"),
+        new("lag-limit-has-no-limit", "Promotions.cs", "report.DurableLsn + view.LagLimitEntries >= view.HeartbeatLsn", "true"),
+        new("heartbeats-without-control-plane", "TrialState.Terms.cs", "LostSinceS < double.PositiveInfinity || ControlPlaneDown",
+            "LostSinceS < double.PositiveInfinity"),
+        new("established-forgets-epochs-under-best-effort", "Promotions.cs", "view.Durability == Durability.BestEffort ? view.Epoch : 0",
+            "0"),
+        new("established-serves-one-replica-early", "Simulator.Epochs.cs", "joined >= AlwaysRequired", "joined + 1 >= AlwaysRequired"),
+        new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Fenced)", ")"),
+    ];
+}
