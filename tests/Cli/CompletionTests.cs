@@ -23,7 +23,7 @@ public sealed class CompletionTests
             ("walsweep run quickstart --out = res", "results"),
             ("walsweep run quickstart --threads ", ""),
             ("walsweep size --outages l", "log.csv"),
-            ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5"),
+            ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5 v2,v1_5_built"),
             ("walsweep analyze results --format ", "csv json md text"),
             ("walsweep help pl", "plan"),
         ];

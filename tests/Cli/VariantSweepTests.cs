@@ -47,6 +47,48 @@ public sealed class VariantSweepTests : IDisposable
         Run("analyze", _folder["both"], "--rows");
     }
 
+    [Theory]
+    [InlineData("v1", "v2_3")]
+    [InlineData("v1_5", "v2")]
+    [InlineData("v2", "v1")]
+    [InlineData("v2_3", "v1_5")]
+    public void With_every_rule_of_a_version_it_has_that_versions_rows(string version, string of)
+    {
+        string rules = string.Join(", ", Rule.All.Select(rule => $"\"{rule}\": \"{version}\""));
+        string variant = $$"""{ "name": "mine", "of": "{{of}}", "rules": { {{rules}} } }""";
+        Run("run", Config($"\"{version}\", {variant}"), "--out", _folder["both"], "--no-report");
+        var both = StoredRows.Of(_folder["both"]).ToLookup(row => row["protocol"] == "mine");
+        AssertSame([.. both[false]], [.. both[true]]);
+    }
+
+    [Fact]
+    public void A_mix_is_stored_verified_defined_and_replayed()
+    {
+        Run("run", Config("\"v1_5\", \"v1_5_built\""), "--out", _folder["out"], "--no-slides");
+        Run("verify", _folder["out"]);
+        MessageAssert.Names(
+            File.ReadAllText(_folder["out/report/index.html"]),
+            "V1.5 as built is V1.5 with the fencing rule of v2 and the promotion rule lag_limit.");
+        MessageAssert.Names(
+            Run("replay", _folder["out/report/safety-test.json"], "--scenario", "0", "--protocol", "v1_5_built"), "heartbeat_lsn");
+    }
+
+    [Fact]
+    public void On_a_server_it_equals_a_separate_run_with_its_settings()
+    {
+        const string Settings = """{ "retention_bytes": "16GiB" }""";
+        List<Dictionary<string, string>> Table(string protocols, params string[] more)
+        {
+            Run(["server", "--count", "5", "--set", $"protocols=[{protocols}]", "--csv", _folder["server.csv"], .. more]);
+            return StoredRows.OfCsv(File.ReadAllText(_folder["server.csv"]));
+        }
+
+        var variant = $$"""{ "name": "mine", "of": "v2", "rules": { "turns": "v2_1" }, "parameters": {{Settings}} }""";
+        var both = Table($"\"v2_in_turn\", {variant}").ToLookup(row => row["protocol"] == "mine");
+        AssertSame(Table("\"v2_in_turn\"", "--set", "parameters.retention_bytes=16GiB"), [.. both[true]]);
+        Assert.NotEqual(both[false].First().Values.Skip(1), both[true].First().Values.Skip(1));
+    }
+
     [Fact]
     public void Its_maps_and_limits_use_its_own_retention()
     {

@@ -19,7 +19,7 @@ internal static partial class MutantTable
             "head - replica.MissesFromLsn"),
         new("quick-restarts-are-noticed", "Simulator.Contact.cs", "replica.RestartUnnoticed ? double.PositiveInfinity : ", ""),
         new("noticed-restarts-are-forgotten", "Simulator.Faults.cs", "(replica.Known || replica.RestartUnnoticed) && ", ""),
-        new("idle-volumes-are-probed", "Simulator.Contact.cs", "_s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS;", "true;"),
+        new("idle-volumes-are-probed", "Simulator.Contact.cs", "_s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS ||", "true ||"),
         new("what-arrived-is-synced", "Simulator.Syncs.cs", "_s.NowS - _s.Parameters.FsyncS", "_s.NowS"),
         new("syncs-forget-who-came-back", "Simulator.Catchup.cs", "if (SyncsAtTimes)", "if (SyncsAtTimes && _s.NowS == 0)"),
         new("slowed-writes-ease-at-the-mark", "Simulator.Slowing.cs", "_easedShare = 0.875", "_easedShare = 1"),

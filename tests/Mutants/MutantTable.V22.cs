@@ -16,7 +16,7 @@ internal static partial class MutantTable
         new("v2_2-paces-in-vain", V22File, "Outruns(limitPerS, replayPerS) ? 0 : limitPerS", "limitPerS"),
         new("v2_2-forgets-held-back-writes", V22File, "ReplayRatePerS = replayPerS + heldBackPerS", "ReplayRatePerS = replayPerS"),
         new("v2_2-copies-that-cannot-start", V22File, "view.CanCopyNow && ", ""),
-        new("v2_2-copies-that-are-refused", V22File, " && GrantsRebuild(view.Rebuild).Granted", ""),
+        new("v2_2-copies-that-are-refused", V22File, " && rules.GrantsRebuild(view.Rebuild).Granted", ""),
         new("v2_2-does-not-watch-for-a-copy", V22File, "WatchesForCopy => true;", "WatchesForCopy => false;"),
         new("v2_2-paces-copies-that-just-fit", V22File, "view.OfferedRatePerS <= view.Fitting", "view.OfferedRatePerS < view.Fitting"),
         new("v2_2-copies-at-the-least-share", V22File, "FittingRatePerS > view.LeastRatePerS", "FittingRatePerS >= view.LeastRatePerS"),

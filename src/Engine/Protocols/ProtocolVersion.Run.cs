@@ -30,6 +30,34 @@ public abstract partial class ProtocolVersion
         string name, string label, Behaviour? rules, ProtocolVersion? comparedWith = null)
         where TProtocol : struct, IProtocol => new(name, label, comparedWith, default, rules is { } version ? RuleSet.Of(version) : null);
 
+    /// <summary>Asks the policy itself, about a catch-up that has just begun.</summary>
+    private static bool BeginsWithRound(IRules rules)
+    {
+        var limits = new ScenarioParameters
+        {
+            MaxRounds = 1,
+            NoProgressRounds = 1,
+            MaxSessions = 1,
+            MaxCatchupEntries = double.PositiveInfinity,
+            MaxCatchupTimeS = double.PositiveInfinity,
+        };
+        var view = new ReplayView(ref limits)
+        {
+            AfterRebuild = false,
+            EarlierSessions = 0,
+            Rounds = 0,
+            FruitlessRounds = 0,
+            RemainderEntries = 2,
+            BarrierEntries = 1,
+            NextRoundEntries = 2,
+            ReplayedEntries = 0,
+            ElapsedS = 0,
+            AdmittedRatePerS = 1,
+            ReplayRatePerS = 2,
+        };
+        return rules.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
+    }
+
     /// <summary>The simulator is compiled once for each type of rules: once for each version, and once for all mixes.</summary>
     private sealed class Simulated<TRules>(string name, string label, ProtocolVersion? comparedWith, TRules rules, RuleSet? ruleSet)
         : ProtocolVersion(name, label, comparedWith)
@@ -41,36 +69,7 @@ public abstract partial class ProtocolVersion
 
         internal override RuleSet? Rules => ruleSet;
 
-        public override bool CatchesUpInRounds
-        {
-            get
-            {
-                // The policy itself is asked, about a catch-up that has just begun.
-                var limits = new ScenarioParameters
-                {
-                    MaxRounds = 1,
-                    NoProgressRounds = 1,
-                    MaxSessions = 1,
-                    MaxCatchupEntries = double.PositiveInfinity,
-                    MaxCatchupTimeS = double.PositiveInfinity,
-                };
-                var view = new ReplayView(ref limits)
-                {
-                    AfterRebuild = false,
-                    EarlierSessions = 0,
-                    Rounds = 0,
-                    FruitlessRounds = 0,
-                    RemainderEntries = 2,
-                    BarrierEntries = 1,
-                    NextRoundEntries = 2,
-                    ReplayedEntries = 0,
-                    ElapsedS = 0,
-                    AdmittedRatePerS = 1,
-                    ReplayRatePerS = 2,
-                };
-                return rules.CatchupConvergencePolicy(in view).Step == ReplayStep.Round;
-            }
-        }
+        public override bool CatchesUpInRounds => BeginsWithRound(rules);
 
         internal override void Run(in Scenario scenario, Scope scope, ref TrialState state)
         {

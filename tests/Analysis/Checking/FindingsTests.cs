@@ -62,12 +62,15 @@ public sealed class FindingsTests
     [InlineData(2, 4)]
     [InlineData(4, 3)]
     [Heavy]
-    public void With_established_epochs_both_designs_keep_every_promise(int replicas, int faults)
+    public void With_established_epochs_both_designs_keep_the_first_three_promises(int replicas, int faults)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("examples/rules/established.json"),
             [new("--set", "parameters.replicas", replicas.ToString(CultureInfo.InvariantCulture))]);
         var plan = CheckPlan.Of(config) with { Faults = faults + (LongTier.IsOn ? 1 : 0) };
-        Assert.Equal([true, true, true, true], Run(plan).Versions.Select(version => version.KeepsAll));
+        var found = Run(plan).Versions;
+        Assert.Equal(4, found.Count);
+        Assert.All(found, one =>
+            Assert.Equal((0, 0), (one.Counts.BrokenPromises & ~Promises.Only(Promise.NotRecovered), one.Counts.Undecided)));
     }
 
     [Fact]

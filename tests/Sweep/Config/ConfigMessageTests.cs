@@ -5,7 +5,7 @@ public class ConfigMessageTests
 {
     private const string Start = "{\"name\": \"x\", \"count\": 1, ";
 
-    private static readonly string _versions = string.Join(", ", ProtocolVersion.All.Select(version => version.Name));
+    private static readonly string _versions = string.Join(", ", Variant.Named);
 
     public static TheoryData<string, string> TopLevel => new()
     {

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Sweep.Scenarios;
 /// <summary>Breaks each rule of a scenario file and checks the facts in the error. In the patterns, … stands for any text.</summary>
 public class ScenarioMessageTests
 {
-    private static readonly string _versions = string.Join(", ", ProtocolVersion.All);
+    private static readonly string _versions = string.Join(", ", Variant.Named);
 
     /// <summary>A file, and the messages with their places.</summary>
     public static TheoryData<string, string> Frame => new()

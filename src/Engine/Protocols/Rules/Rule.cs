@@ -1,5 +1,3 @@
-using static WalSweep.Engine.Behaviour;
-
 namespace WalSweep.Engine;
 
 /// <summary>What a rule does: as in a version, which comes first here in the order of age, or in a way that no version has.</summary>
@@ -28,80 +26,81 @@ internal sealed class Rule
     private static readonly string[] _words = ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established"];
 
     /// <summary>A behaviour that several versions share is named after the first of these that has it.</summary>
-    private static readonly Behaviour[] _bestKnown = [V2, V15, V23, V1, V21, V22, LagLimit, Established];
+    private static readonly Behaviour[] _bestKnown =
+        [Behaviour.V2, Behaviour.V15, Behaviour.V23, .. Enum.GetValues<Behaviour>()];
 
     public static readonly Rule Lagging = new("lagging", _laggingAxis,
-        (V1, "excludes a late replica, and stops waiting for it under sync_all"),
-        (V15, "probes a late replica, and lets it catch up"));
+        (Behaviour.V1, "excludes a late replica, and stops waiting for it under sync_all"),
+        (Behaviour.V15, "probes a late replica, and lets it catch up"));
 
     public static readonly Rule Recoverability = new("recoverability", _walAxis,
-        (V1, "rebuilds for any gap"),
-        (V15, "replays a gap if its WAL is there"),
-        (V2, "also checks the payloads, and that the gap fits a reservation"));
+        (Behaviour.V1, "rebuilds for any gap"),
+        (Behaviour.V15, "replays a gap if its WAL is there"),
+        (Behaviour.V2, "also checks the payloads, and that the gap fits a reservation"));
 
     public static readonly Rule Retention = new("retention", _walAxis,
-        (V1, "keeps WAL only for a rebuild"),
-        (V15, "pins WAL for a replica, up to a size and a time"),
-        (V2, "always keeps the retention, and reserves more for a session"),
-        (V22, "reserves from the break on, while a replay would beat a copy"),
-        (V23, "reserves from the break on, up to the whole device"));
+        (Behaviour.V1, "keeps WAL only for a rebuild"),
+        (Behaviour.V15, "pins WAL for a replica, up to a size and a time"),
+        (Behaviour.V2, "always keeps the retention, and reserves more for a session"),
+        (Behaviour.V22, "reserves from the break on, while a replay would beat a copy"),
+        (Behaviour.V23, "reserves from the break on, up to the whole device"));
 
     public static readonly Rule RebuildGrant = new("rebuild_grant", _walAxis,
-        (V1, "starts every copy"),
-        (V2, "refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
-        (V22, "slows writes to an estimated rate, so that the copy's WAL fits"),
-        (V23, "paces writes by the copy's progress, and starts only a copy that can succeed"));
+        (Behaviour.V1, "starts every copy"),
+        (Behaviour.V2, "refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
+        (Behaviour.V22, "slows writes to an estimated rate, so that the copy's WAL fits"),
+        (Behaviour.V23, "paces writes by the copy's progress, and starts only a copy that can succeed"));
 
     public static readonly Rule RebuildRetries = new("rebuild_retries", _walAxis,
-        (V1, "gives a replica up after rebuild_attempts"),
-        (V22, "never gives a replica up"));
+        (Behaviour.V1, "gives a replica up after rebuild_attempts"),
+        (Behaviour.V22, "never gives a replica up"));
 
     public static readonly Rule Rejoin = new("rejoin", _restartAxis,
-        (V1, "always knows a restarted replica's address"),
-        (V15, "retries the old address until the control plane hands out the new one"),
-        (V2, "lets every restarted process register"),
-        (V22, "also probes the old address while the control plane is down"));
+        (Behaviour.V1, "always knows a restarted replica's address"),
+        (Behaviour.V15, "retries the old address until the control plane hands out the new one"),
+        (Behaviour.V2, "lets every restarted process register"),
+        (Behaviour.V22, "also probes the old address while the control plane is down"));
 
     public static readonly Rule RebuildOrders = new("rebuild_orders", _restartAxis,
-        (V1, "orders a rebuild at the next control cycle"),
-        (V2, "orders a rebuild after plan_delay"));
+        (Behaviour.V1, "orders a rebuild at the next control cycle"),
+        (Behaviour.V2, "orders a rebuild after plan_delay"));
 
     public static readonly Rule EpochOnRestart = new("epoch_on_restart", _restartAxis,
-        (V1, "keeps the epoch when the primary restarts"),
-        (V2, "starts a new epoch when the primary restarts"));
+        (Behaviour.V1, "keeps the epoch when the primary restarts"),
+        (Behaviour.V2, "starts a new epoch when the primary restarts"));
 
     public static readonly Rule Truncation = new("truncation", _restartAxis,
-        (V1, "lets a replica follow a new primary without checking its log"),
-        (V15, "rebuilds a replica whose epochs differ from the primary's"),
-        (V2, "truncates a replica's log to where it agrees with the primary's"));
+        (Behaviour.V1, "lets a replica follow a new primary without checking its log"),
+        (Behaviour.V15, "rebuilds a replica whose epochs differ from the primary's"),
+        (Behaviour.V2, "truncates a replica's log to where it agrees with the primary's"));
 
     public static readonly Rule Convergence = new("convergence", _chaseAxis,
-        (V1, "chases the head for ever"),
-        (V2, "replays in rounds, and rebuilds when a budget runs out"),
-        (V21, "replays unless a copy is faster"),
-        (V22, "replays unless a copy is faster, and slows writes to an estimated rate"),
-        (V23, "replays unless a copy is faster and harmless, and paces writes by progress"));
+        (Behaviour.V1, "chases the head for ever"),
+        (Behaviour.V2, "replays in rounds, and rebuilds when a budget runs out"),
+        (Behaviour.V21, "replays unless a copy is faster"),
+        (Behaviour.V22, "replays unless a copy is faster, and slows writes to an estimated rate"),
+        (Behaviour.V23, "replays unless a copy is faster and harmless, and paces writes by progress"));
 
     public static readonly Rule Turns = new("turns", _chaseAxis,
-        (V1, "recovers all replicas at once"),
-        (V21, "recovers one at a time, in the order of arrival"),
-        (V23, "recovers one at a time, the smallest gap first"));
+        (Behaviour.V1, "recovers all replicas at once"),
+        (Behaviour.V21, "recovers one at a time, in the order of arrival"),
+        (Behaviour.V23, "recovers one at a time, the smallest gap first"));
 
     public static readonly Rule PromotionHold = new("promotion_hold", _chaseAxis,
-        (V1, "counts a recovered replica at once"),
-        (V2, "counts it after PromotionHold"));
+        (Behaviour.V1, "counts a recovered replica at once"),
+        (Behaviour.V2, "counts it after PromotionHold"));
 
     public static readonly Rule Fencing = new("fencing", _promotionAxis,
-        (V1, "lets a replaced primary go on"),
-        (V15, "has the replicas refuse a replaced primary"),
-        (V2, "also stops a primary when its lease runs out"));
+        (Behaviour.V1, "lets a replaced primary go on"),
+        (Behaviour.V15, "has the replicas refuse a replaced primary"),
+        (Behaviour.V2, "also stops a primary when its lease runs out"));
 
     public static readonly Rule Promotion = new("promotion", _promotionAxis,
-        (V1, "promotes the highest LSN"),
-        (V15, "promotes the highest epoch, then the highest LSN"),
-        (V2, "promotes only a node of the lost primary's epoch that has every acknowledged write"),
-        (LagLimit, "promotes as V1.5, but only a node within lag_limit_entries of the primary's last heartbeat"),
-        (Established, "promotes as V2, but by the newest reported epoch; a new primary serves only once enough replicas have joined it"));
+        (Behaviour.V1, "promotes the highest LSN"),
+        (Behaviour.V15, "promotes the highest epoch, then the highest LSN"),
+        (Behaviour.V2, "promotes only a node of the lost primary's epoch that has every acknowledged write"),
+        (Behaviour.LagLimit, "promotes as V1.5, but only a node within lag_limit_entries of the primary's last heartbeat"),
+        (Behaviour.Established, "promotes as V2, but by the newest reported epoch; a new primary waits for enough replicas to join it"));
 
     private Rule(string name, string axis, params (Behaviour Behaviour, string Phrase)[] choices)
     {
@@ -124,7 +123,7 @@ internal sealed class Rule
 
     /// <summary>What a config can say: every version, and the behaviours of no version.</summary>
     public IEnumerable<Behaviour> Accepted =>
-        Enum.GetValues<Behaviour>().Where(one => one <= V23 || Choices.Any(own => own.Behaviour == one));
+        Enum.GetValues<Behaviour>().Where(one => one <= Behaviour.V23 || Choices.Any(own => own.Behaviour == one));
 
     public static Rule? Find(string name) => _all.Find(rule => rule.Name == name);
 

@@ -1,0 +1,32 @@
+using System.Diagnostics;
+using WalSweep.Tests.Readers.Generated;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Sweep.Results;
+
+/// <summary>Runs an earlier release's own program beside today's.</summary>
+public sealed class EarlierReleaseTests
+{
+    [EarlierReleaseFact]
+    public void An_earlier_release_can_use_its_folder_after_today_has_extended_it()
+    {
+        using var folder = new TemporaryFolder();
+        string[] Run(string count) =>
+            ["run", Golden.PathOf("configs/overnight.json"), "--count", count, "--out", folder.Path, "--no-report"];
+        RunEarlier(Run("1000"));
+        Assert.Equal(ExitCode.Done, TestCli.Run(Run("2000")).ExitCode);
+        RunEarlier("verify", folder.Path);
+        RunEarlier(Run("3000"));
+        RunEarlier("analyze", folder.Path, "--rows");
+        Assert.Equal(ExitCode.Done, TestCli.Run("verify", folder.Path).ExitCode);
+    }
+
+    private static void RunEarlier(params string[] words)
+    {
+        var start = new ProcessStartInfo("dotnet", [EarlierReleaseFactAttribute.Program!, .. words]) { RedirectStandardError = true };
+        using var process = Process.Start(start)!;
+        string errors = process.StandardError.ReadToEnd();
+        process.WaitForExit();
+        Assert.True(process.ExitCode == ExitCode.Done, errors);
+    }
+}
