@@ -83,6 +83,9 @@ internal readonly struct MixedRules : IRules
     /// <summary>Without reservations, no check can find one too small.</summary>
     private bool Reserves => Retention >= RetentionRule.WindowAndReservations;
 
+    /// <summary>Whether a copy has a reservation with a size and a time.</summary>
+    private bool LimitsCopies => Reserves && LimitsRebuildReservations;
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public LaggingTreatment CanAttemptCatchup(in ContactView view) => view.Answers ? _ifAnswering : _ifSilent;
 
@@ -111,8 +114,8 @@ internal readonly struct MixedRules : IRules
     public RebuildVerdict GrantsRebuild(in RebuildView view) => _rebuildGrant switch
     {
         Behaviour.V1 => ProtocolV1.GrantsRebuild(in view),
-        Behaviour.V2 => ProtocolV2.GrantsRebuild(Reserves ? view : view with { ReservationEntries = double.PositiveInfinity }),
-        Behaviour.V22 => ProtocolV22.GrantsRebuild(in view),
+        Behaviour.V2 => ProtocolV2.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
+        Behaviour.V22 => ProtocolV22.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
         _ => ProtocolV23.GrantsRebuild(in view),
     };
 
@@ -127,4 +130,16 @@ internal readonly struct MixedRules : IRules
         Behaviour.LagLimit => Promotions.WithinLagLimit(reports, in view),
         _ => Promotions.OfNewestEpoch(reports, in view),
     };
+
+    /// <summary>The view of a copy whose WAL only has to fit the device.</summary>
+    private static RebuildView WithoutReservationLimits(in RebuildView view)
+    {
+        var fittingPerS = view.DeviceRoomEntries / view.CopyS;
+        return view with
+        {
+            ReservationEntries = double.PositiveInfinity,
+            FittingRatePerS = view.IsStreamed || double.IsNaN(fittingPerS) ? double.PositiveInfinity : fittingPerS,
+            OutlastsReservation = false,
+        };
+    }
 }

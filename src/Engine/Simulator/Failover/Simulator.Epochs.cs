@@ -17,7 +17,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>Lets the primary of a new term serve, or makes it wait for replicas to join its epoch.</summary>
     private void ServeOrWait(bool newEpoch)
     {
-        _s.EpochIsNew |= Rules.EstablishesEpochs && newEpoch && AlwaysRequired > 0;
+        _s.EpochIsNew |= Rules.EstablishesEpochs && newEpoch && _s.PromisedCopies > 1;
         if (!_s.EpochIsNew)
         {
             ServeTerm();
@@ -40,7 +40,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             joined += ReplicaAt(node).Live ? 1 : 0;
         }
 
-        if (joined >= AlwaysRequired && !_s.Fenced)
+        if (joined >= _s.PromisedCopies - 1 && !_s.Fenced)
         {
             _s.EpochIsNew = _s.IsEstablishing = false;
             ServeTerm();

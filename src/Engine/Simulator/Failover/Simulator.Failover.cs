@@ -291,7 +291,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         ExpectNothing(ref replica);
         var excluded = Excludes(node, ViewContact(in replica));
         Enter(node, ref replica, excluded ? ReplicaState.Degraded : ReplicaState.Lagging, Cause.PrimaryChanged);
-        replica.NotBeforeS = _s.NowS;
+        PlanOrder(ref replica);
         replica.RefusedAtS = double.NaN;
         BeginEpisode(node, ref replica);
         if (excluded)

@@ -113,6 +113,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 // Nothing is left but the position that the node claims.
                 SetBack(ref replica, Math.Floor(_s.HeadEntries));
                 replica.PossiblyCommittedLsn = double.NegativeInfinity;
+                BreakWithStalePrimaries(node, isOwnCrash: false);
                 InvalidateDisk(node, ref replica);
                 return 0;
             }

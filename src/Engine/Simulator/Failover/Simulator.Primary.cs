@@ -56,7 +56,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             var expiresS = _s.LostSinceS + _s.Parameters.LeaseTimeoutS;
             if (Rules.Fencing == FencingRule.AtLeaseExpiry && _s.PrimaryRuns && !_s.Fenced)
             {
-                Consider(expiresS, EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
+                // A primary can restart after its lease has run out.
+                Consider(Branchless.Max(expiresS, _s.NowS), EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
             }
 
             if (_s.AskFromS < double.PositiveInfinity)
@@ -301,6 +302,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             // Writes resume before the replicas are measured.
             Serve();
+            if (RequiresThoseInSync)
+            {
+                UpdateCommitting();
+            }
+
             Admit();
         }
     }

@@ -358,7 +358,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         Enter(node, ref replica, excluded ? ReplicaState.Degraded : ReplicaState.Lagging,
             excluded ? Cause.DegradedExcluded : Cause.AcknowledgementOverdue);
         replica.SessionEndedS = _s.NowS;
-        replica.NotBeforeS = _s.NowS;
+        PlanOrder(ref replica);
         if (wasInSync)
         {
             BeginEpisode(node, ref replica);

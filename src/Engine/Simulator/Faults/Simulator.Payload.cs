@@ -102,7 +102,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         BecomeReachable(node, ref replica);
         var excluded = Excludes(node, ViewContact(in replica)) && !needsRebuild;
         Enter(node, ref replica, excluded ? ReplicaState.Degraded : ReplicaState.Lagging, Cause.StartedSo);
-        replica.NotBeforeS = _s.NowS;
+        PlanOrder(ref replica);
         if (needsRebuild)
         {
             InvalidateDisk(node, ref replica);

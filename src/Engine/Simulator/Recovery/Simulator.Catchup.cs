@@ -40,7 +40,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         BeginSession(ref replica);
-        ExpectHollow(ref replica);
         var step = Judge(node, in replica, replica.Position.Value);
         if (step.Step == ReplayStep.Abort)
         {
@@ -48,6 +47,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return;
         }
 
+        ExpectHollow(ref replica);
         replica.Sessions++;
         Enter(node, ref replica, ReplicaState.CatchingUp, Cause.GapRecoverable);
         if (Rules.Retention != RetentionRule.CheckpointOnly)
@@ -317,10 +317,16 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         CloseHollow(ref replica);
         FollowPrimary(node, replica.Position.Value);
         replica.SessionEndedS = _s.NowS;
-        replica.NotBeforeS = _s.NowS;
+
         // The replica does not answer, which is what ended the session.
         Enter(node, ref replica, Excludes(node, new ContactView(Answers: false)) ? ReplicaState.Degraded : ReplicaState.Lagging,
             Cause.SessionCut);
+        PlanOrder(ref replica);
+        if (MayExclude && replica.State == ReplicaState.Degraded)
+        {
+            NoteRebuildCause(node, Cause.DegradedExcluded);
+        }
+
         if (Reserves)
         {
             Unpin(node, ref replica);

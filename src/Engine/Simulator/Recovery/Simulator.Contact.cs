@@ -244,7 +244,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void ExcludeLagging(int node, ref Replica replica)
     {
         Enter(node, ref replica, ReplicaState.Degraded, Cause.DegradedExcluded);
-        replica.NotBeforeS = _s.NowS;
+        PlanOrder(ref replica);
         NoteRebuildCause(node, Cause.DegradedExcluded);
     }
 

@@ -33,6 +33,22 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => Rules.OrdersRebuilds == RebuildOrders.Orchestrator ? _s.Parameters.PlanDelayS : 0;
     }
 
+    /// <summary>Sets the earliest order of a replica that has just become Lagging or Degraded.</summary>
+    /// <remarks>In every version the condition is a constant, so the compiler drops it.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void PlanOrder(ref Replica replica) => replica.NotBeforeS =
+        Rules.OrdersRebuilds == RebuildOrders.Orchestrator && MayExclude && replica.State == ReplicaState.Degraded
+            ? _s.NowS + PlanningS
+            : _s.NowS;
+
+    private readonly bool MayExclude
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get =>
+            Rules.CanAttemptCatchup(new ContactView(Answers: true)) == LaggingTreatment.Exclude
+            || Rules.CanAttemptCatchup(new ContactView(Answers: false)) == LaggingTreatment.Exclude;
+    }
+
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void OrderRebuild(int node, ref Replica replica)
     {
@@ -91,11 +107,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         return ready;
     }
 
-    /// <summary>An excluded replica comes back without a copy. If it has entries to replay or drop, it needs a handshake.</summary>
+    /// <summary>An excluded replica comes back without a copy. If it has entries to replay or check, it needs a handshake.</summary>
     private void Readmit(int node, ref Replica replica)
     {
         replica.RefusedAtS = double.NaN;
-        if (Math.Floor(_s.HeadEntries) > replica.Position.Value || (Rules.TruncatesDivergentTail && IsLaterTerm))
+        var checksTail = Rules.TruncatesDivergentTail || !Rules.ObeysWhoeverWrites;
+        if (Math.Floor(_s.HeadEntries) > replica.Position.Value || (checksTail && IsLaterTerm))
         {
             Enter(node, ref replica, ReplicaState.Lagging, Cause.GapRecoverable);
             BeginHandshake(ref replica);
@@ -207,7 +224,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         Enter(node, ref replica, ReplicaState.CatchUpAfterRebuild, Cause.CopyComplete);
         TakeBase(node, ref replica);
         BeginSession(ref replica);
-        if (Rules.JudgesByGain)
+        if (Rules.JudgesByGain || ReservesFromBreak)
         {
             LimitStalls(ref replica);
         }
