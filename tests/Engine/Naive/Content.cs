@@ -35,6 +35,21 @@ internal sealed class Content
 
     public bool Holds(int term, long lsn) => lsn <= Last && this[lsn] == term;
 
+    /// <summary>For each term, the last LSN of the first stretch of its entries. Entries of a later stretch do not count (§14).</summary>
+    public Dictionary<int, long> EndsOfTerms()
+    {
+        var ends = new Dictionary<int, long>();
+        for (var lsn = _first; lsn <= Last; lsn++)
+        {
+            if (lsn == Last || this[lsn + 1] != this[lsn])
+            {
+                ends.TryAdd(this[lsn], lsn);
+            }
+        }
+
+        return ends;
+    }
+
     /// <summary>Adds entries of a term beyond the last entry, up to an LSN.</summary>
     public void Write(int term, double last)
     {

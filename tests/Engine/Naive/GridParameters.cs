@@ -1,21 +1,23 @@
 namespace WalSweep.Tests.Engine.Naive;
 
-/// <summary>A scenario's parameters in ticks and entries, and the rules of its version (docs/model.md §1, §5, §6).</summary>
+/// <summary>A scenario's parameters in ticks and entries, and the rules of its version (docs/model.md §1, §5, §6, §22).</summary>
 internal sealed class GridParameters
 {
+    private readonly RuleSet _rules;
+
     public GridParameters(in ScenarioParameters p, ProtocolVersion version, Grid grid)
     {
         double Entries(double bytes, string what) => grid.Divide(bytes, EntryBytes, what);
         Replicas = p.Replicas;
         Durability = p.Durability;
-        Version = version;
+        _rules = version.Rules ?? throw new ArgumentException($"{version} is no mix of rules", nameof(version));
         Latency = grid.Ticks(p.LatencyS, "latency");
         Fsync = grid.Ticks(p.FsyncS, "fsync");
         BarrierInterval = grid.Ticks(p.BarrierIntervalS, "barrier_interval");
         BarrierTimeout = grid.Ticks(p.BarrierTimeoutS, "barrier_timeout");
         RetentionTime = grid.Ticks(p.RetentionTimeS, "retention_time");
         ReservationTtl = ReservesFromTheBreak ? Grid.Never : grid.Ticks(p.ReservationTtlS, "reservation_ttl");
-        RebuildReservationTtl = PacesByProgress ? Grid.Never : grid.Ticks(p.RebuildReservationTtlS, "rebuild_reservation_ttl");
+        RebuildReservationTtl = LimitsCopies ? grid.Ticks(p.RebuildReservationTtlS, "rebuild_reservation_ttl") : Grid.Never;
         PromotionHold = grid.Ticks(p.PromotionHoldS, "promotion_hold");
         ReconnectInterval = grid.Ticks(p.ReconnectIntervalS, "reconnect_interval");
         ControlCycle = grid.Ticks(p.ControlCycleS, "control_cycle");
@@ -27,6 +29,7 @@ internal sealed class GridParameters
         LeaseTimeout = grid.Ticks(p.LeaseTimeoutS, "lease_timeout");
         RestartNotice = grid.Ticks(p.RestartNoticeS, "restart_notice");
         SyncInterval = grid.Ticks(p.SyncIntervalS, "sync_interval");
+        HeartbeatInterval = LimitsLag ? grid.Ticks(p.HeartbeatIntervalS, "heartbeat_interval") : Grid.Never;
         Horizon = grid.Ticks(p.HorizonS, "horizon");
         MaxCatchupTicks = p.MaxCatchupTimeS / grid.DtS;
 
@@ -52,11 +55,12 @@ internal sealed class GridParameters
         WalSlow = Entries(p.WalSlowBytes, "wal_slow_bytes");
         ReservationEntries = ReservesFromTheBreak ? double.PositiveInfinity : Entries(p.ReservationBytes, "reservation_bytes");
         RebuildReservationEntries =
-            PacesByProgress ? double.PositiveInfinity : Entries(p.RebuildReservationBytes, "rebuild_reservation_bytes");
+            LimitsCopies ? Entries(p.RebuildReservationBytes, "rebuild_reservation_bytes") : double.PositiveInfinity;
         CheckpointWindow = Entries(p.CheckpointWindowBytes, "checkpoint_window");
         Keep = Math.Max(CheckpointWindow, Entries(p.RetentionBytes, "retention_bytes"));
         AlwaysKept = Reserves ? Math.Min(Keep, Capacity) : CheckpointWindow;
 
+        LagLimitEntries = p.LagLimitEntries;
         MaxRounds = p.MaxRounds;
         NoProgressRounds = p.NoProgressRounds;
         MaxSessions = p.MaxSessions;
@@ -74,74 +78,96 @@ internal sealed class GridParameters
 
     public Durability Durability { get; }
 
-    public ProtocolVersion Version { get; }
+    // What the rules mean (§22), stated here without using their hooks.
 
-    public bool IsV1 => Version == ProtocolVersion.V1;
+    /// <summary>A replica that leaves InSync is Degraded, and sync_all does not wait for it.</summary>
+    public bool Excludes => _rules[Rule.Lagging] == Behaviour.V1;
 
-    private bool IsV15 => Version == ProtocolVersion.V15;
+    public bool RebuildsForAnyGap => _rules[Rule.Recoverability] == Behaviour.V1;
 
-    private bool FollowsV22 => Version.Name is "v2_2" or "v2_3";
+    /// <summary>A gap must have its payloads, and fit a reservation.</summary>
+    public bool ChecksSources => _rules[Rule.Recoverability] == Behaviour.V2;
 
-    /// <summary>
-    /// V2 to V2.3, or V2 with another rule in one place. A version that is none of those known here has to be added here first.
-    /// </summary>
-    private bool IsOfV2 => !IsV1 && !IsV15
-        && (Version.Name is "v2" or "v2_1" or "v2_2" or "v2_3" or "v2_in_turn" or "v2_shared_control"
-            || Version.Name.StartsWith("v2_no_", StringComparison.Ordinal)
-            ? true
-            : throw new InvalidOperationException(
-                $"the naive simulator does not know {Version}; add it to tests/Engine/Naive/GridParameters.cs"));
+    public bool Holds => _rules[Rule.Retention] == Behaviour.V15;
 
-    // The versions' rules, stated here without using their hooks. Each V2 rule is paired with what V1.5 does instead.
-    public bool Reserves => IsOfV2 && Version.Name != "v2_no_reservation";
-
-    public bool Holds => !IsV1 && !Reserves;
-
-    public bool AsksOfSources => IsOfV2;
-
-    /// <summary>A replay chases the head as long as copying the volume is not faster.</summary>
-    public bool AsksWhetherToGoOn => Version.Name is "v2_1" || FollowsV22;
-
-    public bool RecoversInTurn => Version.Name is "v2_1" or "v2_in_turn" || FollowsV22;
-
-    /// <summary>Fewer writes are admitted so that a replay or a copy can end.</summary>
-    public bool Paces => FollowsV22;
-
-    /// <summary>Write limits follow from progress, and only the device limits a reservation.</summary>
-    public bool PacesByProgress => Version.Name is "v2_3";
+    public bool Reserves => _rules[Rule.Retention] >= Behaviour.V2;
 
     /// <summary>WAL is reserved before a session begins, and only the device limits the reservation of a catch-up.</summary>
-    public bool ReservesFromTheBreak => FollowsV22;
+    public bool ReservesFromTheBreak => _rules[Rule.Retention] >= Behaviour.V22;
 
-    public bool NeverGivesUp => FollowsV22;
+    /// <summary>Only the device limits any reservation.</summary>
+    public bool ReservesWholeDevice => _rules[Rule.Retention] == Behaviour.V23;
 
-    public bool ProbesWithoutControlPlane => FollowsV22;
+    /// <summary>The reservation of a copy has a size and a time.</summary>
+    public bool LimitsCopies => Reserves && !ReservesWholeDevice;
 
-    public bool ReplaysInRounds => IsOfV2 && !AsksWhetherToGoOn && Version.Name != "v2_no_convergence_budget";
+    public bool RefusesCopies => _rules[Rule.RebuildGrant] >= Behaviour.V2;
 
-    public bool Registers => IsOfV2 && Version.Name is not ("v2_no_explicit_reassignment" or "v2_shared_control");
+    public bool PacesCopiesByEstimate => _rules[Rule.RebuildGrant] == Behaviour.V22;
 
-    public bool RefreshesAddresses => !IsV1 && !Registers;
+    public bool PacesCopiesByProgress => _rules[Rule.RebuildGrant] == Behaviour.V23;
 
-    public bool HoldsBeforePromotion => IsOfV2 && Version.Name != "v2_no_promotion_hold";
+    public bool NeverGivesUp => _rules[Rule.RebuildRetries] == Behaviour.V22;
 
-    public bool OrchestratesRebuilds => IsOfV2 && Version.Name != "v2_shared_control";
+    public bool RefreshesAddresses => _rules[Rule.Rejoin] == Behaviour.V15;
 
-    public bool ChoosesByLineage => IsOfV2 && Version.Name != "v2_no_lineage_promotion";
+    public bool Registers => _rules[Rule.Rejoin] >= Behaviour.V2;
 
-    public bool ChoosesByEpoch => !IsV1 && !ChoosesByLineage;
+    public bool ProbesWithoutControlPlane => _rules[Rule.Rejoin] == Behaviour.V22;
 
-    /// <summary>A primary stops by itself when its lease has run out.</summary>
-    public bool FencesItself => IsOfV2;
+    public bool OrchestratesRebuilds => _rules[Rule.RebuildOrders] == Behaviour.V2;
 
     /// <summary>A primary that restarts in place waits for the control plane and starts a new epoch.</summary>
-    public bool ResumesInNewEpoch => IsOfV2;
+    public bool ResumesInNewEpoch => _rules[Rule.EpochOnRestart] == Behaviour.V2;
 
-    /// <summary>A replica that comes back drops what its primary does not have.</summary>
-    public bool Truncates => IsOfV2;
+    /// <summary>An InSync replica goes on with a new primary, and nobody checks its log.</summary>
+    public bool FollowsAnyPrimary => _rules[Rule.Truncation] == Behaviour.V1;
 
     /// <summary>A replica that comes back with entries of other epochs than its primary's must be rebuilt.</summary>
-    public bool ComparesEpochs => IsV15;
+    public bool ComparesEpochs => _rules[Rule.Truncation] == Behaviour.V15;
+
+    /// <summary>A replica that comes back drops what its primary does not have.</summary>
+    public bool Truncates => _rules[Rule.Truncation] == Behaviour.V2;
+
+    public bool ReplaysInRounds => _rules[Rule.Convergence] == Behaviour.V2;
+
+    /// <summary>A replay chases the head as long as copying the volume is not faster.</summary>
+    public bool AsksWhetherToGoOn => _rules[Rule.Convergence] >= Behaviour.V21;
+
+    /// <summary>Fewer writes are admitted so that a replay can end.</summary>
+    public bool PacesReplays => _rules[Rule.Convergence] >= Behaviour.V22;
+
+    public bool PacesReplaysByProgress => _rules[Rule.Convergence] == Behaviour.V23;
+
+    public bool Paces => PacesReplays || PacesCopiesByEstimate || PacesCopiesByProgress;
+
+    /// <summary>Replays and refused orders are asked again when replicas become needed, or cease to be.</summary>
+    public bool WatchesForNeed => PacesReplaysByProgress || PacesCopiesByProgress;
+
+    public bool RecoversInTurn => _rules[Rule.Turns] >= Behaviour.V21;
+
+    public bool ReplaysSmallestGapFirst => _rules[Rule.Turns] == Behaviour.V23;
+
+    public bool HoldsBeforePromotion => _rules[Rule.PromotionHold] == Behaviour.V2;
+
+    /// <summary>Replicas go on acknowledging to a stale primary.</summary>
+    public bool FollowsStalePrimaries => _rules[Rule.Fencing] == Behaviour.V1;
+
+    /// <summary>A primary stops by itself when its lease has run out.</summary>
+    public bool FencesItself => _rules[Rule.Fencing] == Behaviour.V2;
+
+    public bool ChoosesByEpoch => _rules[Rule.Promotion] is Behaviour.V15 or Behaviour.LagLimit;
+
+    public bool ChoosesByLineage => _rules[Rule.Promotion] is Behaviour.V2 or Behaviour.Established;
+
+    public bool LimitsLag => _rules[Rule.Promotion] == Behaviour.LagLimit;
+
+    /// <summary>A new epoch serves only once enough replicas have joined it.</summary>
+    public bool EstablishesEpochs => _rules[Rule.Promotion] == Behaviour.Established && Durability != Durability.BestEffort;
+
+    public double LagLimitEntries { get; }
+
+    public long HeartbeatInterval { get; }
 
     public long Latency { get; }
 
@@ -172,6 +198,9 @@ internal sealed class GridParameters
     public long RegistrationDelay { get; }
 
     public long PlanDelay { get; }
+
+    /// <summary>From a verdict to the earliest order.</summary>
+    public long OrderDelay => OrchestratesRebuilds ? PlanDelay : 0;
 
     public long RebuildBackoff { get; }
 

@@ -8,17 +8,17 @@ internal sealed partial class NaiveTrial
     private int RequiredAcknowledgements(int inSync) => _p.Durability switch
     {
         Durability.BestEffort => 0,
-        Durability.SyncAll => _p.IsV1 ? inSync : _p.Replicas,
+        Durability.SyncAll => _p.Excludes ? inSync : _p.Replicas,
         _ => _p.PromisedCopies - 1,
     };
 
     /// <summary>What starts out of sync counts until it leaves InSync at time 0, except where the required number depends on it.</summary>
     private bool CountsAsInSync(Replica r) =>
-        r.State == ReplicaState.InSync && !(r.StartsOutOfSync && _p is { IsV1: true, Durability: Durability.SyncAll });
+        r.State == ReplicaState.InSync && !(r.StartsOutOfSync && _p is { Excludes: true, Durability: Durability.SyncAll });
 
     private void UpdateCommit()
     {
-        if (!_serving)
+        if (!Serves)
         {
             return;
         }

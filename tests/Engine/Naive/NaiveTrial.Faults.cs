@@ -178,7 +178,7 @@ internal sealed partial class NaiveTrial
             if (_fenced)
             {
                 _measures.Words.Add("served again");
-                (_serving, _fenced) = (true, false);
+                (_leads, _fenced) = (true, false);
                 _inSyncMembers = 0;
             }
 
@@ -221,7 +221,6 @@ internal sealed partial class NaiveTrial
         if (IsReachable(r))
         {
             r.ReachableSince = _now;
-            r.CameBack = r.InEpisode;
         }
     }
 

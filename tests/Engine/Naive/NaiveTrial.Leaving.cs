@@ -3,6 +3,8 @@ namespace WalSweep.Tests.Engine.Naive;
 /// <summary>Spikes, acknowledgements that are overdue, and how a replica leaves InSync (docs/model.md §4, §8).</summary>
 internal sealed partial class NaiveTrial
 {
+    private ReplicaState OutOfSync => _p.Excludes ? ReplicaState.Degraded : ReplicaState.Lagging;
+
     private void StartSpike(Node node, long extra)
     {
         node.Link.Extra = extra;
@@ -88,7 +90,7 @@ internal sealed partial class NaiveTrial
             PinWhatTheStreamHeld(r);
         }
 
-        Leave(r, _p.IsV1 ? ReplicaState.Degraded : ReplicaState.Lagging, _p.IsV1 ? Cause.DegradedExcluded : Cause.AcknowledgementOverdue);
+        Leave(r, OutOfSync, _p.Excludes ? Cause.DegradedExcluded : Cause.AcknowledgementOverdue);
     }
 
     private void Leave(Replica r, ReplicaState to, Cause cause)
@@ -98,7 +100,6 @@ internal sealed partial class NaiveTrial
         if (r.State == ReplicaState.InSync)
         {
             r.InEpisode = true;
-            r.CameBack = false;
             r.Anchor = _now;
             r.LastSessionEnd = -Grid.Never;
             r.Node.PossiblyCommitted = PositionOf(r);

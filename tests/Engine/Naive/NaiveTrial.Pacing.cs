@@ -16,11 +16,14 @@ internal sealed partial class NaiveTrial
 
     private double Least => _p.MinWriteShare * _volume.Offered;
 
-    private bool CopyCanStart => _controlPlaneUp && !_baseIsNewer && !_replicas.Any(r => r.Copying);
+    private bool CopyCanStart => _controlPlaneUp && !_baseIsNewer && !(_p.RecoversInTurn && _replicas.Any(r => r.Copying));
 
     private double LowestWriteLimit => _replicas.Where(LimitCounts).Select(r => r.WriteLimit).DefaultIfEmpty(_noLimit).Min();
 
     private double PacedRate => _p.Paces ? Math.Min(Unpaced, Math.Max(Least, LowestWriteLimit)) : Unpaced;
+
+    /// <summary>The admitted rate as the checks of a replay take it (§22).</summary>
+    private double JudgedRate => _p.Paces ? Unpaced : _volume.Admitted;
 
     private static bool Outruns(double writeRate, double replayRate) => writeRate > _outrunsFrom * replayRate;
 
@@ -36,7 +39,7 @@ internal sealed partial class NaiveTrial
     private double LimitOfReplay(Replica r)
     {
         var rate = BelievedReplayRate(r);
-        if (!_p.Paces || !Outruns(Unpaced, rate))
+        if (!_p.PacesReplays || !Outruns(Unpaced, rate))
         {
             return _noLimit;
         }
@@ -62,7 +65,7 @@ internal sealed partial class NaiveTrial
     /// <summary>Whether a replay for which copying is faster is given up.</summary>
     private bool CopyWouldFollow(Replica r)
     {
-        if (!_p.Paces)
+        if (!_p.PacesReplays)
         {
             return true;
         }
@@ -70,7 +73,7 @@ internal sealed partial class NaiveTrial
         var obstacle = !_controlPlaneUp ? "the control plane is down"
             : _baseIsNewer ? "the base is newer"
             : !CopyCanStart ? "another replica is copied"
-            : LimitOfCopy(r) is null ? "the copy would be refused"
+            : !WouldGrantCopy(r) ? "the copy would be refused"
             : null;
         if (obstacle is not null)
         {
@@ -96,7 +99,7 @@ internal sealed partial class NaiveTrial
     /// <summary>Before a step: a paced head must move by a short dyadic amount, like any other.</summary>
     private void CheckPace()
     {
-        if (_volume.Admitted >= Unpaced || !_p.Paces)
+        if (PacedRate >= Unpaced)
         {
             return;
         }

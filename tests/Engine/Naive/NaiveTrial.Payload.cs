@@ -36,7 +36,7 @@ internal sealed partial class NaiveTrial
     private void StartReplenishing(Replica r)
     {
         r.Replenishing = true;
-        r.HollowBegins = !_p.Reserves && !r.Rebuilds && r.Position < _payloadsLostUpTo ? r.Position : null;
+        r.HollowBegins = !r.Rebuilds && r.Position < _payloadsLostUpTo ? r.Position : null;
     }
 
     private void EndReplenishing(Replica r)

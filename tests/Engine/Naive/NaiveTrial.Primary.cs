@@ -9,7 +9,8 @@ internal sealed partial class NaiveTrial
         public int Epoch => Replica.Node.Epoch;
     }
 
-    private bool _serving = true;
+    /// <summary>Whether the primary runs and is not fenced. It may still wait for its epoch to be established.</summary>
+    private bool _leads = true;
     private bool _fenced;
     private bool _awaitingResume;
     private bool _mayAskForPrimary = true;
@@ -57,17 +58,17 @@ internal sealed partial class NaiveTrial
     /// <summary>The primary crashes, or its lease has run out and it knows.</summary>
     private void CeaseServing()
     {
-        if (_serving)
+        if (_leads)
         {
             CeaseCommitting();
-            _serving = false;
+            _leads = false;
             _fenced = true;
         }
     }
 
     private Happening? PrimaryTimerDue()
     {
-        if (_p.FencesItself && _serving && !_primary.Heard && _now >= _primary.LostSince + _p.LeaseTimeout)
+        if (_p.FencesItself && _leads && !_primary.Heard && _now >= _primary.LostSince + _p.LeaseTimeout)
         {
             return Happening.Fence;
         }
@@ -87,6 +88,7 @@ internal sealed partial class NaiveTrial
         var reports = _replicas.Where(r => r.Node.Heard && !r.Node.Blank && r.State != ReplicaState.Failed).Select(ReportOf).ToList();
         if (Choose(reports) is { } chosen)
         {
+            Note(_p.EstablishesEpochs && !_established && chosen.Epoch < CurrentTerm.Epoch, "unserved epoch forgotten");
             Promote(chosen);
         }
         else
@@ -116,7 +118,7 @@ internal sealed partial class NaiveTrial
         }
 
         Report? best = null;
-        foreach (var report in reports)
+        foreach (var report in reports.Where(IsWithinLagLimit))
         {
             if (best is null || (report.Epoch > best.Epoch && _p.ChoosesByEpoch)
                 || (report.Last > best.Last && (report.Epoch == best.Epoch || !_p.ChoosesByEpoch)))
@@ -139,7 +141,8 @@ internal sealed partial class NaiveTrial
             return null;
         }
 
-        var ofLastEpoch = reports.Where(report => report.Epoch == CurrentTerm.Epoch).ToList();
+        var epoch = _p.EstablishesEpochs ? reports.Max(report => report.Epoch) : CurrentTerm.Epoch;
+        var ofLastEpoch = reports.Where(report => report.Epoch == epoch).ToList();
         var possiblyCommitted = ofLastEpoch.Select(report => report.PossiblyCommitted).DefaultIfEmpty(double.PositiveInfinity).Max();
         return ofLastEpoch
             .Where(report => report.RecoverablePrefix >= possiblyCommitted && report.Replica.State != ReplicaState.NeedsRebuild

@@ -13,12 +13,13 @@ internal sealed partial class NaiveTrial
 
     private double Room => _p.Capacity - _p.SnapshotLag;
 
-    private bool IsCommitting => _serving && _volume.Committing;
+    private bool IsCommitting => Serves && _volume.Committing;
 
     private bool ReplicasAreNeeded => !IsCommitting || !_replicas.Any(r => r is { State: ReplicaState.InSync, Live: true });
 
     private bool WritesWaitForCopy =>
-        !IsCommitting && _replicas.Count(r => IsReachable(r) && NeedsNoCopy(r)) < RequiredAcknowledgements(_p.Replicas);
+        !IsCommitting
+        && _replicas.Count(r => IsReachable(r) && NeedsNoCopy(r)) < RequiredAcknowledgements(_replicas.Count(CountsAsInSync));
 
     private static bool NeedsNoCopy(Replica r) =>
         r.State is ReplicaState.InSync or ReplicaState.Lagging or ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild
@@ -72,7 +73,7 @@ internal sealed partial class NaiveTrial
             : !IsCommitting ? "the primary is not committing"
             : ReplicasAreNeeded ? "no replica is in sync"
             : !CopyCanStart ? "no copy can start"
-            : !JudgeCopy(r).Granted ? "the copy would be refused"
+            : !WouldGrantCopy(r) ? "the copy would be refused"
             : null;
         Note(obstacle is not null, $"replay goes on as {obstacle}");
         return obstacle is null ? Cause.CopyingFaster : null;
@@ -107,7 +108,7 @@ internal sealed partial class NaiveTrial
     /// <summary>After every event: each byte that is left to copy admits its share of the budget that is left.</summary>
     private void SpreadBudgets()
     {
-        foreach (var r in _p.PacesByProgress && !_p.StreamsBesideCopies ? _replicas.Where(r => r.Copying) : [])
+        foreach (var r in _p.PacesCopiesByProgress && !_p.StreamsBesideCopies ? _replicas.Where(r => r.Copying) : [])
         {
             var (bytesLeft, budgetLeft) = (r.BytesToCopy - r.CopiedBytes, (_partOfRoom * Room) - (_volume.Head - r.HeadAtCopyStart));
             r.WriteLimit = Room != 0 && bytesLeft > 0 ? Math.Max(0, budgetLeft) * _copyBytesPerTick / bytesLeft : _noLimit;
@@ -119,7 +120,7 @@ internal sealed partial class NaiveTrial
     /// <summary>After every event but a refused order, V2.3 lets the refused replicas ask again.</summary>
     private void WakeRefused()
     {
-        if (_p.PacesByProgress && !_orderWasRefused)
+        if (_p.WatchesForNeed && !_orderWasRefused)
         {
             Note(_replicas.Any(r => r.LastOrderRefused && r.AskAgainAt == Grid.Never), "an event ends a refusal");
             AskAgainForRefusedOrders();

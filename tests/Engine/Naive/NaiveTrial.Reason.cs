@@ -6,7 +6,7 @@ internal sealed partial class NaiveTrial
     private Cause ReasonOf(Ending ended)
     {
         var m = _measures;
-        if (m.First is null && !_serving && ended != Ending.EventBudget && m.Causes.Contains(Cause.NoEligibleCandidate))
+        if (m.First is null && !Serves && ended != Ending.EventBudget && m.Causes.Contains(Cause.NoEligibleCandidate))
         {
             return Cause.NoEligibleCandidate;
         }
@@ -37,7 +37,7 @@ internal sealed partial class NaiveTrial
             return Cause.RebuildAttempts;
         }
 
-        if (!_serving && m.Causes.Contains(Cause.NoEligibleCandidate))
+        if (!Serves && m.Causes.Contains(Cause.NoEligibleCandidate))
         {
             return Cause.NoEligibleCandidate;
         }

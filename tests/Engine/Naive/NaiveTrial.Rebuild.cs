@@ -8,12 +8,13 @@ internal sealed partial class NaiveTrial
 
     private bool IsControlCycle => _controlPlaneUp && (_now - _p.ControlPhase) % _p.ControlCycle == 0;
 
+    private bool OrderBringsAddress => !_p.OrchestratesRebuilds && !_p.Registers;
+
     private bool ContactIsDue(Replica r) => r.State switch
     {
         ReplicaState.InSync or ReplicaState.PromotionHold => RefreshOrRegistrationIsDue(r),
         ReplicaState.Lagging => RefreshOrRegistrationIsDue(r) || ProbeIsDue(r),
-        ReplicaState.Degraded => OrderIsDue(r),
-        ReplicaState.NeedsRebuild => (_p.OrchestratesRebuilds && RefreshOrRegistrationIsDue(r)) || OrderIsDue(r),
+        ReplicaState.Degraded or ReplicaState.NeedsRebuild => (!OrderBringsAddress && RefreshOrRegistrationIsDue(r)) || OrderIsDue(r),
         _ => false,
     };
 
@@ -50,7 +51,7 @@ internal sealed partial class NaiveTrial
 
     private bool ClientsWriteEnoughToProbe()
     {
-        if (_volume.Offered < _p.ProbeFromRate)
+        if (_volume.Offered < _p.ProbeFromRate && _established)
         {
             _measures.Words.Add("no probe");
             return false;
@@ -68,7 +69,8 @@ internal sealed partial class NaiveTrial
 
         return _p.OrchestratesRebuilds
             ? r.Known && _controlPlaneUp && _now >= r.AskAgainAt && _now >= ContactForOrder(r)
-            : IsControlCycle && _now >= r.AskAgainAt && _now >= r.ReachableSince + _p.HeartbeatDelay;
+            : (r.Known || OrderBringsAddress) && IsControlCycle && _now >= r.AskAgainAt
+                && _now >= r.ReachableSince + _p.HeartbeatDelay;
     }
 
     /// <summary>
@@ -77,7 +79,7 @@ internal sealed partial class NaiveTrial
     /// </summary>
     private long ContactForOrder(Replica r)
     {
-        if (r.RegisteredAt >= r.ReachableSince || !r.CameBack)
+        if (r.RegisteredAt >= r.ReachableSince)
         {
             return r.RegisteredAt;
         }
@@ -93,7 +95,7 @@ internal sealed partial class NaiveTrial
 
     private void Contact(Replica r)
     {
-        if (RefreshOrRegistrationIsDue(r) && !(r.State == ReplicaState.NeedsRebuild && !_p.OrchestratesRebuilds))
+        if (RefreshOrRegistrationIsDue(r) && !(r.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded && OrderBringsAddress))
         {
             r.Known = true;
             r.RegisteredAt = _now;
@@ -106,7 +108,15 @@ internal sealed partial class NaiveTrial
         {
             Note(!r.Known, "probed without the control plane");
             r.Known = true;
-            StartHandshake(r);
+            if (_p.Excludes)
+            {
+                _measures.Words.Add("excluded at a probe");
+                Enter(r, ReplicaState.Degraded, Cause.DegradedExcluded);
+            }
+            else
+            {
+                StartHandshake(r);
+            }
         }
         else
         {
@@ -132,14 +142,13 @@ internal sealed partial class NaiveTrial
     private void Order(Replica r)
     {
         r.Known = true;
-        if (r.State == ReplicaState.Degraded && !r.Node.Blank && Gap(r) <= 0)
+        if (r.State == ReplicaState.Degraded && !r.Node.Blank && ObjectionToGap(r) is null)
         {
-            Enter(r, ReplicaState.CatchingUp, Cause.NothingMissed);
-            StartBarrier(r);
+            TakeBack(r);
             return;
         }
 
-        if ((_p.AsksOfSources && _baseIsNewer) || RefusesCopy(r))
+        if ((_p.RefusesCopies && _baseIsNewer) || RefusesCopy(r))
         {
             _orderWasRefused = true;
             r.LastOrderRefused = true;
@@ -163,8 +172,9 @@ internal sealed partial class NaiveTrial
         r.CopiedBytes = 0;
         r.BytesToCopy = BytesToCopy(r);
         r.HeadAtCopyStart = _volume.Head;
-        r.WriteLimit = _p.Paces && !_p.PacesByProgress ? LimitOfCopy(r)!.Value : _noLimit;
+        r.WriteLimit = _p.PacesCopiesByEstimate ? LimitOfCopy(r)!.Value : _noLimit;
         r.Copying = true;
+        r.HasPin = false;
         if (_p.StreamsBesideCopies)
         {
             return;
@@ -174,8 +184,30 @@ internal sealed partial class NaiveTrial
         r.PinExpires = _p.Reserves && _p.RebuildReservationTtl != Grid.Never ? _now + _p.RebuildReservationTtl : Grid.Never;
     }
 
-    private bool RefusesCopy(Replica r) =>
-        _p.PacesByProgress ? !GrantsCopyByProgress(r) : _p.Paces ? LimitOfCopy(r) is null : _p.Reserves && RebuildWouldPinTooMuch(r);
+    /// <summary>A Degraded replica needs no copy after all (§8, §17).</summary>
+    private void TakeBack(Replica r)
+    {
+        r.LastOrderRefused = false;
+        if (Gap(r) > 0 || (!_p.FollowsAnyPrimary && _terms.Count > 1))
+        {
+            _measures.Words.Add("excluded replica catches up");
+            Enter(r, ReplicaState.Lagging, Cause.GapRecoverable);
+            StartHandshake(r);
+        }
+        else
+        {
+            Enter(r, ReplicaState.CatchingUp, Cause.NothingMissed);
+            StartBarrier(r);
+        }
+    }
+
+    private bool RefusesCopy(Replica r) => _p.PacesCopiesByProgress ? !GrantsCopyByProgress(r) : !WouldGrantCopy(r);
+
+    /// <summary>Whether an order would be granted, if the base were right and no writes waited.</summary>
+    private bool WouldGrantCopy(Replica r) =>
+        _p.PacesCopiesByProgress ? JudgeCopy(r).Granted
+        : _p.PacesCopiesByEstimate ? LimitOfCopy(r) is not null
+        : !(_p.RefusesCopies && RebuildWouldPinTooMuch(r));
 
     /// <summary>The whole volume, or only the blocks of what it has missed until now.</summary>
     private double BytesToCopy(Replica r) => _p.BytesToCopy(_volume.Head - r.MissesFrom);
@@ -263,7 +295,7 @@ internal sealed partial class NaiveTrial
             return;
         }
 
-        if (_p.AsksWhetherToGoOn)
+        if (_p.AsksWhetherToGoOn || _p.ReservesFromTheBreak)
         {
             r.PinExpires = Grid.Never;
         }
@@ -312,10 +344,6 @@ internal sealed partial class NaiveTrial
         else if (r.Attempts >= _p.RebuildAttempts)
         {
             Enter(r, ReplicaState.Failed, Cause.RebuildAttempts);
-        }
-        else if (_p.OrchestratesRebuilds)
-        {
-            r.NotBefore = _now + _p.PlanDelay;
         }
     }
 

@@ -12,10 +12,10 @@ internal sealed partial class NaiveTrial
         r.HoldEnds = Grid.Never;
         if (to is ReplicaState.Degraded or ReplicaState.NeedsRebuild)
         {
-            r.NotBefore = _now;
+            r.NotBefore = _now + _p.OrderDelay;
             if (r.Recovery is { RebuildCause: null } recovery)
             {
-                recovery.RebuildCause = cause;
+                recovery.RebuildCause = to == ReplicaState.Degraded ? Cause.DegradedExcluded : cause;
             }
         }
     }
@@ -63,26 +63,20 @@ internal sealed partial class NaiveTrial
     private void FinishHandshake(Replica r)
     {
         _measures.Reconnects++;
+        HideStaleStreams(r.Node);
+        SetBack(r);
+        var gap = Gap(r);
         if (_p.ComparesEpochs && r.DiskValid && IsDivergent(r))
         {
             NeedRebuild(r, Cause.Divergent);
-            return;
         }
-
-        SetBack(r);
-        var gap = Gap(r);
-        if (!r.DiskValid || r.Position < Math.Floor(_volume.Tail))
+        else if (ObjectionToGap(r) is { } refusal)
         {
-            var wasLookedForTooLong = !r.Node.Blank && r.StaleRetries > 0 && r.Recovery!.Backlog <= _p.Keep;
-            NeedRebuild(r, wasLookedForTooLong ? Cause.StaleAddress : Cause.NotRetained);
+            NeedRebuild(r, refusal);
         }
-        else if (_p.AsksOfSources && r.Position < _payloadsLostUpTo)
+        else if (!HasHistory(r))
         {
-            NeedRebuild(r, Cause.PayloadLost);
-        }
-        else if (_p.Reserves && _volume.Head - r.Position - _p.AlwaysKept > _p.ReservationEntries)
-        {
-            NeedRebuild(r, Cause.ReservationRefused);
+            NeedRebuild(r, Cause.HistoryLostMidway);
         }
         else if (_p.ReplaysInRounds && r.Sessions >= _p.MaxSessions)
         {
@@ -95,7 +89,11 @@ internal sealed partial class NaiveTrial
         else
         {
             Note(_p.ReservesFromTheBreak && r.HasPin && gap > _p.AlwaysKept, "catch-up from a reservation");
-            StartPin(r);
+            if (_p.Holds || _p.Reserves)
+            {
+                StartPin(r);
+            }
+
             r.PinExpires = _p.Reserves && !_p.AsksWhetherToGoOn && _p.ReservationTtl != Grid.Never ? _now + _p.ReservationTtl : Grid.Never;
             Enter(r, ReplicaState.CatchingUp, Cause.GapRecoverable);
             r.Sessions++;
@@ -108,6 +106,28 @@ internal sealed partial class NaiveTrial
 
             StartReplay(r, gap);
         }
+    }
+
+    private bool HasHistory(Replica r) => r.DiskValid && r.Position >= Math.Floor(_volume.Tail);
+
+    /// <summary>Checks 2 to 4 of the handshake: why its gap cannot be replayed, or null.</summary>
+    private Cause? ObjectionToGap(Replica r)
+    {
+        if (_p.RebuildsForAnyGap)
+        {
+            return Gap(r) > 0 ? Cause.DegradedExcluded : null;
+        }
+
+        if (!HasHistory(r))
+        {
+            var wasLookedForTooLong = !r.Node.Blank && r.StaleRetries > 0 && r.Recovery!.Backlog <= _p.Keep;
+            return wasLookedForTooLong ? Cause.StaleAddress : Cause.NotRetained;
+        }
+
+        return !_p.ChecksSources ? null
+            : r.Position < _payloadsLostUpTo ? Cause.PayloadLost
+            : _p.Reserves && _volume.Head - r.Position - _p.AlwaysKept > _p.ReservationEntries ? Cause.ReservationRefused
+            : null;
     }
 
     private void StartBarrier(Replica r)
@@ -129,13 +149,6 @@ internal sealed partial class NaiveTrial
         r.EndSession();
         EndReplenishing(r);
         GoLive(r, r.BarrierSentAt);
-        r.HasPin = false;
-        r.PinExpires = Grid.Never;
-        if (_p.KeepsUntilSynced)
-        {
-            PinSynced(r);
-        }
-
         r.LastSessionEnd = _now;
         if (_p.HoldsBeforePromotion && _p.PromotionHold > 0)
         {
@@ -177,8 +190,9 @@ internal sealed partial class NaiveTrial
         {
             EndReplenishing(r);
             r.Position = Math.Floor(r.Position);
+            JoinStreams(r.Node);
             r.LastSessionEnd = _now;
-            Enter(r, _p.IsV1 ? ReplicaState.Degraded : ReplicaState.Lagging, Cause.SessionCut);
+            Enter(r, OutOfSync, Cause.SessionCut);
             if (_p.Holds && r.HasPin)
             {
                 StartPin(r);
@@ -228,6 +242,7 @@ internal sealed partial class NaiveTrial
 
         EndReplenishing(r);
         r.Position = Math.Floor(r.Position);
+        JoinStreams(r.Node);
         r.LastSessionEnd = _now;
         NeedRebuild(r, cause);
     }
@@ -237,6 +252,5 @@ internal sealed partial class NaiveTrial
         r.HasPin = false;
         r.PinExpires = Grid.Never;
         Enter(r, ReplicaState.NeedsRebuild, cause);
-        r.NotBefore = _p.OrchestratesRebuilds ? _now + _p.PlanDelay : _now;
     }
 }

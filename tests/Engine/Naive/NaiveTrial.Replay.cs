@@ -26,11 +26,11 @@ internal sealed partial class NaiveTrial
             && PlaceInQueue(other).CompareTo(PlaceInQueue(r)) < 0);
 
     private (double, double, double, int) PlaceInQueue(Replica r) =>
-        (-r.Node.AppliesAtMost, _p.PacesByProgress ? -r.Position : 0, r.StateSince, r.Node.Number);
+        (-r.Node.AppliesAtMost, _p.ReplaysSmallestGapFirst ? -r.Position : 0, r.StateSince, r.Node.Number);
 
     /// <summary>It is asked again whether to go on as soon as one of these changes.</summary>
     private (double, double, bool, bool, bool, bool) Circumstances(Replica r) =>
-        (Unpaced, RateOf(r), _p.Paces && CopyCanStart, _p.PacesByProgress && ReplicasAreNeeded, KnowsReplayRate, KnowsCopyRate);
+        (JudgedRate, RateOf(r), _p.PacesReplays && CopyCanStart, _p.WatchesForNeed && ReplicasAreNeeded, KnowsReplayRate, KnowsCopyRate);
 
     /// <summary>Why a replay is not even begun, or null.</summary>
     private Cause? ObjectionToReplay(Replica r, double gap)
@@ -58,14 +58,14 @@ internal sealed partial class NaiveTrial
         !double.IsPositiveInfinity(_p.MaxCatchupTicks) && (elapsed * rate) + entries > _p.MaxCatchupTicks * rate;
 
     private Cause? ObjectionToGoingOn(Replica r) =>
-        _p.PacesByProgress ? ObjectionByProgress(r) : CopyingIsFaster(r) && CopyWouldFollow(r) ? Cause.CopyingFaster : null;
+        _p.PacesReplaysByProgress ? ObjectionByProgress(r) : CopyingIsFaster(r) && CopyWouldFollow(r) ? Cause.CopyingFaster : null;
 
     /// <summary>Never while writes outrun the replay that would follow the copy. What pacing holds back is added to the rate.</summary>
     private bool CopyingIsFaster(Replica r)
     {
         var limit = LimitOfReplay(r);
         var rate = BelievedReplayRate(r) + (limit == _noLimit ? 0 : Unpaced - limit);
-        return (_p.StreamsBesideCopies || Unpaced < rate) && GapExceedsCopy(r, rate);
+        return (_p.StreamsBesideCopies || JudgedRate < rate) && GapExceedsCopy(r, rate);
     }
 
     /// <summary>
@@ -77,7 +77,7 @@ internal sealed partial class NaiveTrial
         if (_p.StreamsBesideCopies)
         {
             return (_volume.Head - r.Position) * BelievedRebuildRate
-                > (rate - Unpaced) * ((_p.PlanDelay * BelievedRebuildRate) + BytesToCopy(r));
+                > (rate - JudgedRate) * ((_p.PlanDelay * BelievedRebuildRate) + BytesToCopy(r));
         }
 
         var beyond = _volume.Head - r.Position - _p.SnapshotLag - (rate * _p.PlanDelay);
@@ -113,7 +113,7 @@ internal sealed partial class NaiveTrial
     private void GoOn(Replica r)
     {
         r.AskedAt = Circumstances(r);
-        r.WriteLimit = !_p.PacesByProgress ? LimitOfReplay(r) : IsPacedByProgress(r) ? ReplayRate(r) / 2 : _noLimit;
+        r.WriteLimit = !_p.PacesReplaysByProgress ? LimitOfReplay(r) : IsPacedByProgress(r) ? ReplayRate(r) / 2 : _noLimit;
     }
 
     /// <summary>A round is over, the head is near, or it has to be asked again whether to go on.</summary>
@@ -139,7 +139,7 @@ internal sealed partial class NaiveTrial
         }
         else if (ObjectionToGoingOn(r) is { } objection)
         {
-            Note(_p.Paces && !r.AskedAt.CopyCanStart, "replay given up once a copy can start");
+            Note(_p.PacesReplays && !r.AskedAt.CopyCanStart, "replay given up once a copy can start");
             Note(r.AskedAt.Needed, "replay given up once it is not needed");
             Abort(r, objection);
         }
@@ -167,7 +167,7 @@ internal sealed partial class NaiveTrial
         }
         else if (r.RoundsWithoutProgress >= _p.NoProgressRounds)
         {
-            Abort(r, _volume.Admitted >= rate ? Cause.NotConverging : Cause.NoProgress);
+            Abort(r, JudgedRate >= rate ? Cause.NotConverging : Cause.NoProgress);
         }
         else if (r.Position - r.SessionStartPosition + next > _p.MaxCatchupEntries)
         {
@@ -191,5 +191,6 @@ internal sealed partial class NaiveTrial
     private bool ExpiryIsDue(Replica r) =>
         r.HasPin
         && (r.PinExpires <= _now
-            || (_p.AsksWhetherToGoOn && r.Replaying && r.FruitlessTicks >= _p.ReservationTtl && _volume.Admitted >= ReplayRate(r)));
+            || (_p.Reserves && _p.AsksWhetherToGoOn && r.Replaying && r.FruitlessTicks >= _p.ReservationTtl
+                && _volume.Admitted >= ReplayRate(r)));
 }

@@ -15,7 +15,7 @@ internal sealed partial class NaiveTrial
             return;
         }
 
-        var breakEven = _p.PacesByProgress ? double.PositiveInfinity : BreakEven(r);
+        var breakEven = _p.ReservesWholeDevice ? double.PositiveInfinity : BreakEven(r);
         r.Reserved = Math.Min(breakEven, Math.Min(_partOfWalSlow * _p.WalSlow, _p.Capacity));
         if (r.Reserved <= _p.AlwaysKept || r.Reserved <= _volume.Head - r.Position)
         {

@@ -19,7 +19,7 @@ internal sealed partial class NaiveTrial
     private void ShareOutClients()
     {
         var before = _volume.Offered;
-        _volume.Offered = _serving ? _clientRate * PrimarysFraction : 0;
+        _volume.Offered = Serves ? _clientRate * PrimarysFraction : 0;
         if (_volume.Offered != before)
         {
             AskAgainForRefusedOrders();
@@ -35,8 +35,8 @@ internal sealed partial class NaiveTrial
     private int? FollowersNeeded => _p.Durability switch
     {
         Durability.BestEffort => 0,
-        _ when !_p.IsV1 => null,
-        Durability.SyncAll => 0,
+        _ when !_p.FollowsStalePrimaries => null,
+        Durability.SyncAll when _p.Excludes => 0,
         _ => _p.PromisedCopies - 1,
     };
 
@@ -83,6 +83,18 @@ internal sealed partial class NaiveTrial
             StopFollowing(node, stale);
         }
     }
+
+    /// <summary>A handshake does not see what stale primaries have sent since the streams were last joined.</summary>
+    private void HideStaleStreams(Node node)
+    {
+        if (_stalePrimaries.Exists(stale => stale.Followers.Contains(node)))
+        {
+            _measures.Words.Add("handshake with a follower");
+            node.Content!.Cut(node.JoinedUpTo);
+        }
+    }
+
+    private static void JoinStreams(Node node) => node.JoinedUpTo = node.Content?.Last ?? double.PositiveInfinity;
 
     /// <summary>A follower keeps what it received.</summary>
     private void StopFollowing(Node node, StalePrimary stale)

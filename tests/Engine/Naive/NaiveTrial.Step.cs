@@ -69,7 +69,7 @@ internal sealed partial class NaiveTrial
             _measures.BlockedTicks += 1 - _grid.Divide(_volume.Admitted, _volume.Offered, "the admitted part");
         }
 
-        _measures.UnavailableTicks += _serving ? 0 : 1;
+        _measures.UnavailableTicks += Serves ? 0 : 1;
         _measures.ExposedTicks += IsExposed() ? 1 : 0;
         foreach (var r in _replicas)
         {

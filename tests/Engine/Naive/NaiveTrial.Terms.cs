@@ -19,7 +19,7 @@ internal sealed partial class NaiveTrial
 
         var (old, next) = (_primary, chosen.Replica.Node);
         CeaseCommitting();
-        var followers = _p.IsV1 && _serving
+        var followers = _p.FollowsStalePrimaries && Serves
             ? _replicas.Where(r => r is { State: ReplicaState.InSync, Live: true } && r.Node != next).Select(r => r.Node).ToList()
             : [];
         foreach (var r in _replicas)
@@ -28,7 +28,7 @@ internal sealed partial class NaiveTrial
         }
 
         Acknowledge(CurrentTerm, _volume.Committed);
-        if (_serving)
+        if (Serves)
         {
             BecomeStale(followers);
         }
@@ -121,9 +121,11 @@ internal sealed partial class NaiveTrial
             Admitted = _volume.Admitted,
         };
         _volume.Tail = Math.Min(tail, _volume.KeptForCommit);
+        _established &= !_p.EstablishesEpochs || epoch == CurrentTerm.Epoch;
+        _sendsHeartbeats = false;
         _terms.Add(new Term(_terms.Count, epoch, _primary, _primary.Content.CopyUpTo(start), committed, _volume));
         _primary.Epoch = epoch;
-        _serving = true;
+        _leads = true;
         _fenced = false;
         _awaitingResume = false;
         _mayAskForPrimary = true;
@@ -145,7 +147,8 @@ internal sealed partial class NaiveTrial
     private void Join(Replica r)
     {
         r.LinkBrokeAt = -Grid.Never;
-        if (_p.IsV1 && r.State == ReplicaState.InSync && IsReachable(r) && !r.Node.Blank && r.Position >= _volume.Head)
+        if (_p.FollowsAnyPrimary && r is { State: ReplicaState.InSync, Known: true, Node.Blank: false } && IsReachable(r)
+            && r.Position >= _volume.Head)
         {
             GoLive(r, _now);
         }
@@ -162,7 +165,7 @@ internal sealed partial class NaiveTrial
 
         if (r.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded)
         {
-            r.NotBefore = Math.Max(r.NotBefore, _now + (_p.OrchestratesRebuilds ? _p.PlanDelay : 0));
+            r.NotBefore = Math.Max(r.NotBefore, _now + _p.OrderDelay);
         }
         else if (r.State == ReplicaState.Lagging && r.Known && IsReachable(r))
         {
@@ -174,7 +177,7 @@ internal sealed partial class NaiveTrial
     private void LeaveForNewTerm(Replica r)
     {
         _measures.Record(Cause.PrimaryChanged);
-        if (_p.IsV1)
+        if (_p.Excludes && r.State == ReplicaState.InSync)
         {
             Leave(r, ReplicaState.Degraded, Cause.DegradedExcluded);
         }
@@ -197,6 +200,12 @@ internal sealed partial class NaiveTrial
         r.WithdrawUntil = -Grid.Never;
         r.LinkBrokeAt = -Grid.Never;
         r.NextRecovery = null;
+        r.HasPin = false;
+        r.PinExpires = Grid.Never;
+        if (_p.KeepsUntilSynced)
+        {
+            PinSynced(r);
+        }
     }
 
     /// <summary>What the primary writes, live replicas receive and others replay is on their disks.</summary>
@@ -238,7 +247,7 @@ internal sealed partial class NaiveTrial
     private int EpochOf(int term) => _terms[Math.Abs(term)].Epoch;
 
     /// <summary>
-    /// At a handshake: V2 truncates to where the node's content leaves that of the primary; V1.5 knows of nothing beyond the head.
+    /// At a handshake: V2 truncates to where the node's content leaves that of the primary; the others know of nothing beyond the head.
     /// </summary>
     private void SetBack(Replica r)
     {
@@ -255,17 +264,20 @@ internal sealed partial class NaiveTrial
                 r.Position = Math.Min(r.Position, Math.Floor(_volume.Head));
                 r.Node.PossiblyCommitted = double.NegativeInfinity;
                 r.Node.BaseClaims = r.Position;
+                StopFollowing(r.Node);
                 LoseDisk(r);
                 return;
             }
 
             r.Node.Content.Cut(agreed);
+            JoinStreams(r.Node);
             r.Position = Math.Min(r.Position, agreed);
             r.Node.PossiblyCommitted = Math.Min(r.Node.PossiblyCommitted, r.Position);
         }
-        else if (_p.ComparesEpochs)
+        else
         {
             r.Position = Math.Min(r.Position, Math.Floor(_volume.Head));
+            r.Node.PossiblyCommitted = Math.Min(r.Node.PossiblyCommitted, Math.Floor(_volume.Head));
         }
     }
 
@@ -299,9 +311,8 @@ internal sealed partial class NaiveTrial
         }
         else
         {
-            r.NextRecovery.RebuildCause = _p.IsV1 ? Cause.DegradedExcluded : null;
-            Leave(r, _p.IsV1 ? ReplicaState.Degraded : ReplicaState.Lagging, Cause.StartedSo);
-            if (_p.IsV1)
+            Leave(r, OutOfSync, Cause.StartedSo);
+            if (_p.Excludes)
             {
                 _measures.Record(Cause.DegradedExcluded);
             }

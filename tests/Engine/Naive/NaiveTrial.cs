@@ -52,6 +52,7 @@ internal sealed partial class NaiveTrial
         _positionsBefore = new double[parameters.Replicas];
         _rates = new double[parameters.Replicas];
         _nextSync = parameters.KeepsUntilSynced ? 0 : Grid.Never;
+        _heartbeatLsn = parameters.LimitsLag ? HeartbeatBeforeTrial() : 0;
         _course = new HeadHistory(parameters.Horizon);
         foreach (var replica in _replicas)
         {
@@ -108,9 +109,10 @@ internal sealed partial class NaiveTrial
             }
 
             CountStaleProbes();
+            SendHeartbeatOnTime();
             if (_now == _p.Horizon)
             {
-                return Finish(!_serving ? Ending.Unavailable : _replicas.Any(r => r.State == ReplicaState.Degraded) ? Ending.Degraded
+                return Finish(!Serves ? Ending.Unavailable : _replicas.Any(r => r.State == ReplicaState.Degraded) ? Ending.Degraded
                     : Ending.Stalled);
             }
 
@@ -133,14 +135,14 @@ internal sealed partial class NaiveTrial
         _trace.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"  tick {_now,5} {happening,-11} {replica?.Node.Number} | term {_terms.Count - 1} of "
-            + $"{_primary.Number}{(_serving ? "" : " not serving")} head {_volume.Head} tail {_volume.Tail} admitted {_volume.Admitted}"
+            + $"{_primary.Number}{(Serves ? "" : " not serving")} head {_volume.Head} tail {_volume.Tail} admitted {_volume.Admitted}"
             + $"{(_volume.Committing ? "" : $" frozen at {_volume.Committed}")}{(_volume.Blocked ? " blocked" : "")}"
             + $"{(_volume.Full ? " full" : "")} | {states}"));
     }
 
     private bool IsOver()
     {
-        if (_nextFault < _timeline.Count || !_serving || !_primary.Heard)
+        if (_nextFault < _timeline.Count || !Serves || !_primary.Heard)
         {
             return false;
         }
@@ -160,6 +162,8 @@ internal sealed partial class NaiveTrial
     /// <summary>After every event and at the start: what follows from the new state without an event of its own.</summary>
     private void Settle()
     {
+        CurrentTerm.HasServed |= Serves;
+        SendHeartbeatAtOnce();
         ShareOutClients();
         UpdateCommit();
         UpdateRates();
@@ -168,6 +172,7 @@ internal sealed partial class NaiveTrial
         TakeWhatCame();
         NoteReachableAgain();
         NoteAgreement();
+        Establish();
     }
 
     /// <summary>
@@ -217,11 +222,11 @@ internal sealed partial class NaiveTrial
         }
     }
 
-    private bool CountsForLeaks(Node node) => node == _primary ? _serving : ReplicaOf(node).State == ReplicaState.InSync;
+    private bool CountsForLeaks(Node node) => node == _primary ? Serves : ReplicaOf(node).State == ReplicaState.InSync;
 
     private double LostEntries()
     {
-        if (!_serving)
+        if (!Serves)
         {
             return _safety.Lost([.. _nodes.Select(node => IsBlankPrimary(node) ? null : node.Content)], serves: false);
         }

@@ -23,9 +23,6 @@ internal sealed class Replica(Node node)
 
     public long ReachableSince { get; set; } = -Grid.Never;
 
-    /// <summary>Whether it was unreachable in this episode and is not any more.</summary>
-    public bool CameBack { get; set; }
-
     /// <summary>Whether it will leave InSync as soon as the trial begins.</summary>
     public bool StartsOutOfSync { get; set; }
 

@@ -58,12 +58,15 @@ internal sealed class Safety(long firstLsn)
     public double Leaked(IReadOnlyList<Term> terms, IEnumerable<Content> disks)
     {
         var leaked = new HashSet<(long Lsn, int Term)>();
+        var endsAtStart = terms.Select(term => term.Start.EndsOfTerms()).ToList();
         foreach (var disk in disks)
         {
+            var ends = disk.EndsOfTerms();
             for (var lsn = firstLsn; lsn <= disk.Last && terms.Count > 1; lsn++)
             {
                 var term = disk[lsn];
-                if (!Content.IsNothing(term) && terms.Any(later => later.Number > term && Excludes(later.Start, term, lsn)))
+                if (!Content.IsNothing(term) && lsn <= ends[term] && terms.Any(later =>
+                    later.Number > term && later.HasServed && Excludes(later.Start, endsAtStart[later.Number], term, lsn)))
                 {
                     leaked.Add((lsn, term));
                 }
@@ -75,8 +78,9 @@ internal sealed class Safety(long firstLsn)
 
     private static ulong Bit(int term) => Content.IsNothing(term) ? 0 : 1UL << term;
 
-    private static bool Excludes(Content start, int term, long lsn) =>
-        !start.Holds(term, lsn) && !(lsn <= 0 && (Content.IsNothing(start[start.Last]) || HoldsNothingValidAt(start, lsn)));
+    private static bool Excludes(Content start, Dictionary<int, long> ends, int term, long lsn) =>
+        !(start.Holds(term, lsn) && lsn <= ends[term])
+        && !(lsn <= 0 && (Content.IsNothing(start[start.Last]) || HoldsNothingValidAt(start, lsn)));
 
     private static bool HoldsNothingValidAt(Content? disk, long lsn) => disk is null || (lsn <= disk.Last && Content.IsNothing(disk[lsn]));
 
@@ -85,11 +89,12 @@ internal sealed class Safety(long firstLsn)
     {
         var hulls = new (long Lowest, long Highest)[64];
         Array.Fill(hulls, (long.MaxValue, long.MinValue));
-        foreach (var disk in disks)
+        foreach (var disk in disks.OfType<Content>())
         {
-            for (var lsn = firstLsn; lsn <= (disk?.Last ?? long.MinValue); lsn++)
+            var ends = disk.EndsOfTerms();
+            for (var lsn = firstLsn; lsn <= disk.Last; lsn++)
             {
-                if (disk![lsn] is var term && !Content.IsNothing(term))
+                if (disk[lsn] is var term && !Content.IsNothing(term) && lsn <= ends[term])
                 {
                     hulls[term] = (Math.Min(hulls[term].Lowest, lsn), Math.Max(hulls[term].Highest, lsn));
                 }

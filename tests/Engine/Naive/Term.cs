@@ -7,4 +7,8 @@ namespace WalSweep.Tests.Engine.Naive;
 /// <param name="Start">What the primary's disk held when the term began.</param>
 /// <param name="StartCommit">The commit that it began with.</param>
 /// <param name="Volume">The WAL that it writes.</param>
-internal sealed record Term(int Number, int Epoch, Node Primary, Content Start, double StartCommit, Volume Volume);
+internal sealed record Term(int Number, int Epoch, Node Primary, Content Start, double StartCommit, Volume Volume)
+{
+    /// <summary>Whether it has begun to serve, so that it excludes what it lacks (§14).</summary>
+    public bool HasServed { get; set; }
+}

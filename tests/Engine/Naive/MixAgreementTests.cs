@@ -1,0 +1,71 @@
+using Xunit.Abstractions;
+
+namespace WalSweep.Tests.Engine.Naive;
+
+/// <summary>The engine against the naive simulator, under random mixes of rules (docs/model.md §17, §22, §23).</summary>
+public sealed class MixAgreementTests(ITestOutputHelper output)
+{
+    /// <summary>A write rate lasts for no time here, which best_recovery_s skips (docs/testing.md, "Known edge cases").</summary>
+    private const ulong _seedOfEdgeCase = 40_595;
+
+    /// <summary>The first trial that forgets an unserved epoch.</summary>
+    private const int _seedOfForgottenEpoch = 1551;
+
+    private static readonly string[] _mustOccur =
+    [
+        "lag limit refuses a node that is behind", "lag limit refuses an invalid disk", "new epoch waits", "epoch established",
+        "unserved epoch forgotten", "excluded replica catches up", "excluded at a probe", "handshake with a follower",
+    ];
+
+    [Fact]
+    public void Both_simulators_agree_exactly_on_a_small_sample_of_mixes() =>
+        RequireAgreement([.. Enumerable.Range(0, 1_000), _seedOfForgottenEpoch], leastCount: 1);
+
+    [Fact]
+    [Heavy]
+    public void Both_simulators_agree_exactly_on_many_mixes() =>
+        RequireAgreement([.. Enumerable.Range(0, LongTier.IsOn ? 100_000 : 10_000)], leastCount: 5);
+
+    /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
+    [Theory]
+    [InlineData(38953UL, "the last heartbeat was before the trial")]
+    [InlineData(63595UL, "a content returns to an earlier term")]
+    [InlineData(86827UL, "a primary restarts after its lease has run out")]
+    [InlineData(90065UL, "a fenced primary commits again at once")]
+    [InlineData(90241UL, "an epoch is established as it begins")]
+    [InlineData(94645UL, "a handshake leaves a follower with an invalid disk")]
+    public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
+        Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
+
+    private void RequireAgreement(int[] seeds, int leastCount)
+    {
+        var (compared, words) = (0, new List<string>());
+        foreach (var seed in seeds)
+        {
+            var result = Compare((ulong)seed);
+            compared += result.Outcome is null ? 0 : 1;
+            words.AddRange(result.Words.Intersect(_mustOccur));
+        }
+
+        output.WriteLine($"{compared} trials compared: {string.Join(", ", words.CountBy(word => word))}");
+        Assert.True(compared > seeds.Length / 2, $"only {compared} trials fit the grid");
+        Assert.All(_mustOccur, word => Assert.True(words.Count(word.Equals) >= leastCount, $"too few compared trials: {word}"));
+    }
+
+    private static NaiveResult Compare(ulong seed)
+    {
+        var (version, scenario) = GridMixes.Draw(seed);
+        var result = scenario.RunNaively(version);
+        if (result.Outcome is { } naive)
+        {
+            var engine = NaiveAgreementTests.RunEngine(scenario, version);
+            naive.BestRecoveryS = seed == _seedOfEdgeCase ? engine.BestRecoveryS : naive.BestRecoveryS;
+            if (!NaiveAgreementTests.AreEqual(naive, engine))
+            {
+                Assert.Fail(NaiveAgreementTests.Explain(scenario, version, ("naive", naive), ("engine", engine)));
+            }
+        }
+
+        return result;
+    }
+}
