@@ -19,7 +19,8 @@ public static class CommandLine
     [
         ("Run a sweep", [new RunVerb(), new PlanVerb(), new StatusVerb(), new MergeVerb(), new VerifyVerb()]),
         ("Read its results", [new ReportVerb(), new AnalyzeVerb()]),
-        ("Answer a question", [new CheckVerb(), new SettingsVerb(), new SizeVerb(), new WhyVerb(), new ServerVerb(), new ExploreVerb()]),
+        ("Answer a question",
+            [new CheckVerb(), new RulesVerb(), new SettingsVerb(), new SizeVerb(), new WhyVerb(), new ServerVerb(), new ExploreVerb()]),
         ("Inspect a scenario", [new ReplayVerb(), new DiffVerb(), new CompareVerb()]),
         ("Get started", [new ConfigsVerb(), new CompletionVerb(), new HelpVerb()]),
     ];

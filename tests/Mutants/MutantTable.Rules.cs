@@ -14,7 +14,7 @@ internal static partial class MutantTable
             "LostSinceS < double.PositiveInfinity"),
         new("established-forgets-epochs-under-best-effort", "Promotions.cs", "view.Durability == Durability.BestEffort ? view.Epoch : 0",
             "0"),
-        new("established-serves-one-replica-early", "Simulator.Epochs.cs", "joined >= AlwaysRequired", "joined + 1 >= AlwaysRequired"),
+        new("established-serves-one-replica-early", "Simulator.Epochs.cs", "_s.PromisedCopies - 1 &&", "_s.PromisedCopies - 2 &&"),
         new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Fenced)", ")"),
     ];
 }

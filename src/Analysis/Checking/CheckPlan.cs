@@ -17,6 +17,9 @@ internal sealed record CheckPlan(
 
     public StepKinds Kinds { get; init; } = StepKinds.All;
 
+    /// <summary>A set of promises. If it has any, a version's search ends once one is broken, or a trial is undecided.</summary>
+    public int EndsAt { get; init; }
+
     public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
     {
         var listsNone = config.Protocols == ProtocolVersion.Generations;

@@ -155,7 +155,10 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
 
         public SequenceSpace[] Spaces { get; } = [.. plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster))];
 
-        public int Unbroken => Promises.All & ~_counts.BrokenPromises;
+        /// <summary>The promises that are still searched for.</summary>
+        public int Unbroken => (_counts.BrokenPromises & plan.EndsAt) != 0 || (plan.EndsAt != 0 && _counts.Undecided > 0)
+            ? 0
+            : Promises.All & ~_counts.BrokenPromises;
 
         public VersionResult Result => new(version, mode, _counts, _shortest);
 

@@ -52,6 +52,20 @@ internal sealed class SafetyTest
             return null;
         }
 
+        var (config, obstacle) = (ConfigOf(sweep), ObstacleOf(sweep));
+        try
+        {
+            return obstacle is null ? Run(config, stop) : new(config) { Obstacle = obstacle };
+        }
+        catch (TrialFailedException failure)
+        {
+            return new(config) { Obstacle = failure.Message };
+        }
+    }
+
+    /// <summary>The test of a sweep in which no primary fails, as a sweep of its own.</summary>
+    internal static SweepConfig ConfigOf(SweepConfig sweep)
+    {
         // Limits that suit the sweep must not end a trial before the primary is back.
         var (changes, budget) = (new Dictionary<ParameterDefinition, ParameterSpec>(Weather), RecoveryParameters.EventBudget);
         if (sweep.Protocols.Any(version => sweep.Specs.For(version).Support(budget).Min < budget.Field!.Value.Default))
@@ -64,21 +78,18 @@ internal sealed class SafetyTest
             changes[RecoveryParameters.Horizon] = AutoSpec.Instance;
         }
 
-        var config = ConfigOf(sweep, changes);
-
-        var obstacle = sweep.ModelVersion != Simulation.ModelVersion ? "the sweep was simulated with another model version"
-            : config.Protocols.Count == 0 ? "only the program that ran the sweep can simulate it"
-            : BreachOf(config) is { } breach ? $"with a failing primary, {breach.Concerned[0].Key} is invalid: {breach.Message}"
-            : null;
-        try
-        {
-            return obstacle is null ? Run(config, stop) : new(config) { Obstacle = obstacle };
-        }
-        catch (TrialFailedException failure)
-        {
-            return new(config) { Obstacle = failure.Message };
-        }
+        return ConfigOf(sweep, changes);
     }
+
+    /// <summary>Why a sweep's test cannot run, as the end of a sentence; null if it can, or if the sweep needs none.</summary>
+    internal static string? ObstacleOf(SweepConfig sweep) => ConfigOf(sweep) switch
+    {
+        _ when SweepTally.CanLosePrimary(sweep) => null,
+        _ when sweep.ModelVersion != Simulation.ModelVersion => "the sweep was simulated with another model version",
+        { Protocols: [] } => "only the program that ran the sweep can simulate it",
+        var test when BreachOf(test) is { } breach => $"with a failing primary, {breach.Concerned[0].Key} is invalid: {breach.Message}",
+        _ => null,
+    };
 
     internal bool Covers(ProtocolVersion version) => Obstacle is null && Config.Protocols.Contains(version);
 

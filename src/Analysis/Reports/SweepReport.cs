@@ -89,15 +89,8 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     /// <summary>Says what a variant is, because its label can be anything.</summary>
     private static string Definition(Variant variant)
     {
-        static string Text(ParameterSpec spec, UnitKind unit) => spec switch
-        {
-            ConstantSpec constant => Units.Format(constant.Value, unit),
-            RelativeSpec multiple => $"{Text(multiple.Ratio, UnitKind.Ratio)} × {multiple.BaseParameter.Key}",
-            DrawnSpec { Distribution: var drawn } => $"{Units.Format(drawn.Min, unit)} to {Units.Format(drawn.Max, unit)}",
-            _ => SpecReader.Auto,
-        };
         var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey)
-            .Select(one => $"{one.Key} = {Text(variant.Settings[one], one.Unit)}");
+            .Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
         var changes = variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}").Concat(settings);
         return $"{variant.Label} is {variant.Of.Label} with {DisplayText.Listed(changes.DefaultIfEmpty("the same settings"))}.";
     }

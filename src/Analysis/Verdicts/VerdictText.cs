@@ -62,6 +62,9 @@ internal static class VerdictText
         [.. verdict.GainsOf(one, rival).Take(2)],
         [.. verdict.PricesOf(one, rival).Where((price, place) => place < 2 || price.Weight >= Weight.Large)]);
 
+    /// <summary>Differences against a rival that needs no name, such as "recovers faster (median 1 s vs 4 s)".</summary>
+    internal static string Clauses(IEnumerable<Contrast> differences) => DisplayText.Listed(differences.Select(one => Clause(one, "")));
+
     internal static string Either(IEnumerable<string> labels) =>
         labels.ToList() is [.. var first, var last] && first.Count > 0 ? $"{string.Join(", ", first)} or {last}" : labels.First();
 

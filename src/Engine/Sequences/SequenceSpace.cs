@@ -40,6 +40,14 @@ internal sealed class SequenceSpace
         return [.. sequence, .. repairs[..OpenFaults.After(sequence).Repairs(AfterWaitS(sequence[^1].TimeS), repairs)]];
     }
 
+    /// <summary>Simulates one sequence from the start, and returns what <see cref="Promises.BrokenIn"/> says of it.</summary>
+    public int BrokenBy(ReadOnlySpan<Fault> sequence)
+    {
+        var state = default(TrialState);
+        Version.Run(new Scenario(in Parameters, TimelineOf(sequence)), Scope.Full, ref state);
+        return Promises.BrokenIn(in state);
+    }
+
     /// <summary>
     /// 1 s, if a write has been acknowledged by then. Where the primary's disk is slower than the link, the step also needs a write that
     /// the replicas have and that disk lacks. With few writes, that is so only just after one.

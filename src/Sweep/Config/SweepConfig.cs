@@ -138,8 +138,22 @@ public sealed class SweepConfig
     /// that this program can simulate. Its name ends in <paramref name="suffix"/>.
     /// </summary>
     internal SweepConfig Sample(string suffix, string title, long most, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> changes) =>
-        Copy($"{Name[..Math.Min(Name.Length, FieldRules.LongestName - suffix.Length)]}{suffix}", title, Math.Min(Count, most),
+        Copy(NameWith(suffix), title, Math.Min(Count, most),
             [.. Protocols.Where(version => version.Record is null)], rowsEvery: 1, Specs.With(changes));
+
+    /// <summary>Another sweep on the same clusters and faults. Its name ends in <paramref name="suffix"/>.</summary>
+    internal SweepConfig Sibling(string suffix, string title, long count, IReadOnlyList<ProtocolVersion> protocols) => new()
+    {
+        Name = NameWith(suffix),
+        Title = title,
+        Note = "",
+        Seed = Seed,
+        Count = count,
+        Protocols = protocols,
+        Durability = Durability,
+        RowsEvery = 1,
+        Specs = Specs,
+    };
 
     /// <summary>A sweep of a single scenario, which has the specs of a <see cref="OneCluster"/>.</summary>
     internal SweepConfig HeldAt(SpaceSpecs specs)
@@ -173,6 +187,8 @@ public sealed class SweepConfig
         copy.StoredTally = storedTally;
         return copy;
     }
+
+    private string NameWith(string suffix) => $"{Name[..Math.Min(Name.Length, FieldRules.LongestName - suffix.Length)]}{suffix}";
 
     private SweepConfig Copy(
         string name, string title, long count, IReadOnlyList<ProtocolVersion> protocols, long rowsEvery, SpaceSpecs specs,

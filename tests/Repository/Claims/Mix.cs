@@ -14,6 +14,8 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
     public bool IsValid => _overnight.Protocols.DistinctBy(version => version.IsVariant)
         .All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
 
+    public SweepConfig Config => _overnight.Sample("-mix", "", _scenarios, changes);
+
     private SpaceSpecs Specs { get; } = _overnight.Specs.With(changes);
 
     public static Mix Draw(int seed)

@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>Rules and settings without a name. Designs with the same of both are equal.</summary>
+internal sealed record Design(RuleSet Rules, ImmutableDictionary<ParameterDefinition, ParameterSpec> Settings)
+{
+    /// <summary>Tells apart designs whose settings differ.</summary>
+    public string SettingsKey => string.Join(
+        ", ", Settings.Select(one => $"{one.Key.Key} {ConfigLock.Write(one.Value, one.Key.Unit)}").Order(StringComparer.Ordinal));
+
+    /// <summary>The version must be built in, or a variant.</summary>
+    public static Design Of(ProtocolVersion version) =>
+        new(version.Rules!.Value, (version as Variant)?.Settings.ToImmutableDictionary() ?? []);
+
+    public Design With(params IEnumerable<Change> changes) => changes.Aggregate(this, (design, change) => new(
+        change.Rules.Aggregate(design.Rules, (rules, own) => rules.With(own.Rule, own.Choice)), design.Settings.SetItems(change.Settings)));
+
+    public Variant AsVariant(string name = "design", string label = "design", ProtocolVersion? of = null) =>
+        new(name, label, (of as Variant)?.Of ?? of ?? ProtocolVersion.V15, Rules, Settings);
+
+    /// <summary>Whether its settings are valid in a config, and leave the faults as they are.</summary>
+    public bool Suits(SpaceSpecs specs) =>
+        AsVariant().ChangesIn(specs).IsSubsetOf(VariantReader.Settable) && SpaceRules.Check(specs.With(Settings)).Count == 0;
+
+    public bool Equals(Design? other) => other is not null && Rules == other.Rules && SettingsKey == other.SettingsKey;
+
+    public override int GetHashCode() => HashCode.Combine(Rules, Settings.Count);
+}
+
+internal enum ChangeKind
+{
+    /// <summary>It needs code.</summary>
+    Rule,
+
+    /// <summary>It needs no code.</summary>
+    Tuning,
+
+    /// <summary>Its gain rests on delays that the config assumes, so it is never grouped with a rule.</summary>
+    Assumption,
+}
+
+/// <summary>The smallest thing that a team can do to a design.</summary>
+internal sealed record Change(string Name, ChangeKind Kind)
+{
+    /// <summary>Under V2, both take a fixed short delay. Under V1.5, both wait for the next control cycle.</summary>
+    private static readonly Rule[] _ofControlPlane = [Rule.Rejoin, Rule.RebuildOrders];
+
+    public IReadOnlyList<(Rule Rule, Behaviour Choice)> Rules { get; init; } = [];
+
+    public ImmutableDictionary<ParameterDefinition, ParameterSpec> Settings { get; init; } = [];
+
+    /// <summary>The rules in which a target differs, and then the settings that are worth a try.</summary>
+    public static List<Change> Between(ProtocolVersion start, ProtocolVersion target)
+    {
+        var (from, to) = (Design.Of(start), Design.Of(target));
+        List<Rule> rules = [.. to.Rules.DifferencesFrom(from.Rules)];
+        var faster =
+            rules.FindAll(rule => _ofControlPlane.Contains(rule) && from.Rules[rule] < Behaviour.V2 && to.Rules[rule] >= Behaviour.V2);
+        Change Of(string name, ChangeKind kind, List<Rule> some) =>
+            new(name, kind) { Rules = some.ConvertAll(one => (one, to.Rules[one])) };
+        List<Change> changes = [.. rules.Except(faster).Select(rule => Of(rule.Name, ChangeKind.Rule, [rule]))];
+        if (faster.Count > 0)
+        {
+            changes.Add(Of("a faster control plane", ChangeKind.Assumption, faster));
+        }
+
+        var never = new ConstantSpec(double.PositiveInfinity);
+        changes.Add(Tuning("keep more WAL", (VolumeParameters.RetentionTime, never),
+            (VolumeParameters.RetentionBytes, new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(0.875)))));
+        changes.Add(Tuning("allow more rounds", (RecoveryParameters.MaxRounds, never)));
+        changes.Add(Tuning("let reservations last", (RecoveryParameters.ReservationTtl, never)));
+        changes.Add(new($"the settings of {target.Label}", ChangeKind.Tuning) { Settings = to.Settings });
+        return changes.FindAll(change => from.With(change) != from);
+    }
+
+    public static Change Tuning(string name, params (ParameterDefinition Parameter, ParameterSpec Value)[] settings) =>
+        new(name, ChangeKind.Tuning) { Settings = settings.ToImmutableDictionary(one => one.Parameter, one => one.Value) };
+
+    public override string ToString() => Name;
+}

@@ -1,0 +1,227 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>
+/// One design on consecutive scenarios of a config, measured as a report measures a version. If no primary fails in them, the same
+/// scenarios run again as a <see cref="SafetyTest"/>.
+/// </summary>
+internal sealed class DesignSample
+{
+    private readonly Marks[] _marks;
+    private readonly float[] _recoveryS, _blockedS;
+    private readonly bool _isTested;
+    private readonly long _first;
+
+    public DesignSample(SweepConfig config, Design design, long first, int count, CancellationToken stop)
+    {
+        (_marks, _recoveryS, _blockedS, _first) = (new Marks[count], new float[count], new float[count], first);
+        _isTested = !SweepTally.CanLosePrimary(config);
+        RunSweep(new(config.With([design.AsVariant()]), stop));
+        RunSafety(new(SafetyConfigOf(config, design), stop));
+    }
+
+    /// <summary>The first three have the bits of their <see cref="Promises"/>.</summary>
+    [Flags]
+    private enum Marks : byte
+    {
+        Lost = 1,
+        Leaked = 2,
+        NoPrimary = 4,
+        NotRecovered = 8,
+        Rebuilt = 16,
+        ByAccident = 32,
+        CountsForSafety = 64,
+    }
+
+    public int Scenarios => _marks.Length;
+
+    /// <summary>Those under a synchronous mode, or all if the config has none.</summary>
+    public int SafetyScenarios => CountOf(Marks.CountsForSafety);
+
+    public double RebuiltShare => (double)CountOf(Marks.Rebuilt) / Scenarios;
+
+    public double AccidentShare => (double)CountOf(Marks.ByAccident) / Scenarios;
+
+    public Measured Median { get; private set; }
+
+    /// <summary>The mean time without a primary or with blocked writes, in the scenarios with a failing primary.</summary>
+    public Measured WithoutWrites { get; private set; }
+
+    /// <summary>The mean of each scenario's peak.</summary>
+    public double WalBytes { get; private set; }
+
+    private Measured Tail { get; set; }
+
+    private Measured Blocked { get; set; }
+
+    private Measured Unavailable { get; set; }
+
+    /// <summary>The promises that a design breaks in one scenario with a failing primary.</summary>
+    public static int BrokenIn(SweepConfig config, Design design, long scenario)
+    {
+        var trials = new Trials(SafetyConfigOf(config, design), default);
+        trials.Run(scenario);
+        return trials.BrokenPromises;
+    }
+
+    /// <summary>The scenarios that break a promise: any scenario for the last promise, and one with a failing primary otherwise.</summary>
+    public int CountOf(Promise promise) => CountOf((Marks)Promises.Only(promise));
+
+    public double ShareOf(Promise promise) => (double)CountOf(promise) / (promise == Promise.NotRecovered ? Scenarios : SafetyScenarios);
+
+    public long? FirstThatBreaks(Promise promise) =>
+        Array.FindIndex(_marks, marks => ((int)marks & Promises.Only(promise)) != 0) is >= 0 and var index ? _first + index : null;
+
+    /// <summary>The measure of a promise; null for the one that reports do not count.</summary>
+    public Measure? MeasureOf(Promise promise) => promise switch
+    {
+        Promise.Lost => _isTested ? Measure.LostInTest : Measure.Lost,
+        Promise.CameBack => _isTested ? Measure.LeakedInTest : Measure.Leaked,
+        Promise.NotRecovered => Measure.NotRecovered,
+        _ => null,
+    };
+
+    /// <summary>Whether every scenario went the same way.</summary>
+    public bool IsSameAs(DesignSample other) => _marks.AsSpan().SequenceEqual(other._marks) && _recoveryS.SequenceEqual(other._recoveryS)
+        && _blockedS.SequenceEqual(other._blockedS) && WithoutWrites.Value.Equals(other.WithoutWrites.Value);
+
+    /// <summary>Every measure of a report's verdict, against a rival on the same scenarios.</summary>
+    public IEnumerable<Contrast> Against(DesignSample rival)
+    {
+        Contrast OfMarks(Measure measure, Marks any, int scenarios) =>
+            Contrast.OfCounts(measure, CountOf(any), rival.CountOf(any), scenarios, SharedWith(rival, any));
+        yield return OfMarks(MeasureOf(Promise.Lost)!, Marks.Lost, SafetyScenarios);
+        yield return OfMarks(MeasureOf(Promise.CameBack)!, Marks.Leaked, SafetyScenarios);
+        yield return OfMarks(Measure.NotRecovered, Marks.NotRecovered, Scenarios);
+        yield return Contrast.OfEstimates(Measure.Median, Median, rival.Median);
+        yield return Contrast.OfCounts(Measure.Later, LaterThan(rival), rival.LaterThan(this), Scenarios);
+        yield return Contrast.OfEstimates(Measure.Tail, Tail, rival.Tail);
+        yield return Contrast.OfEstimates(Measure.Blocked, Blocked, rival.Blocked, BlockedLongerThan(rival));
+        yield return _isTested ? Contrast.OfEstimates(Measure.WithoutWritesInTest, WithoutWrites, rival.WithoutWrites)
+            : Contrast.OfEstimates(Measure.Unavailable, Unavailable, rival.Unavailable);
+        yield return OfMarks(Measure.CaughtUp, Marks.Rebuilt | Marks.NotRecovered, Scenarios);
+    }
+
+    private static SweepConfig SafetyConfigOf(SweepConfig config, Design design) =>
+        config.With([design.AsVariant()]) is var own && SweepTally.CanLosePrimary(own) ? own : SafetyTest.ConfigOf(own);
+
+    private static Measured MeanOf(LogHistogram values) => new(values.Mean, values.MeanInterval());
+
+    private void RunSweep(Trials trials)
+    {
+        var (times, blocked, withoutTime, walBytes) = (new LogHistogram(), new LogHistogram(), 0, 0.0);
+        for (var index = 0; index < Scenarios; index++)
+        {
+            ref readonly var outcome = ref trials.Run(_first + index);
+            var fate = Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit);
+            _marks[index] = fate switch
+            {
+                Fate.NotRecovered => Marks.NotRecovered,
+                Fate.RebuiltByAccident => Marks.Rebuilt | Marks.ByAccident,
+                Fate.RebuiltByDecision => Marks.Rebuilt,
+                _ => default,
+            };
+            (_recoveryS[index], _blockedS[index]) = ((float)Timings.TimeOf(outcome.RecoveryS, fate), (float)outcome.BlockedS);
+            times.AddEvery(1, [outcome.RecoveryS]);
+            blocked.AddEvery(1, [outcome.BlockedS]);
+            withoutTime += float.IsPositiveInfinity(_recoveryS[index]) ? 1 : 0;
+            walBytes += outcome.WalPeakBytes;
+        }
+
+        var all = new AllRecoveries(times.Count, CountOf(Marks.NotRecovered), Scenarios) { WithoutTime = withoutTime };
+        Measured Quantile(int perMille) => new(all.Quantile(perMille, times), all.QuantileInterval(perMille, times));
+        (Median, Tail, Blocked, WalBytes) = (Quantile(500), Quantile(990), MeanOf(blocked), walBytes / Scenarios);
+    }
+
+    private void RunSafety(Trials trials)
+    {
+        var (withoutWrites, unavailable) = (new LogHistogram(), new LogHistogram());
+        for (var index = 0; index < Scenarios; index++)
+        {
+            ref readonly var outcome = ref trials.Run(_first + index);
+            if (trials.CountsForSafety)
+            {
+                _marks[index] |= Marks.CountsForSafety | (Marks)trials.BrokenPromises;
+                withoutWrites.AddEvery(1, [outcome.UnavailableS + outcome.BlockedS]);
+                unavailable.AddEvery(1, [outcome.UnavailableS]);
+            }
+        }
+
+        (WithoutWrites, Unavailable) = (MeanOf(withoutWrites), MeanOf(unavailable));
+    }
+
+    private int CountOf(Marks any) => SharedWith(this, any);
+
+    private int SharedWith(DesignSample rival, Marks any)
+    {
+        var count = 0;
+        for (var index = 0; index < Scenarios; index++)
+        {
+            count += (_marks[index] & any) != 0 & (rival._marks[index] & any) != 0 ? 1 : 0;
+        }
+
+        return count;
+    }
+
+    private int LaterThan(DesignSample rival)
+    {
+        var count = 0;
+        for (var index = 0; index < Scenarios; index++)
+        {
+            count += Clearly.IsLonger(_recoveryS[index], rival._recoveryS[index]) ? 1 : 0;
+        }
+
+        return count;
+    }
+
+    /// <summary>The interval of the mean difference.</summary>
+    private Interval BlockedLongerThan(DesignSample rival)
+    {
+        var (sum, squares) = (0.0, 0.0);
+        for (var index = 0; index < Scenarios; index++)
+        {
+            var longerS = (double)_blockedS[index] - rival._blockedS[index];
+            (sum, squares) = (sum + longerS, squares + (longerS * longerS));
+        }
+
+        var mean = sum / Scenarios;
+        var error = Math.Sqrt(Math.Max(0, (squares / Scenarios) - (mean * mean)) / Scenarios);
+        var half = Interval.StandardErrors(Interval.DefaultConfidence) * error;
+        return new(mean - half, mean + half);
+    }
+
+    /// <summary>Simulates the scenarios of a config with one version, one at a time.</summary>
+    private sealed class Trials(SweepConfig config, CancellationToken stop)
+    {
+        private readonly ScenarioSource _source = config.CreateSource(config.Protocols[0]);
+        private readonly ProtocolVersion _version = config.Protocols[0].Base;
+        private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
+        private readonly double[] _varied = new double[ParameterSpace.Slots];
+        private readonly bool _hasOnlyBestEffort = config.Durability.Modes is [Durability.BestEffort];
+        private TrialState _state;
+
+        public bool CountsForSafety { get; private set; }
+
+        /// <summary>Of the first three. A loss counts even in a trial that was cut short.</summary>
+        public int BrokenPromises => !CountsForSafety ? 0
+            : (_state.Result.LostEntries > 0 ? Promises.Only(Promise.Lost) : 0)
+            | (_state.Result.LeakedEntries > 0 ? Promises.Only(Promise.CameBack) : 0)
+            | (_state.Result.Ended == Ending.Unavailable ? Promises.BrokenIn(in _state) & Promises.Only(Promise.NoPrimary) : 0);
+
+        public ref readonly Outcome Run(long scenario)
+        {
+            stop.ThrowIfCancellationRequested();
+            var faults = _source.Draw(scenario, out var parameters, _timeline, _varied, out _);
+            CountsForSafety = _hasOnlyBestEffort || parameters.Durability != Durability.BestEffort;
+            Simulation.Run(_version, new Scenario(in parameters, _timeline.AsSpan(0, faults)), ref _state);
+            return ref _state.Result;
+        }
+    }
+}

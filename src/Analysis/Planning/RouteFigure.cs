@@ -1,0 +1,119 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>
+/// The way as a table of bars: a row for each step, and a column for each measure. All bars of a column have one scale. A bar is
+/// coloured where its step changes it, so the eye finds the row in which a measure falls.
+/// </summary>
+internal sealed class RouteFigure : Figure
+{
+    private const double _labelPx = 216, _columnPx = 96, _barPx = 80, _headingPx = 52, _linePx = 15, _leastRowPx = 50;
+
+    /// <summary>A bar that moves by less is drawn as unchanged.</summary>
+    private const double _clearly = 1.1;
+
+    private readonly RulesAnswer _answer;
+
+    public RouteFigure(RulesAnswer answer)
+        : base("rules", RulesText.Headline(answer), SubtitleOf(answer), (2 * MarginPx) + _labelPx + (RouteColumn.All.Count * _columnPx))
+    {
+        _answer = answer;
+        List<Action<ICanvas>> parts = [DrawHeadings];
+        var y = TopPx + _headingPx;
+        foreach (var row in Enumerable.Range(0, answer.Rows.Count))
+        {
+            var lines = LabelOf(row);
+            var box = new BoxPx(MarginPx, y, InnerPx, Math.Max(_leastRowPx, (_linePx * lines.Count) + 18));
+            parts.Add(canvas => DrawRow(canvas, row, box, lines));
+            y = box.Bottom;
+        }
+
+        Description = string.Join("; ", answer.Rows.Select((row, index) => $"{RulesText.NameOf(answer, index)}: "
+            + string.Join(", ", RouteColumn.All.Select(column => $"{column.Heading} {column.CellOf(row).Text}"))));
+        LegendItem[] legend =
+        [
+            LegendItem.OfArea("better than the row above", "route-better"), LegendItem.OfArea("worse", "route-worse"),
+            LegendItem.OfArea("within 10 %", "route-same"),
+        ];
+        Show(parts, y + 10, [legend], $"{RulesText.PrimaryFails} {(answer.Question.CanBeSafe ? RulesText.Evidence(answer) : "")}");
+    }
+
+    public override string Description { get; }
+
+    public override string StyleRules(bool isDark) => $$"""
+        .ws .route-better{fill:{{Palette.BlueLine(isDark)}}}
+        .ws .route-worse{fill:{{Palette.Vermillion}}}
+        .ws .route-same{fill:{{Palette.Rule(isDark)}}}
+        .ws .route-safe{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 14, isDark)}}}
+        .ws .route-mark{fill:{{Palette.GreenLine(isDark)}}}
+
+        """;
+
+    private static string SubtitleOf(RulesAnswer answer) =>
+        $"Each row adds one step to the row above, on the same {NumberText.Counted(answer.Question.Scenarios, "scenario")} of "
+        + $"{answer.Question.Config.Name}. Shorter bars are better.";
+
+    private static double LeftOf(int column) => MarginPx + _labelPx + (column * _columnPx);
+
+    private List<(string Text, string Style)> LabelOf(int index)
+    {
+        var row = _answer.Rows[index];
+        var name = index == 0 ? $"{_answer.Question.From.Label}, as it is" : $"{index}. {RulesText.NameOf(_answer, index)}";
+        var lines = DisplayText.Wrap(name, _labelPx - 24, Theme.DetailSizePx * DisplayText.BoldFactor, 6)
+            .ConvertAll(line => (line, "strong"));
+        lines.AddRange(row.Changes switch
+        {
+            [{ Kind: ChangeKind.Tuning }] => [("a setting: no code", "note")],
+            [{ Kind: ChangeKind.Assumption }] => [("rests on assumed delays", "note")],
+            _ => [],
+        });
+
+        // A gain in a minority of the scenarios moves no bar.
+        var sooner = row.Effect?.Gains.Find(gain => gain.Measure == Measure.Later);
+        lines.AddRange(sooner is null ? [] : [($"clearly sooner in {NumberText.Percent(sooner.RivalValue)}", "note")]);
+        lines.AddRange(index == _answer.Rows.FindIndex(one => one.IsSafe) ? [("safe from here on", "strong route-mark")] : []);
+        return lines;
+    }
+
+    private void DrawHeadings(ICanvas canvas)
+    {
+        foreach (var (index, column) in RouteColumn.All.Index())
+        {
+            var lines = DisplayText.Wrap(column.Heading, _barPx + 6, Theme.DetailSizePx, 3);
+            var y = TopPx + _headingPx - 8 - (_linePx * (lines.Count - 1));
+            DrawLines(canvas, lines, "detail", LeftOf(index), _linePx, ref y);
+        }
+    }
+
+    private void DrawRow(ICanvas canvas, int index, BoxPx box, List<(string Text, string Style)> label)
+    {
+        var (row, middle) = (_answer.Rows[index], box.Y + (box.Height / 2));
+        if (row.IsSafe)
+        {
+            canvas.Rectangle(index == _answer.Rows.FindIndex(one => one.IsSafe) ? box : box with { Width = 4 }, "route-safe");
+            canvas.Rectangle(box with { Width = 4 }, "route-mark");
+        }
+
+        canvas.Line([new(box.X, box.Y), new(box.Right, box.Y)], Theme.GridStyle);
+        foreach (var (line, (text, style)) in label.Index())
+        {
+            canvas.Text(new(box.X + 12, middle + 4 + (_linePx * (line - ((label.Count - 1) / 2.0)))), text, style);
+        }
+
+        foreach (var (at, column) in RouteColumn.All.Index())
+        {
+            var (value, before) = (column.Of(row.Sample), column.Of(_answer.Rows[Math.Max(0, index - 1)].Sample));
+            var most = _answer.Rows.Select(one => column.Of(one.Sample)).Where(double.IsFinite).Append(0).Max();
+            var isSame = column.Text(value) == column.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
+            var style = isSame ? "route-same" : value < before ? "route-better" : "route-worse";
+            canvas.Text(new(LeftOf(at), middle - 3), column.CellOf(row).Text, isSame ? "detail" : "strong");
+
+            // A value of 0 keeps a stub, whose colour shows where it fell.
+            var widthPx = value > 0 ? Math.Clamp(_barPx * value / most, 2, _barPx) : 2;
+            canvas.Rectangle(new(LeftOf(at), middle + 3, widthPx, 10), style);
+        }
+    }
+}

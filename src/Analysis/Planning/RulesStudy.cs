@@ -1,0 +1,155 @@
+using System.Diagnostics;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Scenarios;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>What <c>walsweep rules</c> asks: the way from one version to another, on the scenarios of a config.</summary>
+internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, ProtocolVersion To)
+{
+    public static readonly Variant DefaultTarget = new(
+        "v2_3_established", "V2.3 established", ProtocolVersion.V23,
+        ProtocolVersion.V23.Rules!.Value.With(Rule.Promotion, Behaviour.Established));
+
+    public int Faults { get; init; } = CheckPlan.DefaultFaults;
+
+    /// <summary>In each half. The first half is reported, so a sweep of as many scenarios repeats the numbers.</summary>
+    public int Scenarios { get; init; } = SafetyTest.MostScenarios;
+
+    /// <summary>Where a rule that gains nothing in the config gets another chance.</summary>
+    public IReadOnlyList<NamedScenario> Scripted { get; init; } = [];
+
+    /// <inheritdoc cref="Scripted"/>
+    public SweepConfig? Extremes { get; init; }
+
+    public List<Change> Changes { get; init; } = Design.Of(From) == Design.Of(To) ? [] : Change.Between(From, To);
+
+    public bool CanBeSafe => Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
+}
+
+/// <summary>A design on the way, measured on the scenarios that did not choose it.</summary>
+/// <param name="Changes">What leads to it; empty for the start.</param>
+/// <param name="Design">The design.</param>
+/// <param name="Sample">Its numbers.</param>
+/// <param name="Effect">Against the row before; null for the start.</param>
+/// <param name="IsSafe">Whether it keeps the first three promises.</param>
+internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, DesignSample Sample, Effect? Effect, bool IsSafe);
+
+/// <summary>The answer of <c>walsweep rules</c>, as data.</summary>
+internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<RouteRow> Rows)
+{
+    /// <summary>Why the start and the target are not safe; null if they are, or under best_effort.</summary>
+    public (Flaw? OfStart, Flaw? OfTarget) Flaws { get; init; }
+
+    public int Clusters { get; init; }
+
+    public List<LeftOut> LeftOut { get; init; } = [];
+
+    public List<Trap> Traps { get; init; } = [];
+
+    public List<LimitAdvice> Limits { get; init; } = [];
+
+    /// <summary>1 if the first step is the smallest safe change, else 0.</summary>
+    public int SafetySteps => Route.Smallest is [[_, ..], ..] ? 1 : 0;
+}
+
+/// <summary>Answers a <see cref="RulesQuestion"/>. The answer does not depend on the threads.</summary>
+internal sealed class RulesStudy
+{
+    private readonly RulesQuestion _question;
+    private readonly Samples _choosing, _reporting;
+    private readonly Samples? _extremes;
+    private readonly SafetyJudge? _judge;
+    private readonly CancellationToken _stop;
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly Lock _turn = new();
+    private int _work;
+
+    public RulesStudy(RulesQuestion question, ParallelOptions options)
+    {
+        var (config, count) = (question.Config, question.Scenarios);
+        (_question, _stop) = (question, options.CancellationToken);
+        (_reporting, _choosing) = (new(config, 0, count, options, Worked), new(config, count, count, options, Worked));
+        _extremes = question.Extremes is { } extremes ? new(extremes, 0, count / 4, options, Worked) : null;
+        _judge = question.CanBeSafe ? new(config, question.Faults, [_choosing, _reporting], options, Worked) : null;
+    }
+
+    public IProgressSink? Progress { get; init; }
+
+    /// <summary>Only the way, without what it leaves out.</summary>
+    public Route FindRoute(int mostSteps = int.MaxValue) =>
+        new RouteSearch(_question.Config.Specs, _choosing, _judge).Run(Design.Of(_question.From), _question.Changes, mostSteps);
+
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public RulesAnswer Run()
+    {
+        // These come first, so that their sequences are shortest ones and not remembered ones.
+        var (start, target) = (Design.Of(_question.From), Design.Of(_question.To));
+        var flaws = (_judge?.Judge(start, SafetyJudge.Safe), _judge?.Judge(target, SafetyJudge.Safe));
+        var route = start == target ? new Route(0, [], []) : FindRoute();
+        List<RouteStep> steps = [new([], start), .. route.Steps];
+        _reporting.Prepare(steps.Select(step => step.Design));
+        RouteRow RowOf(RouteStep step, int index) => new(
+            step.Changes, step.Design, _reporting[step.Design],
+            index == 0 ? null : _reporting.EffectOf(step.Design, steps[index - 1].Design),
+            _judge is not null && _judge.Judge(step.Design, SafetyJudge.Safe) is null);
+        var answer = new RulesAnswer(_question, route, [.. steps.Select(RowOf)])
+        {
+            Flaws = flaws,
+            Clusters = _judge?.PlanOf(start).Clusters.Count ?? 0,
+        };
+        return start == target ? answer : answer with
+        {
+            LeftOut = FindLeftOut(start, steps[^1].Design, route.Kept),
+            Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route.Kept),
+            Limits = V2Limits.Of(_question.Config.Specs, _choosing, _reporting),
+        };
+    }
+
+    private List<LeftOut> FindLeftOut(Design start, Design final, int kept)
+    {
+        var unused = _question.Changes.FindAll(change => change.Kind != ChangeKind.Tuning && final.With(change) != final);
+        (Design Design, string? Name)[] hosts =
+        [
+            (final, null), (Design.Of(_question.To), _question.To.Label), (start, _question.From.Label),
+            (Design.Of(ProtocolVersion.V2), ProtocolVersion.V2.Label),
+        ];
+        IEnumerable<DesignPair> PairsOf(Change rule)
+        {
+            var undone = rule with { Rules = [.. rule.Rules.Select(own => (own.Rule, start.Rules[own.Rule]))] };
+            return hosts.Select(host => new DesignPair(host.Design.With(rule), host.Design.With(undone), host.Name).RulesOnly);
+        }
+
+        var chance = new FairChance(_question.Scripted, _extremes);
+        _reporting.Prepare(unused.Select(rule => final.With(rule)));
+        _extremes?.Prepare(unused.SelectMany(PairsOf).SelectMany(pair => (Design[])[pair.With, pair.Without]));
+        return unused.ConvertAll(rule => new LeftOut(
+            rule, _reporting.EffectOf(final.With(rule), final), chance.BestScenario(PairsOf(rule)), chance.InExtremes(PairsOf(rule)))
+        {
+            Flaw = kept == 0 ? null : _judge!.QuickFlawOf(final.With(rule), kept),
+        });
+    }
+
+    /// <summary>At the start, and after the smallest safe change. Each rule is named once.</summary>
+    private List<Trap> FindTraps(List<RouteStep> steps, int kept)
+    {
+        var traps = new Traps(_reporting, _judge, _stop);
+        var found = steps.SelectMany((step, at) => traps.Of(step.Design, at, at == steps.Count - 1 ? kept : 0, _question.Changes));
+        return [.. found.DistinctBy(trap => trap.Rule)];
+    }
+
+    /// <summary>The work of a whole study is not known in advance, so its total is a guess.</summary>
+    private void Worked(int samples)
+    {
+        lock (_turn)
+        {
+            _work += samples;
+            var expected = (20 * _question.Changes.Count) + (5 * SafetyJudge.WorkOfSearch);
+            Progress?.Report(new(Math.Max(expected, _work + (_work / 20) + 1), 0, _work, _clock.Elapsed.TotalSeconds));
+        }
+    }
+}

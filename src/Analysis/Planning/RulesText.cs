@@ -1,0 +1,200 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>A <see cref="RulesAnswer"/> in words.</summary>
+/// <param name="answer">The answer.</param>
+/// <param name="width">The terminal's.</param>
+/// <param name="commandFor">Spells the command that shows a rule's gain in a scenario.</param>
+internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, string> commandFor)
+{
+    public const string PrimaryFails = "Losses, writes that come back and the time without writes are measured with a failing primary.";
+
+    private const int _widestProse = 120;
+
+    private static readonly string[] _few = ["One rule makes", "Two rules make", "Three rules make", "Four rules make", "Five rules make"];
+
+    private RulesQuestion Question => answer.Question;
+
+    private string Start => Question.From.Label;
+
+    /// <summary>The start's label, or what a step changes.</summary>
+    public static string NameOf(RulesAnswer answer, int row) => row == 0 ? answer.Question.From.Label : Names(answer.Rows[row].Changes);
+
+    /// <summary>The answer to the first question, in one sentence.</summary>
+    public static string Headline(RulesAnswer answer)
+    {
+        var (start, route) = (answer.Question.From.Label, answer.Route);
+        var count = route.Smallest is [var best, ..] ? best.Sum(change => change.Rules.Count) : 0;
+        var rules = _few.ElementAtOrDefault(count - 1) ?? $"{count} rules make";
+        return route switch
+        {
+            _ when answer.Question.Changes.Count == 0 => $"{start} is the same as the target, so there is nothing to build",
+            _ when !answer.Question.CanBeSafe => "No rule makes best_effort safe, because it acknowledges writes that no replica has",
+            { Kept: SafetyJudge.Safe } => count == 0 ? $"{start} is safe already" : $"{rules} {start} safe",
+            { Kept: SafetyJudge.KeepsWrites } when count == 0 => $"{start} keeps its writes, but no set of these rules makes it safe",
+            { Kept: SafetyJudge.KeepsWrites } => $"{rules} {start} keep its writes, but no set of these rules makes it safe",
+            _ => $"No set of these rules makes {start} safe",
+        };
+    }
+
+    /// <summary>What the word "safe" rests on.</summary>
+    public static string Evidence(RulesAnswer answer)
+    {
+        var modes = answer.Question.Config.Durability.Modes.Where(mode => mode != Durability.BestEffort).Select(mode => Spelling.Of(mode));
+        return $"Safe means that under {DisplayText.Listed(modes)} no acknowledged write is lost, no discarded write comes back, and a "
+            + $"primary serves again. That is checked for every sequence of up to {answer.Question.Faults} faults and repairs "
+            + $"on {NumberText.Counted(answer.Clusters, "cluster")}, and in the sample.";
+    }
+
+    public static string TextOf(Flaw flaw)
+    {
+        var harm = HarmOf(flaw.Promise);
+        return flaw switch
+        {
+            { Sequence: { } sequence } => $"{harm}: {sequence.Text()}",
+            { Scenario: { } scenario } => $"{harm}, as in scenario {scenario} with a failing primary.",
+            _ => "has trials that run out of events or time, so it cannot be shown to be safe.",
+        };
+    }
+
+    /// <summary>The gains and prices of a change, as sentences that begin with a subject.</summary>
+    public static string TextOf(Effect effect, string subject = "It") => (effect.Gains, effect.Prices) switch
+    {
+        ([], []) => effect.ChangesNothing ? $"{subject} changes no scenario." : $"{subject} makes no clear difference.",
+        ([], _) => $"{subject} {VerdictText.Clauses(effect.Prices.Take(2))}.",
+        (_, []) => $"{subject} {VerdictText.Clauses(effect.Gains.Take(2))}.",
+        _ => $"{subject} {VerdictText.Clauses(effect.Gains.Take(2))}. But it {VerdictText.Clauses(effect.Prices.Take(2))}.",
+    };
+
+    /// <summary>The parts before the table.</summary>
+    public IEnumerable<string> Way() => [.. Safety(), .. Steps()];
+
+    /// <summary>The parts after it.</summary>
+    public IEnumerable<string> Rest()
+    {
+        var halves = $"The steps were chosen on {NumberText.Counted(Question.Scenarios, "scenario")} of {Question.Config.Name}, "
+            + $"and measured on as many others. {PrimaryFails}";
+        List<string> commands = [.. answer.LeftOut.Where(one => one.InScenario is not null).Select(one => $"    {commandFor(one)}")];
+        return
+        [
+            "", .. Prose(halves),
+            .. Section("Rules that do not earn their place here", answer.LeftOut.Select(one => (one.Rule.Name, TextOf(one)))),
+            .. commands.Count > 0 ? ["", "  To see these scenarios:", .. commands] : Array.Empty<string>(),
+            .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, TextOf(trap)))),
+            .. Section("V2's limits, for these scenarios", answer.Limits.Select(limit => (limit.Setting.Key, TextOf(limit)))),
+        ];
+    }
+
+    private static string Names(IEnumerable<Change> changes) => DisplayText.Listed(changes.Select(change => change.Name));
+
+    private static string HarmOf(Promise promise) => promise switch
+    {
+        Promise.Lost => "can lose acknowledged writes",
+        Promise.CameBack => "can bring discarded writes back",
+        Promise.NoPrimary => "can be left without a primary",
+        _ => "can leave a replica behind",
+    };
+
+    /// <summary>As a config spells it.</summary>
+    private static string Spelled(Change change) => string.Join(", ", change.Rules
+        .Select(one => $"{one.Rule} = {Rule.WordOf(one.Rule.NameOf(one.Choice))}")
+        .Concat(ParameterSpace.All.Where(change.Settings.ContainsKey).Select(one => $"{one.Key} = {change.Settings[one].Text(one.Unit)}")));
+
+    private static string TextOf(LimitAdvice limit)
+    {
+        var own = $"the config's {limit.Own.Text(limit.Setting.Unit)}";
+        return limit.Best is null ? $"No value is clearly better than {own}."
+            : $"Best is {limit.Best.Text(limit.Setting.Unit)}. {TextOf(limit.Effect!, $"Against {own}, V2 then")}";
+    }
+
+    private IEnumerable<string> Safety()
+    {
+        List<string> lines = [.. Prose($"{Headline(answer)}{(answer.SafetySteps > 0 ? ":" : ".")}")];
+        if (answer.SafetySteps > 0)
+        {
+            var rules = answer.Route.Smallest[0].SelectMany(change => change.Rules);
+            lines.AddRange(List(rules.Select(one => (Spelled(new("", default) { Rules = [one] }), one.Rule.PhraseOf(one.Choice)))));
+        }
+
+        List<string> remarks = [.. answer.Route.Smallest.Skip(1).Select(other => $"As small, and as safe: {Names(other)}.")];
+        remarks.AddRange(answer.Flaws.OfStart is { } own ? [$"As it is, {Start} {TextOf(own)}"] : []);
+        if (answer.Flaws.OfTarget is { } flaw && Question.Changes.Count > 0)
+        {
+            var cure = flaw.Promise == Promise.NoPrimary && Question.To.Rules!.Value[Rule.Promotion] != Behaviour.Established
+                ? " The promotion rule \"established\" mends that, and the default target has it."
+                : "";
+            remarks.Add($"The target, {Question.To.Label}, is not safe. It {TextOf(flaw)}{cure}");
+        }
+
+        remarks.AddRange(Question.CanBeSafe ? [Evidence(answer)] : []);
+        return [.. lines, "", .. remarks.SelectMany(Prose), .. remarks.Count > 0 ? [""] : Array.Empty<string>()];
+    }
+
+    private IEnumerable<string> Steps()
+    {
+        List<(int Index, RouteRow Row)> rest = [.. answer.Rows.Index().Skip(1 + answer.SafetySteps)];
+        var heading = rest.Count == 0 ? "No further step gains clearly."
+            : answer.SafetySteps > 0 ? "Then take these steps, in this order:" : "Take these steps, in this order:";
+        var steps = List(rest.Select(one => ($"{one.Index}.", TextOf(one.Row, answer.Rows[one.Index - 1]))));
+        return Question.Changes.Count == 0 ? [] : [heading, .. steps];
+    }
+
+    private static string TextOf(RouteRow row, RouteRow before)
+    {
+        var spelled = string.Join(", ", row.Changes.Select(Spelled));
+        var what = row.Changes switch
+        {
+            [{ Kind: ChangeKind.Tuning } one] => $"{DisplayText.Capital(one.Name)}, which needs no code: {spelled}.",
+            [{ Kind: ChangeKind.Assumption } one] =>
+                $"{DisplayText.Capital(one.Name)}: {spelled}. Its gain rests on the assumed registration_delay and plan_delay.",
+            [{ Rules: [var (rule, choice)] }] => $"{spelled}: {rule.PhraseOf(choice)}.",
+            _ => $"{spelled}. These help only together.",
+        };
+        var (walBytes, beforeBytes) = (row.Sample.WalBytes, before.Sample.WalBytes);
+        var wal = walBytes < 2 * beforeBytes ? ""
+            : $" It keeps more WAL ({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)}).";
+        var doubt = row.Effect!.IsWorthIt ? "" : " So the other half of the scenarios does not confirm this step.";
+        return $"{what} {TextOf(row.Effect)}{doubt}{wal}";
+    }
+
+    private static string TextOf(LeftOut one)
+    {
+        List<string> sentences = [TextOf(one.Effect)];
+        sentences.AddRange(one.Flaw is { } flaw ? [$"With it, the design {TextOf(flaw)}"] : []);
+        static string Beside(DesignPair pair) => pair.Beside is null ? "" : $"beside the other rules of {pair.Beside}, ";
+        if (one.InExtremes is var (effect, pair))
+        {
+            sentences.Add(TextOf(effect, $"On the clusters of extremes, {Beside(pair)}it"));
+        }
+
+        if (one.InScenario is { } gain)
+        {
+            sentences.Add(DisplayText.Capital($"{Beside(gain.Pair)}it pays in the scenario \"{gain.Scenario.Title}\": {gain.Gain}."));
+        }
+
+        sentences.AddRange(one is { InScenario: null, InExtremes: null } ? ["It pays in no shipped scenario, nor in extremes."] : []);
+        return string.Join(' ', sentences);
+    }
+
+    private string TextOf(Trap trap)
+    {
+        var design = trap.AfterSteps == 0 ? Start : "the design of step 1";
+        var harm = trap.Harm is { } price ? VerdictText.Clauses([price]) : HarmOf(trap.Promise);
+        var example = trap.Sequence is { } sequence ? $"The shortest example: {sequence.Text()}"
+            : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, SafetyJudge.FewFaults)} steps shows it." : "";
+        var cures = VerdictText.Either(trap.Cures.Select(cure => cure.Name));
+        return $"Do not build it without {cures}. With it alone, {design} {harm}. {example}";
+    }
+
+    private IEnumerable<string> Section(string heading, IEnumerable<(string Name, string Text)> items) =>
+        List(items).ToList() is [_, ..] lines ? ["", $"{heading}:", .. lines] : [];
+
+    private IEnumerable<string> List(IEnumerable<(string Name, string Text)> items) => items.ToList() is [_, ..] some
+        ? TerminalLayout.List(some.Select(one => ($"  {one.Name}", one.Text)), Math.Min(width, _widestProse))
+        : [];
+
+    private List<string> Prose(string text) => TerminalLayout.Wrap(text, Math.Min(width, _widestProse));
+}

@@ -1,0 +1,121 @@
+using System.CommandLine;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Planning;
+using WalSweep.Slides;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Scenarios;
+using static WalSweep.Cli.CommandSyntax;
+
+namespace WalSweep.Cli;
+
+/// <summary><c>rules</c>: which rules to build on the way from one version to another, and in what order.</summary>
+internal sealed class RulesVerb : Verb
+{
+    private const string _svg = "rules.svg", _png = "rules.png", _table = "rules.csv", _design = "design.json", _leftOut = "left-out.json";
+
+    /// <summary>Each design on the way is searched, and five steps take minutes for each.</summary>
+    private const int _mostFaults = 5;
+
+    public override string Name => "rules";
+
+    public override string Example => "walsweep rules overnight --from v1_5_built --to v2 --out plan";
+
+    public override Command Build(Streams streams)
+    {
+        var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
+        var from = TextOption("--from", "v", "The version or variant that you have. [default: v1_5]");
+        var to = TextOption("--to", "v", "The one whose rules you could take. [default: V2.3 with the promotion rule established]");
+        from.CompletionSources.Add(Suggestions.Versions);
+        to.CompletionSources.Add(Suggestions.Versions);
+        var faults = SweepArguments.Number("--faults", "n",
+            $"The most steps in the sequences that a safe design must pass. [default: {CheckPlan.DefaultFaults}]",
+            $"a whole number from 1 to {_mostFaults}", 1, _mostFaults);
+        var folder = SweepArguments.Out("Also writes a picture, the table and a config of the designs into this folder.");
+        var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
+        var threads = SweepArguments.Threads();
+        var command = new Command(Name, "Says which rules to build, in what order, and which to leave out.")
+        {
+            from, to, faults, folder, json, threads,
+        };
+        config.AddTo(command);
+        command.SetAction(call =>
+        {
+            var question = QuestionOf(config.Load(call, streams), call.GetValue(from), call.GetValue(to));
+            RequireFolder(call.GetValue(folder));
+            var answer = Answer(
+                question with { Faults = call.GetValue(faults) ?? question.Faults },
+                SweepArguments.OrAllProcessors(call.GetValue(threads)),
+                streams);
+            streams.Give(call.GetValue(json) ? [RulesFiles.Json(answer)] : Lines(answer, call.GetValue(folder), streams));
+            Write(answer, call.GetValue(folder), streams);
+            return ExitCode.Done;
+        });
+        return command;
+    }
+
+    public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
+
+    private static RulesQuestion QuestionOf(SweepConfig config, string? from, string? to)
+    {
+        var known = config.Protocols.UnionBy([RulesQuestion.DefaultTarget], version => version.Name).ToList();
+        var scripted = ShippedConfigs.All().Where(one => one.Group is ShippedConfigs.Scripts or ShippedConfigs.WeakSpots);
+        var question = new RulesQuestion(
+            config,
+            from is null ? ProtocolVersion.V15 : SizeValues.Version(from, "--from", known),
+            to is null ? RulesQuestion.DefaultTarget : SizeValues.Version(to, "--to", known))
+        {
+            Scripted = ScenarioFolder.Load([.. scripted.Select(one => one.Path)]),
+            Extremes = ConfigReader.Load(ShippedConfigs.All().First(one => one is { Group: ShippedConfigs.Sweeps, Name: "extremes" }).Path),
+        };
+        return SafetyTest.ObstacleOf(config.With([.. new[] { question.From, question.To }.Distinct()])) is { } obstacle
+            ? throw new UsageException($"{config.Name} cannot be tested for safety: {obstacle}")
+            : question;
+    }
+
+    private static void RequireFolder(string? folder)
+    {
+        OutputFile.RequireAll(folder, _svg, _png, _table, _design, _leftOut);
+        if (folder is not null)
+        {
+            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
+        }
+    }
+
+    private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams) => Interruption.Run(stop =>
+    {
+        using var awake = new Awake();
+        return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
+            new RulesStudy(question, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }) { Progress = progress }.Run());
+    });
+
+    private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams)
+    {
+        string CommandFor(LeftOut one)
+        {
+            var (scenario, (with, without)) = (one.InScenario!.Scenario.Name, RulesFiles.VariantNamesOf(one));
+            return folder is null ? CommandText.Of("compare", scenario)
+                : CommandText.Of("compare", scenario, "--config", Path.Combine(folder, _leftOut), "--protocols", $"{without},{with}");
+        }
+
+        var text = new RulesText(answer, streams.Width, CommandFor);
+        return [.. text.Way(), .. streams.Fit(RouteColumn.Table(answer)), .. text.Rest()];
+    }
+
+    private static void Write(RulesAnswer answer, string? folder, Streams streams)
+    {
+        if (folder is null)
+        {
+            return;
+        }
+
+        var (svg, png) = (SvgWriter.ToBytes(new RouteFigure(answer)), Path.Combine(folder, _png));
+        OutputFile.Write(Path.Combine(folder, _design), RulesFiles.DesignConfig(answer), streams);
+        OutputFile.Write(Path.Combine(folder, _leftOut), RulesFiles.LeftOutConfig(answer), streams);
+        OutputFile.WriteText(Path.Combine(folder, _table), RouteColumn.Table(answer).WriteCsv, streams);
+        OutputFile.Write(Path.Combine(folder, _svg), svg, streams);
+        OutputFile.Write(png, PngPictures.Draw(png, () => FigurePicture.Of(svg)), streams);
+    }
+}

@@ -1,0 +1,160 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Planning;
+
+namespace WalSweep.Tests.Analysis.Planning;
+
+/// <summary>These use small samples and short sequences. <c>RulesVerbTests</c> has the full size.</summary>
+public sealed class RulesStudyTests
+{
+    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+    private static readonly ParallelOptions _threads = new() { MaxDegreeOfParallelism = 2 };
+
+    private static readonly RulesQuestion _usual =
+        new(_overnight, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1000, Faults = 2 };
+
+    private static readonly Variant _safe = Design.Of(ProtocolVersion.V15).With(Only("promotion", "epoch_on_restart", "truncation"))
+        .AsVariant("safe", "Safe");
+
+    [Fact]
+    [Heavy]
+    public void The_smallest_safe_change_is_the_one_that_trying_every_subset_finds()
+    {
+        var question = _usual with { Faults = 3, Changes = Only("promotion", "epoch_on_restart", "truncation", "fencing", "retention") };
+        bool IsSafe(List<Change> rules)
+        {
+            var variant = Design.Of(question.From).With(rules).AsVariant();
+            var counts = new CheckSearch(CheckPlan.Of(_overnight, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
+            var sample = SafetyTest.Of(_overnight.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
+            return (counts.BrokenPromises & SafetyJudge.Safe) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
+        }
+
+        var subsets = Enumerable.Range(0, 32).Select(bits => question.Changes.Where((_, at) => (bits >> at & 1) != 0).ToList());
+        var smallest = subsets.Where(IsSafe).GroupBy(rules => rules.Count).MinBy(size => size.Key)!;
+        Assert.Equal(smallest.Select(Names).Order(), new RulesStudy(question, _threads).FindRoute(1).Smallest.Select(Names).Order());
+    }
+
+    /// <summary>The sample passes V2's promotion with truncation, and three faults do not.</summary>
+    [Fact]
+    public void Remembered_sequences_spare_all_whole_searches_but_one()
+    {
+        var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
+        var judge = new SafetyJudge(_overnight, faults: 3, [samples], _threads, _ => { });
+        var route = new RouteSearch(_overnight.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
+        Assert.Equal(["epoch_on_restart truncation promotion"], route.Smallest.Select(Names));
+        Assert.Equal(1, judge.WholeSearches);
+    }
+
+    [Fact]
+    public void Every_smallest_set_is_named()
+    {
+        var twin = Only("truncation")[0] with { Name = "twin" };
+        var question = _usual with { Changes = [.. Only("promotion", "epoch_on_restart", "truncation"), twin] };
+        Assert.Equal(
+            ["epoch_on_restart truncation promotion", "epoch_on_restart promotion twin"],
+            new RulesStudy(question with { Faults = 3 }, _threads).FindRoute(1).Smallest.Select(Names));
+    }
+
+    /// <summary>A replica that is away for an hour catches up only if its WAL is kept both far and long enough.</summary>
+    [Fact]
+    public void A_planted_pair_is_one_step_and_a_planted_useless_rule_is_left_out()
+    {
+        static Change Planted(string name, ParameterDefinition setting, double value) =>
+            Change.Tuning(name, (setting, new ConstantSpec(value))) with { Kind = ChangeKind.Rule };
+        var config = Parse("""
+            "parameters": { "write_rate": "100/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "1TiB" }, "weather": { "outage": "1h" }
+            """);
+        List<Change> changes =
+        [
+            Planted("far", VolumeParameters.RetentionBytes, 1e11), Planted("useless", RecoveryParameters.HeartbeatInterval, 1),
+            Planted("long", VolumeParameters.RetentionTime, 1e5),
+        ];
+        var answer = Answer(new(config, _safe, RulesQuestion.DefaultTarget) { Scenarios = 200, Faults = 1, Changes = changes });
+        Assert.Equal(["far long"], answer.Route.Steps.Select(step => Names(step.Changes)));
+        Assert.Equal([("useless", true)], answer.LeftOut.Select(one => (one.Rule.Name, one.Effect.ChangesNothing)));
+        MessageAssert.Names(TextOf(answer), "Safe is safe already", "help only together", "It changes no scenario", "pays in no shipped");
+    }
+
+    [Fact]
+    public void Promotion_without_truncation_is_a_trap_and_its_sequence_shows_it()
+    {
+        var answer = Answer(_usual with { Scenarios = 4000, Changes = Only("promotion", "truncation") });
+        var trap = Assert.Single(answer.Traps);
+        Assert.Equal(("promotion", Promise.CameBack, "truncation"), (trap.Rule.Name, trap.Promise, Names(trap.Cures)));
+        double LeakedUnder(params string[] rules) => Simulation.Run(
+            Design.Of(ProtocolVersion.V15).With(Only(rules)).AsVariant().Base,
+            new Scenario(in trap.Sequence!.Space.Parameters, trap.Sequence.Timeline)).LeakedEntries;
+        Assert.Equal((0, true, 0), (LeakedUnder(), LeakedUnder("promotion") > 0, LeakedUnder("promotion", "truncation")));
+    }
+
+    [Fact]
+    public void A_rule_that_gains_nothing_here_gets_its_chance_in_a_scenario()
+    {
+        var scenarios = ScenarioFolder.Load([Golden.PathOf("configs/scenarios/zombie_primary.json")]);
+        var answer = Answer(_usual with { From = _safe, Faults = 1, Changes = Only("fencing"), Scripted = scenarios });
+        var fencing = Assert.Single(answer.LeftOut);
+        Assert.StartsWith("writes stop for", fencing.InScenario?.Gain, StringComparison.Ordinal);
+
+        // The config that goes with the printed command has the two designs.
+        var shown = ConfigReader.Parse(RulesFiles.LeftOutConfig(answer), "left-out.json", "").Protocols;
+        Assert.Equal([fencing.InScenario!.Pair.Without, fencing.InScenario.Pair.With], shown.Select(Design.Of));
+    }
+
+    [Fact]
+    [Heavy]
+    public void The_answer_does_not_depend_on_the_threads()
+    {
+        string Json(int threads) => RulesFiles.Json(new RulesStudy(_usual, new() { MaxDegreeOfParallelism = threads }).Run());
+        Assert.Equal(Json(1), Json(5));
+    }
+
+    [Fact]
+    public void A_target_that_is_not_safe_is_named_with_its_flaw_and_the_most_that_its_rules_give()
+    {
+        var question = new RulesQuestion(_overnight, ProtocolVersion.V15, ProtocolVersion.V2) { Scenarios = 300, Faults = 3 };
+        var answer = Answer(question with { Changes = question.Changes.FindAll(one => one.Rules is [var (rule, _)] && IsOfSafety(rule)) });
+        Assert.DoesNotContain(answer.Rows, row => row.IsSafe);
+        MessageAssert.Names(
+            TextOf(answer), "Three rules make V1.5 keep its writes, but no set of these rules makes it safe",
+            "The target, V2, is not safe. It can be left without a primary", "established");
+        static bool IsOfSafety(Rule rule) => rule == Rule.Promotion || rule == Rule.Truncation || rule == Rule.EpochOnRestart;
+    }
+
+    [Fact]
+    public void Under_best_effort_nothing_is_safe_but_steps_are_still_ordered()
+    {
+        var config = Parse(""" "durability": "best_effort", "weather": { "outage": "1min" } """);
+        var answer = Answer(_usual with { Config = config, Scenarios = 300, Changes = Only("keep more WAL") });
+        Assert.Equal([false, false], answer.Rows.Select(row => row.IsSafe));
+        MessageAssert.Names(TextOf(answer), "No rule makes best_effort safe", "1. Keep more WAL");
+    }
+
+    [Fact]
+    public void The_best_value_of_a_limit_is_the_smallest_that_gives_the_gain()
+    {
+        // The replay takes 10 min, and a copy far longer.
+        var config = Parse("""
+            "parameters": { "write_rate": "1k/s", "catchup_rate": "4k/s", "retention_bytes": "64GiB", "wal_capacity_bytes": "1TiB",
+              "volume_bytes": "4TiB" }, "weather": { "outage": "30min" }
+            """);
+        var samples = new Samples(config, 0, 200, _threads, _ => { });
+        var limits = V2Limits.Of(config.Specs, samples, samples).ToDictionary(limit => limit.Setting.Key, limit => limit.Best);
+        Assert.Equal(1800, Assert.IsType<ConstantSpec>(limits["reservation_ttl"]).Value);
+        Assert.Null(limits["max_rounds"]);
+    }
+
+    private static List<Change> Only(params string[] names) => _usual.Changes.FindAll(change => names.Contains(change.Name));
+
+    private static string Names(IEnumerable<Change> changes) => string.Join(' ', changes);
+
+    private static RulesAnswer Answer(RulesQuestion question) => new RulesStudy(question, _threads).Run();
+
+    private static SweepConfig Parse(string members) =>
+        ConfigReader.ParseChanged($$"""{ "name": "t", "count": 1, {{members}} }""", "t", []);
+
+    /// <summary>With single spaces, and on one line.</summary>
+    private static string TextOf(RulesAnswer answer)
+    {
+        var text = new RulesText(answer, 120, _ => "");
+        return string.Join(' ', text.Way().Concat(text.Rest()).SelectMany(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+    }
+}
