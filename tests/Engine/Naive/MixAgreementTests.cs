@@ -34,6 +34,8 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [InlineData(90065UL, "a fenced primary commits again at once")]
     [InlineData(90241UL, "an epoch is established as it begins")]
     [InlineData(94645UL, "a handshake leaves a follower with an invalid disk")]
+    [InlineData(1019032UL, "a catch-up without a pin loses the history that a rebuild kept")]
+    [InlineData(1059936UL, "a pin would expire during the barrier of a replica that missed nothing")]
     public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
         Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
 

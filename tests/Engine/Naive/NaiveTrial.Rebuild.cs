@@ -196,6 +196,7 @@ internal sealed partial class NaiveTrial
         }
         else
         {
+            r.PinExpires = Grid.Never;
             Enter(r, ReplicaState.CatchingUp, Cause.NothingMissed);
             StartBarrier(r);
         }

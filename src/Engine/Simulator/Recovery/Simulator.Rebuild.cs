@@ -120,7 +120,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         BeginSession(ref replica);
-        replica.HollowSinceLsn = double.PositiveInfinity;
+        replica.HollowSinceLsn = replica.PinExpiresS = double.PositiveInfinity;
         Enter(node, ref replica, ReplicaState.CatchingUp, Cause.NothingMissed);
         BeginFinalBarrier(node, ref replica);
     }

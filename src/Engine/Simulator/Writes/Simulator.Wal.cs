@@ -58,7 +58,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             // Replays without a pin of their own may depend on this one.
             AddUpPins();
             _s.VolumeDirty = true;
-            Touch(PinsWal || RollsRebuildTail ? AllReplicas : 0);
+            Touch(PinsWal || RollsRebuildTail || (!Reserves && _s.Replaying != 0) ? AllReplicas : 0);
             _s.TailFloor = TailEntries;
             replica.Pinned = false;
             _s.PinnedNodes &= ~Only(node);
