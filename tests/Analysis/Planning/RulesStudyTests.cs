@@ -33,7 +33,6 @@ public sealed class RulesStudyTests
         Assert.Equal(smallest.Select(Names).Order(), new RulesStudy(question, _threads).FindRoute(1).Smallest.Select(Names).Order());
     }
 
-    /// <summary>The sample passes V2's promotion with truncation, and three faults do not.</summary>
     [Fact]
     public void Remembered_sequences_spare_all_whole_searches_but_one()
     {
@@ -75,6 +74,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void Promotion_without_truncation_is_a_trap_and_its_sequence_shows_it()
     {
         var answer = Answer(_usual with { Scenarios = 4000, Changes = Only("promotion", "truncation") });
@@ -90,7 +90,7 @@ public sealed class RulesStudyTests
     public void A_rule_that_gains_nothing_here_gets_its_chance_in_a_scenario()
     {
         var scenarios = ScenarioFolder.Load([Golden.PathOf("configs/scenarios/zombie_primary.json")]);
-        var answer = Answer(_usual with { From = _safe, Faults = 1, Changes = Only("fencing"), Scripted = scenarios });
+        var answer = Answer(_usual with { Faults = 1, Changes = Only("fencing"), Scripted = scenarios });
         var fencing = Assert.Single(answer.LeftOut);
         Assert.StartsWith("writes stop for", fencing.InScenario?.Gain, StringComparison.Ordinal);
 
