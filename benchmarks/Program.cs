@@ -10,5 +10,6 @@ return args switch
     [ManyParts.Verb, var folder, var parts, var config, .. var full] =>
         ManyParts.Run(folder, int.Parse(parts, CultureInfo.InvariantCulture), config, isFull: full is ["full"]),
     [SearchSpeed.Verb] => SearchSpeed.Run(),
+    [MixSpeed.Verb] => MixSpeed.Run(),
     _ => Tables.Run(args),
 };
