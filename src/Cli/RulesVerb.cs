@@ -16,8 +16,8 @@ internal sealed class RulesVerb : Verb
 {
     private const string _svg = "rules.svg", _png = "rules.png", _table = "rules.csv", _design = "design.json", _leftOut = "left-out.json";
 
-    /// <summary>Each design on the way is searched, and five steps take minutes for each.</summary>
-    private const int _mostFaults = 5;
+    /// <summary>Two faults pass designs that lose writes. Five take minutes for each design on the way.</summary>
+    private const int _fewestFaults = 3, _mostFaults = 5;
 
     public override string Name => "rules";
 
@@ -27,12 +27,12 @@ internal sealed class RulesVerb : Verb
     {
         var config = new ConfigArguments(SweepArguments.Config()) { HasCount = false, HasProtocols = false };
         var from = TextOption("--from", "v", "The version or variant that you have. [default: v1_5]");
-        var to = TextOption("--to", "v", "The one whose rules you could take. [default: V2.3 with the promotion rule established]");
+        var to = TextOption("--to", "v", "The one to move towards. [default: V2.3 with the promotion rule established]");
         from.CompletionSources.Add(Suggestions.Versions);
         to.CompletionSources.Add(Suggestions.Versions);
         var faults = SweepArguments.Number("--faults", "n",
-            $"The most steps in the sequences that a safe design must pass. [default: {CheckPlan.DefaultFaults}]",
-            $"a whole number from 1 to {_mostFaults}", 1, _mostFaults);
+            $"The most faults and repairs in a sequence that a safe design must survive. [default: {CheckPlan.DefaultFaults}]",
+            $"a whole number from {_fewestFaults} to {_mostFaults}", _fewestFaults, _mostFaults);
         var folder = SweepArguments.Out("Also writes a picture, the table and a config of the designs into this folder.");
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
         var threads = SweepArguments.Threads();
@@ -96,11 +96,10 @@ internal sealed class RulesVerb : Verb
         string CommandFor(LeftOut one)
         {
             var (scenario, (with, without)) = (one.InScenario!.Scenario.Name, RulesFiles.VariantNamesOf(one));
-            return folder is null ? CommandText.Of("compare", scenario)
-                : CommandText.Of("compare", scenario, "--config", Path.Combine(folder, _leftOut), "--protocols", $"{without},{with}");
+            return CommandText.Of("compare", scenario, "--config", Path.Combine(folder!, _leftOut), "--protocols", $"{without},{with}");
         }
 
-        var text = new RulesText(answer, streams.Width, CommandFor);
+        var text = new RulesText(answer, streams.Width, folder is null ? null : CommandFor);
         return [.. text.Way(), .. streams.Fit(RouteColumn.Table(answer)), .. text.Rest()];
     }
 

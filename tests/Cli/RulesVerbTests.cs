@@ -13,7 +13,7 @@ public sealed class RulesVerbTests : IDisposable
     [Fact]
     public void The_same_start_and_target_need_nothing()
     {
-        string output = Run("rules", "quickstart", "--from", "V2", "--to", "v2", "--faults", "2", "--out", _folder["plan"]);
+        string output = Run("rules", "quickstart", "--from", "V2", "--to", "v2", "--faults", "3", "--out", _folder["plan"]);
         Assert.StartsWith("V2 is the same as the target, so there is nothing to build.", output, StringComparison.Ordinal);
         Assert.Equal([ProtocolVersion.V2], ConfigReader.Load(_folder["plan/design.json"]).Protocols);
         Assert.Single(StoredRows.OfCsv(File.ReadAllText(_folder["plan/rules.csv"])));
@@ -22,7 +22,7 @@ public sealed class RulesVerbTests : IDisposable
     [Theory]
     [InlineData("--from", "v7", "v1_5_tuned")]
     [InlineData("--to", "established", "v2_3_established")]
-    [InlineData("--faults", "9", "1 to 5")]
+    [InlineData("--faults", "2", "3 to 5")]
     public void A_wrong_option_is_refused_with_the_choices(string option, string value, string choice)
     {
         var (exitCode, _, errors) = TestCli.Run("rules", "overnight", option, value);
@@ -51,6 +51,9 @@ public sealed class RulesVerbTests : IDisposable
             Assert.Equal(Number(row["leak_share"]), Number(test["leak_share"]));
             Assert.Equal(1, Number(row["without_writes_s_mean"]) / Number(test["without_writes_s_mean"]), tolerance: 0.01);
             Assert.Equal(1, Number(row["wal_peak_bytes_mean"]) / trials.Average(trial => Number(trial["wal_peak_bytes"])), tolerance: 1e-6);
+            var copied = trials.Average(trial => trial["path"] is "rebuild" or "catchup_then_rebuild" ? 1 : 0);
+            Assert.Equal(Number(row["rebuilt_share"]), copied, tolerance: 1e-9);
+            Assert.Equal(Number(row["not_recovered_share"]), trials.Average(trial => trial["ended"] == "completed" ? 0 : 1), 1e-9);
             var times = trials.Where(trial => trial["recovery_s"].Length > 0).Select(trial => Number(trial["recovery_s"])).Order().ToList();
             Assert.Equal(1, Number(row["recovery_s_median"]) / times[times.Count / 2], tolerance: 0.01);
         }

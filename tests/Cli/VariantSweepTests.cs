@@ -83,10 +83,29 @@ public sealed class VariantSweepTests : IDisposable
             return StoredRows.OfCsv(File.ReadAllText(_folder["server.csv"]));
         }
 
-        var variant = $$"""{ "name": "mine", "of": "v2", "rules": { "turns": "v2_1" }, "parameters": {{Settings}} }""";
-        var both = Table($"\"v2_in_turn\", {variant}").ToLookup(row => row["protocol"] == "mine");
-        AssertSame(Table("\"v2_in_turn\"", "--set", "parameters.retention_bytes=16GiB"), [.. both[true]]);
+        static string Mix(string name, string settings) =>
+            $$"""{ "name": "{{name}}", "of": "v1_5", "rules": { "turns": "v2_1", "rejoin": "v2" }, "parameters": {{settings}} }""";
+        var both = Table($"{Mix("a", "{}")}, {Mix("mine", Settings)}").ToLookup(row => row["protocol"] == "mine");
+        AssertSame(Table(Mix("a", "{}"), "--set", "parameters.retention_bytes=16GiB"), [.. both[true]]);
         Assert.NotEqual(both[false].First().Values.Skip(1), both[true].First().Values.Skip(1));
+    }
+
+    [Fact]
+    public void A_mix_keeps_the_warnings_of_its_rules()
+    {
+        const string Mix = """{ "name": "mine", "of": "v2_2", "rules": { "promotion": "established" } }""";
+        Run("run", Config($"\"v1\", {Mix}"), "--out", _folder["out"], "--no-slides");
+        MessageAssert.Names(
+            File.ReadAllText(_folder["out/report/index.html"]), "mine can overwrite the last replica", "mine assumes a faster control");
+    }
+
+    [Fact]
+    public void Size_and_compare_take_V1_5_as_built()
+    {
+        string Size(string version) =>
+            Run("size", "--write-rate", "10MB/s", "--outage", "10min", "--catchup-rate", "5MB/s", "--protocol", version);
+        MessageAssert.Names(Size("v1_5_built"), "V1.5 as built", "It never catches up.");
+        MessageAssert.Names(Run("compare", "zombie_primary", "--protocols", "v1_5,v1_5_built"), "no primary for 1 s under V1.5 as built");
     }
 
     [Fact]

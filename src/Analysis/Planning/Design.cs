@@ -19,7 +19,7 @@ internal sealed record Design(RuleSet Rules, ImmutableDictionary<ParameterDefini
         change.Rules.Aggregate(design.Rules, (rules, own) => rules.With(own.Rule, own.Choice)), design.Settings.SetItems(change.Settings)));
 
     public Variant AsVariant(string name = "design", string label = "design", ProtocolVersion? of = null) =>
-        new(name, label, (of as Variant)?.Of ?? of ?? ProtocolVersion.V15, Rules, Settings);
+        new(name, label, of?.Origin ?? ProtocolVersion.V15, Rules, Settings);
 
     /// <summary>Whether its settings are valid in a config, and leave the faults as they are.</summary>
     public bool Suits(SpaceSpecs specs) =>
@@ -56,7 +56,9 @@ internal sealed record Change(string Name, ChangeKind Kind)
     public static List<Change> Between(ProtocolVersion start, ProtocolVersion target)
     {
         var (from, to) = (Design.Of(start), Design.Of(target));
-        List<Rule> rules = [.. to.Rules.DifferencesFrom(from.Rules)];
+
+        // V1 always knows a replica's address. That is a simplification, and nothing that a team could build.
+        List<Rule> rules = [.. to.Rules.DifferencesFrom(from.Rules).Where(rule => (rule, to.Rules[rule]) != (Rule.Rejoin, Behaviour.V1))];
         var faster =
             rules.FindAll(rule => _ofControlPlane.Contains(rule) && from.Rules[rule] < Behaviour.V2 && to.Rules[rule] >= Behaviour.V2);
         Change Of(string name, ChangeKind kind, List<Rule> some) =>

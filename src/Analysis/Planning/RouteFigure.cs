@@ -38,7 +38,8 @@ internal sealed class RouteFigure : Figure
             LegendItem.OfArea("better than the row above", "route-better"), LegendItem.OfArea("worse", "route-worse"),
             LegendItem.OfArea("within 10 %", "route-same"),
         ];
-        Show(parts, y + 10, [legend], $"{RulesText.PrimaryFails} {(answer.Question.CanBeSafe ? RulesText.Evidence(answer) : "")}");
+        var evidence = answer.Question.CanBeSafe ? $" {RulesText.Evidence(answer)}" : "";
+        Show(parts, y + 10, [legend], RulesText.SafetyColumns(answer.Question) + evidence);
     }
 
     public override string Description { get; }

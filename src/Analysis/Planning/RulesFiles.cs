@@ -7,7 +7,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Planning;
 
-/// <summary>A <see cref="RulesAnswer"/> for programs, and as configs (docs/rules.md).</summary>
+/// <summary>A <see cref="RulesAnswer"/> for programs, and as configs (docs/plan.md).</summary>
 internal static class RulesFiles
 {
     /// <summary>A sweep of the start, the smallest safe change and the final design, on the scenarios that the answer reports.</summary>
@@ -99,7 +99,7 @@ internal static class RulesFiles
 
     private static JsonObject? Of(Flaw? flaw) => flaw is null ? null : new()
     {
-        ["promise"] = flaw is { Sequence: null, Scenario: null } ? "undecided" : Spelling.Of(flaw.Promise),
+        ["promise"] = flaw.IsUndecided ? "undecided" : Spelling.Of(flaw.Promise),
         ["sequence"] = flaw.Sequence is { } sequence ? CheckJson.Of(sequence) : null,
         ["scenario"] = flaw.Scenario,
     };

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -7,14 +8,12 @@ namespace WalSweep.Analysis.Planning;
 /// <summary>A <see cref="RulesAnswer"/> in words.</summary>
 /// <param name="answer">The answer.</param>
 /// <param name="width">The terminal's.</param>
-/// <param name="commandFor">Spells the command that shows a rule's gain in a scenario.</param>
-internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, string> commandFor)
+/// <param name="commandFor">Spells the command that shows a rule's gain in a scenario; null if no files are written.</param>
+internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, string>? commandFor)
 {
-    public const string PrimaryFails = "Losses, writes that come back and the time without writes are measured with a failing primary.";
-
     private const int _widestProse = 120;
 
-    private static readonly string[] _few = ["One rule makes", "Two rules make", "Three rules make", "Four rules make", "Five rules make"];
+    private static readonly string[] _few = ["One rule", "Two rules", "Three rules", "Four rules", "Five rules"];
 
     private RulesQuestion Question => answer.Question;
 
@@ -28,14 +27,16 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     {
         var (start, route) = (answer.Question.From.Label, answer.Route);
         var count = route.Smallest is [var best, ..] ? best.Sum(change => change.Rules.Count) : 0;
-        var rules = _few.ElementAtOrDefault(count - 1) ?? $"{count} rules make";
+        var (rules, s) = (_few.ElementAtOrDefault(count - 1) ?? $"{count} rules", count == 1 ? "s" : "");
+        const string Stuck = "but none of these rules stops it from being left without a primary";
         return route switch
         {
             _ when answer.Question.Changes.Count == 0 => $"{start} is the same as the target, so there is nothing to build",
             _ when !answer.Question.CanBeSafe => "No rule makes best_effort safe, because it acknowledges writes that no replica has",
-            { Kept: SafetyJudge.Safe } => count == 0 ? $"{start} is safe already" : $"{rules} {start} safe",
-            { Kept: SafetyJudge.KeepsWrites } when count == 0 => $"{start} keeps its writes, but no set of these rules makes it safe",
-            { Kept: SafetyJudge.KeepsWrites } => $"{rules} {start} keep its writes, but no set of these rules makes it safe",
+            { Kept: SafetyJudge.Safe } => count == 0 ? $"{start} is safe already" : $"{rules} make{s} {start} safe",
+            { Kept: SafetyJudge.KeepsWrites } when count == 0 => $"{start} loses no writes, {Stuck}",
+            { Kept: SafetyJudge.KeepsWrites } => $"{rules} stop{s} {start} from losing writes, {Stuck}",
+            _ when answer.Flaws.OfTarget is { IsUndecided: true } => "Safety is undecided, because some trials were cut short",
             _ => $"No set of these rules makes {start} safe",
         };
     }
@@ -43,11 +44,19 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     /// <summary>What the word "safe" rests on.</summary>
     public static string Evidence(RulesAnswer answer)
     {
-        var modes = answer.Question.Config.Durability.Modes.Where(mode => mode != Durability.BestEffort).Select(mode => Spelling.Of(mode));
-        return $"Safe means that under {DisplayText.Listed(modes)} no acknowledged write is lost, no discarded write comes back, and a "
-            + $"primary serves again. That is checked for every sequence of up to {answer.Question.Faults} faults and repairs "
-            + $"on {NumberText.Counted(answer.Clusters, "cluster")}, and in the sample.";
+        var (question, modes) = (answer.Question, answer.Question.Config.Durability.Modes);
+        var synchronous = DisplayText.Listed(modes.Except([Durability.BestEffort]).Select(mode => Spelling.Of(mode)));
+        return $"Safe means that under {synchronous} no acknowledged write is lost, no discarded write comes back, and a primary serves "
+            + $"again. That is checked in {NumberText.Count(2L * question.Scenarios)} random scenarios, and on "
+            + $"{NumberText.Counted(answer.Clusters, "cluster")} for every sequence of up to {question.Faults} faults and repairs with "
+            + "at most one lost disk."
+            + (modes.Contains(Durability.BestEffort) ? " Under best_effort, every design can lose writes." : "");
     }
+
+    /// <summary>Where the numbers on safety come from.</summary>
+    public static string SafetyColumns(RulesQuestion question) => "Losses, writes that come back and the time without writes are measured "
+        + (SweepTally.CanLosePrimary(question.Config) ? "with the config's own primary failures" : "with a primary that fails too")
+        + (question.CanBeSafe && question.Config.Durability.Modes.Contains(Durability.BestEffort) ? ", and leave out best_effort." : ".");
 
     public static string TextOf(Flaw flaw)
     {
@@ -56,7 +65,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         {
             { Sequence: { } sequence } => $"{harm}: {sequence.Text()}",
             { Scenario: { } scenario } => $"{harm}, as in scenario {scenario} with a failing primary.",
-            _ => "has trials that run out of events or time, so it cannot be shown to be safe.",
+            _ => "has trials that were cut short. Raise event_budget or horizon.",
         };
     }
 
@@ -76,15 +85,19 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     public IEnumerable<string> Rest()
     {
         var halves = $"The steps were chosen on {NumberText.Counted(Question.Scenarios, "scenario")} of {Question.Config.Name}, "
-            + $"and measured on as many others. {PrimaryFails}";
-        List<string> commands = [.. answer.LeftOut.Where(one => one.InScenario is not null).Select(one => $"    {commandFor(one)}")];
-        return
+            + $"and measured on as many others. {SafetyColumns(Question)}";
+        var paying = answer.LeftOut.FindAll(one => one.InScenario is not null);
+        string[] commands = paying.Count == 0 ? []
+            : commandFor is null ? ["", "  Add --out DIR to get a command that shows each of these scenarios."]
+            : ["", "  To see these scenarios:", .. paying.Select(one => $"    {commandFor(one)}")];
+        return Question.Changes.Count == 0 ? [] :
         [
             "", .. Prose(halves),
-            .. Section("Rules that do not earn their place here", answer.LeftOut.Select(one => (one.Rule.Name, TextOf(one)))),
-            .. commands.Count > 0 ? ["", "  To see these scenarios:", .. commands] : Array.Empty<string>(),
+            .. Section("Rules that do not earn their place here", answer.LeftOut.Select(one => (Spelled(one.Rule), TextOf(one)))),
+            .. commands,
             .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, TextOf(trap)))),
-            .. Section("V2's limits, for these scenarios", answer.Limits.Select(limit => (limit.Setting.Key, TextOf(limit)))),
+            .. Section("If you run plain V2 instead, its limits for these scenarios",
+                answer.Limits.Select(limit => (limit.Setting.Key, TextOf(limit)))),
         ];
     }
 
@@ -105,9 +118,9 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string TextOf(LimitAdvice limit)
     {
-        var own = $"the config's {limit.Own.Text(limit.Setting.Unit)}";
-        return limit.Best is null ? $"No value is clearly better than {own}."
-            : $"Best is {limit.Best.Text(limit.Setting.Unit)}. {TextOf(limit.Effect!, $"Against {own}, V2 then")}";
+        var own = $"The config has {limit.Own.Text(limit.Setting.Unit)}.";
+        return limit.Best is null ? $"{own} No value is clearly better."
+            : $"{own} Best is {limit.Best.Text(limit.Setting.Unit)}. {TextOf(limit.Effect!, "With that, V2")}";
     }
 
     private IEnumerable<string> Safety()
@@ -119,18 +132,18 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             lines.AddRange(List(rules.Select(one => (Spelled(new("", default) { Rules = [one] }), one.Rule.PhraseOf(one.Choice)))));
         }
 
-        List<string> remarks = [.. answer.Route.Smallest.Skip(1).Select(other => $"As small, and as safe: {Names(other)}.")];
+        List<string> remarks = [.. answer.Route.Smallest.Skip(1).Select(other => $"An equally small alternative: {Names(other)}.")];
         remarks.AddRange(answer.Flaws.OfStart is { } own ? [$"As it is, {Start} {TextOf(own)}"] : []);
         if (answer.Flaws.OfTarget is { } flaw && Question.Changes.Count > 0)
         {
             var cure = flaw.Promise == Promise.NoPrimary && Question.To.Rules!.Value[Rule.Promotion] != Behaviour.Established
                 ? " The promotion rule \"established\" mends that, and the default target has it."
                 : "";
-            remarks.Add($"The target, {Question.To.Label}, is not safe. It {TextOf(flaw)}{cure}");
+            remarks.Add($"The target, {Question.To.Label}, {(flaw.IsUndecided ? "may not be" : "is not")} safe. It {TextOf(flaw)}{cure}");
         }
 
         remarks.AddRange(Question.CanBeSafe ? [Evidence(answer)] : []);
-        return [.. lines, "", .. remarks.SelectMany(Prose), .. remarks.Count > 0 ? [""] : Array.Empty<string>()];
+        return [.. lines, "", .. remarks.SelectMany(Prose)];
     }
 
     private IEnumerable<string> Steps()
@@ -139,7 +152,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var heading = rest.Count == 0 ? "No further step gains clearly."
             : answer.SafetySteps > 0 ? "Then take these steps, in this order:" : "Take these steps, in this order:";
         var steps = List(rest.Select(one => ($"{one.Index}.", TextOf(one.Row, answer.Rows[one.Index - 1]))));
-        return Question.Changes.Count == 0 ? [] : [heading, .. steps];
+        return Question.Changes.Count == 0 ? [] : ["", heading, .. steps];
     }
 
     private static string TextOf(RouteRow row, RouteRow before)
@@ -162,12 +175,14 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string TextOf(LeftOut one)
     {
+        const string Nowhere = "It does not help in any shipped scenario, or in the sweep \"extremes\".";
         List<string> sentences = [TextOf(one.Effect)];
-        sentences.AddRange(one.Flaw is { } flaw ? [$"With it, the design {TextOf(flaw)}"] : []);
-        static string Beside(DesignPair pair) => pair.Beside is null ? "" : $"beside the other rules of {pair.Beside}, ";
+        sentences.AddRange(one.Flaw is { } flaw ? [$"With it, the design {TextOf(flaw)}"]
+            : one.Effect.IsWorthIt ? ["That does not hold on the other half of the scenarios, or a longer sequence breaks it."] : []);
+        static string Beside(DesignPair pair) => pair.Beside is null ? "" : $"as part of {pair.Beside}, ";
         if (one.InExtremes is var (effect, pair))
         {
-            sentences.Add(TextOf(effect, $"On the clusters of extremes, {Beside(pair)}it"));
+            sentences.Add(TextOf(effect, DisplayText.Capital($"{Beside(pair)}in the sweep \"extremes\", it")));
         }
 
         if (one.InScenario is { } gain)
@@ -175,7 +190,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             sentences.Add(DisplayText.Capital($"{Beside(gain.Pair)}it pays in the scenario \"{gain.Scenario.Title}\": {gain.Gain}."));
         }
 
-        sentences.AddRange(one is { InScenario: null, InExtremes: null } ? ["It pays in no shipped scenario, nor in extremes."] : []);
+        sentences.AddRange(one is { InScenario: null, InExtremes: null } ? [Nowhere] : []);
         return string.Join(' ', sentences);
     }
 
@@ -184,7 +199,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var design = trap.AfterSteps == 0 ? Start : "the design of step 1";
         var harm = trap.Harm is { } price ? VerdictText.Clauses([price]) : HarmOf(trap.Promise);
         var example = trap.Sequence is { } sequence ? $"The shortest example: {sequence.Text()}"
-            : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, SafetyJudge.FewFaults)} steps shows it." : "";
+            : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, SafetyJudge.FewFaults)} faults shows it." : "";
         var cures = VerdictText.Either(trap.Cures.Select(cure => cure.Name));
         return $"Do not build it without {cures}. With it alone, {design} {harm}. {example}";
     }

@@ -4,7 +4,10 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Planning;
 
 /// <summary>Why a design is not safe: a sequence, or a scenario of the sample. With neither, some sequences were undecided.</summary>
-internal sealed record Flaw(Promise Promise, Counterexample? Sequence = null, long? Scenario = null);
+internal sealed record Flaw(Promise Promise, Counterexample? Sequence = null, long? Scenario = null)
+{
+    public bool IsUndecided => Sequence is null && Scenario is null;
+}
 
 /// <summary>
 /// Decides whether designs keep some promises, both in every short sequence of faults and in a sample. It remembers what broke a design

@@ -127,8 +127,7 @@ internal static class SafetyTestSection
         var (older, newer) = (versions.FirstOrDefault(one => one.Base == ProtocolVersion.V15), versions.FirstOrDefault(IsV2OrLater));
         bool IsSafer(Measure measure) =>
             VersionMeasure.Compare(findings, measure, newer!, older!) is { IsGain: true, Weight: > Weight.None };
-        static bool IsV2OrLater(ProtocolVersion one) => ((one as Variant)?.Of ?? one) is var of
-            && (of == ProtocolVersion.V2 || of.ComparedWith == ProtocolVersion.V2);
+        static bool IsV2OrLater(ProtocolVersion one) => one.Origin == ProtocolVersion.V2 || one.Origin.ComparedWith == ProtocolVersion.V2;
         if (older is not null && newer is not null && specs.Support(VolumeParameters.Replicas).Min > 1
             && specs.Support(WeatherParameters.CorrelatedProbability).Max == 0 && findings.Scenarios >= Sample.Least
             && !VersionsOpening.IsCalm(findings) && !IsSafer(Measure.LostInTest) && !IsSafer(Measure.LeakedInTest))

@@ -92,7 +92,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey)
             .Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
         var changes = variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}").Concat(settings);
-        return $"{variant.Label} is {variant.Of.Label} with {DisplayText.Listed(changes.DefaultIfEmpty("the same settings"))}.";
+        return $"{variant.Label} is {variant.Origin.Label} with {DisplayText.Listed(changes.DefaultIfEmpty("the same settings"))}.";
     }
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)

@@ -140,7 +140,8 @@ internal static class VersionsOpening
             yield return Safety(findings, version);
         }
 
-        if (version.Base == ProtocolVersion.V21 || version.Base == ProtocolVersion.V22)
+        // A mix of rules has the flaw if it has their rule for choosing a copy.
+        if (version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22)
         {
             yield return $"{version.Base.Label} can overwrite the last replica and lose the volume. V2.3 fixes that.";
         }
@@ -192,15 +193,18 @@ internal static class VersionsOpening
     {
         var (versions, shared) = (findings.Config.Shown, ControlPlaneShare.Shared);
         var bases = versions.Select(version => version.Base).ToList();
-        ProtocolVersion[] faster = [.. bases.Intersect([ProtocolVersion.V2, .. ProtocolVersion.Successors])];
-        if (faster.Length == 0 || bases.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]).LastOrDefault() is not { } older)
+        var mixes = versions.Where(version => version.IsVariant).Select(version => version.Base).Except(ProtocolVersion.All)
+            .ToLookup(mix => mix.Rules!.Value[Rule.Rejoin] >= Behaviour.V2 || mix.Rules.Value[Rule.RebuildOrders] >= Behaviour.V2);
+        ProtocolVersion[] faster = [.. bases.Intersect([ProtocolVersion.V2, .. ProtocolVersion.Successors]), .. mixes[true]];
+        var slower = mixes[false].Concat(bases.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]));
+        if (faster.Length == 0 || slower.LastOrDefault() is not { } older)
         {
             yield break;
         }
 
         var assumption = $"{DisplayText.Listed(faster.Select(version => version.Label))} assume{(faster.Length == 1 ? "s" : "")} "
             + $"a faster control plane than {older.Label}.";
-        if (!ControlPlaneShare.IsCompared(findings))
+        if (!ControlPlaneShare.IsCompared(findings) || mixes[false].Contains(older))
         {
             yield return $"{assumption} To compare without it, add {shared} to the config's protocols.";
             yield break;

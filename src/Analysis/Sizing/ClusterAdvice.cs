@@ -150,7 +150,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             : LongestWith(LeastRetention.MostBytes) is > 0 and var longestS ? $"of more than {SizeText.Duration(longestS)}"
             : null;
         var reason = IsCopiedByChoice(outage) ? "that looks faster" : Reason(outage.Obstacle);
-        var ending = Version == ProtocolVersion.V15 ? "It never catches up."
+        var ending = Version.Origin == ProtocolVersion.V15 ? "It never catches up."
             : trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
             : "It gives up and copies the volume.";
         yield return $"More WAL does not help {Name}: " + (when is null

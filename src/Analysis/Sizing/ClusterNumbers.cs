@@ -133,8 +133,8 @@ internal sealed record ClusterNumbers
         history.SpanS <= _sustainedS ? history.MeanPerS : history.BytesIn(history.BusiestStart(_sustainedS), _sustainedS) / _sustainedS;
 
     /// <summary>Later versions give up when a burst outruns the replay. A mere guess must not cause that.</summary>
-    private double GuessedReplayPerS(WriteHistory history) =>
-        Math.Max(AutoRule.CatchupOfWriteRate * SustainedPerS(history), Version == ProtocolVersion.V15 ? 0 : 2 * history.Peak.BytesPerS);
+    private double GuessedReplayPerS(WriteHistory history) => Math.Max(
+        AutoRule.CatchupOfWriteRate * SustainedPerS(history), Version.Origin == ProtocolVersion.V15 ? 0 : 2 * history.Peak.BytesPerS);
 
     private string OptionOf(string path) =>
         History is not null

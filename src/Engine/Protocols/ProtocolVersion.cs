@@ -82,6 +82,9 @@ public abstract partial class ProtocolVersion
 
     internal bool IsVariant => Base != this;
 
+    /// <summary>The built-in version that a variant starts from; otherwise the version itself.</summary>
+    internal ProtocolVersion Origin => IsVariant ? ComparedWith! : this;
+
     /// <summary>Its choice of each rule; null for another program's protocol.</summary>
     internal virtual RuleSet? Rules => null;
 

@@ -33,8 +33,8 @@ public sealed record ConfigDifference(IReadOnlyList<string> Changes, long CountB
         foreach (var (old, now) in before.Protocols.OfType<Variant>().Join(
             after.Protocols.OfType<Variant>(), old => old.Name, now => now.Name, (old, now) => (old, now)))
         {
-            Compare($"the base of {now}", old.Of.Name, now.Of.Name);
-            foreach (var rule in old.Of == now.Of ? Rule.All : [])
+            Compare($"the base of {now}", old.Origin.Name, now.Origin.Name);
+            foreach (var rule in old.Origin == now.Origin ? Rule.All : [])
             {
                 Compare($"the rule {rule} of {now}", old.Rules!.Value.WordOf(rule), now.Rules!.Value.WordOf(rule));
             }

@@ -88,7 +88,7 @@ public static class ConfigLock
     internal static JsonObject ToJson(Variant variant, bool withLabel) => WithoutNulls(
         (ConfigKeys.Label, withLabel ? variant.Label : null),
         (ConfigKeys.Name, variant.Name),
-        (SpecReader.Of, variant.Of.Name),
+        (SpecReader.Of, variant.Origin.Name),
         (ConfigKeys.Parameters, ToJson(variant.Settings)),
         (ConfigKeys.Rules, !variant.OwnRules.Any() ? null : new JsonObject(variant.OwnRules
             .OrderBy(own => own.Rule.Name, StringComparer.Ordinal)

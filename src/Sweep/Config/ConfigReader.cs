@@ -283,6 +283,7 @@ public sealed class ConfigReader
 
     private static string? WhereItBelongs(string key) =>
         ParameterSpace.Find(key) is { } definition ? $"; it belongs under {QuotedText.Of(definition.SectionKey)}"
+        : key == ConfigKeys.Rules ? $"; it belongs in a variant, under {QuotedText.Of(ConfigKeys.Protocols)}"
         : ConfigKeys.All.Contains(key) ? "; it belongs at the top level, beside \"name\""
         : null;
 }

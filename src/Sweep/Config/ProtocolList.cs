@@ -102,7 +102,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
 
     /// <summary>A key for a stable sort from row order into the order for readers, where each variant follows its base.</summary>
     public static int ReadingPlaceOf(ProtocolVersion version) =>
-        ProtocolVersion.All.TakeWhile(earlier => earlier != ((version as Variant)?.Of ?? version)).Count();
+        ProtocolVersion.All.TakeWhile(earlier => earlier != version.Origin).Count();
 
     /// <summary>A version's entry in the config lock.</summary>
     public static JsonNode Write(SweepConfig config, ProtocolVersion version) =>

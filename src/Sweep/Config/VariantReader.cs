@@ -47,12 +47,13 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
             return null;
         }
 
-        var variant = new Variant(name, label, (of as Variant)?.Of ?? of, rules, settings);
+        var variant = new Variant(name, label, of.Origin, rules, settings);
         if (errors.IsEmpty)
         {
             RequireSameFaults(variant, item);
         }
 
+        WarnOfUnreadSettings(variant, item);
         parameters.CheckChanges(item, specs, specs.For(variant));
         return variant;
     }
@@ -132,6 +133,14 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
         }
 
         return of;
+    }
+
+    private void WarnOfUnreadSettings(Variant variant, LocatedValue item)
+    {
+        var unread = variant.Rules!.Value[Rule.Promotion] == Behaviour.LagLimit ? []
+            : variant.Settings.Keys.Intersect([RecoveryParameters.LagLimitEntries, RecoveryParameters.HeartbeatInterval]);
+        errors.Warnings.AddRange(unread.Select(setting => item.Find(ConfigKeys.Parameters)!.Find(setting.Key)!)
+            .Select(given => new ConfigError(given.Place, given.Path, "has no effect without the rule \"promotion\": \"lag_limit\"")));
     }
 
     /// <summary>A setting also changes the faults if one of them is a multiple of it.</summary>

@@ -96,7 +96,7 @@ public static class SweepMetadata
 
     private static IEnumerable<KeyValuePair<string, string>> Of(Variant variant) => variant.OwnRules
         .Select(own => KeyValuePair.Create($"{KeyPrefix}rule.{variant}.{own.Rule}", own.Word))
-        .Prepend(KeyValuePair.Create($"{KeyPrefix}variant.{variant}", variant.Of.Name));
+        .Prepend(KeyValuePair.Create($"{KeyPrefix}variant.{variant}", variant.Origin.Name));
 
     private static KeyValuePair<string, string> Of(SweepConfig config, ParameterDefinition definition)
     {

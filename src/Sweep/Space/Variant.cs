@@ -20,13 +20,11 @@ internal sealed class Variant(
     /// <summary>What can be named without being defined: the built-in versions, and the variant that WalSweep ships.</summary>
     public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt];
 
-    /// <summary>The built-in version that it starts from.</summary>
-    public ProtocolVersion Of => ComparedWith!;
-
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 
-    /// <summary>The rules in which it differs from <see cref="Of"/>, each with its choice as a config spells it.</summary>
-    public IEnumerable<(Rule Rule, string Word)> OwnRules => rules.DifferencesFrom(Of.Rules!.Value).Select(one => (one, rules.WordOf(one)));
+    /// <summary>The rules in which it differs from its origin, each with its choice as a config spells it.</summary>
+    public IEnumerable<(Rule Rule, string Word)> OwnRules =>
+        rules.DifferencesFrom(Origin.Rules!.Value).Select(one => (one, rules.WordOf(one)));
 
     public override ProtocolVersion Base { get; } = All.FirstOrDefault(version => version.Rules == rules) ?? Mix(name, label, rules, of);
 
@@ -40,7 +38,7 @@ internal sealed class Variant(
     private NotSupportedException NeedsOwnScenario =>
         new($"{Name} is a variant: draw its scenarios with SweepConfig.CreateSource(version), and run them under version.Base");
 
-    public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) => new(Name, Label, Of, rules, other);
+    public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) => new(Name, Label, Origin, rules, other);
 
     /// <summary>The parameters that its settings change: those that it sets, and all multiples of them.</summary>
     public HashSet<ParameterDefinition> ChangesIn(SpaceSpecs specs)
@@ -59,7 +57,7 @@ internal sealed class Variant(
     }
 
     // Equal by name, so that two sweeps with different settings or rules for it can be compared.
-    public override bool Equals(object? obj) => obj is Variant other && other.Name == Name && other.Of == Of;
+    public override bool Equals(object? obj) => obj is Variant other && other.Name == Name && other.Origin == Origin;
 
     public override int GetHashCode() => Name.GetHashCode(StringComparison.Ordinal);
 

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Planning;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Analysis.Planning;
 
@@ -70,7 +71,7 @@ public sealed class RulesStudyTests
         var answer = Answer(new(config, _safe, RulesQuestion.DefaultTarget) { Scenarios = 200, Faults = 1, Changes = changes });
         Assert.Equal(["far long"], answer.Route.Steps.Select(step => Names(step.Changes)));
         Assert.Equal([("useless", true)], answer.LeftOut.Select(one => (one.Rule.Name, one.Effect.ChangesNothing)));
-        MessageAssert.Names(TextOf(answer), "Safe is safe already", "help only together", "It changes no scenario", "pays in no shipped");
+        MessageAssert.Names(TextOf(answer), "Safe is safe already", "help only together", "It changes no scenario", "not help in any");
     }
 
     [Fact]
@@ -100,6 +101,29 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    public void A_rule_that_gains_nothing_here_gets_its_chance_in_another_sweep()
+    {
+        var calm = Parse(""" "weather": { "outage": "1s", "restart_probability": 0 } """);
+        var moving = Parse("""
+            "parameters": { "control_cycle": "5min" },
+            "weather": { "outage": "1s", "restart_probability": 1, "address_change_probability": 1 }
+            """);
+        var question = _usual with { Config = calm, From = _safe, Faults = 1, Scenarios = 400, Extremes = moving };
+        var progress = new Progress();
+        var answer = new RulesStudy(question with { Changes = Only("a faster control plane") }, _threads) { Progress = progress }.Run();
+        Assert.Equal(Measure.Median, Assert.Single(answer.LeftOut).InExtremes?.Effect.Gains[0].Measure);
+        Assert.InRange(progress.Shares[^1], 2 * progress.Shares[0], 1);
+    }
+
+    [Fact]
+    public void With_mixed_durability_it_says_that_best_effort_is_left_out()
+    {
+        var config = Parse(""" "durability": { "choice": ["best_effort", "sync_all"] } """);
+        var answer = Answer(_usual with { Config = config, From = _safe, Scenarios = 200, Faults = 1, Changes = Only("fencing") });
+        MessageAssert.Names(TextOf(answer), "under sync_all no", "every design can lose writes", "and leave out best_effort");
+    }
+
+    [Fact]
     [Heavy]
     public void The_answer_does_not_depend_on_the_threads()
     {
@@ -114,7 +138,7 @@ public sealed class RulesStudyTests
         var answer = Answer(question with { Changes = question.Changes.FindAll(one => one.Rules is [var (rule, _)] && IsOfSafety(rule)) });
         Assert.DoesNotContain(answer.Rows, row => row.IsSafe);
         MessageAssert.Names(
-            TextOf(answer), "Three rules make V1.5 keep its writes, but no set of these rules makes it safe",
+            TextOf(answer), "Three rules stop V1.5 from losing writes, but",
             "The target, V2, is not safe. It can be left without a primary", "established");
         static bool IsOfSafety(Rule rule) => rule == Rule.Promotion || rule == Rule.Truncation || rule == Rule.EpochOnRestart;
     }
@@ -156,5 +180,14 @@ public sealed class RulesStudyTests
     {
         var text = new RulesText(answer, 120, _ => "");
         return string.Join(' ', text.Way().Concat(text.Rest()).SelectMany(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+    }
+
+    private sealed class Progress : IProgressSink
+    {
+        public List<double> Shares { get; } = [];
+
+        public TimeSpan Interval => TimeSpan.Zero;
+
+        public void Report(in RunProgress progress) => Shares.Add(progress.Share);
     }
 }

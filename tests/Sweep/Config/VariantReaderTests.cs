@@ -76,6 +76,14 @@ public sealed class VariantReaderTests
     }
 
     [Fact]
+    public void A_lag_limit_without_its_rule_gets_a_warning()
+    {
+        static SweepConfig Of(string of) => Parse($$"""{ "name": "mine", "of": "{{of}}", "parameters": { "lag_limit_entries": 5 } }""");
+        Assert.Contains("no effect without", Assert.Single(Of("v1_5").Warnings).Message, StringComparison.Ordinal);
+        Assert.Empty(Of("v1_5_built").Warnings);
+    }
+
+    [Fact]
     public void Too_many_variants_are_refused() => MessageAssert.Names(
         Refusal(string.Join(',', Enumerable.Range(0, 21).Select(n => $$"""{ "name": "n{{n}}", "of": "v2", "parameters": {} }"""))),
         "at most 20 variants");

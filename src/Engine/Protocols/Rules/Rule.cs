@@ -42,8 +42,8 @@ internal sealed class Rule
         (Behaviour.V1, "keeps WAL only for a rebuild"),
         (Behaviour.V15, "pins WAL for a replica, up to a size and a time"),
         (Behaviour.V2, "always keeps the retention, and reserves more for a session"),
-        (Behaviour.V22, "reserves from the break on, while a replay would beat a copy"),
-        (Behaviour.V23, "reserves from the break on, up to the whole device"));
+        (Behaviour.V22, "reserves WAL as soon as a replica drops out, while a replay would beat a copy"),
+        (Behaviour.V23, "reserves WAL as soon as a replica drops out, up to the whole device"));
 
     public static readonly Rule RebuildGrant = new("rebuild_grant", _walAxis,
         (Behaviour.V1, "starts every copy"),
@@ -75,7 +75,7 @@ internal sealed class Rule
         (Behaviour.V2, "truncates a replica's log to where it agrees with the primary's"));
 
     public static readonly Rule Convergence = new("convergence", _chaseAxis,
-        (Behaviour.V1, "chases the head for ever"),
+        (Behaviour.V1, "replays until it catches up, with no limit"),
         (Behaviour.V2, "replays in rounds, and rebuilds when a budget runs out"),
         (Behaviour.V21, "replays unless a copy is faster"),
         (Behaviour.V22, "replays unless a copy is faster, and slows writes to an estimated rate"),
@@ -88,7 +88,7 @@ internal sealed class Rule
 
     public static readonly Rule PromotionHold = new("promotion_hold", _chaseAxis,
         (Behaviour.V1, "counts a recovered replica at once"),
-        (Behaviour.V2, "counts it after PromotionHold"));
+        (Behaviour.V2, "counts a recovered replica once it has kept up for promotion_hold"));
 
     public static readonly Rule Fencing = new("fencing", _promotionAxis,
         (Behaviour.V1, "lets a replaced primary go on"),
