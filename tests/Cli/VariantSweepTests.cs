@@ -166,6 +166,16 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
+    public void Its_label_stays_text_in_Markdown()
+    {
+        const string Variant = """{ "name": "mine", "label": "<b>[a](b)</b>", "of": "v1_5", "parameters": {} }""";
+        Run("run", Config(Variant), "--out", _folder["out"], "--no-report");
+        string page = Run("analyze", _folder["out"], "--table", "summary", "--format", "md");
+        Assert.Contains(@"\<b\>\[a\](b)\</b\>", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("<b>", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Replay_and_diff_take_it_by_name_or_label()
     {
         Run("run", Config(Variant("v1_5", _tuned)), "--out", _folder["out"], "--no-report");

@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Pages;
 using WalSweep.Sweep.Scenarios;
 
 namespace WalSweep.Analysis.Comparison;
@@ -27,8 +27,8 @@ public static class ComparisonMarkdown
 
     private static void Write(ScenarioComparison comparison, TextWriter output)
     {
-        output.Write($"\n## {comparison.Scenario.Name}\n\n{Escaped(comparison.Scenario.Title)}\n\n");
-        List<string> labels = [.. ComparisonSummary.Labels(comparison).Select(Escaped)];
+        output.Write($"\n## {comparison.Scenario.Name}\n\n{TableText.Escaped(comparison.Scenario.Title)}\n\n");
+        List<string> labels = [.. ComparisonSummary.Labels(comparison).Select(TableText.Escaped)];
         output.Write($"| | {string.Join(" | ", labels)} |\n|---|{string.Concat(labels.Select(_ => "---|"))}\n");
         output.Write($"| **outcome** | {string.Join(" | ", ComparisonSummary.Outcomes(comparison))} |\n");
         foreach (var group in ComparisonGroup.All)
@@ -47,7 +47,7 @@ public static class ComparisonMarkdown
             .. ComparisonSummary.NotRun(comparison) is { } notRun ? [notRun] : Array.Empty<string>(),
         ];
         WriteList(notChecked, output);
-        WriteList([.. comparison.Scenario.Note.Split('\n').Where(line => line.Length > 0).Select(Escaped)], output);
+        WriteList([.. comparison.Scenario.Note.Split('\n').Where(line => line.Length > 0).Select(TableText.Escaped)], output);
     }
 
     /// <summary>Writes a blank line and the list, or nothing if it is empty.</summary>
@@ -58,12 +58,5 @@ public static class ComparisonMarkdown
         {
             output.Write($"- {line}\n");
         }
-    }
-
-    /// <summary>Escapes text from a file, so that nothing in it is read as Markdown.</summary>
-    private static string Escaped(string text)
-    {
-        string clean = DisplayText.Clean(text, int.MaxValue);
-        return string.Concat(clean.Select(c => @"\`*_[]<>|#&~".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : c.ToString()));
     }
 }

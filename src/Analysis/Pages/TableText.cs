@@ -24,9 +24,8 @@ public static partial class TableText
     public static IEnumerable<string> Markdown(ReportTable table)
     {
         var (headings, rows, shown) = Shown(table);
-        string Line(IEnumerable<string> cells) =>
-            $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |";
-        yield return $"## {table.Caption}";
+        static string Line(IEnumerable<string> cells) => $"| {string.Join(" | ", cells.Select(Escaped))} |";
+        yield return $"## {Escaped(table.Caption)}";
         yield return "";
         yield return Line(headings);
         yield return Line(shown.Select(column => column.IsNumber ? "---:" : "---"));
@@ -34,6 +33,13 @@ public static partial class TableText
         {
             yield return Line(row);
         }
+    }
+
+    /// <summary>Escapes text from a file, so that nothing in it is read as Markdown.</summary>
+    internal static string Escaped(string text)
+    {
+        string clean = DisplayText.Clean(text, int.MaxValue);
+        return string.Concat(clean.Select(c => @"\`*_[]<>|#&~".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : c.ToString()));
     }
 
     /// <summary>
