@@ -148,6 +148,9 @@ internal sealed class SafetyCounts
 
     internal long Scenarios => WithoutWritesS.Count;
 
+    /// <summary>Trials that used up their events before anything was lost or came back. They are no evidence of safety.</summary>
+    internal long CutShort { get; private set; }
+
     /// <summary>Scenarios that lose acknowledged writes.</summary>
     internal Occurrences Losses { get; } = new();
 
@@ -165,6 +168,7 @@ internal sealed class SafetyCounts
     {
         Losses.Add(scenario, batch.LostEntries[row] > 0);
         Leaks.Add(scenario, batch.LeakedEntries[row] > 0);
+        CutShort += batch.IsCutShort[row] && batch.LostEntries[row] + batch.LeakedEntries[row] == 0 ? 1 : 0;
         var withoutWritesS = batch.UnavailableS[row] + batch.BlockedS[row];
         WithoutWritesS.AddEvery(1, [withoutWritesS]);
         _withoutWritesTicks += (Int128)Math.Round(withoutWritesS * _ticksPerS);
@@ -173,6 +177,7 @@ internal sealed class SafetyCounts
 
     internal void Add(SafetyCounts other)
     {
+        CutShort += other.CutShort;
         Losses.Add(other.Losses);
         Leaks.Add(other.Leaks);
         WithoutWritesS.Merge(other.WithoutWritesS);

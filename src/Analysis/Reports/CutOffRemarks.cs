@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -36,6 +37,23 @@ internal static class CutOffRemarks
             {
                 Cautions = [.. opening.Cautions, $"{DisplayText.Capital(fact)}. A higher {keys} would not change the answer."],
             };
+    }
+
+    /// <summary>A trial of the safety test that was cut short is no evidence. If many were, there is no verdict.</summary>
+    internal static Opening AddSafetyTestTo(Opening opening, SweepFindings findings)
+    {
+        const double Many = 0.05;
+        var key = RecoveryParameters.EventBudget.Key;
+        var cut = findings.Config.Shown.Select(version => (version.Label, Counts: VersionMeasure.Tested(findings, version)))
+            .Select(one => (one.Label, Share: (double)one.Counts.CutShort / one.Counts.Scenarios, key))
+            .Where(one => one.Share >= Many).ToList();
+        return cut.Count == 0 || opening.SettingsToRaise.Contains(key) ? opening : opening with
+        {
+            Heading = $"Raise {key} before you trust this sweep: with a failing primary, {Words(cut).Fact}.",
+            Cautions = [],
+            Verdict = null,
+            SettingsToRaise = [.. opening.SettingsToRaise, key],
+        };
     }
 
     /// <summary>The settings to raise, and what they did.</summary>

@@ -47,7 +47,7 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
             : (IsOfVersions(findings) ? null : Qualified(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
                 ?? RulesOpening.Of(findings);
         var opening = SafetyTestSection.AddTo(advice ?? VersionsOpening.Of(findings), findings);
-        return findings.Scenarios >= Sample.Least ? CutOffRemarks.AddTo(opening, findings)
+        return findings.Scenarios >= Sample.Least ? CutOffRemarks.AddSafetyTestTo(CutOffRemarks.AddTo(opening, findings), findings)
             : opening with
             {
                 Heading = advice is null ? opening.Heading : NoVerdict,

@@ -38,6 +38,9 @@ internal static class SafetyTestSection
                     + "is cut off from everything, each in a quarter of the scenarios.",
                 "These trials count in no other figure. The shares say nothing about losses per year, which depend on how often the two "
                     + "failures come together.",
+                .. findings.Config.Protocols.Select(version => (version.Label, VersionMeasure.Tested(findings, version).CutShort))
+                    .Where(one => one.CutShort > 0).Select(one =>
+                        $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),
                 .. findings.Config.Protocols.Where(version => !test.Covers(version))
                     .Select(version => $"{version.Label} is {_notTested}, because only the program that defines it can simulate it."),
             ],
@@ -104,7 +107,8 @@ internal static class SafetyTestSection
 
     private static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
-        var scenarios = VersionMeasure.Tested(findings, version).Scenarios;
+        var counts = VersionMeasure.Tested(findings, version);
+        var scenarios = counts.Scenarios - counts.CutShort;
         var cell = scenarios == 0 ? new(_notTested, "") : VersionMeasure.Cell(findings, measure, version);
         return scenarios == 0 || measure.Statistic is not null ? cell
             : cell with { Text = ShareText(VersionMeasure.Of(findings, measure, version).Value, scenarios) };
@@ -116,7 +120,8 @@ internal static class SafetyTestSection
         {
             string Share(Occurrences found) => found.Count == 0 ? "none" : NumberText.RarePercent((double)found.Count / counts.Scenarios);
             yield return $"If the primary fails too, {version.Label} loses acknowledged writes in {Share(counts.Losses)} of "
-                + $"{NumberText.Counted(counts.Scenarios, "scenario")}, and discarded writes come back in {Share(counts.Leaks)}.";
+                + $"{NumberText.Counted(counts.Scenarios - (counts.Losses.Count == 0 ? counts.CutShort : 0), "scenario")}, "
+                + $"and discarded writes come back in {Share(counts.Leaks)}.";
         }
     }
 

@@ -61,5 +61,6 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         var scenario = version.IsVariant ? _scenarios.VariantScenarioOf(in drawn, index) : _scenarios.ScenarioOf(in drawn);
         version.Base.Run(in scenario, version.IsVariant ? Scopes.ForOutcomeOf(in scenario) : drawn.Scope, ref _state);
         _scenarios.OutcomeAt(drawn.Place, index) = _state.Result;
+        _trials.IsCutShort[(drawn.Place * _trials.ProtocolCount) + index] = _state.Result.Ended == Ending.EventBudget;
     }
 }

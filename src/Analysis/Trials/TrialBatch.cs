@@ -37,7 +37,7 @@ public sealed class TrialBatch
         double[] Numbers() => new double[protocolCount * capacity];
         Own = [.. Enumerable.Range(0, ownCount).Select(_ => Numbers())];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
-        Paths = new byte[protocolCount * capacity];
+        (Paths, IsCutShort) = (new byte[protocolCount * capacity], new bool[protocolCount * capacity]);
         (RecoveryWithoutHoldS, RegretS) = (Numbers(), Numbers());
         Columns = new()
         {
@@ -122,6 +122,9 @@ public sealed class TrialBatch
 
     /// <summary><see cref="Outcome.Path"/>.</summary>
     internal byte[] Paths { get; }
+
+    /// <summary>Whether a trial used up its events. Only <see cref="BatchSimulator"/> fills it.</summary>
+    internal bool[] IsCutShort { get; }
 
     /// <summary>By scenario: whether the only outage is that of one replica.</summary>
     internal bool[] HasOneOutage { get; }

@@ -19,6 +19,19 @@ public sealed class MisleadingConfigTests
         Assert.Empty(sweep.Faults());
     }
 
+    /// <summary>Syncs every 10 ms use up the events of V1.5 while its primary is down. The sweep's own trials are shorter.</summary>
+    [Fact]
+    public void Trials_of_the_safety_test_that_were_cut_short_are_no_evidence()
+    {
+        using var sweep = new JudgedSweep("""
+            { "name": "syncs", "count": 120, "protocols": ["v1_5", "v2"], "parameters": { "sync_interval": "10ms" },
+              "weather": { "outage": "3s" } }
+            """);
+        MessageAssert.InOrder(sweep.Answer, "Raise event_budget", "with a failing primary", "under V1.5");
+        Assert.Equal(("not tested", "none in 120"), (sweep.Cell("v1_5", "test_losses"), sweep.Cell("v2", "test_losses")));
+        Assert.Equal("""["event_budget"]""", sweep.Json["raise"]!.ToJsonString());
+    }
+
     [Fact]
     public void Advice_for_a_replaced_version_names_its_successor()
     {
