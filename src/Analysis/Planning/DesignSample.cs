@@ -61,8 +61,6 @@ internal sealed class DesignSample
 
     private Measured Blocked { get; set; }
 
-    private Measured Unavailable { get; set; }
-
     /// <summary>The promises that a design breaks in one scenario with a failing primary.</summary>
     public static int BrokenIn(SweepConfig config, Design design, long scenario)
     {
@@ -103,9 +101,13 @@ internal sealed class DesignSample
         yield return Contrast.OfEstimates(Measure.Median, Median, rival.Median);
         yield return Contrast.OfCounts(Measure.Later, LaterThan(rival), rival.LaterThan(this), Scenarios);
         yield return Contrast.OfEstimates(Measure.Tail, Tail, rival.Tail);
-        yield return Contrast.OfEstimates(Measure.Blocked, Blocked, rival.Blocked, BlockedLongerThan(rival));
-        yield return _isTested ? Contrast.OfEstimates(Measure.WithoutWritesInTest, WithoutWrites, rival.WithoutWrites)
-            : Contrast.OfEstimates(Measure.Unavailable, Unavailable, rival.Unavailable);
+        if (_isTested)
+        {
+            yield return Contrast.OfEstimates(Measure.Blocked, Blocked, rival.Blocked, BlockedLongerThan(rival));
+        }
+
+        yield return Contrast.OfEstimates(
+            _isTested ? Measure.WithoutWritesInTest : Measure.WithoutWrites, WithoutWrites, rival.WithoutWrites);
         yield return OfMarks(Measure.CaughtUp, Marks.Rebuilt | Marks.NotRecovered, Scenarios);
     }
 
@@ -142,7 +144,7 @@ internal sealed class DesignSample
 
     private void RunSafety(Trials trials)
     {
-        var (withoutWrites, unavailable) = (new LogHistogram(), new LogHistogram());
+        var withoutWrites = new LogHistogram();
         for (var index = 0; index < Scenarios; index++)
         {
             ref readonly var outcome = ref trials.Run(_first + index);
@@ -150,11 +152,10 @@ internal sealed class DesignSample
             {
                 _marks[index] |= Marks.CountsForSafety | (Marks)trials.BrokenPromises;
                 withoutWrites.AddEvery(1, [outcome.UnavailableS + outcome.BlockedS]);
-                unavailable.AddEvery(1, [outcome.UnavailableS]);
             }
         }
 
-        (WithoutWrites, Unavailable) = (MeanOf(withoutWrites), MeanOf(unavailable));
+        WithoutWrites = MeanOf(withoutWrites);
     }
 
     private int CountOf(Marks any) => SharedWith(this, any);

@@ -65,7 +65,7 @@ internal static class SettingStudyTable
                 result => Share(result, result.HowOftenClearly.Later)
             },
             { "losses", hasFailover ? Measure.Lost.Heading : null, result => TableCells.Percent(result.LossShare) },
-            { "unavailable_s_mean", hasFailover ? Measure.Unavailable.Heading : null, result => TableCells.Time(result.UnavailableS) },
+            { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, one => TableCells.Time(one.UnavailableS) },
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }
 }

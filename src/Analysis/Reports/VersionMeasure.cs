@@ -27,6 +27,10 @@ internal static class VersionMeasure
     internal static SafetyCounts Tested(SweepFindings findings, ProtocolVersion version) =>
         findings.Tested.GetOrAdd(version, _ => findings.SafetyTest?.CountsOf(version, ModesOf(findings)) ?? new());
 
+    /// <summary>Whether primaries fail in the sweep, and its counts have the time without one.</summary>
+    internal static bool HasFailovers(SweepFindings findings) =>
+        findings.Counts.Find<UnavailableCounts>() is not null && findings.Summary.TellsSafety;
+
     internal static long Rebuilds(SweepFindings findings, ProtocolVersion version) =>
         findings.TotalsOf(version).CountOf(Fate.RebuiltByDecision) + findings.TotalsOf(version).CountOf(Fate.RebuiltByAccident);
 
@@ -45,8 +49,8 @@ internal static class VersionMeasure
         {
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
-            _ when measure == Measure.Blocked => Mean(totals.BlockedS),
-            _ when measure == Measure.Unavailable => WithoutPrimary(findings, version),
+            _ when measure == Measure.Blocked && !HasFailovers(findings) => Mean(totals.BlockedS),
+            _ when measure == Measure.WithoutWrites && HasFailovers(findings) => WithoutWrites(findings, version),
             _ when measure == Measure.WithoutWritesInTest => InTest(Tested(findings, version)),
             _ => new(double.NaN, Interval.Unbounded),
         };
@@ -73,7 +77,8 @@ internal static class VersionMeasure
             return Contrast.OfCounts(measure, count, rivalCount, trials == rivalTrials ? trials : 0, both);
         }
 
-        var paired = measure == Measure.Blocked ? pair?.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS() : null;
+        var isBlocked = measure == Measure.Blocked && !HasFailovers(findings);
+        var paired = isBlocked ? pair?.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS() : null;
         return Contrast.OfEstimates(
             measure, Of(findings, measure, one), Of(findings, measure, rival),
             paired is var (low, high) && !isSecond ? new Interval(-high, -low) : paired);
@@ -111,14 +116,16 @@ internal static class VersionMeasure
 
     private static Measured Mean(LogHistogram times) => new(times.Mean, times.MeanInterval());
 
-    private static Measured WithoutPrimary(SweepFindings findings, ProtocolVersion version)
+    /// <summary>Under all modes. Its two parts are counted apart, so their intervals are added, which is cautious.</summary>
+    private static Measured WithoutWrites(SweepFindings findings, ProtocolVersion version)
     {
-        var all = new LogHistogram();
-        foreach (var mode in ModesOf(findings))
+        var unavailable = new LogHistogram();
+        foreach (var mode in findings.Config.Durability.Modes)
         {
-            all.Merge(findings.Counts.Find<UnavailableCounts>()?.Of(findings.IndexOf(version), mode) ?? new LogHistogram());
+            unavailable.Merge(findings.Counts.Find<UnavailableCounts>()!.Of(findings.IndexOf(version), mode));
         }
 
-        return Mean(all);
+        var (one, other) = (Mean(unavailable), Mean(findings.TotalsOf(version).BlockedS));
+        return new(one.Value + other.Value, new(one.Interval.Low + other.Interval.Low, one.Interval.High + other.Interval.High));
     }
 }

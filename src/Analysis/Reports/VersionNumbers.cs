@@ -12,7 +12,6 @@ internal static class VersionNumbers
     {
         var risks = RebuildRisk.Rows(findings).ToList();
         (ReportColumn, Func<ProtocolSummary, ReportCell>)[] none = [];
-        var hasFailover = findings.Counts.Find<UnavailableCounts>() is not null && findings.Summary.TellsSafety;
         (ReportColumn, Func<ProtocolSummary, ReportCell>) Row(Measure measure) =>
             (new(measure.Name, measure.Heading), line => VersionMeasure.Cell(findings, measure, line.Protocol));
         ReportCell Lost(ProtocolSummary line)
@@ -29,10 +28,9 @@ internal static class VersionNumbers
             .. risks.Count > 0 ? [] : new[] { Outcome(Fate.RebuiltByAccident, "· by accident") },
             Outcome(Fate.NotRecovered, Fates.Label(Fate.NotRecovered)),
             Row(Measure.Median),
-            Row(Measure.Blocked),
+            Row(VersionMeasure.HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked),
             .. findings.Summary.TellsSafety ? [(new("losses", "acknowledged writes lost"), Lost)] : none,
             .. risks,
-            .. hasFailover ? [Row(Measure.Unavailable)] : none,
         ];
 
         // Every measure that a sentence names has its row. The safety test adds its own.

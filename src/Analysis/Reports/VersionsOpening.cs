@@ -179,7 +179,7 @@ internal static class VersionsOpening
 
         if (VersionNumbers.LeavesOutBestEffort(findings))
         {
-            yield return "Lost writes and the time without a primary leave out best_effort, which promises nothing.";
+            yield return "Lost writes leave out best_effort, which promises nothing.";
         }
 
         if (!SweepTally.CanLoseDisk(findings.Config))

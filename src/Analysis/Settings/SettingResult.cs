@@ -25,7 +25,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     private double _blockedS;
     private double _blockedSquares;
     private double _unavailableS;
-    private double _unavailableSquares;
+    private double _withoutWritesSquares;
     private int _losses;
     private double _backlogBytes;
     private double _replayTakesLongerS;
@@ -84,7 +84,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
 
     private Measured Blocked => MeanOf(_blockedS, _blockedSquares);
 
-    private Measured Unavailable => MeanOf(_unavailableS, _unavailableSquares);
+    private Measured WithoutWrites => MeanOf(_unavailableS + _blockedS, _withoutWritesSquares);
 
     internal void Run(ScenarioSource source, CancellationToken stop)
     {
@@ -134,8 +134,9 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
 
         // A mean leaves out what does not recover. So it counts only if the scenarios that recover under both agree with it.
         yield return Contrast.OfEstimates(Measure.Mean, new(MeanRecoveryS, RecoveryIntervalS), new(rival.MeanRecoveryS, default), paired);
-        yield return Contrast.OfEstimates(Measure.Blocked, Blocked, rival.Blocked);
-        yield return Contrast.OfEstimates(Measure.Unavailable, Unavailable, rival.Unavailable);
+        yield return _unavailableS + rival._unavailableS > 0
+            ? Contrast.OfEstimates(Measure.WithoutWrites, WithoutWrites, rival.WithoutWrites)
+            : Contrast.OfEstimates(Measure.Blocked, Blocked, rival.Blocked);
     }
 
     /// <summary>Whether every scenario went the same way with another value.</summary>
@@ -161,7 +162,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         _blockedS += outcome.BlockedS;
         _blockedSquares += outcome.BlockedS * outcome.BlockedS;
         _unavailableS += outcome.UnavailableS;
-        _unavailableSquares += outcome.UnavailableS * outcome.UnavailableS;
+        _withoutWritesSquares += (outcome.UnavailableS + outcome.BlockedS) * (outcome.UnavailableS + outcome.BlockedS);
         _losses += outcome.LostEntries > 0 ? 1 : 0;
         if (!double.IsNaN(outcome.BacklogEntries))
         {

@@ -27,7 +27,6 @@ internal enum Topic
     Recovery,
     Time,
     Writes,
-    Primary,
 }
 
 /// <summary>Something by which alternatives are compared. Less is better.</summary>
@@ -76,13 +75,16 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         new("blocked_s_mean", "writes blocked, mean", Topic.Writes, "blocks writes for less time", "blocks writes longer")
         { Statistic = "mean" };
 
-    internal static Measure WithoutWritesInTest { get; } = new(
-        "test_without_writes_s_mean", "· time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
-    { Statistic = "mean", Condition = _ifPrimaryFails };
+    /// <summary>
+    /// It replaces <see cref="Blocked"/> where primaries fail. The time without a primary would mislead, because a primary that is
+    /// promoted early may be unable to commit.
+    /// </summary>
+    internal static Measure WithoutWrites { get; } =
+        new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
+        { Statistic = "mean" };
 
-    internal static Measure Unavailable { get; } = new(
-        "unavailable_s_mean", "time without a primary, mean", Topic.Primary, "finds a new primary sooner", "goes longer without a primary")
-    { Statistic = "mean" };
+    internal static Measure WithoutWritesInTest { get; } =
+        WithoutWrites with { Name = "test_without_writes_s_mean", Heading = $"· {WithoutWrites.Heading}", Condition = _ifPrimaryFails };
 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
@@ -91,7 +93,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [
-        Lost, Leaked, LostInTest, LeakedInTest, NotRecovered, Median, Mean, Later, Tail, Blocked, WithoutWritesInTest, Unavailable,
+        Lost, Leaked, LostInTest, LeakedInTest, NotRecovered, Median, Mean, Later, Tail, Blocked, WithoutWrites, WithoutWritesInTest,
         CaughtUp,
     ];
 

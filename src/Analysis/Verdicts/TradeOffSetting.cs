@@ -96,8 +96,7 @@ internal static class TradeOffSetting
             _ when measure == Measure.Lost || measure == Measure.LostInTest => Share(trial => trial.LostEntries > 0),
             { Topic: Topic.Safety } => Share(trial => trial.LeakedEntries > 0),
             { Topic: Topic.Recovery } => Share(trial => FateOf(trial) == Fate.NotRecovered),
-            { Topic: Topic.Primary } => trials.Average(trial => trial.UnavailableS),
-            { Topic: Topic.Writes } => trials.Average(trial => trial.BlockedS + (measure.IsOfSafetyTest ? trial.UnavailableS : 0)),
+            { Topic: Topic.Writes } => trials.Average(trial => trial.BlockedS + (measure == Measure.Blocked ? 0 : trial.UnavailableS)),
             _ when measure == Measure.CaughtUp => Share(trial => FateOf(trial) != Fate.CaughtUp),
             _ when measure == Measure.Later =>
                 (double)trials.Zip(rivals).Count(pair => Clearly.IsLonger(TimeOf(pair.First), TimeOf(pair.Second))) / trials.Length,

@@ -32,6 +32,21 @@ public sealed class MisleadingConfigTests
         Assert.Equal("""["event_budget"]""", sweep.Json["raise"]!.ToJsonString());
     }
 
+    /// <summary>V2 waits longer for a primary, but V1.5's early one cannot commit until the second replica is back.</summary>
+    [Fact]
+    public void With_failing_primaries_the_verdict_weighs_the_time_without_writes()
+    {
+        using var sweep = new JudgedSweep("""
+            { "name": "hosts", "count": 2000, "protocols": ["v1_5", "v2"],
+              "parameters": { "write_rate": "2k/s", "catchup_rate": "50k/s", "volume_bytes": "80GiB", "wal_capacity_bytes": "64GiB",
+                "retention_bytes": "4GiB" },
+              "weather": { "outage": { "log_uniform": ["10s", "15min"] }, "primary_losses": 1, "primary_loss": "3h",
+                "primary_loss_delay": { "uniform": ["0s", "4min"] } } }
+            """);
+        MessageAssert.InOrder(sweep.Answer, "build V2", "resumes writes sooner");
+        Assert.Empty(sweep.Faults());
+    }
+
     [Fact]
     public void Advice_for_a_replaced_version_names_its_successor()
     {
@@ -56,7 +71,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Theory]
-    [InlineData("two", "v2", 1, "lease_timeout={'choice':['2s','30s']}", "finds a new primary sooner")]
+    [InlineData("two", "v2", 1, "lease_timeout={'choice':['2s','30s']}", "resumes writes sooner")]
     [InlineData("pace_hours", "v1", 0, "rebuild_rate={'choice':['200MiB/s','2GiB/s']}", "raise horizon first")]
     public void A_study_of_settings_weighs_failovers_and_trials_that_were_cut_off(
         string name, string version, int losses, string choice, string fact)

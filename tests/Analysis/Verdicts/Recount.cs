@@ -20,8 +20,10 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         ["caught_up"] = Share(rows, row => !Fails(row) && row["path"] is "catchup" or "no_gap"),
         ["recovery_s_median"] = Quantile(rows, 0.5),
         ["recovery_s_p99"] = Quantile(rows, 0.99),
-        ["blocked_s_mean"] = Mean(rows.ConvertAll(row => row.Number("blocked_s"))),
-        ["unavailable_s_mean"] = Mean(rows.ConvertAll(row => row.Number("unavailable_s"))),
+
+        // A verdict may name blocked writes alone only where there always is a primary.
+        ["blocked_s_mean"] = Mean(rows.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s"))),
+        ["without_writes_s_mean"] = Mean(rows.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s"))),
         ["test_without_writes_s_mean"] = Mean(testRows.ConvertAll(row => row.Number("unavailable_s") + row.Number("blocked_s"))),
     };
 

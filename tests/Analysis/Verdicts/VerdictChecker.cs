@@ -57,7 +57,7 @@ internal sealed partial class VerdictChecker
     {
         "losses" or "leaks" or "test_losses" or "test_leaks" => "safety",
         "recovery_s_median" or "recovery_s_p99" or "clearly_later" => "time",
-        "blocked_s_mean" or "test_without_writes_s_mean" => "writes",
+        "blocked_s_mean" or "without_writes_s_mean" or "test_without_writes_s_mean" => "writes",
         _ => measure,
     };
 
