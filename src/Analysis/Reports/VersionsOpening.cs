@@ -165,8 +165,7 @@ internal static class VersionsOpening
 
     private static IEnumerable<string> WhyV2IsSafer(SweepFindings findings, VersionVerdict? verdict) =>
         verdict is { V2LosesLess: true } && VersionMeasure.ModesOf(findings)[0] != Durability.BestEffort
-            ? ["V2 is safer through three rules: it promotes only a replica with every acknowledged write, starts a new epoch when the "
-                + "primary restarts, and truncates logs that diverge."]
+            ? ["V2 is safer because of its promotion rule, new epochs on restart, and truncation."]
             : [];
 
     /// <summary>What the table's row of lost writes leaves out, and what it assumes.</summary>
