@@ -58,7 +58,7 @@ public sealed class RulesVerbTests : IDisposable
             Assert.Equal(1, Number(row["recovery_s_median"]) / times[times.Count / 2], tolerance: 0.01);
         }
 
-        Assert.Equal("final", $"{JsonNode.Parse(File.ReadAllText(_folder["sweep/report/verdict.json"]))!["choice"]}");
+        Assert.Equal("final", $"{JsonNode.Parse(File.ReadAllText(_folder["sweep/report/verdict.json"]))!["verdict"]!["choice"]}");
     }
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);

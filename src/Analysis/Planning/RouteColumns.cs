@@ -36,7 +36,7 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
         var columns = new TableColumns<(int Index, RouteRow Row)>
         {
             { "step", null, one => TableCells.Count(one.Index) },
-            { new ReportColumn("change", "step", IsNumber: false), one => new(Brief(one.Index), RulesText.NameOf(answer, one.Index)) },
+            { new ReportColumn("change", "step", IsNumber: false), one => new(Brief(one.Index), string.Join(" + ", one.Row.Changes)) },
             { "safe", "safe", one => new ReportCell(one.Row.IsSafe ? "yes" : "no", one.Row.IsSafe ? "true" : "false") },
         };
         foreach (var column in All)
