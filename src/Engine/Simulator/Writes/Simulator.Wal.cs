@@ -58,12 +58,26 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             // Replays without a pin of their own may depend on this one.
             AddUpPins();
             _s.VolumeDirty = true;
-            Touch(PinsWal || RollsRebuildTail || (!Reserves && _s.Replaying != 0) ? AllReplicas : 0);
+            Touch(PinsWal || RollsRebuildTail || (!Reserves && AnyReplaysUnpinned()) ? AllReplicas : 0);
             _s.TailFloor = TailEntries;
             replica.Pinned = false;
             _s.PinnedNodes &= ~Only(node);
             _s.FullHolder = _s.FullHolder == node ? -1 : _s.FullHolder;
         }
+    }
+
+    /// <summary>Others must not be touched needlessly: their due times would be rounded anew, and released rows would change.</summary>
+    private bool AnyReplaysUnpinned()
+    {
+        for (var node = 0; node <= _s.ReplicaCount && _s.Replaying != 0; node++)
+        {
+            if (IsReplaying(in ReplicaAt(node)) && !ReplicaAt(node).Pinned)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Keeps WAL for a replica that has lost contact, if the version does that and what it lacks fits the device.</summary>
