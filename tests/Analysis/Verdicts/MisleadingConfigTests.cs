@@ -43,7 +43,8 @@ public sealed class MisleadingConfigTests
               "weather": { "outage": { "log_uniform": ["10s", "15min"] }, "primary_losses": 1, "primary_loss": "3h",
                 "primary_loss_delay": { "uniform": ["0s", "4min"] } } }
             """);
-        MessageAssert.InOrder(sweep.Answer, "build V2", "resumes writes sooner");
+        MessageAssert.InOrder(sweep.Answer, "build V2", "no clear downside");
+        Assert.Contains("without_writes_s_mean", sweep.Json["verdict"]!["gains"]!.AsArray().Select(gain => $"{gain!["measure"]}"));
         Assert.Empty(sweep.Faults());
     }
 
