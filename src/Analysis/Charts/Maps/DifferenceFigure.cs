@@ -52,9 +52,11 @@ public sealed class DifferenceFigure : Figure
     /// <summary>The default title.</summary>
     internal static string TitleOf(DifferenceFigureContent content)
     {
-        var version = content.Pairs[0].Second.Label;
+        // A longer list would be clipped on a phone.
+        const int LongestList = 45;
+        var (version, rivals) = (content.Pairs[0].Second.Label, DisplayText.Listed(content.Pairs.Select(pair => pair.First.Label)));
         var what = content.Pairs.Any(pair => pair.First.IsVariant || ProtocolVersion.Generations.Contains(pair.First))
-            ? $"{version} against {DisplayText.Listed(content.Pairs.Select(pair => pair.First.Label))}: what changes"
+            ? $"{version} against {(rivals.Length <= LongestList ? rivals : "the other versions")}: what changes"
             : $"What each rule of {version} changes";
         return $"{what}, by {RegionWords.Axes(content.Map.Kinds)}";
     }
