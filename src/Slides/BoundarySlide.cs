@@ -22,7 +22,7 @@ internal static class BoundarySlide
     internal static string FileOf(BoundaryKind kind) => $"slide-boundary-{BoundaryVerdict.NameOf(kind).Replace('_', '-')}.png";
 
     /// <summary>Null if the sweep does not cross this boundary.</summary>
-    internal static byte[]? Draw(SweepFindings findings, BoundaryKind kind)
+    internal static Slide? Of(SweepFindings findings, BoundaryKind kind)
     {
         if (findings.Verdicts.FirstOrDefault(found => found.Exists && found.Boundary.Kind == kind) is not { } verdict)
         {
@@ -30,7 +30,7 @@ internal static class BoundarySlide
         }
 
         var charts = new BoundaryRow(verdict).Charts;
-        return Slide.Draw(verdict.Title, BoundarySection.Subtitle(findings), (canvas, box) =>
+        return new Slide(verdict.Title, BoundarySection.Subtitle(findings), (canvas, box) =>
         {
             var lines = SlideTheme.Text.Wrap(DisplayText.Clean($"{verdict.Effect} {verdict.Remedy}", 600), box.Width, 4);
             CurveName[] names =

@@ -18,7 +18,7 @@ internal static class HistorySlide
     private const double _leastMarkShare = 0.004;
 
     public static byte[] Draw(string title, string origin, WriteHistory history, (double StartS, double LengthS, string Label) outage) =>
-        Slide.Draw(title, origin, (canvas, box) =>
+        new Slide(title, origin, (canvas, box) =>
         {
             var area = new PixelRect(box.Left + _yAxisPx, box.Right - _rightPx, box.Bottom - _xAxisPx, box.Top);
             var time = new Axis("time", "time", AxisUnit.None, AxisScale.Linear, 0, history.SpanS, 1);
@@ -36,7 +36,7 @@ internal static class HistorySlide
                 new Coordinates[] { new((double)part / _parts, rate.FractionOf(peak)), new((part + 1.0) / _parts, rate.FractionOf(peak)) });
             plot.Line(steps, SlideTheme.ColourOf(2), 4, LinePattern.Solid);
             plot.Draw(canvas);
-        });
+        }).ToPng();
 
     private static string RateLabel(string label) => label.Length == 0 ? "" : $"{SizingSlide.WithByteUnit(label)}/s";
 

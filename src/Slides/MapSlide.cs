@@ -11,15 +11,15 @@ internal static class MapSlide
     /// <summary>The figure is enlarged this much, unless its headings would then not fit in one row.</summary>
     private const float _scale = 2.3f;
 
-    internal static byte[]? OfCluster(SweepFindings findings) =>
-        findings.Scenarios == 0 ? null : Draw(findings.Extra.ClusterMaps.Value.First);
+    internal static Slide? OfCluster(SweepFindings findings) =>
+        findings.Scenarios == 0 ? null : Of(findings.Extra.ClusterMaps.Value.First);
 
-    internal static byte[]? OfSweep(SweepFindings findings) =>
-        RegionSection.FirstMap(findings) is { } map ? Draw(OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp)) : null;
+    internal static Slide? OfSweep(SweepFindings findings) =>
+        RegionSection.FirstMap(findings) is { } map ? Of(OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp)) : null;
 
-    internal static byte[]? ByRetention(SweepFindings findings) => Draw(OverviewMaps.ByRetention(findings));
+    internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
 
-    private static byte[]? Draw(MapRow? row) => row is null ? null : Slide.Draw(row.Title, row.Subtitle, (canvas, box) =>
+    private static Slide? Of(MapRow? row) => row is null ? null : new Slide(row.Title, row.Subtitle, (canvas, box) =>
     {
         const double LeastPanelPx = 135, TrialHeightPx = 1000;
         var maps = row with { Title = "", Subtitle = "", Panels = [.. row.Panels.Take(_mostMaps)] };

@@ -13,7 +13,7 @@ internal static class RecoverySlide
     private const float _xAxisPx = 120;
 
     /// <summary>Null if too few replicas recover.</summary>
-    internal static byte[]? Draw(SweepFindings findings)
+    internal static Slide? Of(SweepFindings findings)
     {
         var versions = OverviewMaps.VersionsOf(findings.Config);
         List<(RecoveryCurve Curve, int Style)> drawn =
@@ -28,7 +28,7 @@ internal static class RecoverySlide
             return null;
         }
 
-        return Slide.Draw(Title(findings, [.. drawn.Select(version => version.Curve)]), MapFigures.Subtitle(findings), (canvas, box) =>
+        return new Slide(Title(findings, [.. drawn.Select(version => version.Curve)]), MapFigures.Subtitle(findings), (canvas, box) =>
         {
             // The slowest is named at the top, like its curve.
             CurveName[] names =

@@ -32,7 +32,7 @@ internal static class ServerSlide
             : reserves.Length > 0 ? $"Median time until all {study.VolumeCount} volumes are in sync. Green: recommended.{reserves}"
             : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
                 + "Green: within 5 % of the fastest, and degraded for the shortest time.";
-        return Slide.Draw(ServerText.Title(study), origin, (canvas, box) =>
+        return new Slide(ServerText.Title(study), origin, (canvas, box) =>
         {
             var (namesPx, topPx) = (names.Max(SlideTheme.Text.WidthPx) + _gapPx, box.Top + 90);
             var (columnPx, rowPx) = ((box.Width - namesPx + _gapPx) / groups.Count, Math.Min(150, (box.Bottom - topPx) / names.Count));
@@ -51,7 +51,7 @@ internal static class ServerSlide
                     DrawBar(canvas, area, group.First(result => result.Name == name), longestS, name == best);
                 }
             }
-        });
+        }).ToPng();
     }
 
     private static void DrawBar(SKCanvas canvas, PixelRect area, ServerResult result, double longestS, bool isBest)

@@ -22,7 +22,7 @@ internal static class SettingSlide
     private static readonly Axis _share = new("share", "scenarios", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
 
     /// <summary>Null if no setting has two values with enough scenarios to compare.</summary>
-    internal static byte[]? Draw(SweepFindings findings)
+    internal static Slide? Of(SweepFindings findings)
     {
         if (findings.Settings is not { } all || Comparable(all) is not { Varied.Count: > 0 } found)
         {
@@ -40,7 +40,7 @@ internal static class SettingSlide
                 .. found.Varied.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(_mostSettings)
                     .Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main)),
             ];
-        return Slide.Draw(Title(findings, found), MapFigures.Subtitle(findings), (canvas, box) =>
+        return new Slide(Title(findings, found), MapFigures.Subtitle(findings), (canvas, box) =>
         {
             var row = new PanelRow(box, panels.Count);
             foreach (var (index, panel) in panels.Index())

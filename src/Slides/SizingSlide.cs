@@ -28,7 +28,7 @@ public static class SizingSlide
     public static byte[] Draw(SizingSlideContent content)
     {
         ArgumentNullException.ThrowIfNull(content);
-        return Slide.Draw(content.Title, content.Origin, (canvas, box) =>
+        return new Slide(content.Title, content.Origin, (canvas, box) =>
         {
             var names = CurveNames.WidthPx([.. content.Curves.Select((curve, index) => NameOf(curve, index, 0))]);
             var area = new PixelRect(box.Left + _yAxisPx, box.Right - names, box.Bottom - _xAxisPx, box.Top);
@@ -52,7 +52,7 @@ public static class SizingSlide
                     .. content.Curves.Select((curve, index) =>
                         NameOf(curve, index, area.Bottom - (float)(share.FractionOf(shares[index]) * area.Height))),
                 ]);
-        });
+        }).ToPng();
     }
 
     /// <summary>If no retention covers all outages, the label adds the curve's maximum.</summary>

@@ -5,8 +5,11 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
-/// <summary>A slide: a title, a drawing, and a footer that names the data.</summary>
-internal static class Slide
+/// <summary>A slide, which can be drawn as a PNG or as a page of a PDF.</summary>
+/// <param name="Title">It gets two lines, and loses its final full stop.</param>
+/// <param name="Origin">The footer, which names the data. It gets one line and may be empty.</param>
+/// <param name="Body">Draws the rest into a box.</param>
+internal sealed record Slide(string Title, string Origin, Action<SKCanvas, PixelRect> Body)
 {
     internal const int WidthPx = 1920;
     internal const int HeightPx = 1080;
@@ -17,23 +20,48 @@ internal static class Slide
 
     private const float _titleStepPx = 1.2f * SlideTheme.TitleSizePx;
 
-    /// <summary>Draws a PNG. The title gets two lines and loses its final full stop. The origin gets one line and may be empty.</summary>
-    internal static byte[] Draw(string title, string origin, Action<SKCanvas, PixelRect> draw)
+    /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
+    internal static byte[] ToPdf(string title, IEnumerable<Slide> slides)
+    {
+        // 960 by 540 points is the usual size of a 16:9 slide.
+        const float PointsPerPx = 0.5f;
+        using var file = new MemoryStream();
+        using (var document = SKDocument.CreatePdf(file, SKDocumentPdfMetadata.Default with { Title = title, Creator = "WalSweep" }))
+        {
+            foreach (var slide in slides)
+            {
+                var canvas = document.BeginPage(PointsPerPx * WidthPx, PointsPerPx * HeightPx);
+                canvas.Scale(PointsPerPx);
+                slide.DrawOn(canvas);
+                document.EndPage();
+            }
+
+            document.Close();
+        }
+
+        return file.ToArray();
+    }
+
+    internal byte[] ToPng()
     {
         using var surface = SKSurface.Create(new SKImageInfo(WidthPx, HeightPx, SKColorType.Rgba8888, SKAlphaType.Opaque));
-        var canvas = surface.Canvas;
+        DrawOn(surface.Canvas);
+        return ToPng(surface);
+    }
+
+    private void DrawOn(SKCanvas canvas)
+    {
         canvas.Clear(SKColors.White);
         var top = MarginPx;
-        foreach (var line in SlideTheme.Title.WrapEvenly(title.TrimEnd('.'), WidthPx - (2 * MarginPx), 2))
+        foreach (var line in SlideTheme.Title.WrapEvenly(Title.TrimEnd('.'), WidthPx - (2 * MarginPx), 2))
         {
             SlideTheme.Title.Draw(canvas, line, MarginPx, top + SlideTheme.TitleSizePx);
             top += _titleStepPx;
         }
 
         SlideTheme.Origin.Draw(
-            canvas, SlideTheme.Origin.Fitting(Analysis.Text.DisplayText.Clean(origin), WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
-        draw(canvas, new PixelRect(MarginPx, WidthPx - MarginPx, HeightPx - MarginPx, top + 24));
-        return ToPng(surface);
+            canvas, SlideTheme.Origin.Fitting(Analysis.Text.DisplayText.Clean(Origin), WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
+        Body(canvas, new PixelRect(MarginPx, WidthPx - MarginPx, HeightPx - MarginPx, top + 24));
     }
 
     internal static byte[] ToPng(SKSurface surface)
