@@ -155,21 +155,12 @@ internal sealed class RunVerb : Verb
         int exitCode;
         try
         {
-            if (written.Page?.Numbers is { } numbers)
-            {
-                VersionTable.Write(numbers, streams);
-            }
-
-            // On a terminal the verdict follows as a message. A file would lack it.
-            if (written.Page is { } page && !streams.OutputIsTerminal)
-            {
-                streams.Give(["", page.Finding ?? page.Title, .. page.Cautions]);
-            }
+            written.TellStory(streams);
         }
         finally
         {
             // Point to the report even if printing the table failed.
-            exitCode = written.Conclude(streams);
+            exitCode = written.PointToFiles(streams);
         }
 
         if (request.Open)

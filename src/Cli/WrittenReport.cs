@@ -2,6 +2,7 @@ using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
+using WalSweep.Slides;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -65,15 +66,45 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         return new WrittenReport(sweep, files, written);
     }
 
+    /// <summary>Prints the report in short, as the command's output.</summary>
+    public void TellStory(Streams streams)
+    {
+        const int WidestProse = 120;
+        IEnumerable<string> Wrapped(IEnumerable<string> sentences) => streams.OutputIsTerminal
+            ? sentences.SelectMany(text => TerminalLayout.Wrap(text, Math.Min(streams.Width, WidestProse)))
+            : sentences;
+        foreach (var part in Page?.Story ?? [])
+        {
+            streams.Give(Wrapped(["", part.Question, .. part.Before]));
+            if (part.Table is not null)
+            {
+                VersionTable.Write(part.Table, streams);
+            }
+
+            streams.Give(Wrapped(part.After));
+        }
+    }
+
     /// <summary>Prints the main finding and the report's path, and returns the exit code.</summary>
     public int Conclude(Streams streams)
     {
+        streams.Say(Page is null ? [] : Page.Cautions.Prepend(Page.Finding ?? Page.Title));
+        return PointToFiles(streams);
+    }
+
+    /// <summary>Prints the report's path, and returns the exit code.</summary>
+    public int PointToFiles(Streams streams)
+    {
         if (Files is not null && Page is not null)
         {
-            streams.Say(Page.Cautions.Prepend(Page.Finding ?? Page.Title));
             foreach (var config in Page.Sections.Where(one => one.Id == SafetyTestSection.Id).SelectMany(one => one.Configs))
             {
                 streams.Say($"To repeat the safety test as a sweep: {CommandText.Of("run", Files.Folder.PathOf(config.FileName))}");
+            }
+
+            foreach (string slides in Files.Paths.Where(path => Path.GetFileName(path) == ReportSlides.ReviewFile))
+            {
+                FileLink.Say("Slides for a review: ", slides, "", streams);
             }
 
             // The page is written last.

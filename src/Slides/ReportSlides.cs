@@ -4,27 +4,59 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Slides;
 
-/// <summary>A report's main figures, drawn for a projector.</summary>
+/// <summary>A report's main figures, drawn for a projector: as PNG files, and as one PDF for a review.</summary>
 internal static class ReportSlides
 {
-    private static readonly (string Name, Func<SweepFindings, Slide?> Of)[] _all =
+    internal const string ReviewFile = "review.pdf";
+
+    private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
+    private const string _recovery = "slide-recovery.png", _knobs = "slide-knobs.png";
+
+    /// <summary>These are tables, which only the PDF has.</summary>
+    private const string _rules = "rules", _promises = "promises", _first = "first", _verdict = "verdict";
+
+    /// <summary>Findings are not thread-safe, so each slide gets its own.</summary>
+    private static readonly (string Name, Func<SweepReport, Slide?> Of)[] _all =
     [
-        ("slide-cluster-map.png", MapSlide.OfCluster),
+        (_loss, StorySlides.Loss), (_rules, StorySlides.Rules), (_promises, StorySlides.Promises),
+        (_cluster, report => MapSlide.OfCluster(report.Findings())),
         .. Enum.GetValues<BoundaryKind>().Select(kind => (BoundarySlide.FileOf(kind), BoundarySlideOf(kind))),
-        ("slide-regions.png", MapSlide.OfSweep), ("slide-recovery.png", RecoverySlide.Of), ("slide-knobs.png", SettingSlide.Of),
-        ("slide-retention.png", MapSlide.ByRetention),
+        (_regions, report => MapSlide.OfSweep(report.Findings())), (_recovery, report => RecoverySlide.Of(report.Findings())),
+        (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
+        (_first, StorySlides.BuildFirst), (_verdict, StorySlides.Verdict),
     ];
 
-    private static Func<SweepFindings, Slide?> BoundarySlideOf(BoundaryKind kind) => findings => BoundarySlide.Of(findings, kind);
-
-    /// <summary>The slides that this sweep has, each with the name of its file.</summary>
+    /// <summary>The slides that this sweep has, each with a name.</summary>
     internal static List<(string Name, Slide Slide)> Of(SweepReport report) =>
     [
-        // Findings are not thread-safe, so each slide gets its own.
-        .. InParallel.Map(_all, one => (one.Name, Slide: one.Of(report.Findings())))
+        .. InParallel.Map(_all, one => (one.Name, Slide: one.Of(report)))
             .Where(one => one.Slide is not null).Select(one => (one.Name, one.Slide!)),
     ];
 
-    internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report) =>
-        InParallel.Map(Of(report), one => (one.Name, one.Slide.ToPng()));
+    /// <summary>The files, each with its name.</summary>
+    internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)
+    {
+        var slides = Of(report);
+        var review = InReview(report, slides);
+        List<(string Name, Func<byte[]> Draw)> files =
+        [
+            .. review.Count == 0 ? [] : new[] { (ReviewFile, (Func<byte[]>)(() => Slide.ToPdf(report.Findings().Config.Title, review))) },
+            .. slides.Where(one => Path.HasExtension(one.Name)).Select(one => (one.Name, (Func<byte[]>)one.Slide.ToPng)),
+        ];
+        return InParallel.Map(files, file => (file.Name, file.Draw()));
+    }
+
+    /// <summary>Eight places in the order of the story. Each takes the first of its slides that the sweep has.</summary>
+    private static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
+    {
+        string[][] places =
+        [
+            [_loss], [_rules], [_promises], [_cluster], [_regions, BoundarySlide.FileOf(BoundaryKind.Retention)],
+            BuildSection.IsOfVersions(report.Answer()) ? [_recovery] : [_knobs, _recovery], [_first], [_verdict],
+        ];
+        var named = slides.ToDictionary();
+        return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];
+    }
+
+    private static Func<SweepReport, Slide?> BoundarySlideOf(BoundaryKind kind) => report => BoundarySlide.Of(report.Findings(), kind);
 }

@@ -13,6 +13,9 @@ internal sealed record CheckPlan(
 
     public int Faults { get; init; } = DefaultFaults;
 
+    /// <summary>Longer sequences hit only the primary and the control plane.</summary>
+    public int FaultsOnAnyNode { get; init; } = SequenceSpace.MostSteps;
+
     public int LostDisks { get; init; } = DefaultLostDisks;
 
     public StepKinds Kinds { get; init; } = StepKinds.All;
@@ -27,8 +30,9 @@ internal sealed record CheckPlan(
         return new(versions, config.Durability.Modes, CheckCluster.AllOf(config, versions));
     }
 
-    public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster) =>
-        new(version.Base, cluster.ParametersOf(version, mode), Kinds, LostDisks);
+    /// <summary>The space of the sequences of one length.</summary>
+    public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster, int length = 1) =>
+        new(version.Base, cluster.ParametersOf(version, mode), Kinds, LostDisks) { SparesReplicas = length > FaultsOnAnyNode };
 }
 
 /// <summary>What a check found, for each mode and version in turn.</summary>

@@ -70,7 +70,7 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         var search = Take();
         foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Unbroken != 0))
         {
-            foreach (var (cluster, space) in subject.Spaces.Index())
+            foreach (var (cluster, space) in subject.SpacesOf(length).Index())
             {
                 pieces.AddRange(Prefixes(search, space, length).Select(steps => (subject, cluster,
                     new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Unbroken))));
@@ -153,14 +153,15 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         private readonly Counterexample?[] _shortest = new Counterexample?[Promises.Count];
         private SequenceCounts _counts;
 
-        public SequenceSpace[] Spaces { get; } = [.. plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster))];
-
         /// <summary>The promises that are still searched for.</summary>
         public int Unbroken => (_counts.BrokenPromises & plan.EndsAt) != 0 || (plan.EndsAt != 0 && _counts.Undecided > 0)
             ? 0
             : Promises.All & ~_counts.BrokenPromises;
 
         public VersionResult Result => new(version, mode, _counts, _shortest);
+
+        public IEnumerable<SequenceSpace> SpacesOf(int length) =>
+            plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster, length));
 
         public void Add(int cluster, SequenceJob job)
         {

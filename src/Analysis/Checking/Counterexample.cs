@@ -9,6 +9,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     /// <summary>The steps, and then the repairs.</summary>
     public Fault[] Timeline => Space.TimelineOf(Steps);
 
+    public bool LosesDisk => Steps.Any(step => step.Kind == FaultKind.DiskLoss);
+
     /// <summary>The name of its files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
 
@@ -89,7 +91,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         return node == 0 ? "the old primary (node 0)" : $"node {node}";
     }
 
-    private static string TextOf(Fault step, string node) => step.Kind switch
+    public static string TextOf(Fault step, string node) => step.Kind switch
     {
         FaultKind.LinkDown => $"{node} loses its link",
         FaultKind.LinkUp => $"{node} gets its link back",

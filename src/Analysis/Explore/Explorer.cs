@@ -114,6 +114,11 @@ internal sealed class Explorer(
             sample.Grow(request.From, TimeSpan.MaxValue, x, y, tab.Dots, either.Token);
             sample.Grow(request.Count, request.From == 0 ? _firstTime : _laterTime, x, y, tab.Dots, either.Token);
             tab.Sampled = request.Changes;
+            if (sample.Count == request.Count)
+            {
+                sample.TestSafety(either.Token);
+            }
+
             var head = Encoding.UTF8.GetBytes(Describe(tab, request, marked, x, y, either.Token).ToJsonString());
             return [.. head, (byte)'\n', .. tab.Dots.AsSpan((request.From * sample.DotBytes)..(sample.Count * sample.DotBytes))];
         }
@@ -140,6 +145,7 @@ internal sealed class Explorer(
                 ? PageMaps.Of(sample, tab.Dots, x, y, request)
                 : PageMaps.Of(cluster, changed, request, isFinal: sample.Count == request.Count, stop),
             ["numbers"] = List(changed.Protocols.Index(), at => List(sample.Numbers(at.Index), row => new JsonArray(row.Name, row.Text))),
+            ["lost"] = sample.AboutLostWrites(),
             ["values"] = new JsonObject(
                 from parameter in ParameterSpace.All
                 where request[parameter.Key] is not null && changed.Specs[parameter] is ConstantSpec

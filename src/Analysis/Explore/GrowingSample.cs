@@ -22,6 +22,7 @@ internal sealed class GrowingSample
     private readonly ProtocolTotals[] _totals;
     private readonly CutOffTrials?[] _cutOff;
     private readonly BatchSimulator[] _workers;
+    private SafetyTest? _safetyTest;
 
     /// <summary>Takes over the counters of <paramref name="earlier"/>, which are large.</summary>
     internal GrowingSample(SweepConfig config, GrowingSample? earlier)
@@ -82,11 +83,18 @@ internal sealed class GrowingSample
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
         yield return ("blocked", Measure.Blocked.Text(totals.BlockedS.Mean));
-        if (SweepTally.CanLosePrimary(Config))
-        {
-            var modes = VersionMeasure.ModesOf(Config, totals);
-            yield return ("writes lost", Measure.Lost.Text((double)modes.Sum(totals.LossCountOf) / modes.Sum(totals.CountOf)));
-        }
+        yield return ("writes lost", LostWrites(version));
+    }
+
+    /// <summary>Runs the report's safety test, once. It takes too long for a picture that must follow a slider.</summary>
+    internal void TestSafety(CancellationToken stop) => _safetyTest ??= SafetyTest.Of(Config, stop);
+
+    /// <summary>Says what "writes lost" counts.</summary>
+    internal string AboutLostWrites()
+    {
+        var modes = DisplayText.Listed(VersionMeasure.ModesOf(Config, _totals[0]).Select(Spelling.Of));
+        return $"“Writes lost” is the share of scenarios that lose acknowledged writes under {modes}"
+            + (SweepTally.CanLosePrimary(Config) ? "." : ", if the primary fails too.");
     }
 
     /// <summary>One scenario, without counting it: its dot, and a sentence on how each version fared.</summary>
@@ -101,6 +109,24 @@ internal sealed class GrowingSample
         return (dot, string.Create(CultureInfo.InvariantCulture, $"Scenario {scenario}{(place.Length > 0 ? $" ({place})" : "")}: ")
             + string.Join(' ', story)
             + (outages > 1 ? $" The recovery times are those of the first of {NumberText.Counted(outages, "outage")}." : ""));
+    }
+
+    private string LostWrites(int version)
+    {
+        var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
+        if (SweepTally.CanLosePrimary(Config))
+        {
+            return Measure.Lost.Text((double)modes.Sum(totals.LossCountOf) / modes.Sum(totals.CountOf));
+        }
+
+        // A trial that was cut short is no evidence of safety.
+        return _safetyTest?.CountsOf(Config.Protocols[version], modes) switch
+        {
+            null => "…",
+            { Losses.Count: > 0 } test => Measure.Lost.Text((double)test.Losses.Count / test.Scenarios),
+            { Scenarios: > 0, CutShort: 0 } => "none seen",
+            _ => "not known",
+        };
     }
 
     /// <summary>A warning if the simulator's limits cut off trials that the numbers count as not recovered.</summary>

@@ -106,7 +106,7 @@ function showFrame() {
     $(axis).dataset.axes = frame.axes;
     if ($(axis).value !== frame[axis]) $(axis).value = frame[axis];
   }
-  $("lost").hidden = !frame.numbers[0].some(([name]) => name === "writes lost");
+  setText($("lost"), frame.lost);
   $("view").value = shown.get("view") ?? setup.views[0][0];
   setText($("caption"), frame.maps.caption);
   $("count").textContent = `The numbers are for ${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"} of the sweep.`;

@@ -44,8 +44,12 @@ public static class PageWriter
                 Html.Of("a", "To the content", ("class", "skip"), ("href", "#main")),
                 Html.Of(
                     "header",
-                    page.Finding is null ? null : Html.Of("p", page.Question ?? page.Title, ("class", "question"), ("dir", "auto")),
+                    page.Finding is null ? null : Html.Of("p", page.Title, ("class", "title"), ("dir", "auto")),
+                    page.Finding is null || (page.Question ?? page.Title) == page.Title
+                        ? null
+                        : Html.Of("p", page.Question, ("class", "question"), ("dir", "auto")),
                     Html.Of("h1", page.Finding ?? page.Title, ("dir", "auto")),
+                    page.Cautions.Count == 0 ? null : Html.Of("p", string.Join(' ', page.Cautions), ("class", "cautions")),
                     page.Warning is null ? null : Html.Of("p", page.Warning, ("class", "warning"))),
                 Html.Of(
                     "main", ("id", "main"), Opening(page), Contents(page.Sections), Controls(page.Versions),
@@ -109,19 +113,23 @@ public static class PageWriter
     {
         const double TallPx = 480;
         var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
-        var figure = lead is null ? null : SectionWriter.Lead(lead, page.Definition);
-        var isTall = lead is { Wide.HeightPx: > TallPx, Views: null };
-        string[] remarks = [.. page.Definition is { } definition && lead is null ? [definition] : Array.Empty<string>(), .. page.Opening];
+        var figure = lead is null ? null : SectionWriter.Lead(lead);
+        var isTall = page.Beside is null && lead is { Wide.HeightPx: > TallPx, Views: null };
+        var hasOwnSection = page.Sections.Any(section => section.Tables.Contains(page.Numbers));
+        var (table, remarks) = page.Beside is { } beside ? (beside.Table, beside.After)
+            : hasOwnSection ? (null, [])
+            : (page.Numbers, [.. page.Opening.Except(page.Cautions)]);
         return Html.Of(
             "div", ("class", "opening"),
-            isTall ? null : figure,
             Html.Of(
-                "div", ("class", "numbers"),
-                page.Numbers is null ? null : TableWriter.Write(page.Numbers),
-                remarks.Length == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks"))),
+                "div", ("class", page.Beside is null ? "stacked" : "beside"),
+                isTall ? null : figure,
+                Html.Of(
+                    "div", ("class", "numbers"),
+                    table is null ? null : TableWriter.Write(table),
+                    remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks"))),
+                isTall ? figure : null),
             page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
-            isTall ? figure : null,
-            (page.Question ?? page.Title) == page.Title ? null : Html.Of("p", page.Title, ("class", "title"), ("dir", "auto")),
             page.Note.Split('\n').Where(line => line.Trim().Length > 0)
                 .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
             Html.Of("p", page.Origin, ("class", "origin")));

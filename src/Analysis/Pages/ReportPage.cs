@@ -30,11 +30,14 @@ public sealed record ReportPage(
     /// <summary>Warnings about the config, shown below the numbers.</summary>
     internal IReadOnlyList<string> Advice { get; init; } = [];
 
-    /// <summary>Explains a term of the first figure's legend, right below it; null if none needs it.</summary>
-    internal string? Definition { get; init; }
-
-    /// <summary>The key numbers, shown on the first screen; null if none. This table has no file.</summary>
+    /// <summary>The key numbers; null if none. They are on the first screen, unless a section has them. This table has no file.</summary>
     public ReportTable? Numbers { get; init; }
+
+    /// <summary>The table beside the first screen's picture, in place of <see cref="Numbers"/>; null for none.</summary>
+    internal StoryPart? Beside { get; init; }
+
+    /// <summary>The report in short, as a terminal prints it.</summary>
+    internal IReadOnlyList<StoryPart> Story { get; init; } = [];
 
     /// <summary>The content of verdict.json; null for a page without a verdict.</summary>
     internal JsonObject? Verdict { get; init; }
@@ -42,3 +45,6 @@ public sealed record ReportPage(
     /// <summary>A warning at the top, such as that the sweep is unfinished; null if none.</summary>
     public string? Warning { get; init; }
 }
+
+/// <summary>A question, and its answer as a table with sentences before and after it. <c>Table</c> may be null.</summary>
+internal sealed record StoryPart(string Question, IReadOnlyList<string> Before, ReportTable? Table, IReadOnlyList<string> After);

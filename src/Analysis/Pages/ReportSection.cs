@@ -27,6 +27,9 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>Tables.</summary>
     public IReadOnlyList<ReportTable> Tables { get; init; } = [];
 
+    /// <summary>What the pictures and tables leave out or assume, shown below them.</summary>
+    internal IReadOnlyList<string> Remarks { get; init; } = [];
+
     /// <summary>Charts with their findings below them. These charts have no files.</summary>
     internal IReadOnlyList<ReportVerdict> Verdicts { get; init; } = [];
 

@@ -97,6 +97,9 @@ public readonly record struct ReportCell(string Text, string Value)
     /// </summary>
     public double? Bar { get; init; }
 
+    /// <summary>Whether it says that a promise is broken, so that it stands out.</summary>
+    internal bool IsBroken { get; init; }
+
     /// <summary>A cell that is the same for people and programs.</summary>
     public static ReportCell Of(string text) => new(text, text);
 }

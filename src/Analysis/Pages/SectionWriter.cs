@@ -30,6 +30,7 @@ internal static class SectionWriter
             .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             section.Missing is null ? null : Html.Of("p", section.Missing.Sentence, ("class", "missing")),
             .. isAllFolded ? folded : shown,
+            .. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks"))),
             .. section.Verdicts.Select(verdict =>
                 FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")))),
             section.Guide.Count == 0
@@ -50,9 +51,8 @@ internal static class SectionWriter
             section.IsFolded ? null : content);
     }
 
-    /// <summary>The figure of the first screen, with a definition below its legend.</summary>
-    internal static XElement Lead(ReportFigure figure, string? definition) => FigureOf(
-        figure, Draw([figure]), Html.Of("figcaption", definition is null ? null : Html.Of("span", definition), Link(figure)));
+    /// <summary>The figure of the first screen.</summary>
+    internal static XElement Lead(ReportFigure figure) => FigureOf(figure, Draw([figure]), Html.Of("figcaption", Link(figure)));
 
     private static XElement Link(ReportFigure figure) =>
         Html.Of("a", figure.Wide.Name + SvgWriter.Extension, ("href", figure.Wide.Name + SvgWriter.Extension));

@@ -28,15 +28,15 @@ internal static class TableWriter
 
     private static XElement[] Upright(ReportTable table, int[] shown)
     {
-        XElement Cell(string element, int column, string? text, string? scope) =>
-            Html.Of(element, text, ("scope", scope), ("class", StyleOf(table.Columns[column])),
-                ("data-versions", table.Columns[column].Version));
+        XElement Cell(string element, int column, ReportCell cell, string? scope) => Html.Of(
+            element, cell.Text, ("scope", scope), ("class", cell.IsBroken ? "broken" : StyleOf(table.Columns[column])),
+            ("title", cell.IsBroken ? cell.Detail : null), ("data-versions", table.Columns[column].Version));
         return
         [
-            Html.Of("thead", Html.Of("tr", shown.Select(column => Cell("th", column, table.Columns[column].Heading, "col")))),
+            Html.Of("thead", Html.Of("tr", shown.Select(column => Cell("th", column, new(table.Columns[column].Heading!, ""), "col")))),
             Html.Of("tbody", table.Rows.Select(row => Html.Of(
                 "tr", ("data-versions", row.Version),
-                shown.Select(column => Cell(column == 0 ? "th" : "td", column, row.Cells[column].Text, column == 0 ? "row" : null))))),
+                shown.Select(column => Cell(column == 0 ? "th" : "td", column, row.Cells[column], column == 0 ? "row" : null))))),
         ];
     }
 
@@ -73,6 +73,7 @@ internal static class TableWriter
                 Html.Of("span", cell.Text),
             }
             : cell.Text;
-        return Html.Of("td", ("class", "number"), ("title", cell.Detail), ("data-versions", row.Version), content);
+        return Html.Of(
+            "td", ("class", cell.IsBroken ? "number broken" : "number"), ("title", cell.Detail), ("data-versions", row.Version), content);
     }
 }

@@ -48,6 +48,10 @@ internal sealed record Change(string Name, ChangeKind Kind)
     /// <summary>Under V2, both take a fixed short delay. Under V1.5, both wait for the next control cycle.</summary>
     private static readonly Rule[] _ofControlPlane = [Rule.Rejoin, Rule.RebuildOrders];
 
+    public static Change KeepMoreWal { get; } = Tuning(
+        "keep more WAL", (VolumeParameters.RetentionTime, new ConstantSpec(double.PositiveInfinity)),
+        (VolumeParameters.RetentionBytes, new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(0.875))));
+
     public IReadOnlyList<(Rule Rule, Behaviour Choice)> Rules { get; init; } = [];
 
     public ImmutableDictionary<ParameterDefinition, ParameterSpec> Settings { get; init; } = [];
@@ -70,8 +74,7 @@ internal sealed record Change(string Name, ChangeKind Kind)
         }
 
         var never = new ConstantSpec(double.PositiveInfinity);
-        changes.Add(Tuning("keep more WAL", (VolumeParameters.RetentionTime, never),
-            (VolumeParameters.RetentionBytes, new RelativeSpec(VolumeParameters.WalCapacityBytes, new ConstantSpec(0.875)))));
+        changes.Add(KeepMoreWal);
         changes.Add(Tuning("allow more rounds", (RecoveryParameters.MaxRounds, never)));
         changes.Add(Tuning("let reservations last", (RecoveryParameters.ReservationTtl, never)));
         changes.Add(new($"the settings of {target.Label}", ChangeKind.Tuning) { Settings = to.Settings });

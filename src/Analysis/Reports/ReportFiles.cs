@@ -31,7 +31,7 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
     /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled.</exception>
     public static ReportFiles Write(string folder, ReportPage page, CancellationToken stop = default)
     {
-        ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables)];
+        ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
         ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.Figures)];
         IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
         ReportConfig[] configs = [.. page.Sections.SelectMany(section => section.Configs)];

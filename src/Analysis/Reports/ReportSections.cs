@@ -46,28 +46,27 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Lifts the opening's figure to the first screen, and folds every section but the opening's own and the sweep's maps. A sweep
-    /// of versions also shows the boundaries and the recovery times. Folded sections come last.
+    /// Tells one story: is it safe, where does catch-up end, and what should we build. A sweep about settings or rules starts with its own
+    /// section instead. The first picture is lifted to the first screen. All other sections are folded, and come last.
     /// </summary>
-    internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening)
+    internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening, bool isOfVersions)
     {
-        var map = sections.Where(section => section.Id is ClusterSection.Id or RegionSection.Id)
-            .SelectMany(section => section.Figures).FirstOrDefault();
-        var lead = sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.Wide.Name == opening.Picture) ?? map;
-        var isOfVersions = opening.NextSection is BoundarySection.Id or SafetySection.Id;
+        ReportSection? Drawn(string id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
+        var map = Drawn(ClusterSection.Id) ?? Drawn(RegionSection.Id);
+        var lead = sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.Wide.Name == opening.Picture)
+            ?? ((isOfVersions ? Drawn(PromiseSection.Id) : null) ?? map)?.Figures[0];
+        List<string?> story = isOfVersions ? [PromiseSection.Id, map?.Id, BuildSection.Id] : [opening.NextSection, map?.Id];
         ReportSection Placed(ReportSection section) => section with
         {
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
             Tables = [.. section.Tables.Select(table =>
                 !isOfVersions && section.Id == opening.NextSection && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
-            IsFolded = sections.Count > 1 && section.Id != opening.NextSection && section.Id switch
-            {
-                BoundarySection.Id or RecoverySection.Id => !isOfVersions,
-                RegionSection.Id => section.Figures.All(figure => figure.IsFolded || ReferenceEquals(figure, lead)),
-                _ => true,
-            },
+
+            // A map that is on the first screen leaves only its guide behind.
+            IsFolded = sections.Count > 1
+                && (!story.Contains(section.Id) || (section.Id == map?.Id && ReferenceEquals(section.Figures[0], lead))),
         };
-        return [.. sections.Select(Placed).OrderBy(section => section.IsFolded)];
+        return [.. sections.Select(Placed).OrderBy(section => section.IsFolded ? story.Count : story.IndexOf(section.Id))];
     }
 
     private static ReportSection Others(IReadOnlyList<MissingData> missing) => new("others", "What other sweeps answer")

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -17,6 +16,9 @@ namespace WalSweep.Analysis.Reports;
 public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
     private ExtraTrials? _extra;
+    private Opening? _opening;
+    private SafetyCase? _safety;
+    private object? _openingLock, _safetyLock;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
     internal CancellationToken Stop { get; init; }
@@ -36,9 +38,11 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         };
     }
 
-    private string Hidden => config.Protocols.Except(config.Shown).Select(version => version.Label).ToList() is [_, ..] labels
-        ? $"Only the later sections show {DisplayText.Listed(labels)}. To see all versions here, run with --set superseded=show."
-        : "";
+    private Opening Verdict => LazyInitializer.EnsureInitialized(ref _opening, ref _openingLock, () => Opening.Of(Findings()));
+
+    private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
+        + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
+        + $" · seed {config.Seed} · config {ConfigLock.ShortDigest(config)}";
 
     /// <summary>Totals for each protocol.</summary>
     public SweepSummary Summarize() => counts.Summarize(config.Protocols, SweepTally.CanLosePrimary(config));
@@ -47,53 +51,54 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     public ReportPage Page()
     {
         var findings = Findings();
-        var typical = Task.Run(findings.PrepareTypical);
-        var opening = Opening.Of(findings);
-        var sections = ReportSections.Arrange(ReportSections.Build(findings, opening.NextSection), opening);
+        var (typical, checking) = (Task.Run(findings.PrepareTypical), Task.Run(Safety));
+        var others = Sections();
+        var (safety, opening) = (checking.GetAwaiter().GetResult(), Answer());
+        var isOfVersions = BuildSection.IsOfVersions(opening);
+        var hasLossFirst = isOfVersions && safety?.Loss is not null;
+        ReportSection?[] story =
+            [PromiseSection.Of(findings, safety, hasLossFirst), isOfVersions ? BuildSection.Of(findings, opening, safety) : null];
+        var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
         typical.GetAwaiter().GetResult();
-        string each = config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version";
-        string origin = $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, {each} · seed {config.Seed} · config "
-            + $"{ConfigLock.ShortDigest(config)}";
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
-        var showsAccidents = findings.Summary.Protocols.Any(line => line.Fates.RebuiltByAccident > 0)
-            || opening.Numbers?.Columns.Any(column => column.Fate == Fate.RebuiltByAccident) == true;
-        var note = string.Join(
-            '\n', config.Protocols.OfType<Variant>().Select(Definition).Append(config.Note).Append(Hidden).Where(line => line.Length > 0));
-        return new ReportPage(config.Title, note, origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
+        var promises = PromiseSection.PartOf(safety);
+        var note = string.Join('\n', isOfVersions ? [config.Note] : BuildSection.Definitions(config).Append(config.Note));
+        return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
             Question = opening.Question,
             Cautions = opening.Cautions,
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
-            Definition = showsAccidents
-                ? "By accident: no rule chose the rebuild. WAL or time ran out, or nobody checked the backlog."
-                : null,
             Finding = opening.Heading,
             Numbers = opening.Numbers,
+            Beside = hasLossFirst ? promises : null,
+            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening) }.OfType<StoryPart>()],
             Verdict = opening.Json(),
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };
     }
 
+    /// <summary>The verdict, with a caution if the shallow check breaks the version that it recommends.</summary>
+    internal Opening Answer() =>
+        Safety()?.Check is { } check && PromiseSection.Caution(check, (string?)Verdict.Verdict?["choice"]) is { } caution
+            ? Verdict with { Cautions = [caution, .. Verdict.Cautions] }
+            : Verdict;
+
+    /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
+    internal SafetyCase? Safety() =>
+        scenarios == 0 ? null : LazyInitializer.EnsureInitialized(ref _safety, ref _safetyLock, () => SafetyCase.Of(Findings()));
+
     /// <summary>The sections, for callers that need only their tables.</summary>
-    internal IReadOnlyList<ReportSection> Sections()
-    {
-        var findings = Findings();
-        return ReportSections.Build(findings, Opening.Of(findings).NextSection);
-    }
+    internal IReadOnlyList<ReportSection> Sections() => ReportSections.Build(Findings(), Verdict.NextSection);
 
     internal SweepFindings Findings() => new(config, scenarios, Summarize(), counts)
     {
         Extra = LazyInitializer.EnsureInitialized(ref _extra, () => new(config, counts, Stop)),
     };
 
-    /// <summary>Says what a variant is, because its label can be anything.</summary>
-    private static string Definition(Variant variant)
-    {
-        var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey)
-            .Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
-        var changes = variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}").Concat(settings);
-        return $"{variant.Label} is {variant.Origin.Label} with {DisplayText.Listed(changes.DefaultIfEmpty("the same settings"))}.";
-    }
+    private static StoryPart? MapPart(IReadOnlyList<ReportSection> sections) =>
+        sections.FirstOrDefault(section => section is { Id: ClusterSection.Id, Figures.Count: > 0 }) is { } map
+            ? new(map.Heading, [$"{map.Figures[0].Wide.Title.TrimEnd('.')}."], null, [])
+            : null;
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {

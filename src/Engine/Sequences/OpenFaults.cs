@@ -38,15 +38,16 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
     };
 
     /// <summary>Lists the steps that can come next. Milder ones come first, so that they are preferred in examples.</summary>
-    public Span<Fault> Steps(SequenceSpace space, double atS, Span<Fault> steps)
+    public Span<Fault> Steps(SequenceSpace space, double atS, int primary, Span<Fault> steps)
     {
-        var (count, kinds, last) = (0, space.Kinds, space.Parameters.Replicas);
-        for (var node = 0; node <= last && kinds.HasFlag(StepKinds.Link); node++)
+        var (count, kinds) = (0, space.Kinds);
+        var (first, last) = space.SparesReplicas ? (primary, primary) : (0, space.Parameters.Replicas);
+        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Link); node++)
         {
             steps[count++] = new(atS, Has(LinksDown, node) ? FaultKind.LinkUp : FaultKind.LinkDown, node);
         }
 
-        for (var node = 0; node <= last; node++)
+        for (var node = first; node <= last; node++)
         {
             if (Has(Crashed, node))
             {
@@ -59,7 +60,7 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
             }
         }
 
-        for (var node = 0; node <= last && kinds.HasFlag(StepKinds.Isolation); node++)
+        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Isolation); node++)
         {
             steps[count++] = new(atS, Has(Isolated, node) ? FaultKind.IsolationEnd : FaultKind.IsolationStart, node);
         }
@@ -69,7 +70,7 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
             steps[count++] = new(atS, ControlPlaneDown ? FaultKind.ControlPlaneUp : FaultKind.ControlPlaneDown);
         }
 
-        for (var node = 0; node <= last && kinds.HasFlag(StepKinds.Disk) && LostDisks < space.MostLostDisks; node++)
+        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Disk) && LostDisks < space.MostLostDisks; node++)
         {
             if (!Has(Crashed, node))
             {

@@ -29,7 +29,8 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         Replay(space, sequence);
         foreach (var atS in TimesAfter(space, sequence.Length))
         {
-            steps.AddRange(OpenFaults.After(sequence).Steps(space, atS, _steps));
+            PausingTrial.Continue(space.Version, [], atS, ref _trials[sequence.Length]);
+            steps.AddRange(OpenFaults.After(sequence).Steps(space, atS, _trials[sequence.Length].PrimaryNode, _steps));
         }
 
         return steps;
@@ -101,7 +102,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         }
 
         (found, mostEvents) = (default, trial.Outcome.Events);
-        foreach (ref readonly var step in open.Steps(_job.Space, atS, _steps.AsSpan(length * OpenFaults.MostSteps)))
+        foreach (ref readonly var step in open.Steps(_job.Space, atS, trial.PrimaryNode, _steps.AsSpan(length * OpenFaults.MostSteps)))
         {
             (_timeline[length], _length) = (step, length + 1);
             _trials[length + 1].CopyFrom(in trial);
@@ -168,7 +169,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         }
 
         var print = new Fingerprint();
-        print.Add(_job.SpaceNumber, (stepsLeft * 256) + lostDisks);
+        print.Add((2 * _job.SpaceNumber) + (_job.Space.SparesReplicas ? 1 : 0), (stepsLeft * 256) + lostDisks);
         trial.AddFutureTo(ref print, atS);
         return print.Value;
     }

@@ -21,6 +21,9 @@ internal sealed class SequenceSpace
 
     public int MostLostDisks { get; }
 
+    /// <summary>Whether a step may hit only the node that is primary at its time, or the control plane.</summary>
+    public bool SparesReplicas { get; init; }
+
     /// <summary>The time of the first step.</summary>
     public double StartS { get; }
 

@@ -28,7 +28,7 @@ internal sealed class PlainEnumeration(SequenceSpace space)
         Span<Fault> steps = stackalloc Fault[OpenFaults.MostSteps];
         foreach (var atS in done == 0 ? [space.StartS] : TimesAfter(done))
         {
-            foreach (var step in open.Steps(space, atS, steps))
+            foreach (var step in open.Steps(space, atS, space.SparesReplicas ? PrimaryBefore(atS, done) : 0, steps))
             {
                 _timeline[done] = step;
                 if (done + 1 < length)
@@ -41,6 +41,18 @@ internal sealed class PlainEnumeration(SequenceSpace space)
                 }
             }
         }
+    }
+
+    private int PrimaryBefore(double atS, int done)
+    {
+        if (done == 0)
+        {
+            return 0;
+        }
+
+        var watcher = new Watcher(space, done, []);
+        Simulation.Run(space.Version, new Scenario(in space.Parameters, _timeline.AsSpan(0, done)), ref _state, ref watcher);
+        return watcher.Seen.LastOrDefault(sight => sight.AtS < atS, watcher.Seen[0]).Primary;
     }
 
     private void Judge(int length, int repairs)

@@ -156,7 +156,12 @@ public sealed class SequenceSearchTests
             // Fewer kinds leave time for more steps.
             var kinds = (StepKinds)((1 << random.Next(5)) | (1 << random.Next(5)) | (1 << random.Next(2)));
             var length = p.Replicas == 1 ? 4 : 3;
-            all.Add(RequireSame(new(version, in p, kinds, mostLostDisks: random.Next(1, 3)), length, $"seed {seed}, {version}, {kinds}"));
+            var space = new SequenceSpace(version, in p, kinds, mostLostDisks: random.Next(1, 3));
+            all.Add(RequireSame(space, length, $"seed {seed}, {version}, {kinds}"));
+            if (seed % 3 == 0)
+            {
+                RequireSame(new(version, in p, kinds, space.MostLostDisks) { SparesReplicas = true }, length, $"seed {seed}, primary only");
+            }
         }
 
         return all;

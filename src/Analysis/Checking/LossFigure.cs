@@ -1,0 +1,174 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>
+/// A <see cref="LossStory"/> as lanes: a row for each node, and a column for each phase. Columns are equally wide, because the phases last
+/// from no time at all to minutes.
+/// </summary>
+internal sealed class LossFigure : Figure
+{
+    public const string FileName = "lost-writes";
+
+    private const double _nodePx = 54, _lanePx = 22, _stripPx = 17, _gapPx = 3, _linePx = 15;
+
+    /// <summary>In a narrower column, a heading is only the number of its step, which the note explains.</summary>
+    private const double _leastColumnPx = 70;
+
+    private static readonly (string Word, string Colour, int Percent)[] _roles =
+    [
+        ("primary", Palette.SkyBlue, 60), ("waits", Palette.SkyBlue, 20), ("stale primary", Palette.ReddishPurple, 50),
+        ("in sync", Palette.BluishGreen, 25), ("behind", Palette.Yellow, 45), ("rebuilt", Palette.Orange, 55), ("down", Palette.Grey, 50),
+    ];
+
+    private readonly List<Phase> _phases;
+    private readonly double _columnPx;
+
+    public LossFigure(LossStory story, FigureShape shape)
+        : this(story, shape == FigureShape.Wide ? (FileName, 740) : ($"{FileName}-narrow", 420), story.Title, story.Setting)
+    {
+    }
+
+    public LossFigure(LossStory story, (string Name, double WidthPx) file, string title, string subtitle)
+        : base(file.Name, title, subtitle, file.WidthPx)
+    {
+        _phases = story.Phases();
+        _columnPx = (InnerPx - _nodePx) / _phases.Count;
+        var isBrief = _columnPx < _leastColumnPx;
+        var headings = _phases.ConvertAll(phase => HeadingOf(phase, isBrief));
+        var y = TopPx + (_linePx * headings.Max(lines => lines.Count));
+        var headingBottomPx = y;
+        List<Action<ICanvas>> parts = [canvas => DrawHeadings(canvas, headings, headingBottomPx)];
+        var shown = new SortedSet<NodeRole>();
+        foreach (var one in story.Stories)
+        {
+            y = AddPanel(parts, one, y + 8, shown);
+        }
+
+        var results = story.Stories.Select(one => $"{one.Version.Label} {one.Result()}. {one.Reason()}");
+        Description = string.Join(' ', results.Prepend(story.Sequence.Text()));
+        var steps = string.Join(' ', _phases.Where(phase => phase.Step > 0).Select(phase => $"{phase.Step}: {phase.Heading}."));
+        LegendItem[] legend = [.. shown.Select(role => LegendItem.OfArea(_roles[(int)role].Word, StyleOf(role)))];
+        Show(parts, y + 6, isBrief ? [legend] : [], isBrief ? steps : "");
+    }
+
+    public override string Description { get; }
+
+    public override string StyleRules(bool isDark) =>
+        string.Concat(_roles.Select((role, index) =>
+            $".ws .{StyleOf((NodeRole)index)}{{fill:{Theme.OnGround(role.Colour, role.Percent * (isDark ? 3 : 4) / 4, isDark)}}}\n"))
+        + $$"""
+        .ws .loss-strip{fill:{{Palette.VermillionText(isDark)}}}
+        .ws .loss-on-strip{fill:{{Palette.Ground(isDark)}}}
+        .ws .loss-none{fill:{{Palette.GreenLine(isDark)}}}
+
+        """;
+
+    private static string StyleOf(NodeRole role) => FormattableString.Invariant($"loss-role{(int)role}");
+
+    private double LeftOf(int phase) => MarginPx + _nodePx + (phase * _columnPx);
+
+    private List<(string Text, string Style)> HeadingOf(Phase phase, bool isBrief)
+    {
+        if (isBrief)
+        {
+            return [phase.Step > 0 ? ($"{phase.Step}", "strong") : (phase.Heading, "note")];
+        }
+
+        var (words, style) = phase.Step > 0 ? ($"{phase.Step}. {phase.Heading}", "strong") : (phase.Heading, "detail");
+        var lines = DisplayText.Wrap(words, _columnPx - 4, Theme.DetailSizePx * DisplayText.BoldFactor, 5)
+            .ConvertAll(line => (line, style));
+        lines.AddRange(phase.FromS is 0 or double.PositiveInfinity ? [] : [($"at {NumberText.Duration(phase.FromS)}", "note")]);
+        return lines;
+    }
+
+    private void DrawHeadings(ICanvas canvas, List<List<(string Text, string Style)>> headings, double bottomPx)
+    {
+        foreach (var (phase, lines) in headings.Index())
+        {
+            canvas.Line([new(LeftOf(phase), bottomPx - (_linePx * lines.Count)), new(LeftOf(phase), bottomPx + 4)], "frame");
+            foreach (var (line, (text, style)) in lines.Index())
+            {
+                canvas.Text(new(LeftOf(phase) + 3, bottomPx - 3 - (_linePx * (lines.Count - 1 - line))), text, style);
+            }
+        }
+    }
+
+    /// <returns>Where the panel ends.</returns>
+    private double AddPanel(List<Action<ICanvas>> parts, SequenceStory story, double topPx, SortedSet<NodeRole> shown)
+    {
+        var heading = DisplayText.Wrap(
+            DisplayText.Clean($"{story.Version.Label} {story.Result()}"), InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 2);
+        var y = topPx + 4 + (18 * heading.Count);
+        parts.Add(canvas =>
+        {
+            var baseline = topPx + 14;
+            DrawLines(canvas, heading, story.LostWrites > 0 ? "headline loss-strip" : "headline loss-none", MarginPx, 18, ref baseline);
+        });
+        List<NodeInPhase> LaneOf(int node) =>
+            [.. _phases.Zip(_phases.Skip(1), (one, next) => story.In(one, next, node)), story.AtEnd(node)];
+        List<List<NodeInPhase>> lanes = [.. Enumerable.Range(0, story.Nodes).Select(LaneOf)];
+        var holders = lanes.FindAll(lane => lane.Exists(one => one.HoldsLost));
+        foreach (var (node, lane) in lanes.Index())
+        {
+            var laneTopPx = y;
+            shown.UnionWith(lane.Select(one => one.Role));
+            parts.Add(canvas => DrawLane(canvas, node, lane, laneTopPx));
+            parts.Add(canvas => DrawStrip(canvas, lane, laneTopPx + _lanePx, isOnlyCopy: holders.Count == 1));
+            y += _lanePx + _gapPx + (holders.Contains(lane) ? _stripPx : 0);
+        }
+
+        var (reason, reasonTopPx) = (DisplayText.Wrap(story.Reason(), InnerPx - _nodePx, Theme.DetailSizePx, 5), y);
+        parts.Add(canvas =>
+        {
+            var baseline = reasonTopPx + 12;
+            DrawLines(canvas, reason, "detail", LeftOf(0), _linePx, ref baseline);
+        });
+        return y + (_linePx * reason.Count) + 2;
+    }
+
+    private void DrawLane(ICanvas canvas, int node, List<NodeInPhase> lane, double topPx)
+    {
+        canvas.Text(new(MarginPx, topPx + 15), FormattableString.Invariant($"node {node}"), "detail");
+        for (int from = 0, to; from < lane.Count; from = to)
+        {
+            var (role, isCutOff, _) = lane[from];
+            to = lane.FindIndex(from, one => (one.Role, one.IsCutOff) != (role, isCutOff)) is >= 0 and var change ? change : lane.Count;
+            var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _lanePx);
+            var word = _roles[(int)role].Word;
+            canvas.Rectangle(box, StyleOf(role));
+            DrawFitting(canvas, box, "detail", isCutOff ? $"{word}, cut off" : word, word, role == NodeRole.StalePrimary ? "stale" : word);
+        }
+    }
+
+    /// <summary>Marks the phases in which a node has the writes that get lost, and the phase in which it loses them.</summary>
+    private void DrawStrip(ICanvas canvas, List<NodeInPhase> lane, double topPx, bool isOnlyCopy)
+    {
+        var (from, to) = (lane.FindIndex(one => one.HoldsLost), lane.FindLastIndex(one => one.HoldsLost) + 1);
+        if (from < 0)
+        {
+            return;
+        }
+
+        var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _stripPx);
+        canvas.Rectangle(box, "loss-strip");
+        string[] words = isOnlyCopy ? ["has their only copy", "only copy"] : ["has a copy of them", "a copy"];
+        DrawFitting(canvas, box, "strong loss-on-strip", words);
+        if (to < lane.Count)
+        {
+            var rest = box with { X = LeftOf(to), Width = LeftOf(lane.Count) - LeftOf(to) };
+            DrawFitting(canvas, rest, "strong loss-strip", "× lost");
+        }
+    }
+
+    /// <summary>Draws the first of some texts that fits a box, if any does.</summary>
+    private static void DrawFitting(ICanvas canvas, BoxPx box, string style, params string[] texts)
+    {
+        var sizePx = Theme.DetailSizePx * (style.StartsWith("strong", StringComparison.Ordinal) ? DisplayText.BoldFactor : 1);
+        if (texts.FirstOrDefault(text => DisplayText.WidthPx(text, sizePx) <= box.Width - 4) is { } fitting)
+        {
+            canvas.Text(new(box.X + 3, box.Middle.Y + 4), fitting, style);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>
+/// The check that a report can afford: every sequence of two steps, and of three that spare the replicas. It also tells which promises
+/// break only if a disk is lost, because a reader weighs those differently.
+/// </summary>
+/// <param name="Result">Of all these sequences.</param>
+/// <param name="WithoutLostDisk">Of those in which no disk is lost, for the versions whose examples in the result lose one.</param>
+internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostDisk)
+{
+    /// <summary>Where a usual trial takes more events than these, there is time for fewer steps.</summary>
+    private const int _eventsForThreeSteps = 1_000, _eventsForTwoSteps = 4_000;
+
+    public Durability Mode => Result.Plan.Modes[0];
+
+    public static CheckPlan PlanOf(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, Durability mode)
+    {
+        static double EventsIn(SequenceSpace space) =>
+            Simulation.Run(space.Version, new(in space.Parameters, space.TimelineOf([new(space.StartS, FaultKind.DiskLoss, 0)]))).Events;
+        var plan = new CheckPlan(versions, [mode], CheckCluster.AllOf(config, versions)) { FaultsOnAnyNode = 2 };
+        var events = versions.SelectMany(version => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster)))
+            .Average(EventsIn);
+        return plan with { Faults = events <= _eventsForThreeSteps ? 3 : events <= _eventsForTwoSteps ? 2 : 1 };
+    }
+
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public static ShallowCheck Run(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, Durability mode, ParallelOptions options)
+    {
+        var result = new CheckSearch(PlanOf(config, versions, mode), options).Run();
+        List<ProtocolVersion> inDoubt = [.. result.Counterexamples.Where(one => one.LosesDisk).Select(one => one.Version).Distinct()];
+        var without = new CheckSearch(result.Plan with { Versions = inDoubt, LostDisks = 0 }, options).Run();
+        options.CancellationToken.ThrowIfCancellationRequested();
+        return new(result, without);
+    }
+
+    /// <summary>The shortest sequence that breaks a promise. It loses a disk only if all of them do. Null if none breaks it.</summary>
+    public Counterexample? ExampleOf(VersionResult found, Promise promise) =>
+        WithoutLostDisk.Versions.FirstOrDefault(other => other.Version == found.Version)?.Shortest[(int)promise]
+            ?? found.Shortest[(int)promise];
+}

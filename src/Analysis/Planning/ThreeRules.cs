@@ -1,0 +1,68 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Planning;
+
+/// <summary>How a design loses writes or brings them back: in a sequence, or else in a share of a sample.</summary>
+internal sealed record Harm(Promise Promise, Counterexample? Sequence, double Share = double.NaN);
+
+/// <summary>
+/// Tests on one config what <c>walsweep rules overnight</c> finds: V1.5 is safe with three rules, and with no two of them. It takes a
+/// fraction of a second, because it tries only these designs, with a shallow check and a sample.
+/// </summary>
+/// <param name="Before">V1.5 on the sample.</param>
+/// <param name="After">V1.5 with all three rules on the same sample.</param>
+/// <param name="Check">The shallow check of V1.5 with all three.</param>
+/// <param name="Without">For each of <see cref="Rules"/>, the harm with only the other two; null if none was found.</param>
+internal sealed record ThreeRules(DesignSample Before, DesignSample After, VersionResult Check, IReadOnlyList<Harm?> Without)
+{
+    /// <summary>Enough to see a loss that happens in 0.3 % of the scenarios.</summary>
+    private const int _searchedScenarios = 2_000;
+
+    public static IReadOnlyList<(Rule Rule, Behaviour Choice)> Rules { get; } =
+        [(Rule.Promotion, Behaviour.Established), (Rule.EpochOnRestart, Behaviour.V2), (Rule.Truncation, Behaviour.V2)];
+
+    /// <summary>V1.5 with all three.</summary>
+    public static Design Design { get; } = With(Rules);
+
+    /// <summary>The first of the three promises of safety that V1.5 breaks even with all three rules; null if none.</summary>
+    public Promise? StillBroken => Enum.GetValues<Promise>()
+        .Where(promise => promise != Promise.NotRecovered && (Check.Shortest[(int)promise] is not null || After.CountOf(promise) > 0))
+        .Cast<Promise?>().FirstOrDefault();
+
+    /// <summary>Null if the config cannot be tested with a failing primary, or under a synchronous mode.</summary>
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public static ThreeRules? Of(SweepConfig config, Durability mode, ParallelOptions options)
+    {
+        if (mode == Durability.BestEffort || SafetyTest.ObstacleOf(config.With([ProtocolVersion.V15])) is not null)
+        {
+            return null;
+        }
+
+        List<Design> designs = [Design, .. Rules.Select(one => With(Rules.Except([one])))];
+        List<Variant> variants = [.. designs.Select((design, index) => design.AsVariant(FormattableString.Invariant($"design_{index}")))];
+        var plan = ShallowCheck.PlanOf(config, variants, mode);
+        var whole = new CheckSearch(plan with { Versions = [variants[0]] }, options).Run();
+        var partial = new CheckSearch(plan with { Versions = variants[1..], EndsAt = SafetyJudge.KeepsWrites }, options).Run();
+        options.CancellationToken.ThrowIfCancellationRequested();
+
+        DesignSample SampleOf(Design design, int most) =>
+            new(config, design, first: 0, (int)Math.Min(config.Count, most), options.CancellationToken);
+        var samples = InParallel.Map([With([]), Design], design => SampleOf(design, SafetyTest.MostScenarios));
+        var harms = partial.Versions.Zip(designs[1..], (found, design) => HarmOf(found, new(() => SampleOf(design, _searchedScenarios))));
+        return new(samples[0], samples[1], whole.Versions[0], [.. harms]);
+    }
+
+    private static Design With(IEnumerable<(Rule, Behaviour)> some) =>
+        Design.Of(ProtocolVersion.V15).With(new Change("", ChangeKind.Rule) { Rules = [.. some] });
+
+    /// <summary>Lost writes come first.</summary>
+    private static Harm? HarmOf(VersionResult found, Lazy<DesignSample> sample) => new[] { Promise.Lost, Promise.CameBack }
+        .Select(promise => found.Shortest[(int)promise] is { } sequence ? new Harm(promise, sequence)
+            : sample.Value.CountOf(promise) > 0 ? new Harm(promise, null, sample.Value.ShareOf(promise))
+            : null)
+        .FirstOrDefault(harm => harm is not null);
+}

@@ -1,0 +1,52 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Planning;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>What a report finds out about safety by trying short sequences of faults, under one durability mode.</summary>
+internal sealed record SafetyCase
+{
+    /// <summary>Null if there is an <see cref="Obstacle"/>.</summary>
+    internal ShallowCheck? Check { get; private init; }
+
+    /// <summary>Why nothing was checked, as the end of a sentence.</summary>
+    internal string? Obstacle { get; private init; }
+
+    /// <summary>Null if no version lost a write.</summary>
+    internal LossStory? Loss { get; private init; }
+
+    /// <summary>Null unless the sweep compares V1.5 with V2 or a successor, under a synchronous mode.</summary>
+    internal ThreeRules? Rules { get; private init; }
+
+    internal static SafetyCase Of(SweepFindings findings)
+    {
+        var (config, modes) = (findings.Config, VersionMeasure.ModesOf(findings));
+        var versions = VersionsOpening.Columns(findings).ConvertAll(line => line.Protocol).FindAll(version => version.Record is null);
+        if (versions.Count == 0)
+        {
+            return new() { Obstacle = "only the program that ran the sweep can simulate it" };
+        }
+
+        if (config.ModelVersion != Simulation.ModelVersion)
+        {
+            return new() { Obstacle = "the sweep was simulated with another model version" };
+        }
+
+        var mode = modes.Contains(Durability.SyncQuorum) ? Durability.SyncQuorum : modes[0];
+        var options = new ParallelOptions { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = findings.Extra.Stop };
+        var comparesV15WithV2 = versions.Exists(one => one.Origin == ProtocolVersion.V15)
+            && versions.Exists(one => one.Origin == ProtocolVersion.V2 || ProtocolVersion.Successors.Contains(one.Origin));
+        try
+        {
+            var check = ShallowCheck.Run(config, versions, mode, options);
+            var rules = comparesV15WithV2 ? ThreeRules.Of(config, mode, options) : null;
+            return new() { Check = check, Loss = LossStory.Of(check.Result), Rules = rules };
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
+        {
+            // These faults are not the sweep's, so another program's protocol may fail in them. The rest of the report still holds.
+            return new() { Obstacle = $"a trial failed: {failure.GetBaseException().Message.TrimEnd('.')}" };
+        }
+    }
+}
