@@ -95,13 +95,14 @@ internal static class BuildSection
 
     internal static string Definition(Variant variant)
     {
-        var design = Design.Of(variant);
-        var rules = variant.Origin == ProtocolVersion.V15 && design.Rules == ThreeRules.Design.Rules ? ["the three rules for safety"]
+        var rules = variant.Origin == ProtocolVersion.V15 && variant.Rules == ThreeRules.Design.Rules ? ["the three rules for safety"]
             : variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}");
-        var settings = design.SettingsKey == (design with { Settings = Change.KeepMoreWal.Settings }).SettingsKey
-            ? ["up to 7/8 of the WAL device kept for any time"]
-            : ParameterSpace.All.Where(variant.Settings.ContainsKey).Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
-        var changes = rules.Concat(settings).DefaultIfEmpty("the same settings");
+        var (design, moreWal) = (Design.Of(variant), Change.KeepMoreWal);
+        var keepsMoreWal = design.With(moreWal) == design;
+        var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey).Except(keepsMoreWal ? moreWal.Settings.Keys : [])
+            .Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
+        var changes = rules.Concat(keepsMoreWal ? ["up to 7/8 of the WAL device kept for any time"] : []).Concat(settings)
+            .DefaultIfEmpty("the same settings");
         return $"{variant.Label} is {variant.Origin.Label} with {DisplayText.Listed(changes)}.";
     }
 }

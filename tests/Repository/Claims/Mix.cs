@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Planning;
+
 namespace WalSweep.Tests.Repository.Claims;
 
 /// <summary>The scenarios of overnight with other guesses: every number is multiplied by its own factor between 1/3 and 3.</summary>
@@ -8,11 +10,14 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
     private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
+    private ThreeRules? _threeRules;
 
     public IEnumerable<ParameterDefinition> Changed => changes.Keys;
 
-    public bool IsValid => _overnight.Protocols.DistinctBy(version => version.IsVariant)
-        .All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
+    public bool IsValid => _overnight.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
+
+    /// <summary>What a report finds out about the three rules.</summary>
+    public ThreeRules ThreeRules => _threeRules ??= ThreeRules.Of(Config, Durability.SyncQuorum, new() { MaxDegreeOfParallelism = 1 })!;
 
     public SweepConfig Config => _overnight.Sample("-mix", "", _scenarios, changes);
 
@@ -53,11 +58,22 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
 
     public double BlockedS(string version) => Run(version).Average(trial => trial.BlockedS);
 
+    public double WalBytes(string version) => Run(version).Average(trial => trial.WalPeakBytes);
+
+    /// <summary>The scenarios in which one version recovers clearly sooner than another.</summary>
+    public int Sooner(string version, string than) =>
+        Run(version).Zip(Run(than)).Count(pair => Clearly.IsLonger(TimeOf(pair.Second), TimeOf(pair.First)));
+
+    /// <summary>The same mix with one more number set.</summary>
+    public Mix With(ParameterDefinition parameter, double value) => new(seed, new(changes) { [parameter] = new ConstantSpec(value) });
+
     public int Losses(string version) => Run(version, primaryFails: true).Count(trial => trial.LostEntries > 0);
 
     public int Leaks(string version) => Run(version, primaryFails: true).Count(trial => trial.LeakedEntries > 0);
 
     private static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
+
+    private static double TimeOf(Outcome trial) => Timings.TimeOf(trial.RecoveryS, FateOf(trial));
 
     private static ParameterSpec Scaled(ParameterDefinition of, ParameterSpec spec, double factor, bool isRatio = false)
     {

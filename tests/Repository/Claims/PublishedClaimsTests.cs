@@ -5,25 +5,33 @@ namespace WalSweep.Tests.Repository.Claims;
 /// <summary>Whether the claims of results/README.md depend on the numbers that overnight assumes.</summary>
 public sealed partial class PublishedClaimsTests
 {
-    private const string _page = "results/README.md", _tuned = "v1_5_tuned";
+    private const string _page = "results/README.md", _tuned = "v1_5_tuned", _built = "v1_5_built", _hardened = "v1_5_hardened";
     private const int _mixes = 200, _explainedMixes = 6;
 
     private static readonly (string Text, bool IsMade, Func<Mix, bool> Holds)[] _claims =
     [
-        ("V2 and V2.3 lose acknowledged writes less often than V1 and V1.5, tuned or not", true, mix => AreSafer(mix.Losses)),
-        ("They bring discarded writes back less often", true, mix => AreSafer(mix.Leaks)),
-        ("They lose none", true, mix => mix.Losses("v2") + mix.Losses("v2_3") == 0),
+        ("V1.5 loses acknowledged writes, tuned or as built", true, mix => mix.Losses(_tuned) > 0 && mix.Losses(_built) > 0),
+        ("Most of V1.5's losses need an outage of both replicas", true,
+            mix => 2 * mix.With(WeatherParameters.CorrelatedProbability, 0).Losses("v1_5") < mix.Losses("v1_5")),
+        ("V2, V2.3 and V1.5 hardened lose none, and bring no discarded write back", true,
+            mix => new[] { "v2", "v2_3", _hardened }.Sum(version => mix.Losses(version) + mix.Leaks(version)) == 0),
+        ("No two of the three rules are enough", true, mix => !mix.ThreeRules.Without.Contains(null)),
         ("V2 recovers faster than V1", true, mix => mix.MedianS("v2") < mix.MedianS("v1")),
         ("V2 catches up more often than V1.5, with fewer accidents", true,
             mix => IsRarer(mix, Fate.CaughtUp, "v1_5", "v2") && IsRarer(mix, Fate.RebuiltByAccident, "v2", "v1_5")),
         ("With `rebuild_tail: held`, V2 leaves more replicas unrecovered than V1.5", true,
             mix => IsRarer(mix.Without(RecoveryParameters.RebuildTail), Fate.NotRecovered, "v1_5", "v2")),
-        ("Tuned V1.5 catches up more often than V2.3", true, mix => IsRarer(mix, Fate.CaughtUp, "v2_3", _tuned)),
+        ("V2 tuned keeps several times the WAL of V2.3", true, mix => mix.WalBytes("v2_tuned") > 3 * mix.WalBytes("v2_3")),
+        ("V1.5 hardened catches up more often than V2.3", true, mix => IsRarer(mix, Fate.CaughtUp, "v2_3", _hardened)),
+        ("V2.3 is more often clearly sooner than V1.5 hardened than clearly later", true,
+            mix => mix.Sooner("v2_3", _hardened) > mix.Sooner(_hardened, "v2_3")),
         ("V2.3 catches up more often than V2, and recovers no fewer replicas", true,
             mix => IsRarer(mix, Fate.CaughtUp, "v2", "v2_3") && !IsRarer(mix, Fate.NotRecovered, "v2", "v2_3")),
+        ("V2.3 keeps more WAL than V2", true, mix => mix.WalBytes("v2_3") > mix.WalBytes("v2")),
+        ("V2.3 holds writes up for longer than V2", true, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
+        ("With the three rules, V1.5 always gets a primary again", false, mix => mix.ThreeRules.StillBroken is null),
         ("V2 recovers faster than V1.5", false, mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
-        ("V2.3 recovers faster than tuned V1.5", false, mix => mix.MedianS("v2_3") < mix.MedianS(_tuned)),
-        ("V2.3 blocks writes at most a tenth longer than tuned V1.5", false, mix => mix.BlockedS("v2_3") <= 1.1 * mix.BlockedS(_tuned)),
+        ("V2.3 has a shorter median than V1.5 hardened", false, mix => mix.MedianS("v2_3") < mix.MedianS(_hardened)),
     ];
 
     [Fact]
@@ -41,9 +49,6 @@ public sealed partial class PublishedClaimsTests
         Assert.Contains(table, Golden.Read(_page), StringComparison.Ordinal);
         Assert.All(results, one => Assert.True(one.Claim.IsMade == one.Failed.Count <= _mixes / 20, one.Claim.Text));
     }
-
-    private static bool AreSafer(Func<string, int> harms) =>
-        Math.Max(harms("v2"), harms("v2_3")) < Math.Min(harms("v1"), Math.Min(harms("v1_5"), harms(_tuned)));
 
     private static bool IsRarer(Mix mix, Fate fate, string under, string than) => mix.Share(under, fate) < mix.Share(than, fate);
 

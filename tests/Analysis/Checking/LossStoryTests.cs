@@ -1,0 +1,92 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Tests.Analysis.Charts;
+
+namespace WalSweep.Tests.Analysis.Checking;
+
+/// <summary>The report's shallow check, and its picture of lost writes.</summary>
+public sealed class LossStoryTests
+{
+    private static readonly ProtocolVersion _v1 = ProtocolVersion.V1, _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
+
+    private static readonly Lazy<ShallowCheck> _overnight = new(() => Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2]));
+
+    [Fact]
+    public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
+    {
+        var story = LossStory.Of(_overnight.Value.Result)!;
+        Assert.Equal("In 3 steps, V1.5 loses 86 acknowledged writes, and V2 none", story.Title);
+        var phases = story.Phases();
+        Assert.Equal(
+            ["start", "node 0 crashes", "node 0 restarts", "node 0 is cut off from the control plane", "failover", "repairs", "end"],
+            phases.Select(phase => phase.Heading));
+        string Lane(SequenceStory of, int node) => string.Join(' ', phases.Zip(phases.Skip(1), (phase, next) => of.In(phase, next, node))
+            .Append(of.AtEnd(node)).Select(one => one.Role + (one.HoldsLost ? "*" : "")));
+        Assert.Equal("Primary Down Primary Primary* StalePrimary* Rebuilt InSync", Lane(story.Loser, 0));
+        Assert.Equal("InSync InSync Behind InSync Primary Primary Primary", Lane(story.Loser, 1));
+        Assert.Equal("Primary Down WaitingPrimary WaitingPrimary Behind Behind InSync", Lane(story.Rival!, 0));
+        Assert.StartsWith("Node 0 restarts in its old epoch", story.Loser.Reason(), StringComparison.Ordinal);
+        Assert.EndsWith("Node 1 is promoted with every acknowledged write.", story.Rival!.Reason(), StringComparison.Ordinal);
+
+        foreach (var shape in Enum.GetValues<FigureShape>())
+        {
+            var svg = RegionFigureTests.Parse(System.Text.Encoding.UTF8.GetString(SvgWriter.ToBytes(new LossFigure(story, shape))));
+            List<string> texts = [.. svg.Descendants().Where(one => one.Name.LocalName == "text").Select(text => text.Value)];
+            Assert.Single(texts, text => text.EndsWith("only copy", StringComparison.Ordinal));
+            Assert.Single(texts, "× lost");
+            Assert.Equal(2, texts.Count(text => text == "node 2"));
+        }
+    }
+
+    [Theory]
+    [InlineData("sync_quorum", 2, "v1")]
+    [InlineData("sync_quorum", 2, "v2")]
+    [InlineData("sync_all", 1, "v1")]
+    [InlineData("best_effort", 1, "v1_5")]
+    [InlineData("best_effort", 3, "v2")]
+    public void A_story_loses_what_a_plain_trial_loses_and_marks_a_node_that_had_the_writes(string mode, int replicas, string version)
+    {
+        var durability = Enum.GetValues<Durability>().Single(one => Spelling.Of(one) == mode);
+        var check = Check("overnight", durability, [ProtocolVersion.Find(version)!], $"parameters.replicas={replicas}");
+        var (sequence, loser, rival) = LossStory.Of(check.Result)!;
+        var (phases, nodes) = (new LossStory(sequence, loser, rival).Phases(), Enumerable.Range(0, replicas + 1));
+        var plain = Simulation.Run(sequence.Space.Version, new Scenario(in sequence.Space.Parameters, sequence.Timeline));
+        Assert.Equal(((long)plain.LostEntries, replicas + 1, true), (loser.LostWrites, loser.Nodes, rival is null));
+        Assert.Contains(nodes, node => phases.Zip(phases.Skip(1)).Any(one => loser.In(one.First, one.Second, node).HoldsLost));
+        Assert.DoesNotContain(nodes.Select(loser.AtEnd), end => end is { Role: NodeRole.Primary, HoldsLost: true });
+    }
+
+    [Fact]
+    public void The_table_tells_which_promises_break_only_if_a_disk_dies()
+    {
+        Assert.Equal(
+            ["V1, V1.5 | broken | broken | holds | holds", "V2 | broken if a disk dies | holds | broken if a disk dies | broken"],
+            PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
+        Assert.Equal("Under sync_quorum, V2 can lose acknowledged writes if a disk dies.", PromiseSection.Caution(_overnight.Value, "v2"));
+    }
+
+    [Fact]
+    [Heavy]
+    public void On_overnight_the_shallow_check_finds_what_all_sequences_of_three_steps_find()
+    {
+        var shallow = Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]).Result;
+        var whole = new CheckSearch(shallow.Plan with { FaultsOnAnyNode = 3 }, new()).Run();
+        static IEnumerable<(string, Promise, int)> Found(CheckResult result) =>
+            result.Counterexamples.Select(one => (one.Version.Name, one.Promise, one.Steps.Length));
+        Assert.Equal(Found(whole), Found(shallow));
+        Assert.All(whole.Versions.Zip(shallow.Versions), two => Assert.True(two.First.Counts.Sequences > 5 * two.Second.Counts.Sequences));
+    }
+
+    [Fact]
+    public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
+    {
+        var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
+        Assert.Equal("Tried under sync_quorum: every sequence of up to 1 step.", PromiseSection.Scope(check));
+        Assert.Null(LossStory.Of(check.Result));
+    }
+
+    private static ShallowCheck Check(string name, Durability mode, ProtocolVersion[] versions, params string[] changes)
+    {
+        ConfigChange[] set = [.. changes.Select(one => one.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]))];
+        return ShallowCheck.Run(ConfigReader.LoadChanged(Golden.PathOf($"configs/{name}.json"), set), versions, mode, new());
+    }
+}
