@@ -17,7 +17,7 @@ namespace WalSweep.Analysis.Counting;
 public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 {
     /// <summary>Increase when released counts change in content, order or meaning.</summary>
-    private const int _version = 11;
+    private const int _version = 12;
 
     private readonly SweepConfig _config;
     private readonly ModeOfScenario _mode;
@@ -131,6 +131,11 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
             .. CanLoseDisk(config) ? [new RebuildRiskCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
         ],
         11 => [new RecoveryLimitCounts(config), new TimingCounts(config, maps)],
+        12 =>
+        [
+            new VerdictCounts(config.Protocols.Count),
+            .. CanLosePrimary(config) ? [new FailoverCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
+        ],
         _ => [],
     };
 

@@ -10,5 +10,8 @@ internal static class Clearly
     private const double _plusS = 2;
 
     /// <summary>"Never" is +∞. It is longer than any finite time, and nothing is longer than it.</summary>
-    internal static bool IsLonger(double timeS, double thanS) => timeS > (_times * thanS) + _plusS;
+    internal static bool IsLonger(double timeS, double thanS) => timeS > LimitOf(thanS);
+
+    /// <summary>The longest time that is not clearly longer than this one.</summary>
+    internal static double LimitOf(double timeS) => (_times * timeS) + _plusS;
 }

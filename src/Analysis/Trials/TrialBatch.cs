@@ -52,6 +52,7 @@ public sealed class TrialBatch
             [RowColumns.LostEntries] = LostEntries = Numbers(),
             [RowColumns.LeakedEntries] = LeakedEntries = Numbers(),
             [RowColumns.TransferredBytes] = TransferredBytes = Numbers(),
+            [RowColumns.WalPeakBytes] = WalPeakBytes = Numbers(),
         };
     }
 
@@ -119,6 +120,9 @@ public sealed class TrialBatch
 
     /// <summary><see cref="Outcome.UnavailableS"/>.</summary>
     internal double[] UnavailableS { get; }
+
+    /// <summary><see cref="Outcome.WalPeakBytes"/>.</summary>
+    internal double[] WalPeakBytes { get; }
 
     /// <summary><see cref="Outcome.Path"/>.</summary>
     internal byte[] Paths { get; }
@@ -222,11 +226,13 @@ public sealed class TrialBatch
         var count = outcomes.Length;
         Span<double> backlogs = RowsOf(BacklogEntries), recoveryS = RowsOf(RecoveryS), blockedS = RowsOf(BlockedS);
         Span<double> exposedS = RowsOf(ExposedS), pinned = RowsOf(PinnedByteS), transferred = RowsOf(TransferredBytes);
+        var walBytes = RowsOf(WalPeakBytes);
         for (var index = 0; index < count; index++)
         {
             ref readonly var outcome = ref outcomes[index];
             (backlogs[index], recoveryS[index], blockedS[index]) = (outcome.BacklogEntries, outcome.RecoveryS, outcome.BlockedS);
             (exposedS[index], pinned[index], transferred[index]) = (outcome.ExposedS, outcome.WalPinnedByteS, outcome.TransferredBytes);
+            walBytes[index] = outcome.WalPeakBytes;
         }
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
