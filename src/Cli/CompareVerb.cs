@@ -120,7 +120,7 @@ internal sealed class CompareVerb : Verb
         };
         foreach (var group in ComparisonGroup.All)
         {
-            table.Add(new ReportColumn(group.Question, group.Question, BeginsGroup: true), _ => ReportCell.Of(""));
+            table.Add(new ReportColumn(group.Question, group.HeadingFor(comparison.Scenario), BeginsGroup: true), _ => ReportCell.Of(""));
             foreach (var column in group.Columns)
             {
                 List<ComparisonCell> cells = [.. comparison.Results.Select(result => ComparisonCell.Of(result, column))];

@@ -33,7 +33,7 @@ public static class ComparisonMarkdown
         output.Write($"| **outcome** | {string.Join(" | ", ComparisonSummary.Outcomes(comparison))} |\n");
         foreach (var group in ComparisonGroup.All)
         {
-            output.Write($"| **{group.Question}** |{string.Concat(labels.Select(_ => " |"))}\n");
+            output.Write($"| **{group.HeadingFor(comparison.Scenario)}** |{string.Concat(labels.Select(_ => " |"))}\n");
             foreach (var column in group.Columns)
             {
                 var cells = comparison.Results.Select(result => ComparisonCell.Of(result, column).Text);

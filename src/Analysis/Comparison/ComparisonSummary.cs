@@ -69,6 +69,17 @@ public static class ComparisonSummary
         comparison.Results.Select(result => TrialStory.Outcome(result.Row));
 
     /// <summary>What happened, in a few sentences.</summary>
-    internal static List<string> Story(ScenarioComparison comparison) =>
-        TrialStory.Of([.. comparison.Results.Select(result => (result.Version.Label, result.Row))]);
+    internal static List<string> Story(ScenarioComparison comparison) => TrialStory.Of(
+        [.. comparison.Results.Select(result => (result.Version.Label, result.Row))], comparison.Scenario.Parameters.Durability,
+        Absent([.. comparison.Scenario.Timeline]));
+
+    /// <summary>The nodes that are down or cut off after the last fault.</summary>
+    private static List<int> Absent(List<Fault> timeline)
+    {
+        IEnumerable<int> Left(FaultKind[] leaving, params FaultKind[] returning) =>
+            timeline.Where(fault => leaving.Contains(fault.Kind) || returning.Contains(fault.Kind)).GroupBy(fault => fault.Node)
+                .Where(faults => leaving.Contains(faults.Last().Kind)).Select(faults => faults.Key);
+        var down = Left([FaultKind.Crash, FaultKind.DiskLoss], FaultKind.RestartSameAddress, FaultKind.RestartNewAddress);
+        return [.. down.Union(Left([FaultKind.LinkDown], FaultKind.LinkUp)).Order()];
+    }
 }

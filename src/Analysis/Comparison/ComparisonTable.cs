@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Scenarios;
 
@@ -21,7 +22,14 @@ public sealed record ComparisonCell(string Text, bool? Holds)
     {
         var expectation = result.Of(column);
         bool? holds = expectation is null ? null : result.Holds(expectation);
-        return new($"{Value(column, result.Row[column])} {Mark(holds)}".TrimEnd(), holds);
+        var value = Value(column, result.Row[column]);
+        if (column == RowColumns.Reason && TrialStory.FailedLater(result.Row))
+        {
+            // The bare word would contradict the outcome above it.
+            value = double.IsNaN(result.Row[RowColumns.RecoveryS]) ? "–" : $"{value} at first";
+        }
+
+        return new($"{value} {Mark(holds)}".TrimEnd(), holds);
     }
 
     /// <summary>What the marks mean.</summary>
@@ -86,7 +94,7 @@ public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> C
         [RowColumns.Rebuilds] = "rebuilds begun",
         [RowColumns.Aborts] = "catch-ups and rebuilds given up",
         [RowColumns.Explicit] = "every step by a rule",
-        [RowColumns.Reason] = "what decided the recovery",
+        [RowColumns.Reason] = "what decided the first recovery",
         [RowColumns.NeedlessRebuild] = "catching up was faster",
         [RowColumns.BestRecoveryS] = "fastest for its retention",
         [RowColumns.CatchupTimeS] = "time catching up",
@@ -106,6 +114,10 @@ public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> C
     /// <summary>All groups. Columns that answer no question are costs, so every column of the outcome is in one group.</summary>
     public static IReadOnlyList<ComparisonGroup> All { get; } =
         [.. _asked, new("What does it cost?", [.. RowColumns.Outcome.Except(_asked.SelectMany(group => group.Columns))])];
+
+    /// <summary>The question as a heading. Whether data is safe depends on what the durability mode promises.</summary>
+    internal string HeadingFor(NamedScenario scenario) =>
+        this == _asked[0] ? $"{Question[..^1]} under {Spelling.Of(scenario.Parameters.Durability)}?" : Question;
 
     /// <summary>What a column means, in a few words.</summary>
     public static string MeaningOf(RowColumn column) => _meanings[column];

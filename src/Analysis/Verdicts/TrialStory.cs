@@ -15,7 +15,13 @@ internal static class TrialStory
 
     private const string _failedOver = "failed over";
 
-    internal static List<string> Of(IReadOnlyList<(string Label, TrialRow Row)> trials)
+    /// <param name="trials">The scenario under each version.</param>
+    /// <param name="mode">Its durability mode, if the caller knows it.</param>
+    /// <param name="absent">
+    /// The nodes that are down or cut off after its last fault; null if that is not known. A row cannot tell them from slow ones.
+    /// </param>
+    internal static List<string> Of(
+        IReadOnlyList<(string Label, TrialRow Row)> trials, Durability? mode = null, IReadOnlyList<int>? absent = null)
     {
         // Versions with the same amount share a clause.
         IEnumerable<(string Who, string Amount)> Having(RowColumn column, double least, Func<double, string> text) =>
@@ -31,14 +37,15 @@ internal static class TrialStory
         var leaks = Having(RowColumns.LeakedEntries, 1, count => NumberText.Counted((long)count, "discarded write"))
             .Select(one => $"{one.Who} brought back {one.Amount}");
         var ways = from trial in trials
-                   group trial by (Way: WayOf(trial.Row), Why: WhyOf(trial.Row)) into same
+                   group trial by (Way: WayOf(trial.Row), Why: WhyOf(trial.Row, absent)) into same
                    let who = DisplayText.Listed(same.Select(trial => trial.Label))
                    select $"{who} {same.Key.Way}{Times(same.Select(trial => trial.Row))}{same.Key.Why}.";
         IEnumerable<string> Stops(RowColumn column) =>
             Having(column, _leastBlockedS, NumberText.Duration).Select(one => $"for {one.Amount} under {one.Who}");
         return
         [
-            .. Sentence("", losses.Concat(leaks)), .. ways, .. Sentence("There was no primary ", Stops(RowColumns.UnavailableS)),
+            .. Sentence(mode is { } known ? $"Under {Spelling.Of(known)}, " : "", losses.Concat(leaks)), .. ways,
+            .. Sentence("There was no primary ", Stops(RowColumns.UnavailableS)),
             .. Sentence("Writes were blocked ", Stops(RowColumns.BlockedS)),
         ];
     }
@@ -53,6 +60,11 @@ internal static class TrialStory
 
         return WayOf(row) == _failedOver ? _failedOver : Fates.Label(Fates.Of(row));
     }
+
+    /// <summary>Whether the reason is <c>recovered</c> although the trial did not recover: a reason is about the first recovery.</summary>
+    internal static bool FailedLater(TrialRow row) => Fates.Of(row) == Fate.NotRecovered && ReasonOf(row) == Cause.Recovered;
+
+    private static Cause ReasonOf(TrialRow row) => Causes.Reasons.First(one => Causes.NumberOf(one) == (int)row[RowColumns.Reason]);
 
     private static string WayOf(TrialRow row)
     {
@@ -71,9 +83,9 @@ internal static class TrialStory
     }
 
     /// <summary>A row's reason is about the first recovery, so it does not explain a later failure.</summary>
-    private static string WhyOf(TrialRow row)
+    private static string WhyOf(TrialRow row, IReadOnlyList<int>? absent)
     {
-        var (reason, fate) = (Causes.Reasons.First(one => Causes.NumberOf(one) == (int)row[RowColumns.Reason]), Fates.Of(row));
+        var (reason, fate) = (ReasonOf(row), Fates.Of(row));
         if ((Ending)(int)row[RowColumns.Ended] is Ending.EventBudget or Ending.Unavailable || WayOf(row) == _failedOver)
         {
             return "";
@@ -85,15 +97,22 @@ internal static class TrialStory
                 : row[RowColumns.HoldS] > 0 ? $", once the replica had kept up for {NumberText.Duration(row[RowColumns.HoldS])}" : "";
         }
 
-        if (fate == Fate.NotRecovered && !double.IsNaN(row[RowColumns.RecoveryS]))
+        var didRecoverFirst = !double.IsNaN(row[RowColumns.RecoveryS]);
+        if (fate == Fate.NotRecovered && absent is [_, ..] && (didRecoverFirst || reason is Cause.Recovered or Cause.Horizon))
+        {
+            var nodes = DisplayText.Listed(absent.Select(node => NumberText.Count(node)));
+            return $", because node{(absent.Count == 1 ? "" : "s")} {nodes} never came back";
+        }
+
+        if (fate == Fate.NotRecovered && didRecoverFirst)
         {
             return ", although the first recovery succeeded";
         }
 
         return reason switch
         {
-            Cause.Recovered => "",
-            Cause.Horizon => ": the replica was still behind when the trial ended",
+            Cause.Recovered when fate != Fate.NotRecovered => "",
+            Cause.Recovered or Cause.Horizon => $": a replica was still {(absent is null ? "down or " : "")}behind when the trial ended",
             _ => $", because {CauseWords.Of(reason)}",
         };
     }
