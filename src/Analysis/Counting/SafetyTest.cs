@@ -141,15 +141,12 @@ internal sealed class SafetyTest
 /// <summary>One version's results in some scenarios of a <see cref="SafetyTest"/>. They do not depend on the order of the trials.</summary>
 internal sealed class SafetyCounts
 {
-    private const double _ticksPerS = 1e6;
-
-    /// <summary>Sums of whole numbers, which come out the same in any order.</summary>
-    private Int128 _withoutWritesTicks, _withoutPrimaryTicks;
+    private readonly ExactMean _withoutPrimaryS = ExactMean.OfSeconds();
 
     internal long Scenarios => WithoutWritesS.Count;
 
-    /// <summary>Trials that used up their events before anything was lost or came back. They are no evidence of safety.</summary>
-    internal long CutShort { get; private set; }
+    /// <summary>Scenarios whose trial used up its events. It might still have done harm, so it is no evidence of safety.</summary>
+    internal Occurrences CutShort { get; } = new();
 
     /// <summary>Scenarios that lose acknowledged writes.</summary>
     internal Occurrences Losses { get; } = new();
@@ -158,31 +155,37 @@ internal sealed class SafetyCounts
     internal Occurrences Leaks { get; } = new();
 
     /// <summary>The time without a primary, plus the time in which a primary blocks writes.</summary>
-    internal LogHistogram WithoutWritesS { get; } = new();
+    internal ExactMean WithoutWritesS { get; } = ExactMean.OfSeconds();
 
-    internal double MeanWithoutWritesS => (double)_withoutWritesTicks / _ticksPerS / Scenarios;
+    internal double MeanWithoutWritesS => WithoutWritesS.Value;
 
-    internal double MeanWithoutPrimaryS => (double)_withoutPrimaryTicks / _ticksPerS / Scenarios;
+    internal double MeanWithoutPrimaryS => _withoutPrimaryS.Value;
+
+    /// <summary>How many trials were cut short before they did a harm, and so may hide it.</summary>
+    internal long Hiding(Occurrences harm) => CutShort.Count - CutShort.SharedWith(harm);
+
+    /// <summary>How many trials show whether they do a harm.</summary>
+    internal long EvidenceOf(Occurrences harm) => Scenarios - Hiding(harm);
+
+    /// <summary>The trials that do a harm, of all. If there is none, that is said only of those that ran to their end.</summary>
+    internal (long Count, long Trials) ShareOf(Occurrences harm) => (harm.Count, harm.Count > 0 ? Scenarios : EvidenceOf(harm));
 
     internal void Add(TrialBatch batch, int row, long scenario)
     {
         Losses.Add(scenario, batch.LostEntries[row] > 0);
         Leaks.Add(scenario, batch.LeakedEntries[row] > 0);
-        CutShort += batch.IsCutShort[row] && batch.LostEntries[row] + batch.LeakedEntries[row] == 0 ? 1 : 0;
-        var withoutWritesS = batch.UnavailableS[row] + batch.BlockedS[row];
-        WithoutWritesS.AddEvery(1, [withoutWritesS]);
-        _withoutWritesTicks += (Int128)Math.Round(withoutWritesS * _ticksPerS);
-        _withoutPrimaryTicks += (Int128)Math.Round(batch.UnavailableS[row] * _ticksPerS);
+        CutShort.Add(scenario, batch.IsCutShort[row]);
+        WithoutWritesS.Add(batch.UnavailableS[row] + batch.BlockedS[row]);
+        _withoutPrimaryS.Add(batch.UnavailableS[row]);
     }
 
     internal void Add(SafetyCounts other)
     {
-        CutShort += other.CutShort;
+        CutShort.Add(other.CutShort);
         Losses.Add(other.Losses);
         Leaks.Add(other.Leaks);
         WithoutWritesS.Merge(other.WithoutWritesS);
-        _withoutWritesTicks += other._withoutWritesTicks;
-        _withoutPrimaryTicks += other._withoutPrimaryTicks;
+        _withoutPrimaryS.Merge(other._withoutPrimaryS);
     }
 }
 

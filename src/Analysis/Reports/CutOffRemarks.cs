@@ -12,6 +12,10 @@ internal static class CutOffRemarks
     internal static double ShareOf(SweepFindings findings, ProtocolVersion version) =>
         findings.CutOffOf(version).All * findings.TotalsOf(version).CountOf(Fate.NotRecovered) / findings.Scenarios;
 
+    /// <summary>The share of all scenarios that used up their events under a version.</summary>
+    internal static double ShareByEvents(SweepFindings findings, ProtocolVersion version) =>
+        findings.CutOffOf(version).ByEvents * findings.TotalsOf(version).CountOf(Fate.NotRecovered) / findings.Scenarios;
+
     internal static bool Matters(SweepFindings findings, ProtocolVersion version) =>
         findings.CutOffOf(version).Matter((double)findings.TotalsOf(version).CountOf(Fate.NotRecovered) / findings.Scenarios);
 
@@ -42,17 +46,25 @@ internal static class CutOffRemarks
     /// <summary>A trial of the safety test that was cut short is no evidence. If many were, there is no verdict.</summary>
     internal static Opening AddSafetyTestTo(Opening opening, SweepFindings findings)
     {
-        const double Many = 0.05;
         var key = RecoveryParameters.EventBudget.Key;
         var cut = findings.Config.Shown.Select(version => (version.Label, Counts: VersionMeasure.Tested(findings, version)))
-            .Select(one => (one.Label, Share: (double)one.Counts.CutShort / one.Counts.Scenarios, key))
-            .Where(one => one.Share >= Many).ToList();
-        return cut.Count == 0 || opening.SettingsToRaise.Contains(key) ? opening : opening with
+            .Select(one => (one.Label, Share: (double)one.Counts.Hiding(one.Counts.Losses) / one.Counts.Scenarios, key))
+            .Where(one => one.Share >= CutOffTrials.LeastShare).ToList();
+        var many = cut.FindAll(one => one.Share >= SafetyRemarks.ManyCutOff);
+        if (many.Count == 0)
         {
-            Heading = $"Raise {key} before you trust this sweep: with a failing primary, {Words(cut).Fact}.",
+            string[] few = cut.Count == 0 ? [] : [$"With a failing primary, {Words(cut).Fact}. Those can hide a loss: raise {key}."];
+            return opening with { Cautions = [.. opening.Cautions, .. few] };
+        }
+
+        return opening with
+        {
+            Heading = opening.SettingsToRaise.Contains(key) ? opening.Heading
+                : $"Raise {key} before you trust this sweep: with a failing primary, {Words(many).Fact}.",
             Cautions = [],
             Verdict = null,
-            SettingsToRaise = [.. opening.SettingsToRaise, key],
+            VersionsVerdict = null,
+            SettingsToRaise = [.. opening.SettingsToRaise.Union([key])],
         };
     }
 

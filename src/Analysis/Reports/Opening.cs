@@ -16,7 +16,8 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
     /// <summary>The name of the key numbers' table, which has no file.</summary>
     internal const string TableName = "opening";
 
-    internal const int MostRows = 8;
+    /// <summary>The most rows of a table on the first screen.</summary>
+    internal const int MostRows = 6;
 
     /// <summary>The answer of a sweep with fewer than <see cref="Sample.Least"/> scenarios.</summary>
     internal const string NoVerdict = "Too few scenarios to tell.";
@@ -29,6 +30,18 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
 
     /// <summary>What the answer rests on, for verdict.json; null if it compares no alternatives.</summary>
     internal JsonObject? Verdict { get; init; }
+
+    /// <summary>The same for the choice of a version, if that comes before the advice on a setting; otherwise null.</summary>
+    internal JsonObject? VersionsVerdict { get; init; }
+
+    /// <summary>Whether its table compares versions by all measures, and so may have more than <see cref="MostRows"/>.</summary>
+    internal bool HasLongTable { get; init; }
+
+    /// <summary>The version that the advice on a setting is for; null for V2 or the sweep's only version.</summary>
+    internal ProtocolVersion? Subject { get; init; }
+
+    /// <summary>The heading as two sentences, of which the first is short; null if it cannot be split.</summary>
+    internal (string Advice, string Reason)? InTwo { get; init; }
 
     /// <summary>Whether the trials that the simulator cut off could change the answer; null if that is not known.</summary>
     internal bool? DependsOnCutOff { get; init; }
@@ -44,14 +57,14 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
         }
 
         var advice = VersionsOpening.IsCalm(findings) || VersionsOpening.NothingRecovers(findings) ? null
-            : (IsOfVersions(findings) ? null : Qualified(findings, RetentionOpening.Of(findings) ?? SettingsOpening.Of(findings)))
-                ?? RulesOpening.Of(findings);
+            : (IsOfVersions(findings) ? null : SafetyFirst.Of(findings)) ?? RulesOpening.Of(findings);
         var opening = SafetyTestSection.AddTo(advice ?? VersionsOpening.Of(findings), findings);
         return findings.Scenarios >= Sample.Least ? CutOffRemarks.AddSafetyTestTo(CutOffRemarks.AddTo(opening, findings), findings)
             : opening with
             {
                 Heading = advice is null ? opening.Heading : NoVerdict,
                 Verdict = null,
+                VersionsVerdict = null,
                 Cautions =
                 [
                     $"{NumberText.Counted(findings.Scenarios, "scenario")} can mislead. Run at least {Sample.Least}.", .. opening.Cautions,
@@ -71,6 +84,7 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
             ["remarks"] = new JsonArray([.. Cautions.Select(Plain)]),
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
             ["verdict"] = Verdict?.DeepClone(),
+            ["versions"] = VersionsVerdict?.DeepClone(),
         };
     }
 
@@ -78,17 +92,8 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
     /// Whether a sweep is about its versions even if it varies a setting: it has a variant, crosses most of V2's boundaries, or tries a
     /// successor of V2 at many write rates.
     /// </summary>
-    private static bool IsOfVersions(SweepFindings findings) => findings.Config.Protocols.Count > 1 && RulesOpening.Of(findings) is null
+    private static bool IsOfVersions(SweepFindings findings) => findings.Config.Protocols.Count > 1 && !RulesOpening.IsOfRules(findings)
         && (findings.Config.Protocols.Any(version => version.IsVariant) || findings.Verdicts.Count >= 3
             || (findings.MapOf(MapPlan.OutageByWriteRate) is not null
             && findings.Config.Protocols.Any(version => version.ComparedWith == ProtocolVersion.V2)));
-
-    /// <summary>Adds what an opening about settings would leave out: lost writes, and V2's faster control plane.</summary>
-    private static Opening? Qualified(SweepFindings findings, Opening? opening) => opening is null ? null : opening with
-    {
-        Cautions = findings.Summary.TellsSafety
-            ? [.. opening.Cautions, VersionsOpening.Safety(findings, findings.Settings!.Version)]
-            : opening.Cautions,
-        Findings = [.. opening.Findings, .. VersionsOpening.ControlPlane(findings)],
-    };
 }

@@ -24,24 +24,23 @@ internal static class RebuildRisk
         var isMoot = rebuild.Lost + catchup.Lost == 0 && findings.Config.Protocols.Count > 1;
         return isMoot || Math.Min(rebuild.Trials, catchup.Trials) < Sample.Least ? null
             : $"When disks die, {version.Label} loses acknowledged writes in {Share(rebuild)} of the scenarios with a rebuild, "
-                + $"and in {Share(catchup)} of those with a catch-up.";
+                + $"and in {Share(catchup)} of those with a catch-up ({SafetyRemarks.Modes(findings)}).";
     }
 
     /// <summary>The same for every version, as rows of the opening table.</summary>
-    internal static IEnumerable<(ReportColumn Column, Func<ProtocolSummary, ReportCell> Of)> Rows(SweepFindings findings)
+    internal static IEnumerable<(ReportColumn Column, Func<ProtocolVersion, ReportCell> Of)> Rows(SweepFindings findings)
     {
         if (findings.Counts.Find<RebuildRiskCounts>() is not { } counts || !HasSynchronousMode(findings))
         {
             yield break;
         }
 
-        int IndexOf(ProtocolSummary line) => findings.IndexOf(line.Protocol);
         yield return (
             new("losses_with_rebuild", "· in scenarios with a rebuild"),
-            line => Cell(counts.AfterRebuild(IndexOf(line))));
+            version => Cell(counts.AfterRebuild(findings.IndexOf(version))));
         yield return (
             new("losses_with_catchup", "· in scenarios with a catch-up"),
-            line => Cell(counts.AfterCatchup(IndexOf(line))));
+            version => Cell(counts.AfterCatchup(findings.IndexOf(version))));
     }
 
     /// <summary>The counts behind these shares, for the safety section.</summary>
@@ -70,5 +69,5 @@ internal static class RebuildRisk
     private static bool HasSynchronousMode(SweepFindings findings) =>
         findings.Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
 
-    private static ReportCell Cell((long Lost, long Trials) count) => TableCells.Share(count.Lost, count.Trials);
+    private static ReportCell Cell((long Lost, long Trials) count) => count.Trials == 0 ? new("–", "") : SafetyRemarks.Cell(count);
 }

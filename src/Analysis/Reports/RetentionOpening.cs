@@ -15,8 +15,8 @@ internal static class RetentionOpening
     /// <summary>Ranges with too few scenarios are left out only if they are the tails of a distribution.</summary>
     private const double _mostLeftOut = 0.02;
 
-    /// <summary>Null for any other sweep.</summary>
-    internal static Opening? Of(SweepFindings findings)
+    /// <summary>Null for any other sweep. The advice is for the <paramref name="chosen"/> version, or else for the newest.</summary>
+    internal static Opening? Of(SweepFindings findings, ProtocolVersion? chosen = null)
     {
         if (findings.Settings is not { Varied: [{ Knob.IsRetention: true } retention] } found)
         {
@@ -32,14 +32,14 @@ internal static class RetentionOpening
             return ranges.Count == 0 || thin == 0 ? null : new(_question, tooFew, null, [], SettingSection.Id);
         }
 
-        // The answer is for the newest version. V2 gets a second sentence, because it depends on the retention far more.
-        var newest = VersionsOpening.Columns(findings).Select(line => line.Protocol)
+        // V2 gets a second sentence, because it depends on the retention far more.
+        var subject = chosen ?? VersionsOpening.Columns(findings).Select(line => line.Protocol)
             .LastOrDefault(version => ProtocolVersion.Successors.Contains(version)) ?? found.Version;
         List<(ProtocolVersion Version, Verdict Verdict)> advice =
-            [.. new[] { newest, found.Version }.Distinct().Select(version => (version, Decide(findings, retention, ranges, version)))];
+            [.. new[] { subject, found.Version }.Distinct().Select(version => (version, Decide(findings, retention, ranges, version)))];
         var measure = advice.SelectMany(one => one.Verdict.Named).Select(one => one.Measure).FirstOrDefault(Measure.CaughtUp);
         var columns = new TableColumns<ProtocolVersion> { { new ReportColumn("protocol", "", IsNumber: false), TableCells.Version } };
-        foreach (var range in ranges)
+        foreach (var range in Shown(retention, ranges, advice.ConvertAll(one => one.Verdict)))
         {
             columns.Add(
                 new ReportColumn($"setting_{range}", $"{measure.Heading} with {AxisText.Range(axis, range)}")
@@ -49,13 +49,16 @@ internal static class RetentionOpening
                 version => Cell(measure, retention.Costs[findings.IndexOf(version)][range]));
         }
 
+        columns.Add(findings.Summary.TellsSafety ? [VersionMeasure.Row(findings, Measure.Lost)] : []);
         var numbers = columns.Of(Opening.TableName, "The answer in numbers", findings.Config.Shown, version => version.Name);
         var json = VerdictText.Json(advice[0].Verdict);
-        json["version"] = newest.Name;
+        json["version"] = subject.Name;
         return new Opening(
             _question, Sentence(advice[0]), numbers with { IsTurned = true, IsOfPageOnly = true }, [], SettingSection.Id)
         {
-            Cautions = [.. advice.Skip(1).Select(Sentence), .. Failures(findings, newest)],
+            Cautions = [.. advice.Skip(1).Select(Sentence), .. Failures(findings, subject)],
+            Subject = subject,
+            InTwo = InTwo(advice[0]),
             Verdict = json,
             DependsOnCutOff = advice.Exists(one => CutOffRemarks.Matters(findings, one.Version)),
         };
@@ -67,24 +70,41 @@ internal static class RetentionOpening
         Alternative Named(int range) => new(retention.Knob.NameOf(range), AxisText.Range(axis, range));
         return SettingCosts.Decide(
             [.. ranges.Select(range => (Named(range), retention.Costs[findings.IndexOf(version)][range]))],
-            ranges.Contains(retention.Knob.DefaultSetting) ? Named(retention.Knob.DefaultSetting) : null);
+            ranges.Contains(retention.Knob.DefaultSetting) ? Named(retention.Knob.DefaultSetting) : null).ExplainingSize();
     }
 
-    private static string Sentence((ProtocolVersion Version, Verdict Verdict) advice)
+    /// <summary>The ranges that the sentences name, then the two ends, then those near the choice. Lost writes need a row too.</summary>
+    private static IEnumerable<int> Shown(KnobSettings retention, List<int> ranges, List<Verdict> verdicts)
     {
-        var (name, verdict) = (advice.Version.Label, advice.Verdict);
-        var end = verdict.Alternatives switch
+        var named = verdicts.SelectMany(verdict => verdict.Named.Select(one => one.Rival).Prepend(verdict.Choice))
+            .Select(one => ranges.Find(range => retention.Knob.NameOf(range) == one.Name)).ToList();
+        return named.Union([ranges[0], ranges[^1]]).Union(ranges.OrderBy(range => Math.Abs(range - named[0])))
+            .Take(Opening.MostRows - 1).Order();
+    }
+
+    private static string Sentence((ProtocolVersion Version, Verdict Verdict) advice) => $"{Keep(advice)}: "
+        + (advice.Verdict.Named.Any() ? $"it then {VerdictText.OfValues(advice.Verdict)}." : "more does not clearly help.");
+
+    private static (string Advice, string Reason) InTwo((ProtocolVersion Version, Verdict Verdict) advice) => (
+        $"{Keep(advice)}.",
+        advice.Verdict.Named.Any()
+            ? $"With {advice.Verdict.Choice.Label}, {advice.Version.Label} {VerdictText.OfValues(advice.Verdict)}."
+            : $"More WAL does not clearly help {advice.Version.Label}.");
+
+    private static string Keep((ProtocolVersion Version, Verdict Verdict) advice)
+    {
+        var choice = advice.Verdict.Choice;
+        var end = advice.Verdict.Alternatives switch
         {
-            [var least, ..] when least == verdict.Choice => ", the least that was compared",
-            [.., var most] when most == verdict.Choice => ", the most that was compared",
+            [var least, ..] when least == choice => ", the least that was compared",
+            [.., var most] when most == choice => ", the most that was compared",
             _ => "",
         };
-        return $"For {name}, keep {verdict.Choice.Label} of WAL{end}: "
-            + (verdict.Named.Any() ? $"it then {VerdictText.OfValues(verdict)}." : "more does not clearly help.");
+        return $"For {advice.Version.Label}, keep {choice.Label} of WAL{end}";
     }
 
     private static ReportCell Cell(Measure measure, SettingCosts costs) => measure == Measure.CaughtUp
-        ? TableCells.Share(costs.CaughtUp, costs.Trials) with { Bar = (double)costs.CaughtUp / costs.Trials }
+        ? TableCells.Share(costs.CaughtUp, costs.Trials)
         : new(measure.Text(costs.ValueOf(measure).Value), "");
 
     private static IEnumerable<string> Failures(SweepFindings findings, ProtocolVersion version) =>

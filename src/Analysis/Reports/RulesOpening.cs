@@ -9,18 +9,24 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The opening of a sweep of ablations: which rule of V2 matters most, and how scenarios end without each.</summary>
 internal static class RulesOpening
 {
+    /// <summary>Whether a version is V2 without one of its rules.</summary>
+    internal static bool IsAblation(ProtocolVersion version) =>
+        version.ComparedWith is null && !ProtocolVersion.Generations.Contains(version);
+
+    internal static bool IsOfRules(SweepFindings findings) => ComparedPair.Ablations(findings).Count > 0
+        && findings.Config.Protocols.Count(one => one.IsVariant || ProtocolVersion.Generations.Contains(one)) == 1;
+
     /// <summary>Null for a sweep that compares generations or has no ablation.</summary>
     internal static Opening? Of(SweepFindings findings)
     {
-        var pairs = ComparedPair.Ablations(findings);
-        if (pairs.Count == 0 || findings.Config.Protocols.Count(one => one.IsVariant || ProtocolVersion.Generations.Contains(one)) > 1)
+        if (!IsOfRules(findings))
         {
             return null;
         }
 
         List<Rule> rules =
         [
-            .. pairs.Select(pair =>
+            .. ComparedPair.Ablations(findings).Select(pair =>
                 new Rule(pair.First, new ChangeCounts(pair.Counts.FatesOf), pair.Counts.SafeOf(first: false, second: true))),
         ];
         var question = rules.Count == 1 ? "What is this rule of V2 worth?" : "Which rule of V2 matters most?";
@@ -78,7 +84,10 @@ internal static class RulesOpening
 
     private static string ForSafety(SweepFindings findings, Rule rule) =>
         $"V2 needs {NameOf(rule)} for safety: without it {Share(findings, rule.Unsafe)} of the scenarios lose writes or bring discarded "
-        + "ones back.";
+        + $"ones back under {AllModes(findings)}.";
+
+    /// <summary>The counts of a pair do not tell the modes apart.</summary>
+    private static string AllModes(SweepFindings findings) => SafetyRemarks.Modes(findings.Config.Durability.Modes);
 
     private static string Share(SweepFindings findings, long count) => NumberText.Percent((double)count / findings.Scenarios);
 
@@ -96,11 +105,12 @@ internal static class RulesOpening
     private static ReportTable Numbers(SweepFindings findings, List<Rule> rules)
     {
         ReportCell Cell(long count) => TableCells.Share(count, findings.Scenarios);
+        var harm = $"loses writes that V2 keeps, or brings discarded ones back ({AllModes(findings)})";
         return new ReportTable(
             Opening.TableName, "The answer in numbers",
             [
                 new("protocol", "", IsNumber: false), new("worse", "ends worse than under V2"), new("better", "ends better than under V2"),
-                new("unsafe", findings.Summary.TellsSafety ? "loses writes that V2 keeps, or brings discarded ones back" : null),
+                new("unsafe", findings.Summary.TellsSafety ? harm : null),
             ],
             [
                 .. rules.Select(rule =>
@@ -118,14 +128,14 @@ internal static class RulesOpening
                let share = VersionMeasure.Compare(findings, lost, rule.Version, ProtocolVersion.V2)
                where share is { IsGain: false, Weight: > Weight.None }
                select $"For safety it needs {NameOf(rule)}: without it, {lost.Text(share.Value)} of the scenarios lose acknowledged writes "
-                   + "if the primary fails too.";
+                   + $"under {share.Modes} if the primary fails too.";
     }
 
     private static IEnumerable<string> Unsafe(SweepFindings findings, List<Rule> rules)
     {
         if (rules.Exists(IsNeeded) && rules.MaxBy(rule => rule.Unsafe) is { Unsafe: > 0 } worst)
         {
-            yield return $"For safety it needs {NameOf(worst)} most.";
+            yield return $"For safety it needs {NameOf(worst)} most, under {AllModes(findings)}.";
         }
     }
 

@@ -28,7 +28,7 @@ internal static class SafetyTestSection
             return section with { Paragraphs = [NotRun(test)] };
         }
 
-        var file = ReportConfig.Of(Id, test.Config);
+        var (file, modes) = (ReportConfig.Of(Id, test.Config), test.Config.Durability.Modes);
         return section with
         {
             Paragraphs =
@@ -38,7 +38,7 @@ internal static class SafetyTestSection
                     + "is cut off from everything, each in a quarter of the scenarios.",
                 "These trials count in no other figure. The shares say nothing about losses per year, which depend on how often the two "
                     + "failures come together.",
-                .. findings.Config.Protocols.Select(version => (version.Label, VersionMeasure.Tested(findings, version).CutShort))
+                .. findings.Config.Protocols.Select(version => (version.Label, CutShort: test.CountsOf(version, modes).CutShort.Count))
                     .Where(one => one.CutShort > 0).Select(one =>
                         $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),
                 .. findings.Config.Protocols.Where(version => !test.Covers(version))
@@ -76,54 +76,37 @@ internal static class SafetyTestSection
             .Select(row => findings.Config.Protocols.FirstOrDefault(one => one.Name == row.Version)).ToList();
         if (versions is null || versions.Contains(null))
         {
-            return opening with { Cautions = [.. opening.Cautions, .. Sentence(findings, findings.Settings?.Version)] };
+            var losses = findings.Settings is { } settings ? SafetyRemarks.Losses(findings, settings.Version) : [];
+            return opening with { Cautions = [.. opening.Cautions.Union(losses.Where(sentence => sentence != opening.Heading))] };
         }
 
-        Measure[] rows = [Measure.LostInTest, Measure.LeakedInTest, Measure.WithoutWritesInTest];
+        (ReportColumn Column, Func<ProtocolVersion, ReportCell> Of)[] all =
+        [
+            VersionMeasure.Row(findings, Measure.LostInTest), .. SafetyRemarks.BestEffortRow(findings),
+            VersionMeasure.Row(findings, Measure.LeakedInTest), VersionMeasure.Row(findings, Measure.WithoutWritesInTest),
+        ];
+        var room = opening.HasLongTable ? all.Length : Opening.MostRows - (opening.Numbers!.ShownColumns().Length - 1);
+        var rows = all.Take(room).ToList();
         ReportRow Extended(ReportRow row, ProtocolVersion? version) =>
-            row with { Cells = [.. row.Cells, .. rows.Select(added => Cell(findings, added, version!))] };
+            row with { Cells = [.. row.Cells, .. rows.Select(added => added.Of(version!))] };
         return opening with
         {
             Numbers = opening.Numbers! with
             {
-                Columns = [.. opening.Numbers.Columns, .. rows.Select(added => new ReportColumn(added.Name, added.Heading))],
+                Columns = [.. opening.Numbers.Columns, .. rows.Select(added => added.Column)],
                 Rows = [.. opening.Numbers.Rows.Zip(versions, Extended)],
             },
             Cautions = [.. opening.Cautions, .. CannotSeparate(findings)],
             Findings =
             [
                 .. opening.Findings,
-                $"For the last three rows, {NumberText.Counted(test.Config.Count, "scenario")} ran again with a primary that fails"
-                    + (VersionNumbers.LeavesOutBestEffort(findings) ? ". They leave out best_effort." : "."),
+                $"No primary fails in this sweep. To test safety, {NumberText.Counted(test.Config.Count, "scenario")} ran again with one "
+                    + "that does.",
             ],
         };
     }
 
-    /// <summary>A share of the test's scenarios. None in a sample does not mean never.</summary>
-    private static string ShareText(double share, long scenarios) =>
-        share == 0 ? $"none in {NumberText.Count(scenarios)}" : NumberText.RarePercent(share);
-
     private static string NotRun(SafetyTest test) => $"Safety is {_notTested}: {test.Obstacle}.";
-
-    private static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
-    {
-        var counts = VersionMeasure.Tested(findings, version);
-        var scenarios = counts.Scenarios - counts.CutShort;
-        var cell = scenarios == 0 ? new(_notTested, "") : VersionMeasure.Cell(findings, measure, version);
-        return scenarios == 0 || measure.Statistic is not null ? cell
-            : cell with { Text = ShareText(VersionMeasure.Of(findings, measure, version).Value, scenarios) };
-    }
-
-    private static IEnumerable<string> Sentence(SweepFindings findings, ProtocolVersion? version)
-    {
-        if (version is not null && VersionMeasure.Tested(findings, version) is { Scenarios: > 0 } counts)
-        {
-            string Share(Occurrences found) => found.Count == 0 ? "none" : NumberText.RarePercent((double)found.Count / counts.Scenarios);
-            yield return $"If the primary fails too, {version.Label} loses acknowledged writes in {Share(counts.Losses)} of "
-                + $"{NumberText.Counted(counts.Scenarios - (counts.Losses.Count == 0 ? counts.CutShort : 0), "scenario")}, "
-                + $"and discarded writes come back in {Share(counts.Leaks)}.";
-        }
-    }
 
     /// <summary>While one replica stays in sync, every version has a complete node to promote, and V2's rule for that is idle.</summary>
     private static IEnumerable<string> CannotSeparate(SweepFindings findings)
@@ -145,7 +128,12 @@ internal static class SafetyTestSection
     private static ReportTable Table(SafetyTest test)
     {
         static ReportCell Example(Occurrences found) => found.First is { } first ? TableCells.Count(first) : new("", "");
-        static (double, Interval) Mean(SafetyCounts counts) => (counts.MeanWithoutWritesS, counts.WithoutWritesS.MeanInterval());
+        static (double, Interval) Mean(SafetyCounts counts) => (counts.MeanWithoutWritesS, counts.WithoutWritesS.Measured.Interval);
+        static ReportCell Share((long Count, long Trials) harm) => SafetySection.Share(harm.Count, harm.Trials);
+
+        // Every trial that was cut short might have done the harm.
+        static ReportCell UpperLimit(SafetyCounts counts, Occurrences harm) =>
+            SafetySection.UpperLimit(harm.Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
         var columns = new TableColumns<Line>
         {
@@ -153,11 +141,11 @@ internal static class SafetyTestSection
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "trials", "scenarios", line => TableCells.Count(line.Counts.Scenarios) },
             { new ReportColumn("losses", "lost", BeginsGroup: true), line => TableCells.Count(line.Counts.Losses.Count) },
-            { "loss_share", "share", line => SafetySection.Share(line.Counts.Losses.Count, line.Counts.Scenarios) },
-            { "loss_high", "upper limit", line => SafetySection.UpperLimit(line.Counts.Losses.Count, line.Counts.Scenarios) },
+            { "loss_share", "share", line => Share(line.Counts.ShareOf(line.Counts.Losses)) },
+            { "loss_high", "upper limit", line => UpperLimit(line.Counts, line.Counts.Losses) },
             { new ReportColumn("leaks", "come back", BeginsGroup: true), line => TableCells.Count(line.Counts.Leaks.Count) },
-            { "leak_share", "share", line => SafetySection.Share(line.Counts.Leaks.Count, line.Counts.Scenarios) },
-            { "leak_high", null, line => SafetySection.UpperLimit(line.Counts.Leaks.Count, line.Counts.Scenarios) },
+            { "leak_share", "share", line => Share(line.Counts.ShareOf(line.Counts.Leaks)) },
+            { "leak_high", null, line => UpperLimit(line.Counts, line.Counts.Leaks) },
             { new ReportColumn("without_writes_s_mean", "no writes, mean", BeginsGroup: true), line => Mean(line.Counts), Time },
             { "unavailable_s_mean", "no primary, mean", line => TableCells.Time(line.Counts.MeanWithoutPrimaryS) },
             { "first_loss_scenario", null, line => Example(line.Counts.Losses) },

@@ -82,6 +82,8 @@ internal static class SettingsOpening
     private static ReportTable Numbers(KnobPair pair, Verdict verdict, (string Name, (int X, int Y) Setting)[] settings)
     {
         List<Measure> named = [.. verdict.Named.Select(one => one.Measure).Intersect([Measure.Tail, Measure.CaughtUp])];
+        var shown = ShownCosts(pair, verdict, settings[0].Setting, settings[^1].Setting)
+            .Take(Opening.MostRows - pair.Knobs.Count - named.Count).ToList();
         ReportRow Row((string Name, (int X, int Y) Setting) setting) => new(
         [
             ReportCell.Of(setting.Name),
@@ -97,10 +99,20 @@ internal static class SettingsOpening
             [
                 new("setting", "", IsNumber: false),
                 .. pair.Knobs.Select(knob => new ReportColumn(knob.Axis.Column, knob.Axis.Label)),
-                .. SettingCost.All.Select(cost => new ReportColumn(cost.Column, SettingWords.Heading(cost))),
+                .. SettingCost.All.Select(cost => new ReportColumn(cost.Column, shown.Contains(cost) ? SettingWords.Heading(cost) : null)),
                 .. named.Select(measure => new ReportColumn(measure.Name, measure.Heading)),
             ],
             [.. settings.Select(Row)])
         { IsTurned = true, IsOfPageOnly = true };
+    }
+
+    /// <summary>The costs by their claim to a row: first those that the heading names, then those that people ask about most.</summary>
+    private static IEnumerable<SettingCost> ShownCosts(KnobPair pair, Verdict verdict, (int X, int Y) usual, (int X, int Y) choice)
+    {
+        List<string> differing = [.. pair.ClearlyLess(usual, choice), .. pair.ClearlyLess(choice, usual)];
+        bool Decides(SettingCost cost) => verdict.Named.Any(one => (one.Measure == Measure.Median && cost == SettingCost.Recovery)
+            || (one.Measure == Measure.NotRecovered && cost == SettingCost.NotRecovered));
+        SettingCost[] first = [SettingCost.NotCaughtUp, SettingCost.NotRecovered, SettingCost.Recovery, SettingCost.Pinned];
+        return first.Union(SettingCost.All).OrderBy(cost => (!Decides(cost), !differing.Contains(cost.Label)));
     }
 }

@@ -19,7 +19,8 @@ internal static class SummarySection
             .. findings.Summary.TellsSafety
                 ?
                 [
-                    "Acknowledged writes lost: the serving primary no longer has them.",
+                    "Acknowledged writes lost: the serving primary no longer has them. "
+                        + $"It counts the scenarios under {SafetyRemarks.Modes(findings.Config.Durability.Modes)}.",
                     "Discarded writes come back: a later primary had excluded them.",
                 ]
                 : Array.Empty<string>(),

@@ -44,14 +44,14 @@ internal static class VersionMeasure
         var totals = findings.TotalsOf(version);
         Measured Quantile(int perMille) =>
             new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS));
-        Measured InTest(SafetyCounts counts) => new(counts.MeanWithoutWritesS, counts.WithoutWritesS.MeanInterval());
         return measure switch
         {
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
             _ when measure == Measure.Blocked && !HasFailovers(findings) => Mean(totals.BlockedS),
             _ when measure == Measure.WithoutWrites && HasFailovers(findings) => WithoutWrites(findings, version),
-            _ when measure == Measure.WithoutWritesInTest => InTest(Tested(findings, version)),
+            _ when measure == Measure.WithoutWritesInTest => Tested(findings, version).WithoutWritesS.Measured,
+            { Topic: Topic.Wal } when findings.Counts.Find<VerdictCounts>() is { } counts => counts.WalBytesOf(findings.IndexOf(version)),
             _ => new(double.NaN, Interval.Unbounded),
         };
     }
@@ -61,6 +61,12 @@ internal static class VersionMeasure
     {
         var pair = findings.Pairs.Find(found => (found.First, found.Second) == (one, rival) || (found.First, found.Second) == (rival, one));
         var isSecond = pair?.Second == one;
+        if (measure == Measure.Later && findings.Counts.Find<VerdictCounts>() is { } counts)
+        {
+            var (mine, theirs) = (findings.IndexOf(one), findings.IndexOf(rival));
+            return Contrast.OfCounts(measure, counts.LaterOf(mine, theirs), counts.LaterOf(theirs, mine), findings.Scenarios);
+        }
+
         if (measure == Measure.Later && pair?.Clearly is var (sooner, later))
         {
             return Contrast.OfCounts(measure, isSecond ? later : sooner, isSecond ? sooner : later, findings.Scenarios);
@@ -71,26 +77,53 @@ internal static class VersionMeasure
             var both = measure switch
             {
                 { IsOfSafetyTest: true } => HarmOf(measure, Tested(findings, one)).SharedWith(HarmOf(measure, Tested(findings, rival))),
+                { Topic: Topic.Safety } => BothHarm(findings, measure, findings.IndexOf(one), findings.IndexOf(rival)),
                 { Topic: Topic.Recovery } when pair is not null => pair.Counts.FatesOf(Fate.NotRecovered, Fate.NotRecovered),
                 _ => 0,
             };
-            return Contrast.OfCounts(measure, count, rivalCount, trials == rivalTrials ? trials : 0, both);
+            var contrast = Contrast.OfCounts(measure, count, rivalCount, trials == rivalTrials ? trials : 0, both);
+            return measure.Topic != Topic.Safety ? contrast : contrast with
+            {
+                Modes = SafetyRemarks.Modes(findings),
+                IsSignificant = contrast.IsSignificant
+                    && !MayBeHidden(findings, measure, contrast.IsGain ? one : rival, count - rivalCount),
+            };
         }
 
         var isBlocked = measure == Measure.Blocked && !HasFailovers(findings);
         var paired = isBlocked ? pair?.Counts.DifferencesOf(PairedTime.Blocked).MeanIntervalS() : null;
-        return Contrast.OfEstimates(
+        var ofEstimates = Contrast.OfEstimates(
             measure, Of(findings, measure, one), Of(findings, measure, rival),
             paired is var (low, high) && !isSecond ? new Interval(-high, -low) : paired);
+        return ofEstimates with { Modes = ModesText(findings, measure) };
     }
+
+    /// <summary>A measure's row in a table of versions.</summary>
+    internal static (ReportColumn Column, Func<ProtocolVersion, ReportCell> Of) Row(SweepFindings findings, Measure measure) => (
+        new(measure.Name, ModesText(findings, measure) is [_, ..] modes ? $"{measure.Heading} ({modes})" : measure.Heading),
+        version => Cell(findings, measure, version));
 
     /// <summary>The value for a table, with its interval on hover.</summary>
     internal static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
+        if (measure.IsOfSafetyTest && Tested(findings, version) is var test
+            && (measure.Topic == Topic.Safety || test.CutShort.Count == test.Scenarios))
+        {
+            return SafetyRemarks.Cell(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
+        }
+
         var (value, interval) = Of(findings, measure, version);
-        if (double.IsPositiveInfinity(value) && findings.CutOffOf(version).All >= 0.5)
+        var isUnknown = measure.Topic == Topic.Safety
+            ? value == 0 && CutOffRemarks.ShareByEvents(findings, version) >= SafetyRemarks.ManyCutOff
+            : double.IsPositiveInfinity(value) && findings.CutOffOf(version).All >= 0.5;
+        if (isUnknown)
         {
             return new("cut off", "");
+        }
+
+        if (measure.Topic == Topic.Safety)
+        {
+            return SafetyRemarks.Cell(CountOf(findings, measure, version)!.Value);
         }
 
         var ends = NumberText.Between(interval, measure.Text);
@@ -114,11 +147,36 @@ internal static class VersionMeasure
 
     private static Occurrences HarmOf(Measure measure, SafetyCounts test) => measure == Measure.LostInTest ? test.Losses : test.Leaks;
 
+    /// <summary>The scenarios in which two versions both do a harm; 0, the cautious choice, if an earlier release counted them.</summary>
+    private static long BothHarm(SweepFindings findings, Measure measure, int one, int rival) =>
+        findings.Counts.Find<FailoverCounts>() is { } counts
+            ? ModesOf(findings).Sum(mode => measure == Measure.Lost ? counts.BothLose(mode, one, rival) : counts.BothLeak(mode, one, rival))
+            : 0;
+
+    /// <summary>Whether the trials of the safety test that were cut short under the safer version could make up its lead.</summary>
+    private static bool MayBeHidden(SweepFindings findings, Measure measure, ProtocolVersion safer, long lead) =>
+        measure.IsOfSafetyTest && Tested(findings, safer) is var test && test.Hiding(HarmOf(measure, test)) >= Math.Abs(lead);
+
     private static Measured Mean(LogHistogram times) => new(times.Mean, times.MeanInterval());
 
-    /// <summary>Under all modes. Its two parts are counted apart, so their intervals are added, which is cautious.</summary>
+    /// <summary>The durability modes that a measure covers, in words; empty where nobody needs to be told.</summary>
+    private static string ModesText(SweepFindings findings, Measure measure)
+    {
+        var isByMode = measure.IsOfSafetyTest || (measure == Measure.WithoutWrites && findings.Counts.Find<FailoverCounts>() is not null);
+        return measure.Topic == Topic.Safety || (isByMode && SafetyRemarks.LeavesOutBestEffort(findings))
+            ? SafetyRemarks.Modes(findings)
+            : "";
+    }
+
+    /// <summary>Under <see cref="ModesOf(SweepFindings)"/>, as in the safety test. Best effort waits for no replica.</summary>
     private static Measured WithoutWrites(SweepFindings findings, ProtocolVersion version)
     {
+        if (findings.Counts.Find<FailoverCounts>() is { } counts)
+        {
+            return counts.WithoutWritesSOf(findings.IndexOf(version), ModesOf(findings));
+        }
+
+        // Earlier releases counted its two parts apart, and blocked writes only for all modes. Adding their intervals is cautious.
         var unavailable = new LogHistogram();
         foreach (var mode in findings.Config.Durability.Modes)
         {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -14,6 +15,7 @@ internal sealed class VersionVerdict
     private readonly SweepFindings _findings;
     private readonly List<ProtocolVersion> _versions;
     private readonly Lazy<ParameterDefinition?> _setting;
+    private readonly VersionAnswer _answer;
 
     /// <param name="findings">The sweep.</param>
     /// <param name="versions">From the oldest to the newest.</param>
@@ -25,23 +27,46 @@ internal sealed class VersionVerdict
     private VersionVerdict(SweepFindings findings, List<ProtocolVersion> versions, bool assumesRecovery)
     {
         (_findings, _versions, _setting) = (findings, versions, new(FindSetting));
-        Verdict = new([.. versions.Select(AlternativeOf).Reverse()], (one, rival) => Measure.All
+
+        // Among equals the newest is preferred, but not a version that only shows what one of V2's rules is worth.
+        var preferred = Enumerable.Reverse(versions)
+            .OrderBy(version => version == ControlPlaneShare.Shared || RulesOpening.IsAblation(version));
+        Verdict = new([.. preferred.Select(AlternativeOf)], (one, rival) => Measure.All
             .Select(measure => VersionMeasure.Compare(findings, measure, VersionOf(one), VersionOf(rival)))
             .Select(contrast => assumesRecovery ? AssumingRecovered(contrast, VersionOf(one), VersionOf(rival)) : contrast));
+
+        // The version that runs today is the one that people compare with. Any other should be the hardest to beat.
+        FewerLosses = Verdict.Alternatives.SelectMany(rival => Verdict.Differences(Verdict.Choice, rival))
+            .Where(found => found.IsGain && found.Measure.IsLostWrites)
+            .MinBy(found => (found != Verdict.Gains.FirstOrDefault(), VersionOf(found.Rival) != ProtocolVersion.V15, found.RivalValue));
+        _answer = new(Verdict, FewerLosses, KnowsAllPrices);
     }
 
     internal Verdict Verdict { get; }
 
+    internal ProtocolVersion Choice => VersionOf(Verdict.Choice);
+
+    /// <summary>That the choice loses acknowledged writes less often than another version; null if it does not.</summary>
+    internal Contrast? FewerLosses { get; }
+
+    /// <summary>Whether it matters for lost writes which version is built.</summary>
+    internal bool IsOfLostWrites =>
+        FewerLosses is not null || Verdict.UnprovenRisk is not null || Verdict.Prices.Exists(price => price.Measure.Topic == Topic.Safety);
+
+    /// <summary>False if an earlier release counted the sweep, without the WAL kept.</summary>
+    internal bool KnowsAllPrices => _findings.Counts.Find<VerdictCounts>() is not null;
+
     /// <summary>The proposal's own question; nothing if the sweep lacks V1.5 or V2, or the verdict itself is about these two.</summary>
     internal IEnumerable<string> V2AgainstV15 => HasV2AndV15 && _versions.Count > 2 && !RepeatsVerdict
-        ? [VerdictText.Against(Verdict, AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15))]
+        ? [_answer.Against(AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15))]
         : [];
 
     /// <summary>All differences that the sentences name, each with the version that it speaks of.</summary>
     internal List<(ProtocolVersion Version, Contrast Contrast)> Named =>
     [
-        .. Verdict.Named.Select(one => (VersionOf(Verdict.Choice), one)),
-        .. OfV2.Gains.Concat(OfV2.Prices).Where(_ => _versions.Count > 2).Select(one => (ProtocolVersion.V2, one)),
+        .. Verdict.Named.Prepend(FewerLosses).Append(Verdict.Catch).OfType<Contrast>().Select(one => (Choice, one)),
+        .. OfV2.Gains.Concat(OfV2.Prices).Concat(OfV2.Gains.Select(gain => Verdict.CatchOf(AlternativeOf(ProtocolVersion.V2), gain)))
+            .OfType<Contrast>().Where(_ => _versions.Count > 2).Select(one => (ProtocolVersion.V2, one)),
     ];
 
     /// <summary>Whether the sentences would differ if the trials that the simulator cut off had recovered.</summary>
@@ -61,27 +86,34 @@ internal sealed class VersionVerdict
         }
     }
 
-    internal bool V2LosesLess => OfV2.Gains.Exists(gain => gain.Measure == Measure.Lost || gain.Measure == Measure.LostInTest);
+    internal bool V2LosesLess => OfV2.Gains.Exists(gain => gain.Measure.IsLostWrites);
 
-    private bool RepeatsVerdict =>
-        VersionOf(Verdict.Choice) == ProtocolVersion.V2 && OfV2.Gains.Concat(OfV2.Prices).SequenceEqual(Verdict.Named);
+    private bool RepeatsVerdict => Choice == ProtocolVersion.V2 && OfV2.Gains.Concat(OfV2.Prices).SequenceEqual(Verdict.Named);
 
     private bool HasV2AndV15 => _versions.Contains(ProtocolVersion.V2) && _versions.Contains(ProtocolVersion.V15);
 
     private (List<Contrast> Gains, List<Contrast> Prices) OfV2 => HasV2AndV15
-        ? VerdictText.GainsAndPrices(Verdict, AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15))
+        ? _answer.GainsAndPrices(AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15))
         : ([], []);
 
     internal ProtocolVersion VersionOf(Alternative alternative) => _versions.Find(version => version.Name == alternative.Name)!;
 
-    /// <summary>The answer. <paramref name="advice"/> words its start for the winner's label, such as "Build V2".</summary>
-    internal string Sentence(Func<string, string> advice) => _findings.Scenarios < Sample.Least
-        ? Opening.NoVerdict
-        : VerdictText.OfVersions(Verdict, advice) + (_setting.Value is { } setting ? $" The balance depends on {setting.Key}." : "");
+    /// <inheritdoc cref="VersionAnswer.Sentences"/>
+    internal List<string> Sentences(Func<string, string> advice, bool isOfSafety = false)
+    {
+        if (_findings.Scenarios < Sample.Least)
+        {
+            return [Opening.NoVerdict];
+        }
+
+        string[] balance = _setting.Value is { } setting ? [$"The balance depends on {setting.Key}."] : [];
+        return [.. _answer.Sentences(advice, isOfSafety), .. balance];
+    }
 
     internal JsonObject Json()
     {
         var json = VerdictText.Json(Verdict);
+        json["fewer_losses"] = VerdictText.Json(FewerLosses is null ? [] : [FewerLosses]);
         json["setting"] = _setting.Value?.Key;
         json["v2_against_v1_5"] = HasV2AndV15
             ? new JsonObject { ["gains"] = VerdictText.Json(OfV2.Gains), ["prices"] = VerdictText.Json(OfV2.Prices) }
@@ -100,8 +132,8 @@ internal sealed class VersionVerdict
         }
 
         var sides = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1))
-            .Select(side => (side.Measure, side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config));
-        return TradeOffSetting.Find(VersionOf(Verdict.Choice), VersionOf(Verdict.Rival!), [.. sides], _findings.Extra.Stop);
+            .Select(side => (side, side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config));
+        return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], _findings.Extra.Stop);
     }
 
     private bool IsCutOff(ProtocolVersion version) => CutOffRemarks.Matters(_findings, version);

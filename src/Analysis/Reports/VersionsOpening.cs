@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
@@ -17,29 +16,39 @@ internal static class VersionsOpening
         var decided = findings.Scenarios >= Sample.Least ? verdict : null;
         return new Opening(
             question, answer, VersionNumbers.Of(findings, lines, decided),
-            [.. WhyV2IsSafer(findings, decided), .. SafetyRemarks(findings, lines), .. ControlPlane(findings)],
+            [.. WhyV2IsSafer(findings, decided), .. Assumptions(findings, lines), .. ControlPlane(findings)],
             findings.Summary.TellsSafety ? SafetySection.Id
                 : findings is { Settings: not null, Config.Protocols.Count: 1 } ? SettingSection.Id
                 : BoundarySection.Id)
         {
-            Cautions = decided is null ? [] : [.. remarks, .. decided.V2AgainstV15, .. Flaws(findings, decided)],
+            Cautions = decided is not null ? [.. remarks, .. decided.V2AgainstV15, .. Flaws(findings, decided)]
+                : lines.Count == 1 ? [.. remarks, .. SafetyRemarks.BestEffort(findings, lines[0].Protocol)]
+                : [],
+            HasLongTable = true,
             Verdict = decided?.Json(),
             DependsOnCutOff = decided?.DependsOnCutOff,
         };
     }
 
-    /// <summary>
-    /// The table's versions: the generations and V2's possible successors, or all versions if there are none of these. V2 on the older
-    /// control plane is no candidate if it is only there for comparison.
-    /// </summary>
+    /// <summary>The table's versions: all that the config shows. A sweep of rules has a table of its own for the ablations.</summary>
     internal static List<ProtocolSummary> Columns(SweepFindings findings)
     {
-        var isRemark = ControlPlaneShare.IsCompared(findings);
-        List<ProtocolSummary> columns = [.. findings.Summary.Protocols.Where(line =>
-            ProtocolVersion.Generations.Contains(line.Protocol)
-                || (line.Protocol.ComparedWith is not null && !(isRemark && line.Protocol == ControlPlaneShare.Shared)
-                    && findings.Config.Shown.Contains(line.Protocol)))];
-        return [.. (columns.Count > 0 ? columns : findings.Summary.Protocols).OrderBy(line => ProtocolList.ReadingPlaceOf(line.Protocol))];
+        var isOfRules = RulesOpening.IsOfRules(findings);
+        return
+        [
+            .. findings.Summary.Protocols
+                .Where(line => findings.Config.Shown.Contains(line.Protocol) && !(isOfRules && RulesOpening.IsAblation(line.Protocol)))
+                .OrderBy(line => ProtocolList.ReadingPlaceOf(line.Protocol)),
+        ];
+    }
+
+    /// <summary>Words the start of the answer for the winner's label. Without the newest version, it is only the best that ran.</summary>
+    internal static Func<string, string> Advice(SweepFindings findings)
+    {
+        var labels = Columns(findings).ConvertAll(line => line.Protocol.Label);
+        var build = findings.Config.Protocols.Any(version => version.Base == ProtocolVersion.V23) ? "Build"
+            : $"Of {(labels.Count > 3 ? "these versions" : DisplayText.Listed(labels))}, build";
+        return winner => $"{build} {winner}";
     }
 
     /// <summary>
@@ -51,7 +60,7 @@ internal static class VersionsOpening
         var columns = Columns(findings);
         var hasV2 = columns.Exists(line => line.Protocol == ProtocolVersion.V2);
         var ofOthers = columns.FindAll(line => !line.Protocol.IsBuiltIn);
-        var ours = Enumerable.Reverse(columns).Where(line => !hasV2 || line.Protocol.ComparedWith is null);
+        var ours = Enumerable.Reverse(columns).Where(line => !hasV2 || ProtocolVersion.Generations.Contains(line.Protocol));
         return ofOthers.Count == 1 ? [ofOthers[0], .. ours.Where(line => line != ofOthers[0])] : [.. ours];
     }
 
@@ -65,10 +74,11 @@ internal static class VersionsOpening
     internal static string Safety(SweepFindings findings, ProtocolVersion version)
     {
         var (lost, trials) = VersionMeasure.Losses(findings, version);
-        var condition = VersionNumbers.LeavesOutBestEffort(findings) ? "With synchronous durability, " : "";
+        var modes = SafetyRemarks.Modes(findings);
         return lost > 0
-            ? $"{condition}{version.Label} loses acknowledged writes in {NumberText.RarePercent((double)lost / trials)} of the scenarios."
-            : $"{condition}{version.Label} loses no acknowledged write"
+            ? $"{version.Label} loses acknowledged writes in {NumberText.RarePercent((double)lost / trials)} of the scenarios "
+                + $"under {modes}."
+            : $"{version.Label} loses no acknowledged write under {modes}"
                 + $"{(SweepTally.CanLoseDisk(findings.Config) ? "" : ", as long as no disk is lost")}.";
     }
 
@@ -98,36 +108,46 @@ internal static class VersionsOpening
         {
             var other = lines.Exists(line => line.Protocol == first.ComparedWith) ? first.ComparedWith! : discussed[1].Protocol;
             var duel = new VersionVerdict(findings, [other, first]);
-            var answer = duel.Sentence(winner => winner == first.Label ? $"Yes, take {winner}" : $"No, keep {winner}");
-            return ($"Is {first.Label} better than {other.Label}?", answer, duel, []);
+            var answer = duel.Sentences(winner => winner == first.Label ? $"Yes, take {winner}" : $"No, keep {winner}");
+            return ($"Is {first.Label} better than {other.Label}?", answer[0], duel, [.. answer.Skip(1)]);
         }
 
-        // Without the newest version, the winner is only the best of those that ran.
-        var build = findings.Config.Protocols.Any(version => version.Base == ProtocolVersion.V23) ? "Build"
-            : $"Of {DisplayText.Listed(lines.Select(line => line.Protocol.Label))}, build";
         var verdict = lines.Count > 1 ? new VersionVerdict(findings, lines.Select(line => line.Protocol)) : null;
-        string[] advice = verdict is null ? [] : [Conditional(findings, verdict, verdict.Sentence(winner => $"{build} {winner}"))];
+        var advice = verdict?.Sentences(Advice(findings)).ToArray() ?? [];
         if (RebuildRisk.Heading(findings, first) is { } risk)
         {
             return ("What does a rebuild in place risk against a catch-up?", risk, verdict, advice);
         }
 
         var question = $"Which version should we build{(findings.Summary.HasFailover ? ", given that primaries fail" : "")}?";
-        return verdict is not null ? (question, advice[0], verdict, [])
-            : findings.Summary.TellsSafety ? ($"What does {first.Label} lose when the primary fails?", Safety(findings, first), null, [])
-            : ($"How do replicas recover under {first.Label}?", Outcomes(findings, lines[0]), null, []);
+        if (verdict is not null)
+        {
+            return (question, advice[0], verdict, advice[1..]);
+        }
+
+        var (loses, outcomes) = ($"What does {first.Label} lose when the primary fails?", Outcomes(findings, lines[0]));
+        if (findings.Summary.TellsSafety)
+        {
+            return (loses, Safety(findings, first), null, []);
+        }
+
+        return findings.Scenarios >= Sample.Least && SafetyRemarks.LosesOften(findings, first)
+            ? (loses, SafetyRemarks.Losses(findings, first).Single(), null, [outcomes])
+            : ($"How do replicas recover under {first.Label}?", outcomes, null, []);
     }
 
-    /// <summary>Says that a sentence's shares of lost writes leave out a mode in which every version loses some.</summary>
-    private static string Conditional(SweepFindings findings, VersionVerdict verdict, string sentence) =>
-        VersionNumbers.LeavesOutBestEffort(findings) && verdict.Named.Exists(one => one.Contrast.Measure.Topic == Topic.Safety)
-            ? $"{sentence} Under best_effort, every version can lose writes."
-            : sentence;
-
     /// <summary>The best version may still be a poor one.</summary>
-    private static IEnumerable<string> Flaws(SweepFindings findings, VersionVerdict verdict)
+    internal static IEnumerable<string> Flaws(SweepFindings findings, VersionVerdict verdict)
     {
-        var version = verdict.VersionOf(verdict.Verdict.Choice);
+        var version = verdict.Choice;
+        var lost = SafetyRemarks.LossesOf(findings);
+        var isUntold = VersionMeasure.Of(findings, lost, version).Value > 0 && !verdict.Verdict.Named.Any(one => one.Measure == lost);
+        var losses = isUntold ? SafetyRemarks.Losses(findings, version) : [];
+        foreach (var remark in losses.Concat(SafetyRemarks.BestEffort(findings, version)))
+        {
+            yield return remark;
+        }
+
         var share = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value;
         if (share - CutOffRemarks.ShareOf(findings, version) >= 0.05)
         {
@@ -135,15 +155,15 @@ internal static class VersionsOpening
             yield return $"{version.Label} does not recover in {NumberText.Percent(share)} of the scenarios{why}.";
         }
 
-        if (VersionMeasure.Losses(findings, version).Lost > 0 && !verdict.Verdict.Named.Any(one => one.Measure == Measure.Lost))
-        {
-            yield return Safety(findings, version);
-        }
-
         // A mix of rules has the flaw if it has their rule for choosing a copy.
         if (version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22)
         {
             yield return $"{version.Base.Label} can overwrite the last replica and lose the volume. V2.3 fixes that.";
+        }
+
+        if (!verdict.KnowsAllPrices)
+        {
+            yield return "The verdict leaves out the WAL kept, because an earlier release counted this sweep.";
         }
     }
 
@@ -168,24 +188,11 @@ internal static class VersionsOpening
             ? ["V2 is safer because of its promotion rule, new epochs on restart, and truncation."]
             : [];
 
-    /// <summary>What the table's row of lost writes leaves out, and what it assumes.</summary>
-    private static IEnumerable<string> SafetyRemarks(SweepFindings findings, List<ProtocolSummary> lines)
-    {
-        if (!findings.Summary.TellsSafety || lines.Count == 1)
-        {
-            yield break;
-        }
-
-        if (VersionNumbers.LeavesOutBestEffort(findings))
-        {
-            yield return "Lost writes leave out best_effort, which promises nothing.";
-        }
-
-        if (!SweepTally.CanLoseDisk(findings.Config))
-        {
-            yield return "No disk is lost in this sweep.";
-        }
-    }
+    /// <summary>What the table's row of lost writes assumes.</summary>
+    private static IEnumerable<string> Assumptions(SweepFindings findings, List<ProtocolSummary> lines) =>
+        findings.Summary.TellsSafety && lines.Count > 1 && !SweepTally.CanLoseDisk(findings.Config)
+            ? ["No disk is lost in this sweep."]
+            : [];
 
     /// <summary>What rests on V2's faster control plane. Only the first screen says it.</summary>
     internal static IEnumerable<string> ControlPlane(SweepFindings findings)
@@ -203,17 +210,8 @@ internal static class VersionsOpening
 
         var assumption = $"{DisplayText.Listed(faster.Select(version => version.Label))} assume{(faster.Length == 1 ? "s" : "")} "
             + $"a faster control plane than {older.Label}.";
-        if (!ControlPlaneShare.IsCompared(findings) || mixes[false].Contains(older))
-        {
-            yield return $"{assumption} To compare without it, add {shared} to the config's protocols.";
-            yield break;
-        }
-
-        string CaughtUp(ProtocolVersion version) =>
-            NumberText.Percent(findings.Summary.Protocols[findings.IndexOf(version)].ShareOf(Fate.CaughtUp));
-        var times = TimeDifference.Of(findings, shared, older) is { CountsClearly: true } found
-            ? $" {found.HowOften("it then", older)}"
-            : "";
-        yield return $"{assumption} Without it, V2 catches up in {CaughtUp(shared)} of the scenarios.{times}";
+        yield return versions.Contains(shared)
+            ? $"{assumption} {shared.Label} is V2 without it."
+            : $"{assumption} To compare without it, add {shared} to the config's protocols.";
     }
 }

@@ -14,7 +14,13 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>The other alternative. <see cref="Verdict"/> fills it in.</summary>
     internal Alternative Rival { get; init; } = new("", "");
 
-    internal bool IsGain => Value < RivalValue;
+    /// <summary>The durability modes that it covers, in words; empty if a sentence need not name them.</summary>
+    internal string Modes { get; init; } = "";
+
+    /// <summary>Whether it is named for the scenarios in which the alternative does worse, even if it does better in more.</summary>
+    internal bool IsCatch { get; init; }
+
+    internal bool IsGain => Value < RivalValue && !IsCatch;
 
     /// <summary>Two values that people would see as equal never differ.</summary>
     internal Weight Weight => IsSignificant && Measure.Text(Value) != Measure.Text(RivalValue)

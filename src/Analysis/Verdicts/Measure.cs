@@ -27,6 +27,7 @@ internal enum Topic
     Recovery,
     Time,
     Writes,
+    Wal,
 }
 
 /// <summary>Something by which alternatives are compared. Less is better.</summary>
@@ -59,6 +60,10 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
 
+    /// <summary>The median, for a sentence in which the recovery time is both a gain and a price.</summary>
+    internal static Measure PreciseMedian { get; } =
+        Median with { Less = "has a shorter median recovery time", More = "has a longer median recovery time", Statistic = "" };
+
     /// <summary>Over the replicas that recover. Only a study of settings uses it, where every scenario runs with every value.</summary>
     internal static Measure Mean { get; } = Median with { Name = "recovery_s_mean", Heading = "recovery time, mean", Statistic = "mean" };
 
@@ -90,29 +95,42 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal static Measure CaughtUp { get; } =
         new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often") { Gaps = (0.01, 1) };
 
+    internal static Measure WalKept { get; } =
+        new("wal_peak_bytes_mean", "most WAL kept, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
+        { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30) };
+
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [
         Lost, Leaked, LostInTest, LeakedInTest, NotRecovered, Median, Mean, Later, Tail, Blocked, WithoutWrites, WithoutWritesInTest,
-        CaughtUp,
+        CaughtUp, WalKept,
     ];
 
-    /// <summary>What to write before a time; null for a share.</summary>
+    /// <summary>What to write before a time or a size; null for a share.</summary>
     internal string? Statistic { get; private init; }
 
     /// <summary>When it applies, if not in the sweep's own scenarios.</summary>
     internal string Condition { get; private init; } = "";
 
-    /// <summary>The absolute difference from which it matters, and from which it can be large: a share, or seconds.</summary>
+    /// <summary>The absolute difference from which it matters, and from which it can be large: a share, seconds or bytes.</summary>
     private (double Least, double Large) Gaps { get; init; } = Topic == Topic.Safety ? (0, 0.001) : (0, 10);
 
     internal bool IsOfSafetyTest => Condition.Length > 0;
+
+    internal bool IsLostWrites => this == Lost || this == LostInTest;
+
+    internal bool IsRecoveryTime => Topic == Topic.Time && this != CaughtUp;
 
     /// <summary>A value as people see it.</summary>
     internal double Shown(double value) => this == CaughtUp ? 1 - value : value;
 
     internal string Text(double value)
     {
+        if (Topic == Topic.Wal)
+        {
+            return NumberText.Bytes(value);
+        }
+
         if (Statistic is not null)
         {
             return double.IsPositiveInfinity(value) ? NumberText.Never : NumberText.CountedDuration(value);
@@ -142,6 +160,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
             return Weight.TieBreak;
         }
 
-        return gap >= Gaps.Large && more >= 2 * less ? Weight.Large : Weight.Small;
+        // WAL only takes space on a device that is already there, so it weighs one step less than time.
+        var (large, small) = Topic == Topic.Wal ? (Weight.Small, Weight.TieBreak) : (Weight.Large, Weight.Small);
+        return gap >= Gaps.Large && more >= 2 * less ? large : small;
     }
 }

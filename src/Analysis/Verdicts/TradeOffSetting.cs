@@ -30,25 +30,44 @@ internal static class TradeOffSetting
     /// <param name="sides">What is traded, each with the scenarios that it was measured in.</param>
     /// <param name="stop">Cancels the search.</param>
     internal static ParameterDefinition? Find(
-        ProtocolVersion one, ProtocolVersion other, IReadOnlyList<(Measure Measure, SweepConfig Sweep)> sides, CancellationToken stop)
+        ProtocolVersion one, ProtocolVersion other, IReadOnlyList<(Contrast Contrast, SweepConfig Sweep)> sides, CancellationToken stop)
     {
         if (one.Record is not null || other.Record is not null || sides.Any(side => side.Sweep.ModelVersion != Simulation.ModelVersion))
         {
             return null;
         }
 
-        double Gap((Measure Measure, SweepConfig Sweep) side, ParameterDefinition setting, double factor)
+        var gaps = new List<Gap>();
+        foreach (var (contrast, sweep) in sides)
         {
-            var trials = InParallel.Map([one, other], version => Run(side.Sweep, version, setting, factor, stop), stop);
-            return trials is [{ } mine, { } theirs] ? Of(side.Measure, mine, theirs) - Of(side.Measure, theirs, mine) : double.NaN;
+            ProtocolVersion[] versions = contrast.IsGain ? [other, one] : [one, other];
+            var trials = InParallel.Map(versions, version => Run(sweep, version, MinWriteShare, 1, stop), stop);
+
+            // In a sample that does not show the difference, any setting could halve it by chance.
+            if (trials is [{ } worse, { } better] && Matters(contrast.Measure, worse, better))
+            {
+                gaps.Add(new(contrast.Measure, sweep, versions[0], versions[1], worse, better));
+            }
         }
 
-        var gaps = sides.Select(side => (Side: side, Before: Gap(side, MinWriteShare, 1)))
-            .Where(gap => double.IsFinite(gap.Before) && gap.Before != 0).ToList();
-        bool Moves(ParameterDefinition setting, double factor) =>
-            gaps.Exists(gap => Gap(gap.Side, setting, factor) / gap.Before <= 1 - _leastEffect);
-        return _candidates.FirstOrDefault(setting => Moves(setting, _factor) || Moves(setting, 1 / _factor));
+        return _candidates.FirstOrDefault(setting =>
+            gaps.Exists(gap => Closes(gap, setting, _factor, stop) || Closes(gap, setting, 1 / _factor, stop)));
     }
+
+    /// <summary>
+    /// Whether a setting lets the version that is behind make up half the gap. It does not count if the gap closes only because the
+    /// other version gets worse, which nobody would choose.
+    /// </summary>
+    private static bool Closes(Gap gap, ParameterDefinition setting, double factor, CancellationToken stop)
+    {
+        double Between(Outcome[] worse, Outcome[] better) => Of(gap.Measure, worse, better) - Of(gap.Measure, better, worse);
+        var most = (1 - _leastEffect) * Between(gap.WorseTrials, gap.BetterTrials);
+        return Run(gap.Sweep, gap.Worse, setting, factor, stop) is { } worse && Between(worse, gap.BetterTrials) <= most
+            && Run(gap.Sweep, gap.Better, setting, factor, stop) is { } better && Between(worse, better) <= most;
+    }
+
+    private static bool Matters(Measure measure, Outcome[] worse, Outcome[] better) =>
+        measure.Weigh(Of(measure, better, worse), Of(measure, worse, better)) > Weight.None;
 
     /// <summary>The first scenarios with one setting multiplied; null if that makes one of them invalid.</summary>
     private static Outcome[]? Run(
@@ -69,6 +88,10 @@ internal static class TradeOffSetting
             }
 
             outcomes[index] = Simulation.Run(version.Base, in scenario, ref state);
+            if (parameters.Durability == Durability.BestEffort && sweep.Durability.Modes.Count > 1)
+            {
+                (outcomes[index].LostEntries, outcomes[index].LeakedEntries) = (0, 0);
+            }
         }
 
         return outcomes;
@@ -93,14 +116,19 @@ internal static class TradeOffSetting
         double Quantile(double share) => trials.Select(TimeOf).Order().ElementAt((int)(share * trials.Length));
         return measure switch
         {
-            _ when measure == Measure.Lost || measure == Measure.LostInTest => Share(trial => trial.LostEntries > 0),
+            { IsLostWrites: true } => Share(trial => trial.LostEntries > 0),
             { Topic: Topic.Safety } => Share(trial => trial.LeakedEntries > 0),
             { Topic: Topic.Recovery } => Share(trial => FateOf(trial) == Fate.NotRecovered),
             { Topic: Topic.Writes } => trials.Average(trial => trial.BlockedS + (measure == Measure.Blocked ? 0 : trial.UnavailableS)),
+            { Topic: Topic.Wal } => trials.Average(trial => trial.WalPeakBytes),
             _ when measure == Measure.CaughtUp => Share(trial => FateOf(trial) != Fate.CaughtUp),
             _ when measure == Measure.Later =>
                 (double)trials.Zip(rivals).Count(pair => Clearly.IsLonger(TimeOf(pair.First), TimeOf(pair.Second))) / trials.Length,
             _ => Quantile(measure == Measure.Tail ? 0.99 : 0.5),
         };
     }
+
+    /// <summary>One side of a trade-off, with the trials of both versions at the sweep's own settings.</summary>
+    private sealed record Gap(
+        Measure Measure, SweepConfig Sweep, ProtocolVersion Worse, ProtocolVersion Better, Outcome[] WorseTrials, Outcome[] BetterTrials);
 }

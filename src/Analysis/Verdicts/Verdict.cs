@@ -18,6 +18,9 @@ internal enum VerdictKind
 /// </summary>
 internal sealed class Verdict
 {
+    /// <summary>The share of scenarios that recover clearly later from which a shorter median tells only half the story.</summary>
+    private const double _manyLater = 0.1;
+
     private readonly Func<Alternative, Alternative, IEnumerable<Contrast>> _compare;
     private readonly Dictionary<(Alternative, Alternative), List<Contrast>> _differences = [];
 
@@ -61,13 +64,16 @@ internal sealed class Verdict
     internal List<Alternative> Equal { get; }
 
     /// <summary>The other side of a trade-off, or else the best that the choice beats; null if it beats none.</summary>
-    internal Alternative? Rival { get; }
+    internal Alternative? Rival { get; private set; }
 
     /// <summary>What the choice does better than <see cref="Rival"/>, by topic. The first decides.</summary>
-    internal List<Contrast> Gains { get; }
+    internal List<Contrast> Gains { get; private set; }
 
     /// <summary>What any other does better than the choice, by topic.</summary>
     internal List<Contrast> Prices { get; }
+
+    /// <summary><see cref="CatchOf"/> the deciding gain.</summary>
+    internal Contrast? Catch => Gains is [var gain, ..] ? CatchOf(Choice, gain) : null;
 
     /// <summary>A price in safety that would reverse the verdict, but may still be chance; null if there is none.</summary>
     internal Contrast? UnprovenRisk => Alternatives
@@ -77,6 +83,42 @@ internal sealed class Verdict
 
     /// <summary>The differences that a sentence must name.</summary>
     internal IEnumerable<Contrast> Named => Gains.Take(1).Concat(Prices);
+
+    /// <summary>What a gain in recovery time would hide: a longer median, or many scenarios that recover later. Null if nothing.</summary>
+    internal Contrast? CatchOf(Alternative one, Contrast gain)
+    {
+        var worse = Differences(one, gain.Rival)
+            .Find(found => !found.IsGain && (found.Measure == Measure.Median || found.Measure == Measure.Later));
+        if (worse is not null || gain.Measure != Measure.Median)
+        {
+            return gain.Measure.IsRecoveryTime ? worse : null;
+        }
+
+        return _compare(one, gain.Rival).Where(found => found.Measure == Measure.Later && found.Value >= _manyLater)
+            .Select(later => later with { Rival = gain.Rival, IsCatch = true }).FirstOrDefault();
+    }
+
+    /// <summary>
+    /// The verdict on sizes, with a gain that explains why a smaller size is not enough. The gain over the worst size may be one that the
+    /// next smaller size has too. A gain over a larger size stays, because it explains why more is not better.
+    /// </summary>
+    internal Verdict ExplainingSize()
+    {
+        List<Alternative> smaller = [.. Alternatives.TakeWhile(size => size != Choice)];
+        var next = smaller.Contains(Rival!) ? smaller.FindLast(size => Beats(Choice, size)) : null;
+        var gains = next is null ? [] : Differences(Choice, next).FindAll(found => found.IsGain);
+        if (gains.Count == 0 || gains.Exists(gain => gain.Measure == Gains[0].Measure))
+        {
+            return this;
+        }
+
+        // A size is there to let replicas catch up, so that is the plainest reason, unless another size does it better.
+        var explained = (Verdict)MemberwiseClone();
+        var plainest = gains.Where(gain => gain.Measure == Measure.CaughtUp && Prices.Count == 0);
+        explained.Rival = next;
+        explained.Gains = [.. plainest.Union(Heaviest(gains))];
+        return explained;
+    }
 
     /// <summary>What one alternative does better than some rivals: the heaviest difference of each topic, heaviest first.</summary>
     internal List<Contrast> GainsOf(Alternative one, params IEnumerable<Alternative> rivals) =>
@@ -109,7 +151,7 @@ internal sealed class Verdict
         named.Measure.Topic == other.Measure.Topic && named.Weight >= other.Weight;
 
     /// <summary>The differences between two alternatives that matter.</summary>
-    private List<Contrast> Differences(Alternative one, Alternative rival)
+    internal List<Contrast> Differences(Alternative one, Alternative rival)
     {
         if (!_differences.TryGetValue((one, rival), out var found))
         {

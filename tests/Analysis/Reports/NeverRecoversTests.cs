@@ -142,7 +142,7 @@ public sealed class NeverRecoversTests
         var opening = Opening.Of(simulated.Findings);
         Assert.Contains(opening.Findings, finding => finding.Contains("No disk is lost", StringComparison.Ordinal));
         MessageAssert.InOrder(opening.Heading, "build V2:", "writes less often than V1.5 (none seen");
-        var withoutWritesS = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2)
+        var withoutWritesS = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && trial.Mode != Durability.BestEffort)
             .Average(trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS);
         Assert.Equal(
             1, VersionMeasure.Of(simulated.Findings, Measure.WithoutWrites, ProtocolVersion.V2).Value / withoutWritesS,

@@ -28,7 +28,7 @@ public sealed partial class OpeningTests
         Assert.Equal(("30\u00a0%", "2.0\u00a0%"),
             (Cell(opening, "v2_no_explicit_reassignment", "worse").Text, Cell(opening, "v2_no_explicit_reassignment", "better").Text));
         Assert.StartsWith(
-            hasFailover ? "For safety it needs PromotionHold most." : "For the last three rows",
+            hasFailover ? "For safety it needs PromotionHold most, under sync_quorum." : "No primary fails in this sweep.",
             Assert.Single(opening.Findings),
             StringComparison.Ordinal);
         Assert.Equal("ablations", opening.NextSection);
@@ -53,14 +53,14 @@ public sealed partial class OpeningTests
         }
 
         var opening = Opening.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
-        MessageAssert.InOrder(opening.Heading, "V2", "keep 1 GiB – 2 GiB", "64 MiB – 128 MiB", "100 %", "50 %");
-        Assert.Equal(["V1", .. Enumerable.Repeat("0\u00a0%", 8)], opening.Numbers!.Rows[0].Cells.SkipLast(3).Select(cell => cell.Text));
+        MessageAssert.InOrder(opening.Heading, "V2", "loses acknowledged writes less often than V1", "V2", "keep 1 GiB – 2 GiB");
+        MessageAssert.InOrder(Assert.Single(opening.Cautions), "1 GiB – 2 GiB", "64 MiB – 128 MiB", "100 %", "50 %");
+        Assert.Equal(["V1", .. Enumerable.Repeat("0\u00a0%", 5)], opening.Numbers!.Rows[0].Cells.SkipLast(1).Select(cell => cell.Text));
         Assert.Equal("knobs", opening.NextSection);
-        Assert.Empty(opening.Cautions);
 
-        // The table is about the retention, so lost writes are mentioned below it.
+        // No version loses writes in these counts, so the retention is the whole answer.
         var withFailover = Opening.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        Assert.Equal(opening.Heading, withFailover.Heading);
+        MessageAssert.InOrder(withFailover.Heading, "For V2, keep 1 GiB – 2 GiB", "64 MiB – 128 MiB", "100 %", "50 %");
         MessageAssert.InOrder(Assert.Single(withFailover.Cautions), "V2 loses no acknowledged write", "no disk is lost");
     }
 

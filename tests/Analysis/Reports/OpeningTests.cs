@@ -40,8 +40,8 @@ public sealed partial class OpeningTests
         start, "fewer replicas unrecovered than V2", "0 % vs 10 %", "but", "blocks writes longer", $"mean {blockedS} s vs 0 s");
 
     [Theory]
-    [InlineData(1, "build V1.5:", "fewer replicas unrecovered")]
-    [InlineData(10, "build V2:", "loses acknowledged writes less often than V1.5", "none seen vs 1.0 %", "But", "10 % vs 0 %")]
+    [InlineData(1, "V2 may be safer", "build V1.5:", "fewer replicas unrecovered")]
+    [InlineData(10, "build V2:", "loses acknowledged writes less often than V1.5", "none seen vs 1.0 %", "but", "10 % vs 0 %")]
     public void Lost_writes_outrank_unrecovered_replicas_unless_they_may_be_chance(int losses, params string[] facts) =>
         MessageAssert.InOrder(
             Answer(["v1_5", "v2"], index =>
@@ -96,14 +96,15 @@ public sealed partial class OpeningTests
     }
 
     [Fact]
-    public void V2_on_the_older_control_plane_is_mentioned_but_never_recommended()
+    public void V2_on_the_older_control_plane_has_a_column_and_a_remark()
     {
         var opening = Opening.Of(Findings(
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
-        Assert.StartsWith("Of V1.5 and V2, build V2: ", opening.Heading, StringComparison.Ordinal);
-        Assert.Equal(["V1.5", "V2"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
-        MessageAssert.InOrder(opening.Findings[^2], "faster control plane than V1.5", "V2 catches up in 0 %");
+        Assert.StartsWith("Of V1.5, V2 and V2 shared control, build V2: ", opening.Heading, StringComparison.Ordinal);
+        Assert.Equal(["V1.5", "V2", "V2 shared control"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
+        MessageAssert.InOrder(opening.Findings[^2], "faster control plane than V1.5", "V2 shared control is V2 without it");
+        Assert.Equal("0\u00a0%", Cell(opening, "v2_shared_control", "caught_up").Text);
     }
 
     [Theory]
@@ -145,7 +146,7 @@ public sealed partial class OpeningTests
     public void Fewer_than_100_scenarios_get_a_warning(int scenarios, string? warning) =>
         Assert.Equal(warning is null ? [] : [warning], Opening.Of(Findings(["v2"], Enumerable.Repeat(_caughtUp, scenarios))).Cautions);
 
-    /// <summary>Each share comes with its counts, its interval and a bar.</summary>
+    /// <summary>Each share comes with its counts and its interval, and without a bar.</summary>
     [Fact]
     public void The_table_has_the_shares_of_each_version()
     {
@@ -158,7 +159,7 @@ public sealed partial class OpeningTests
         Assert.DoesNotContain(opening.Numbers.Columns, column => column.Name == "losses");
         Assert.Equal("none in 10", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
-        Assert.Equal(0.25, cell.Bar);
+        Assert.Null(cell.Bar);
         Assert.Equal($"2 of 8, 95 % interval {NumberText.Percents(Proportion.Of(2, 8))}", cell.Detail);
     }
 
@@ -178,7 +179,7 @@ public sealed partial class OpeningTests
         var safe = Opening.Of(Findings(["v2"], [_caughtUp], hasFailover: true));
         Assert.StartsWith("V2 loses no acknowledged write", safe.Heading, StringComparison.Ordinal);
         MessageAssert.InOrder(safe.Heading, "no disk is lost");
-        Assert.Equal("0\u00a0%", Cell(safe, "v2", "losses").Text);
+        Assert.Equal("none in 1", Cell(safe, "v2", "losses").Text);
     }
 
     /// <summary>Best effort promises nothing, so what it loses is no breach.</summary>
@@ -190,8 +191,8 @@ public sealed partial class OpeningTests
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
         var opening = Opening.Of(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        MessageAssert.InOrder(opening.Heading, "synchronous durability", "V2 loses no acknowledged write", "no disk is lost");
-        Assert.Equal("0\u00a0%", Cell(opening, "v2", "losses").Text);
+        MessageAssert.InOrder(opening.Heading, "V2 loses no acknowledged write under sync_all", "no disk is lost");
+        Assert.Equal(("none in 1", "100\u00a0%"), (Cell(opening, "v2", "losses").Text, Cell(opening, "v2", "losses_best_effort").Text));
     }
 
     /// <summary>A small sweep may have no scenario with a synchronous mode, and then says nothing about those modes.</summary>
@@ -202,8 +203,8 @@ public sealed partial class OpeningTests
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         var opening = Opening.Of(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        MessageAssert.InOrder(opening.Heading, "V2 loses acknowledged writes", "100 %");
-        Assert.DoesNotContain("synchronous", opening.Heading, StringComparison.Ordinal);
+        MessageAssert.InOrder(opening.Heading, "V2 loses acknowledged writes", "100 %", "under best_effort");
+        Assert.DoesNotContain("sync_all", opening.Heading, StringComparison.Ordinal);
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
 
@@ -284,7 +285,7 @@ public sealed partial class OpeningTests
 
     private static Outcome Taking(double recoveryS) => (_caughtUp with { RecoveryS = recoveryS }).Outcome;
 
-    /// <summary>The answer for 1,000 scenarios with these outcomes, with plain spaces.</summary>
+    /// <summary>The answer and its remarks for 1,000 scenarios with these outcomes, on a line each and with plain spaces.</summary>
     private static string Answer(string[] versions, Func<int, Outcome[]> outcomesOf)
     {
         var config = Configs.With($"\"protocols\": [{string.Join(", ", versions.Select(version => $"\"{version}\""))}]");
@@ -296,7 +297,7 @@ public sealed partial class OpeningTests
 
         var opening = Opening.Of(new SweepFindings(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
         Assert.Equal("Which version should we build?", opening.Question);
-        return opening.Heading.Replace('\u00a0', ' ');
+        return string.Join('\n', opening.Cautions.Prepend(opening.Heading)).Replace('\u00a0', ' ');
     }
 
     private static ReportCell Cell(Opening opening, string version, string column) =>

@@ -61,7 +61,7 @@ public sealed class SafetyTestTests : IDisposable
     public void The_first_table_shows_it_and_each_printed_example_replays_its_loss()
     {
         var (output, errors) = Run($"\"weather\": {{ {_bothFail} }}");
-        Assert.Matches(@"acknowledged writes lost if the primary fails too +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
+        Assert.Matches(@"acknowledged writes lost if the primary fails too \(sync_quorum\) +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
         MessageAssert.InOrder(output, "acknowledged writes lost", "none in 2,000", "discarded writes come back", "time without writes");
         Assert.Contains(Path.Combine("report", "safety-test.json"), errors, StringComparison.Ordinal);
         Assert.DoesNotContain("cannot separate", errors, StringComparison.Ordinal);
@@ -106,7 +106,7 @@ public sealed class SafetyTestTests : IDisposable
     [Fact]
     public void A_loss_that_is_too_rare_to_decide_is_named_in_the_answer() => MessageAssert.InOrder(
         Run("""  "weather": { "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05 }""").Errors,
-        "Run more scenarios: V2 may be safer than V1.5", "none seen vs 0.", "If it is not", "build V1.5: it recovers faster");
+        "Run more scenarios: V2 may be safer than V1.5", "none seen vs 0.", "If it is not", "build V1.5: it", "recovers faster");
 
     [Fact]
     public void Its_own_sweep_opens_with_what_the_versions_lose()

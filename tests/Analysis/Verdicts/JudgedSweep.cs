@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace WalSweep.Tests.Analysis.Verdicts;
 
@@ -24,6 +25,7 @@ internal sealed class JudgedSweep : IDisposable
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
         Opening = Opening.Of(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
+        Table = Opening.Numbers;
     }
 
     public SweepFindings Findings { get; }
@@ -33,26 +35,93 @@ internal sealed class JudgedSweep : IDisposable
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
 
+    /// <summary>The opening's table. A test can plant a fault in it.</summary>
+    public ReportTable? Table { get; set; }
+
     public string Answer => (string)Json["answer"]!;
 
     public string Remarks => string.Join(' ', Json["remarks"]!.AsArray().GetValues<string>());
+
+    /// <summary>The answer and the remarks.</summary>
+    public string Text => $"{Answer} {Remarks}";
 
     public void Dispose() => _folder.Dispose();
 
     public string Cell(string version, string column) => Opening.Numbers!.Rows.Single(row => row.Version == version)
         .Cells[Opening.Numbers.Columns.ToList().FindIndex(one => one.Name == column)].Text.Replace('\u00a0', ' ');
 
-    /// <summary>Where <see cref="Json"/> disagrees with the rows.</summary>
+    /// <summary>Where <see cref="Json"/> and <see cref="Table"/> disagree with the rows.</summary>
     public List<string> Faults()
     {
-        List<Dictionary<string, string>> testRows = [];
-        if (Findings.SafetyTest is { Obstacle: null } test && Json["verdict"]!["version"] is null)
+        var test = Findings.SafetyTest is { Obstacle: null } found ? found.Config : null;
+        var rows = RowsOf("out");
+        var versions = Recounts(rows, test is null ? null : Run(test, "test"));
+        var checkers = ((string[])["verdict", "versions"]).Where(key => Json[key] is not null)
+            .Select(key => new VerdictChecker(Json, key, rows, versions));
+        return
+        [
+            .. checkers.SelectMany(checker => checker.Faults()), .. new OpeningChecker(Json, Table, versions).Faults(),
+            .. SettingFaults(versions, test),
+        ];
+    }
+
+    /// <summary>A setting that the balance depends on must help the version that is behind, if it is four times lower or higher.</summary>
+    private IEnumerable<string> SettingFaults(Dictionary<string, Recount> before, SweepConfig? test)
+    {
+        var (verdict, config) = (Json["versions"] ?? Json["verdict"], Findings.Config);
+        if ((string?)verdict?["setting"] is not { } key || ParameterSpace.Find(key) is not { } setting
+            || config.Specs[setting] is not ConstantSpec { Value: var value } || config.OwnParameters.Contains(setting)
+            || verdict["prices"]!.AsArray() is not [var price, ..])
         {
-            File.WriteAllBytes(_folder["test.json"], ConfigLock.Write(test.Config));
-            TestCli.Expect(ExitCode.Done, "run", _folder["test.json"], "--out", _folder["test"], "--no-report");
-            testRows = StoredRows.Of(_folder["test"], Recount.Columns);
+            yield break;
         }
 
-        return [.. new VerdictChecker(Json, StoredRows.Of(_folder["out"], Recount.Columns), testRows).Faults()];
+        var (choice, rival) = ((string)verdict["choice"]!, (string)price!["rival"]!);
+        (string Behind, string Ahead, string Measure)[] sides =
+        [
+            (choice, rival, (string)price["measure"]!),
+            .. verdict["gains"]!.AsArray().Take(1).Select(gain => (rival, choice, (string)gain!["measure"]!)),
+        ];
+        Dictionary<ParameterDefinition, ParameterSpec> Changes(double changed) => new() { [setting] = new ConstantSpec(changed) };
+        bool Helps(double changed)
+        {
+            ILookup<string, Row> Again(SweepConfig sweep) =>
+                Run(sweep.Sample("-again", "again", sweep.Count, Changes(changed)), $"{Guid.NewGuid()}");
+            var after = Recounts(Again(config), test is null ? null : Again(test));
+            double Of(Recount one, string ahead, string measure) => measure switch
+            {
+                "clearly_later" => one.LaterThan(before[ahead]) - before[ahead].LaterThan(one),
+                "caught_up" => before[ahead].Measures[measure].Value - one.Measures[measure].Value,
+                _ => one.Measures[measure].Value - before[ahead].Measures[measure].Value,
+            };
+            return sides.Any(side =>
+                Of(after[side.Behind], side.Ahead, side.Measure) < 0.9 * Of(before[side.Behind], side.Ahead, side.Measure));
+        }
+
+        double[] values = key == "min_write_share" ? [0, 1] : [value / 4, value * 4];
+        var valid = values.Select(one => Math.Clamp(setting.IsWhole ? Math.Round(one) : one, setting.Min, setting.Max))
+            .Where(one => config.Protocols.All(version => !SpaceRules.Check(config.Specs.With(Changes(one)).For(version)).Any()));
+        if (!valid.Any(Helps))
+        {
+            yield return $"{key} helps neither side";
+        }
+    }
+
+    private Dictionary<string, Recount> Recounts(ILookup<string, Row> rows, ILookup<string, Row>? testRows) => Findings.Config.Shown
+        .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []]));
+
+    private ILookup<string, Row> Run(SweepConfig config, string name)
+    {
+        File.WriteAllBytes(_folder[$"{name}.json"], ConfigLock.Write(config));
+        TestCli.Expect(ExitCode.Done, "run", _folder[$"{name}.json"], "--out", _folder[name], "--no-report");
+        return RowsOf(name);
+    }
+
+    /// <summary>By version. Rows have a column for the durability only if it varies, so it is added to the others.</summary>
+    private ILookup<string, Row> RowsOf(string name)
+    {
+        var rows = StoredRows.Of(_folder[name], Recount.Columns);
+        rows.ForEach(row => row.TryAdd("durability", Spelling.Of(Findings.Config.Durability.Modes[0])));
+        return rows.ToLookup(row => row["protocol"]);
     }
 }

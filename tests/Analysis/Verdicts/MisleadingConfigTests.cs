@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [InlineData("small_volume", "For V2, keep 256 MiB – 512 MiB", "shorter p99 recovery time than with")]
+    [InlineData("small_volume", "less often than V1", "For V2, keep 256 MiB – 512 MiB", "shorter p99 recovery time than with")]
     [InlineData("retention", "For V2.2, keep 64 MiB – 128 MiB", "more does not clearly help")]
     [InlineData("bigvol_rare", "build V2.2", "faster than V1.5", "but leaves more replicas unrecovered")]
     [InlineData("blips", "build V2.2", "p99", "7.41 s vs 56.8 min")]
@@ -15,7 +15,7 @@ public sealed class MisleadingConfigTests
     public void The_sentence_agrees_with_the_rows(string name, params string[] facts)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(name));
-        MessageAssert.InOrder(sweep.Answer, facts);
+        MessageAssert.InOrder(sweep.Text, facts);
         Assert.Empty(sweep.Faults());
     }
 
@@ -43,7 +43,8 @@ public sealed class MisleadingConfigTests
               "weather": { "outage": { "log_uniform": ["10s", "15min"] }, "primary_losses": 1, "primary_loss": "3h",
                 "primary_loss_delay": { "uniform": ["0s", "4min"] } } }
             """);
-        MessageAssert.InOrder(sweep.Answer, "build V2", "no clear downside");
+        MessageAssert.InOrder(sweep.Answer, "build V2");
+        Assert.Equal([Recount.Wal], sweep.Json["verdict"]!["prices"]!.AsArray().Select(price => $"{price!["measure"]}"));
         Assert.Contains("without_writes_s_mean", sweep.Json["verdict"]!["gains"]!.AsArray().Select(gain => $"{gain!["measure"]}"));
         Assert.Empty(sweep.Faults());
     }
@@ -56,10 +57,14 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
-    public void The_table_has_every_range_of_the_retention()
+    public void The_table_of_retentions_has_six_rows_with_the_choice_and_both_ends()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("small_volume"), "--count", "3k");
-        Assert.Equal(10, sweep.Opening.Numbers!.Columns.Count(column => column.Name.StartsWith("setting_", StringComparison.Ordinal)));
+        var rows = sweep.Table!.Columns.Skip(1).Select(column => column.Heading!.Replace('\u00a0', ' ')).ToList();
+        var choice = sweep.Answer.Split("keep ")[1].Split(" of WAL")[0];
+        Assert.Equal(6, rows.Count);
+        Assert.Contains(rows, row => row.EndsWith(choice, StringComparison.Ordinal));
+        MessageAssert.InOrder(string.Join('\n', rows), "with 64 MiB", "64 GiB", "acknowledged writes lost");
     }
 
     [Theory]

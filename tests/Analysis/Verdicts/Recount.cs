@@ -6,31 +6,55 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 /// <summary>The measures of one alternative, from its stored rows and those of the safety test. It uses no code of the report.</summary>
 internal sealed class Recount(List<Row> rows, List<Row> testRows)
 {
+    public const string Wal = "wal_peak_bytes_mean", BestEffort = "best_effort";
+
     public static readonly string[] Columns =
-        ["protocol", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries", "leaked_entries"];
+    [
+        "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
+        "leaked_entries", "wal_peak_bytes",
+    ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
     public Dictionary<string, (double Value, double Low, double High)> Measures { get; } = new()
     {
-        ["losses"] = Share(rows, row => row["lost_entries"] != "0"),
-        ["leaks"] = Share(rows, row => row["leaked_entries"] != "0"),
-        ["test_losses"] = Share(testRows, row => row["lost_entries"] != "0"),
-        ["test_leaks"] = Share(testRows, row => row["leaked_entries"] != "0"),
+        ["losses"] = Share(Promising(rows), Loses),
+        ["leaks"] = Share(Promising(rows), row => row["leaked_entries"] != "0"),
+        ["test_losses"] = Share(Promising(testRows), Loses),
+        ["test_leaks"] = Share(Promising(testRows), row => row["leaked_entries"] != "0"),
         ["not_recovered"] = Share(rows, Fails),
         ["caught_up"] = Share(rows, row => !Fails(row) && row["path"] is "catchup" or "no_gap"),
         ["recovery_s_median"] = Quantile(rows, 0.5),
         ["recovery_s_p99"] = Quantile(rows, 0.99),
 
         // A verdict may name blocked writes alone only where there always is a primary.
-        ["blocked_s_mean"] = Mean(rows.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s"))),
-        ["without_writes_s_mean"] = Mean(rows.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s"))),
-        ["test_without_writes_s_mean"] = Mean(testRows.ConvertAll(row => row.Number("unavailable_s") + row.Number("blocked_s"))),
+        [testRows.Count > 0 ? "blocked_s_mean" : "without_writes_s_mean"] = WithoutWrites(testRows.Count > 0 ? rows : Promising(rows)),
+        ["test_without_writes_s_mean"] = WithoutWrites(Promising(testRows)),
+        [Wal] = Mean(rows.ConvertAll(row => row.Number("wal_peak_bytes"))),
     };
+
+    /// <summary>The modes that a statement on safety is about.</summary>
+    public List<string> Modes => [.. Promising(rows).Select(row => row["durability"]).Distinct()];
+
+    /// <summary>The share of lost writes under best effort, with a failing primary; NaN without such trials.</summary>
+    public double LostUnderBestEffort => Share((testRows.Count > 0 ? testRows : rows).FindAll(IsBestEffort), Loses).Item1;
+
+    /// <summary>How many trials of the safety test ran to their end.</summary>
+    public int Tested => Promising(testRows).Count(row => row["ended"] != "event_budget");
 
     private List<double> TimesS { get; } = rows.ConvertAll(row => TimeOf(row) ?? (Fails(row) ? double.PositiveInfinity : 0));
 
     /// <summary>The share of scenarios in which it recovers clearly later than another version.</summary>
     public double LaterThan(Recount other) => TimesS.Zip(other.TimesS).Average(pair => pair.First > (1.1 * pair.Second) + 2 ? 1 : 0);
+
+    private static bool IsBestEffort(Row row) => row["durability"] == BestEffort;
+
+    /// <summary>Best effort counts only if there is no other mode.</summary>
+    private static List<Row> Promising(List<Row> some) => some.TrueForAll(IsBestEffort) ? some : some.FindAll(row => !IsBestEffort(row));
+
+    private static bool Loses(Row row) => row["lost_entries"] != "0";
+
+    private static (double, double, double) WithoutWrites(List<Row> some) =>
+        Mean(some.ConvertAll(row => row.Number("blocked_s") + row.Number("unavailable_s")));
 
     private static bool Fails(Row row) => row["ended"] != "completed" || row["path"] == "none";
 

@@ -15,23 +15,36 @@ internal sealed partial class VerdictChecker
     /// <summary>How far a counted time may be off. Ranges of a setting have coarser histograms than versions.</summary>
     private readonly double _timeError;
 
-    public VerdictChecker(JsonNode file, List<Row> rows, List<Row> testRows)
+    /// <summary>Checks the verdict under one <paramref name="key"/> of the file.</summary>
+    public VerdictChecker(JsonNode file, string key, ILookup<string, Row> rows, Dictionary<string, Recount> versions)
     {
-        _verdict = file["verdict"]!;
-        _sentences = [(string)file["answer"]!, .. file["remarks"]!.AsArray().GetValues<string>()];
+        _verdict = file[key]!;
+        _sentences = SentencesOf(file);
         var names = _verdict["alternatives"]!.AsArray().GetValues<string>().ToList();
-        List<Row> Of(List<Row> all, string version) => all.FindAll(row => row["protocol"] == version);
         if (_verdict["version"] is not { } version)
         {
-            (_timeError, _recounts) = (0.01, names.ToDictionary(name => name, name => new Recount(Of(rows, name), Of(testRows, name))));
+            (_timeError, _recounts) = (0.01, names.ToDictionary(name => name, name => versions[name]));
             return;
         }
 
         static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, var to]
             && row.Number("retention_bytes") >= from && row.Number("retention_bytes") < to;
-        _recounts = names.ToDictionary(name => name, name => new Recount(Of(rows, (string)version!).FindAll(row => IsIn(name, row)), []));
+        _recounts = names.ToDictionary(name => name, name => new Recount([.. rows[(string)version!].Where(row => IsIn(name, row))], []));
         _timeError = 0.14;
+        foreach (var range in _recounts.Values)
+        {
+            // Here the WAL is the question, not a price.
+            range.Measures.Remove(Recount.Wal);
+        }
     }
+
+    private bool IsOfVersions => _verdict["version"] is null;
+
+    public static List<string> SentencesOf(JsonNode file) => [(string)file["answer"]!, .. file["remarks"]!.AsArray().GetValues<string>()];
+
+    /// <summary>Whether a text starts with a number that is the counted one, as far as its digits tell.</summary>
+    public static bool Reads(string measure, string text, double counted) =>
+        Number().Match(text) is { Success: true } number && Reads(measure, number, counted, timeError: 0.01);
 
     public IEnumerable<string> Faults()
     {
@@ -40,12 +53,60 @@ internal sealed partial class VerdictChecker
             from rival in _recounts.Keys
             where WorseIn(choice, rival, large: false).Any() && !MayBeWorse(rival, choice)
             select $"{rival} is clearly better than {choice} in {WorseIn(choice, rival, large: false).First()}, and no worse");
-        if (_verdict["version"] is null && _recounts.Count > 2 && _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5"))
+        if (!IsOfVersions)
         {
-            return faults.Concat(Of("v2", _verdict["v2_against_v1_5"]!, ["v1_5"]));
+            return faults.Concat(SizeFaults(choice));
+        }
+
+        faults = faults.Concat(DownsideFaults(choice, _recounts.Keys, _sentences.Where(sentence => !IsOfV2(sentence))))
+            .Concat(CatchFaults(choice, _verdict["gains"]!.AsArray().Take(1), _sentences.Where(sentence => !IsOfV2(sentence))));
+        if (_recounts.Count > 2 && _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5") && _verdict.GetPropertyName() == "verdict")
+        {
+            var claims = _verdict["v2_against_v1_5"]!;
+            return faults.Concat(Of("v2", claims, ["v1_5"])).Concat(DownsideFaults("v2", ["v1_5"], _sentences.Where(IsOfV2)))
+                .Concat(_sentences.Exists(IsOfV2) ? CatchFaults("v2", claims["gains"]!.AsArray(), _sentences.Where(IsOfV2)) : []);
         }
 
         return faults;
+    }
+
+    private static bool IsOfV2(string sentence) => sentence.StartsWith("Compared with V1.5, V2 ", StringComparison.Ordinal);
+
+    private IEnumerable<string> DownsideFaults(string subject, IEnumerable<string> rivals, IEnumerable<string> sentences) =>
+        from rival in rivals
+        where sentences.Any(sentence => sentence.Contains("no clear downside", StringComparison.Ordinal))
+        from measure in WorseIn(subject, rival, large: false)
+        select $"{subject} has a downside: {measure} against {rival}";
+
+    /// <summary>One measure of the recovery time must not hide that another says the opposite.</summary>
+    private IEnumerable<string> CatchFaults(string subject, IEnumerable<JsonNode?> gains, IEnumerable<string> sentences)
+    {
+        bool Says(string words) => sentences.Any(sentence => sentence.Contains(words, StringComparison.Ordinal));
+        foreach (var (measure, rival) in gains.Select(gain => ((string)gain!["measure"]!, (string)gain["rival"]!)))
+        {
+            if (measure == "recovery_s_median" && _recounts[subject].LaterThan(_recounts[rival]) >= 0.1
+                && (!Says("clearly later") || Says("recovers faster")))
+            {
+                yield return $"the median hides that {subject} often recovers later than {rival}";
+            }
+
+            if (TopicOf(measure) == "time" && WorseIn(subject, rival, large: false).Contains("recovery_s_median") && !Says("longer median"))
+            {
+                yield return $"{measure} hides that the median of {rival} is better";
+            }
+        }
+    }
+
+    /// <summary>A reason against a smaller size must also speak against the next smaller one.</summary>
+    private IEnumerable<string> SizeFaults(string choice)
+    {
+        var sizes = _recounts.Keys.TakeWhile(size => size != choice).ToList();
+        if (sizes is [.., var smaller] && _verdict["gains"]!.AsArray() is [var gain, ..] && sizes.Contains((string)gain!["rival"]!)
+            && (string)gain["measure"]! is not "caught_up" and var measure && WorseIn(smaller, choice, large: false).Any()
+            && _recounts[smaller].Measures[measure].Value <= 1.02 * _recounts[choice].Measures[measure].Value)
+        {
+            yield return $"{measure} is no reason for {choice}: {smaller} has it too";
+        }
     }
 
     private static double Parse(string number) => double.Parse(number, CultureInfo.InvariantCulture);
@@ -70,14 +131,15 @@ internal sealed partial class VerdictChecker
             var (mine, theirs) = measure == "clearly_later"
                 ? (one.LaterThan(rival), rival.LaterThan(one))
                 : (one.Measures[measure].Value, rival.Measures[measure].Value);
-            if (!Agrees(measure, (double)claim["value"]!, mine, 0) || !Agrees(measure, (double)claim["rival_value"]!, theirs, 0))
+            if (!Agrees(measure, (double)claim["value"]!, mine, 0, _timeError)
+                || !Agrees(measure, (double)claim["rival_value"]!, theirs, 0, _timeError))
             {
                 yield return $"the rows give {mine} and {theirs} for {claim.ToJsonString()}";
             }
 
             var (first, second) = measure == "clearly_later" ? (Math.Max(mine, theirs), Math.Min(mine, theirs)) : (mine, theirs);
             if (!_sentences.Select(sentence => Number().Matches(sentence)).SelectMany(numbers => numbers.Zip(numbers.Skip(1)))
-                .Any(pair => Reads(measure, pair.First, first) && Reads(measure, pair.Second, second)))
+                .Any(pair => Reads(measure, pair.First, first, _timeError) && Reads(measure, pair.Second, second, _timeError)))
             {
                 yield return $"no sentence gives {measure} as {first} and {second}";
             }
@@ -102,6 +164,7 @@ internal sealed partial class VerdictChecker
             var (least, most) = (mine.Low * (1 - error), _recounts[rival].Measures[measure].High * (1 + error));
             var gap = (IsTime(measure), large) switch
             {
+                _ when measure == Recount.Wal => large ? 1 << 30 : 16 << 20,
                 (true, true) => 60,
                 (true, false) => 2,
                 _ => large && TopicOf(measure) != "safety" ? 0.01 : 0.001,
@@ -114,16 +177,18 @@ internal sealed partial class VerdictChecker
     }
 
     private bool MayBeWorse(string one, string rival) =>
-        (_verdict["version"] is null && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
+        (IsOfVersions && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
+        || (WorseIn(rival, one, large: false).All(measure => measure == Recount.Wal)
+            && _recounts[one].Measures["caught_up"].Value <= _recounts[rival].Measures["caught_up"].Value - 0.0099)
         || _recounts[one].Measures.Any(pair => pair.Key != "caught_up"
             && pair.Value.Value > (1.05 * _recounts[rival].Measures[pair.Key].Value) + (IsTime(pair.Key) ? 1 : 0));
 
-    private bool Agrees(string measure, double said, double counted, double rounding) =>
-        Math.Abs(said - counted) <= rounding + (IsTime(measure) ? (_timeError * counted) + 0.008 : 1e-9);
+    private static bool Agrees(string measure, double said, double counted, double rounding, double timeError) =>
+        Math.Abs(said - counted) <= rounding + (IsTime(measure) ? (timeError * counted) + 0.008 : measure == Recount.Wal ? 1 : 1e-9);
 
-    private bool Reads(string measure, Match number, double counted)
+    private static bool Reads(string measure, Match number, double counted, double timeError)
     {
-        if (number.Value == "none seen")
+        if (number.Value == "none" || number.Value == "none seen")
         {
             return counted == 0;
         }
@@ -137,12 +202,13 @@ internal sealed partial class VerdictChecker
             "s" => 1,
             "min" => 60,
             "h" => 3600,
-            _ => 86_400,
+            "d" => 86_400,
+            var bytes => Math.Pow(1024, "BKMGTP".IndexOf(bytes[0], StringComparison.Ordinal)),
         };
         var step = Math.Pow(10, -digits.SkipWhile(letter => letter != '.').Skip(1).Count());
-        return Agrees(measure, Parse(digits) * unit, counted, unit * step * (number.Value[0] is '<' or '>' ? 1 : 0.5));
+        return Agrees(measure, Parse(digits) * unit, counted, unit * step * (number.Value[0] is '<' or '>' ? 1 : 0.5), timeError);
     }
 
-    [GeneratedRegex(@"none seen|[<>]?(?<digits>[\d.]+) (?<unit>%|(µs|ms|s|min|h|d)\b)")]
+    [GeneratedRegex(@"none( seen)?|[<>]?(?<digits>[\d.,]+) (?<unit>%|(µs|ms|s|min|h|d|([KMGTP]i)?B)\b)")]
     private static partial Regex Number();
 }

@@ -1,0 +1,202 @@
+using System.Text.Json.Nodes;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Verdicts;
+
+/// <summary>Verdicts on configs such as a design review needs: with variants, several durability modes and failing primaries.</summary>
+public sealed class ReviewedConfigTests
+{
+    /// <summary>Both replicas restart, one after the other. Most catch up with 1 GiB, so the median is the same from there on.</summary>
+    private const string _restarts = """
+        { "name": "restarts", "count": 4000, "protocols": ["v1_5", "v2"],
+          "parameters": { "write_rate": { "log_uniform": ["300/s", "16k/s"] }, "catchup_rate": "600MiB/s", "volume_bytes": "80GiB",
+            "wal_capacity_bytes": "64GiB", "retention_bytes": { "choice": ["128MiB", "1GiB", "16GiB"] } },
+          "weather": { "outage": "1min", "restart_probability": 1, "correlated_probability": 1, "correlated_delay": "3min" } }
+        """;
+
+    private const string _mixed = """
+        { "name": "mixed", "count": 1500, "protocols": ["v1_5", "v1_5_built", "v2"],
+          "durability": { "choice": ["best_effort", "sync_quorum"] },
+          "weather": { "outage": { "log_uniform": ["1s", "20min"] }, "correlated_probability": 0.5, "correlated_delay": "20s" } }
+        """;
+
+    private const string _tuned = """
+        { "name": "tuned", "count": 1500,
+          "protocols": ["v1_5", "v2", "v2_shared_control", "v2_no_promotion_hold", "v2_3",
+            { "name": "tuned", "of": "v1_5", "parameters": { "retention_bytes": "8GiB", "retention_time": "none" } }],
+          "parameters": { "write_rate": { "log_uniform": ["100/s", "20k/s"] }, "catchup_rate": "100k/s", "wal_capacity_bytes": "16GiB" },
+          "weather": { "outage": { "log_uniform": ["1s", "1h"] }, "restart_probability": 0.7, "correlated_probability": 0.5,
+            "correlated_delay": "20s" } }
+        """;
+
+    [Fact]
+    public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
+    {
+        using var sweep = new JudgedSweep(_restarts);
+        MessageAssert.InOrder(sweep.Answer, "build V2: it loses acknowledged writes less often than V1.5", "sync_quorum", "keep 16 GiB");
+        Assert.StartsWith("With 16 GiB, V2 catches up more often than with 1 GiB", sweep.Remarks, StringComparison.Ordinal);
+        Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
+    }
+
+    [Theory]
+    [InlineData("v1_5,v2", "Of V1.5 and V2, build V2: it loses acknowledged writes less often")]
+    [InlineData("v1_5", "If the primary fails too, V1.5 loses acknowledged writes in")]
+    public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start)
+    {
+        using var sweep = new JudgedSweep(
+            _restarts, "--protocols", versions, "--set", "parameters.retention_bytes=1GiB",
+            "--set", "parameters.promotion_hold={'choice':['1s','1min']}");
+        Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
+        Assert.Equal(SettingSection.Id, sweep.Opening.NextSection);
+        Assert.InRange(sweep.Table!.ShownColumns().Length - 1, 1, Opening.MostRows);
+    }
+
+    [Fact]
+    public void A_single_version_that_loses_writes_opens_with_that()
+    {
+        using var sweep = new JudgedSweep(_mixed, "--protocols", "v1_5");
+        MessageAssert.InOrder(sweep.Answer, "If the primary fails too, V1.5 loses acknowledged writes", "under sync_quorum");
+        MessageAssert.InOrder(sweep.Remarks, "V1.5 catches up in", "Under best_effort");
+    }
+
+    [Fact]
+    public void A_report_and_the_run_of_its_safety_test_agree()
+    {
+        using var report = new JudgedSweep(_mixed);
+        using var run = new JudgedSweep(Encoding.UTF8.GetString(ConfigLock.Write(report.Findings.SafetyTest!.Config)));
+        var versions = report.Findings.Config.Protocols;
+        (Measure InTest, Measure Own)[] measures =
+        [
+            (Measure.LostInTest, Measure.Lost), (Measure.LeakedInTest, Measure.Leaked),
+            (Measure.WithoutWritesInTest, Measure.WithoutWrites),
+        ];
+        foreach (var (version, (inTest, own)) in versions.SelectMany(version => measures.Select(measure => (version, measure))))
+        {
+            Assert.Equal(VersionMeasure.Of(report.Findings, inTest, version), VersionMeasure.Of(run.Findings, own, version));
+            Assert.Equal(VersionMeasure.Cell(report.Findings, inTest, version), VersionMeasure.Cell(run.Findings, own, version));
+            Assert.All(versions, rival => Assert.Equal(
+                VersionMeasure.Compare(report.Findings, inTest, version, rival) with { Measure = own },
+                VersionMeasure.Compare(run.Findings, own, version, rival)));
+        }
+
+        Assert.Equal(report.Cell("v2", "test_losses_best_effort"), run.Cell("v2", "losses_best_effort"));
+        Assert.All((JudgedSweep[])[report, run], sweep =>
+        {
+            MessageAssert.InOrder(sweep.Text, "less often", "under sync_quorum", "Under best_effort", "V2 does in");
+            Assert.Empty(sweep.Faults());
+        });
+    }
+
+    [Fact]
+    public void The_run_of_a_safety_test_that_was_cut_short_claims_no_safety_either()
+    {
+        var config = Configs.Parse("""
+            { "name": "syncs", "count": 100, "protocols": ["v1_5", "v2"], "parameters": { "sync_interval": "10ms" },
+              "weather": { "outage": "3s" } }
+            """);
+        using var run = new JudgedSweep(Encoding.UTF8.GetString(ConfigLock.Write(SafetyTest.ConfigOf(config))));
+        Assert.StartsWith("Raise event_budget", run.Answer, StringComparison.Ordinal);
+        Assert.Equal(("cut off", "none in 100"), (run.Cell("v1_5", "losses"), run.Cell("v2", "losses")));
+    }
+
+    /// <summary>Frequent syncs use up the events of V1.5, and only one scenario in 50 has them.</summary>
+    [Fact]
+    public void A_few_trials_that_were_cut_short_are_named_and_raise_the_upper_limit()
+    {
+        using var sweep = new JudgedSweep("""
+            { "name": "syncs", "count": 400, "protocols": ["v1_5", "v2"], "weather": { "outage": "3s" },
+              "parameters": { "sync_interval": { "choice": { "values": ["10ms", "10s"], "weights": [1, 49] } } } }
+            """);
+        MessageAssert.InOrder(sweep.Remarks, "cut off", "under V1.5", "can hide a loss");
+        var table = SafetyTestSection.Build(sweep.Findings)!.Tables[0];
+        var column = table.Columns.ToList().FindIndex(one => one.Name == "loss_high");
+        var limits = table.Rows.Select(row => double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture)).ToList();
+        Assert.InRange(limits[0], 2 * limits[1], 0.1);
+        Assert.Empty(sweep.Faults());
+    }
+
+    [Fact]
+    public void Every_listed_version_has_a_column_and_a_number_against_every_other()
+    {
+        using var sweep = new JudgedSweep(_tuned);
+        Assert.Equal(
+            ["v1_5", "tuned", "v2", "v2_shared_control", "v2_no_promotion_hold", "v2_3"], sweep.Table!.Rows.Select(row => row.Version));
+        Assert.Matches(@"^[\d.]+ %$", sweep.Cell("tuned", "clearly_later_v2"));
+        Assert.Equal("–", sweep.Cell("v2", "clearly_later_v2"));
+        Assert.Empty(sweep.Faults());
+    }
+
+    [Fact]
+    public void Counts_without_the_WAL_kept_claim_nothing_about_it()
+    {
+        var config = Configs.Parse(_tuned);
+        config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 12", "counts 11", StringComparison.Ordinal));
+        var opening = Opening.Of(new Reports.SimulatedFindings(config, 500).Findings);
+        var text = string.Join(' ', opening.Cautions.Prepend(opening.Heading));
+        Assert.DoesNotContain("no clear downside", text, StringComparison.Ordinal);
+        MessageAssert.InOrder(text, "leaves out the WAL kept", "earlier release");
+        Assert.Contains(opening.Numbers!.Rows.Single(row => row.Version == "tuned").Cells, cell => cell.Text == "not counted");
+    }
+
+    /// <summary>V1.5 waits for the control plane. A longer hold would close the gap too, but only by slowing V2 down.</summary>
+    [Fact]
+    public void A_setting_that_only_harms_the_faster_version_is_not_named()
+    {
+        var config = Configs.Parse("""
+            { "name": "waits", "count": 300, "parameters": { "control_cycle": "12s", "promotion_hold": "1s", "write_rate": "100/s" },
+              "weather": { "outage": "2s", "restart_probability": 1, "address_change_probability": 1 } }
+            """);
+        var gain = new Contrast(Measure.Median, 1, 6, IsSignificant: true);
+        Assert.Equal("control_cycle", TradeOffSetting.Find(ProtocolVersion.V2, ProtocolVersion.V15, [(gain, config)], default)?.Key);
+    }
+
+    [Theory]
+    [InlineData("""{ "time": "1s", "fault": "crash", "node": 1 }""", "node 1 never came back")]
+    [InlineData("""{ "time": "1s", "fault": "crash", "node": 0 }""", "node 0 never came back")]
+    [InlineData(
+        """
+        { "time": "1s", "fault": "link_down", "node": 1 }, { "time": "3s", "fault": "link_up", "node": 1 },
+        { "time": "5min", "fault": "disk_loss", "node": 2 }
+        """,
+        "node 2 never came back", "recovered at first")]
+    public void Compare_names_the_nodes_that_never_came_back(string faults, params string[] facts)
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["dead.json"], $$"""{ "title": "A node dies", "expect": {}, "timeline": [{{faults}}] }""");
+        var (output, _) = TestCli.Expect(ExitCode.Done, "compare", folder["dead.json"], "--protocols", "v2");
+        MessageAssert.InOrder(output, ["did not recover", .. facts]);
+        Assert.Contains("Is acknowledged data safe under sync_quorum?", output, StringComparison.Ordinal);
+        Assert.DoesNotMatch("still behind|first recovery +recovered *\n", output);
+    }
+
+    [Theory]
+    [InlineData("lost writes do not come first")]
+    [InlineData("no durability mode is named")]
+    [InlineData("has a downside: wal_peak_bytes_mean")]
+    [InlineData("v2_shared_control has no column")]
+    [InlineData("the cell for clearly_later_v2 under tuned is wrong")]
+    [Heavy]
+    public void The_checker_finds_a_planted_fault_in_the_opening(string fault)
+    {
+        using var sweep = new JudgedSweep(_tuned);
+        var table = sweep.Table!;
+        var later = table.Columns.ToList().FindIndex(column => column.Name == "clearly_later_v2");
+        ReportRow Dashed(ReportRow row) => row with { Cells = [.. row.Cells.Select((cell, at) => at == later ? new("–", "") : cell)] };
+        sweep.Json["answer"] = (JsonNode)(fault.Split(' ')[0] switch
+        {
+            "lost" => $"V2.3 recovers faster. {sweep.Answer}",
+            "no" => sweep.Answer.Replace(" under sync_quorum", "", StringComparison.Ordinal),
+            "has" => $"{sweep.Answer[..^1]}, with no clear downside.",
+            _ => sweep.Answer,
+        });
+        sweep.Table = fault.Split(' ')[0] switch
+        {
+            "the" => table with { Rows = [.. table.Rows.Select(Dashed)] },
+            "v2_shared_control" => table with { Rows = [.. table.Rows.Where(row => row.Version != "v2_shared_control")] },
+            _ => table,
+        };
+        Assert.Contains(sweep.Faults(), found => found.Contains(fault, StringComparison.Ordinal));
+    }
+}
