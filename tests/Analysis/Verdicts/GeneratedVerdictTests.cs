@@ -16,7 +16,7 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
         foreach (var seed in Enumerable.Range(asked.ElementAtOrDefault(1), asked[0]))
         {
             // A verdict on a setting needs enough scenarios in each of its ranges.
-            var drawn = new PlausibleConfigs(seed).Next(count: 2_000);
+            var drawn = new PlausibleConfigs(seed).NextForReview(count: 2_000);
             drawn["count"] = drawn["parameters"]!["retention_bytes"] is JsonObject ? 8_000 : 2_000;
             var config = drawn.ToJsonString();
             using var sweep = new JudgedSweep(config);

@@ -53,6 +53,51 @@ internal sealed class PlausibleConfigs(int seed)
         };
     }
 
+    /// <summary>A config that may also have variants, mixes of rules, several durability modes and failing primaries.</summary>
+    public JsonObject NextForReview(int count)
+    {
+        var config = Next(count);
+        var (versions, weather) = (config["protocols"]!.AsArray(), config["weather"]!);
+        if (Chance(0.25))
+        {
+            var modes = Pick("best_effort sync_quorum", "best_effort sync_quorum sync_all", "sync_quorum sync_all");
+            config["durability"] = new JsonObject { ["choice"] = new JsonArray([.. modes.Split(' ').Select(mode => (JsonNode)mode)]) };
+        }
+
+        if (Chance(0.25))
+        {
+            weather["primary_losses"] = Chance(0.5) ? 1 : new JsonObject { ["choice"] = new JsonArray(0, 1) };
+            weather["primary_loss_delay"] = Range(1, Between(10, 600), "s");
+            weather["primary_loss"] = Pick("30s", "10min", "4h");
+        }
+
+        if (Chance(0.15))
+        {
+            versions.Add((JsonNode)Pick("v2_shared_control", "v1_5_built", "v2_in_turn", "v2_no_promotion_hold"));
+        }
+
+        if (Chance(0.25))
+        {
+            var tuned =
+                JsonNode.Parse("""{ "retention_bytes": { "of": "wal_capacity_bytes", "times": 0.875 }, "retention_time": "none" }""");
+            versions.Add(new JsonObject { ["name"] = "tuned", ["of"] = Pick("v1_5", "v1_5", "v2"), ["parameters"] = tuned });
+        }
+
+        if (Chance(0.25))
+        {
+            var (origin, other) = Pick(("v1_5", "v2"), ("v1_5", "v2_3"), ("v2", "v1_5"), ("v2", "v2_3"));
+            var rules = new JsonObject { ["retention"] = other };
+            foreach (var rule in ((string[])["promotion", "truncation", "epoch_on_restart", "rejoin", "fencing"]).Where(_ => Chance(0.5)))
+            {
+                rules[rule] = other;
+            }
+
+            versions.Add(new JsonObject { ["name"] = "mix", ["of"] = origin, ["rules"] = rules });
+        }
+
+        return config;
+    }
+
     private static JsonNode Amount(double value, string unit) => FormattableString.Invariant($"{value:0}{unit}");
 
     private static JsonObject Range(double from, double to, string unit) =>
