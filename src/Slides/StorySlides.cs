@@ -41,7 +41,7 @@ internal static partial class StorySlides
         }
 
         var findings = report.Findings();
-        var modes = DisplayText.Listed(VersionMeasure.ModesOf(findings).Select(Spelling.Of));
+        var modes = SafetyRemarks.Modes(findings);
         var scenarios = NumberText.Counted(rules.After.SafetyScenarios, "scenario");
         return TableSlide.Of(
             BuildSection.FirstStep(rules), $"For the order of the other rules: {BuildSection.RulesCommand(findings)}",

@@ -42,7 +42,9 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCoun
 
     public bool Reads(int variedIndex) => false;
 
-    public void Add(TrialBatch batch, BatchPlaces found)
+    public void Add(TrialBatch batch, BatchPlaces found) => Add(batch);
+
+    internal void Add(TrialBatch batch)
     {
         for (int scenario = 0, row = 0; scenario < batch.ScenarioCount; scenario++)
         {

@@ -22,6 +22,9 @@ internal sealed class GrowingSample
     private readonly ProtocolTotals[] _totals;
     private readonly CutOffTrials?[] _cutOff;
     private readonly BatchSimulator[] _workers;
+
+    /// <summary>Null unless primaries fail in the sweep.</summary>
+    private readonly FailoverCounts? _failovers;
     private SafetyTest? _safetyTest;
 
     /// <summary>Takes over the counters of <paramref name="earlier"/>, which are large.</summary>
@@ -30,6 +33,7 @@ internal sealed class GrowingSample
         (Config, Axes, _cutOff) = (config, DotAxis.Of(config), new CutOffTrials?[config.Protocols.Count]);
         _totals = [.. config.Protocols.Select((_, index) => earlier?._totals.ElementAtOrDefault(index) ?? new ProtocolTotals())];
         Array.ForEach(_totals, totals => totals.Clear());
+        _failovers = SweepTally.CanLosePrimary(config) ? new(config.Protocols.Count) : null;
         var source = config.CreateSource();
         int threads = Math.Min(InParallel.Threads, _mostThreads);
         _workers = [.. Enumerable.Range(0, threads).Select(_ => new BatchSimulator(config, source))];
@@ -64,6 +68,11 @@ internal sealed class GrowingSample
                     }
                 }
 
+                lock (_totals)
+                {
+                    _failovers?.Add(batch);
+                }
+
                 if (Stopwatch.GetElapsedTime(start) > time)
                 {
                     break;
@@ -82,7 +91,8 @@ internal sealed class GrowingSample
         yield return ("rebuilt", Share(Fate.RebuiltByDecision, Fate.RebuiltByAccident));
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
-        yield return ("blocked", Measure.Blocked.Text(totals.BlockedS.Mean));
+        var withoutWritesS = _failovers?.WithoutWritesSOf(version, VersionMeasure.ModesOf(Config, totals)).Value ?? totals.BlockedS.Mean;
+        yield return ("no writes", Measure.WithoutWrites.Text(withoutWritesS));
         yield return ("writes lost", LostWrites(version));
     }
 
@@ -92,9 +102,9 @@ internal sealed class GrowingSample
     /// <summary>Says what "writes lost" counts.</summary>
     internal string AboutLostWrites()
     {
-        var modes = DisplayText.Listed(VersionMeasure.ModesOf(Config, _totals[0]).Select(Spelling.Of));
+        var modes = SafetyRemarks.Modes(VersionMeasure.ModesOf(Config, _totals[0]));
         return $"“Writes lost” is the share of scenarios that lose acknowledged writes under {modes}"
-            + (SweepTally.CanLosePrimary(Config) ? "." : ", if the primary fails too.");
+            + (_failovers is null ? ", if the primary fails too." : ".");
     }
 
     /// <summary>One scenario, without counting it: its dot, and a sentence on how each version fared.</summary>
@@ -114,19 +124,10 @@ internal sealed class GrowingSample
     private string LostWrites(int version)
     {
         var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
-        if (SweepTally.CanLosePrimary(Config))
-        {
-            return Measure.Lost.Text((double)modes.Sum(totals.LossCountOf) / modes.Sum(totals.CountOf));
-        }
-
-        // A trial that was cut short is no evidence of safety.
-        return _safetyTest?.CountsOf(Config.Protocols[version], modes) switch
-        {
-            null => "…",
-            { Losses.Count: > 0 } test => Measure.Lost.Text((double)test.Losses.Count / test.Scenarios),
-            { Scenarios: > 0, CutShort: 0 } => "none seen",
-            _ => "not known",
-        };
+        var test = _safetyTest?.CountsOf(Config.Protocols[version], modes);
+        return _failovers is not null ? SafetyRemarks.Cell((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
+            : test is not null ? SafetyRemarks.Cell(test.ShareOf(test.Losses)).Text
+            : "…";
     }
 
     /// <summary>A warning if the simulator's limits cut off trials that the numbers count as not recovered.</summary>

@@ -18,7 +18,7 @@ internal static class BuildSection
         + "that a lost disk does not leave the volume without a primary.";
 
     /// <summary>Whether an answer is about versions, and not about settings or V2's rules.</summary>
-    internal static bool IsOfVersions(Opening opening) => opening.NextSection is BoundarySection.Id or SafetySection.Id;
+    internal static bool IsOfVersions(Opening opening) => opening.HasLongTable && opening.NextSection != SettingSection.Id;
 
     internal static ReportSection Of(SweepFindings findings, Opening opening, SafetyCase? safety)
     {

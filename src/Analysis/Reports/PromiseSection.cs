@@ -98,16 +98,16 @@ internal static class PromiseSection
     internal static string? InSample(SweepFindings findings, ShallowCheck check)
     {
         (long Lost, long Trials) Losses(ProtocolVersion version) => findings.Summary.TellsSafety ? VersionMeasure.Losses(findings, version)
-            : VersionMeasure.Tested(findings, version) is { CutShort: 0 } test ? (test.Losses.Count, test.Scenarios)
+            : VersionMeasure.Tested(findings, version) is var test ? test.ShareOf(test.Losses)
             : default;
         static string Share((long Lost, long Trials) of) => of.Lost == 0 ? "none" : NumberText.RarePercent((double)of.Lost / of.Trials);
         var pair = new[] { ProtocolVersion.V15, ProtocolVersion.V2 }.Intersect(check.Result.Plan.Versions).Select(Losses).ToList();
-        if (pair is not [{ Trials: > 0 } older, { Trials: > 0 } newer])
+        if (pair is not [{ Trials: > 0 } older, var newer] || newer.Trials != older.Trials)
         {
             return null;
         }
 
-        var modes = DisplayText.Listed(VersionMeasure.ModesOf(findings).Select(Spelling.Of));
+        var modes = SafetyRemarks.Modes(findings);
         return $"Of {NumberText.Counted(older.Trials, "random scenario")}{(findings.Summary.TellsSafety ? "" : " with a failing primary")} "
             + $"under {modes}, V1.5 loses acknowledged writes in {Share(older)}, and V2 in {Share(newer)}.";
     }

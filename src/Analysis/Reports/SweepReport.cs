@@ -78,10 +78,13 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     }
 
     /// <summary>The verdict, with a caution if the shallow check breaks the version that it recommends.</summary>
-    internal Opening Answer() =>
-        Safety()?.Check is { } check && PromiseSection.Caution(check, (string?)Verdict.Verdict?["choice"]) is { } caution
+    internal Opening Answer()
+    {
+        var choice = (string?)(Verdict.VersionsVerdict ?? Verdict.Verdict)?["choice"];
+        return Safety()?.Check is { } check && PromiseSection.Caution(check, choice) is { } caution
             ? Verdict with { Cautions = [caution, .. Verdict.Cautions] }
             : Verdict;
+    }
 
     /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
     internal SafetyCase? Safety() =>
