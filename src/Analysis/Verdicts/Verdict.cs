@@ -178,7 +178,10 @@ internal sealed class Verdict
             return usual;
         }
 
-        return cheapestFirst ? heaviest.Rival : Leader(Unbeaten(beaten));
+        // Keeping less WAL than one version does not explain why it is worth keeping more than another.
+        var paysInWal = Prices.Exists(price => price.Measure.Topic == Topic.Wal);
+        var telling = beaten.FindAll(rival => !paysInWal || GainsOf(Choice, rival)[0].Measure.Topic != Topic.Wal);
+        return cheapestFirst ? heaviest.Rival : Leader(Unbeaten(telling.Count > 0 ? telling : beaten));
     }
 
     /// <summary>Those that no other beats. If they beat each other in a circle, those that are beaten least often.</summary>

@@ -18,6 +18,16 @@ public sealed partial class OpeningTests
             ]),
             facts);
 
+    /// <summary>The runner-up differs only in keeping still more WAL.</summary>
+    [Fact]
+    public void A_price_in_WAL_stands_beside_the_gain_that_it_buys() => MessageAssert.InOrder(
+        Answer(["v1_5", "v2", "v2_3"], _ =>
+        [
+            Taking(30) with { WalPeakBytes = 64 << 20 }, Taking(5) with { WalPeakBytes = 1 << 30 },
+            Taking(5) with { WalPeakBytes = 1 << 28 },
+        ]),
+        "Build V2.3: it recovers faster than V1.5", "but keeps more WAL");
+
     /// <summary>The runner-up is as safe as the winner, so safety does not decide.</summary>
     [Fact]
     public void Lost_writes_come_first_and_lesser_prices_in_the_next_sentence()
