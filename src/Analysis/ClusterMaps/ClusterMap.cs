@@ -33,9 +33,6 @@ internal sealed record MapFault(string Name, string Label, params ParameterDefin
         Certain.ToDictionary(one => one, ParameterSpec (_) => new ConstantSpec(1));
 }
 
-/// <summary>One version's map of a cluster, and how many trials it took.</summary>
-internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, List<RuledEdge> Rules, int Trials);
-
 /// <summary>The map of one cluster with one fault: two parameters vary, and every point is a single scenario.</summary>
 internal sealed class ClusterMap
 {
@@ -128,44 +125,33 @@ internal sealed class ClusterMap
 
     /// <summary>Traces each version's regions. One whose trials are long gets coarser edges, and in the end is left out.</summary>
     internal List<ClusterPanel> Trace(IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop) =>
-        [.. InParallel.Map(versions, version => Trace(version, cells, stop), stop).OfType<ClusterPanel>()];
+        Trace([this], versions, cells, stop)[0];
 
-    internal MapRow RowOf(IReadOnlyList<ClusterPanel> panels, string name) => new(
-        name, TitleOf(panels), Description, Across.Axis, Up.Axis, PointKind.Looks,
-        [
-            .. panels.Select(panel => new MapPanel(
-                panel.Version, panel.Version.Label, panel.Outlines,
-                [.. panel.Rules.Select(one => new EdgeName(one.Rule.Label, one.Points))])
-            {
-                MayBeNarrow = panel.Version == ProtocolVersion.V1,
-                Detail = OwnRetention(panel.Version),
-            }),
-        ]);
-
-    /// <summary>Names the rule that draws most of the catch-up limit, for V2 and for the last version.</summary>
-    private static string TitleOf(IReadOnlyList<ClusterPanel> panels)
+    /// <summary>The same for several maps over the same axes. Panels that would have the same trials are simulated once.</summary>
+    internal static List<List<ClusterPanel>> Trace(
+        List<ClusterMap> maps, IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop)
     {
-        static string? ClauseOf(ClusterPanel panel)
-        {
-            var limit = panel.Outlines.Edges.Where(PointKind.EndsCatchup).Sum(edge => Polyline.Length(edge.Points));
-            return panel.Rules.Where(edge => edge.EndsCatchup).GroupBy(edge => edge.Rule.Clause)
-                .Select(same => (same.Key, Length: same.Sum(edge => Polyline.Length(edge.Points))))
-                .OrderByDescending(rule => rule.Length).FirstOrDefault(rule => rule.Length > 0.4 * limit).Key;
-        }
+        var wanted = (from map in maps
+                      from version in versions
+                      select (Map: map, Version: version, Key: (map.Fault, map.TrialsOf(version, stop).Identity()))).ToList();
+        var distinct = wanted.DistinctBy(one => one.Key).ToList();
+        var traced = distinct.Zip(InParallel.Map(distinct, one => one.Map.Trace(one.Version, cells, stop), stop))
+            .ToDictionary(one => one.First.Key, one => one.Second);
+        return maps.ConvertAll(map => wanted.Where(one => one.Map == map && traced[one.Key] is not null)
+            .Select(one => traced[one.Key]! with { Version = one.Version }).ToList());
+    }
 
-        const string Missed = "the missed WAL";
-        var named = panels.Where(panel => panel.Version == ProtocolVersion.V2 || panel == panels[^1])
-            .Select(panel => (panel.Version.Label, Clause: ClauseOf(panel))).Where(one => one.Clause is not null).ToList();
-        return named switch
-        {
-            [] => "How a replica of one cluster comes back",
-            [var one, var other] when one.Clause == other.Clause => $"{one.Label} and {other.Label} stop catching up when {one.Clause}",
-            [var one, var other] => $"{one.Label} stops catching up when {one.Clause}, and {other.Label} when "
-                + (one.Clause!.StartsWith(Missed, StringComparison.Ordinal)
-                    ? other.Clause!.Replace(Missed, "it", StringComparison.Ordinal)
-                    : other.Clause),
-            [var only, ..] => $"{only.Label} stops catching up when {only.Clause}",
-        };
+    /// <summary>A map for each version. <see cref="MapRow.Merged"/> joins those that are the same.</summary>
+    internal MapRow RowOf(IReadOnlyList<ClusterPanel> panels, string name)
+    {
+        var title = panels.Count == 0 ? new("", []) : ClusterTitle.Of(panels);
+        MapPanel MapOf(ClusterPanel panel) =>
+            new(panel.Version, panel.Version.Label, panel.Outlines, panel.Rules.ConvertAll(one => new EdgeName(one.Rule.Label, one.Points)))
+            {
+                IsInTitle = title.Versions.Contains(panel.Version),
+                Detail = OwnRetention(panel.Version),
+            };
+        return new(name, title.Text, Description, Across.Axis, Up.Axis, PointKind.Looks, [.. panels.Select(MapOf)]);
     }
 
     private ClusterPanel? Trace(ProtocolVersion version, int finest, CancellationToken stop)
@@ -189,7 +175,7 @@ internal sealed class ClusterMap
         double At(double corner) => ScenarioAt(Across.ValueAt(corner), Up.ValueAt(corner)).Specs.For(OneCluster.Fixed(version))
             .Support(VolumeParameters.RetentionBytes).Min;
         return version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes) && At(0) == At(1)
-            ? NumberText.Bytes(At(0))
+            ? $"keeps {NumberText.Bytes(At(0))}"
             : "";
     }
 

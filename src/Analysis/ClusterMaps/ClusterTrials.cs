@@ -57,6 +57,26 @@ internal sealed class ClusterTrials
         return isValid && !IsExhausted ? PointKind.Of(in Run(in changed)) : null;
     }
 
+    /// <summary>A value that is equal for two versions, or two retentions, if all their trials under one fault are the same.</summary>
+    internal object Identity()
+    {
+        // Every setting is a constant or a multiple of an axis, so the corners tell all.
+        var canFailOver = false;
+        ScenarioParameters At(double x, double y)
+        {
+            Draw(_across.ValueAt(x), _up.ValueAt(y));
+            canFailOver |= _timeline.Take(_faults).Any(fault => fault.Kind != FaultKind.WriteRate && (fault.Node == 0
+                || fault.Kind is not (FaultKind.LinkDown or FaultKind.LinkUp or FaultKind.Crash or FaultKind.RestartSameAddress
+                    or FaultKind.RestartNewAddress)));
+            return _parameters;
+        }
+
+        var corners = (At(0, 0), At(0, 1), At(1, 0), At(1, 1));
+        Rule[] idle = canFailOver ? [] : [Rule.Promotion, Rule.Fencing, Rule.EpochOnRestart, Rule.Truncation];
+        object design = _version.Rules is { } rules ? idle.Aggregate(rules, (set, rule) => set.With(rule, Behaviour.V2)) : _version;
+        return (design, corners);
+    }
+
     internal MapPoint PointAt(PointPx place)
     {
         var outcome = Run(_across.ValueAt(place.X), _up.ValueAt(place.Y));

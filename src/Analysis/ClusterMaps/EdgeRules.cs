@@ -1,23 +1,29 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.ClusterMaps;
 
+/// <summary>An edge's name on the map, and what holds beyond it, to follow "when".</summary>
+internal record EdgeWords(string Label, string Clause);
+
 /// <summary>A rule that can draw an edge. In its texts, # stands for the value of its setting.</summary>
 /// <param name="Setting">The setting that moves the edge.</param>
 /// <param name="Label">Its name on the map.</param>
 /// <param name="Clause">What holds beyond the edge, to follow "when".</param>
 /// <param name="Ratio">A formula that is 1 on the edge; null if the setting alone tells the rule.</param>
-internal sealed record EdgeRule(ParameterDefinition Setting, string Label, string Clause, Func<MapPoint, double>? Ratio = null);
+internal sealed record EdgeRule(ParameterDefinition Setting, string Label, string Clause, Func<MapPoint, double>? Ratio = null)
+    : EdgeWords(Label, Clause);
 
-/// <summary>A stretch of an edge on which one rule holds. <c>EndsCatchup</c> says that replicas catch up on just one side.</summary>
-internal sealed record RuledEdge(EdgeRule Rule, List<PointPx> Points, bool EndsCatchup);
+/// <summary>A stretch of an edge that has one name. <c>EndsCatchup</c> says that replicas catch up on just one side.</summary>
+internal sealed record RuledEdge(EdgeWords Rule, List<PointPx> Points, bool EndsCatchup);
 
 /// <summary>
 /// Finds which rule draws each edge of a map. It knows no protocol: a formula must hold on the edge, and changing the rule's setting must
-/// move the edge in the simulator. Without a formula, an edge is named only if exactly one limit moves it.
+/// move the edge in the simulator. Without a formula, an edge is named only if exactly one limit moves it. Any other edge is named
+/// after the cause that the simulator reports beyond it.
 /// </summary>
 internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOnlyList<ParameterDefinition> axes)
 {
@@ -31,6 +37,9 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
     private const double _nudge = 1.25;
 
     private const int _leastPoints = 3;
+
+    /// <summary>On an edge that has a name, a shorter stretch without one is only a corner or a step.</summary>
+    private const double _longestUnnamed = 0.2;
 
     private static readonly EdgeRule[] _formulas =
     [
@@ -68,39 +77,79 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
     private static readonly EdgeRule _foundLate =
         new(RetentionBytes, "replica found too late", "the WAL is gone before the replica is found");
 
-    internal List<RuledEdge> Find()
+    internal List<RuledEdge> Find() => [.. outlines.Edges.Where(edge => edge.Right != PointKind.CutOff).SelectMany(NamesOf)];
+
+    private List<RuledEdge> NamesOf(Edge edge)
     {
-        var found = new List<RuledEdge>();
-        foreach (var edge in outlines.Edges.Where(edge => edge.Right != PointKind.CutOff))
+        List<PointPx> line = [.. Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step)];
+        var pieces = line.Zip(line.Skip(1)).Where(piece => piece.First != piece.Second).ToList();
+        var found = new List<(EdgeRule Rule, List<PointPx> Points)>();
+        foreach (var (from, to) in pieces)
         {
-            var (before, endsCatchup) = (found.Count, PointKind.EndsCatchup(edge));
-            List<PointPx> line = [.. Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step)];
-            foreach (var (from, to) in line.Zip(line.Skip(1)).Where(piece => piece.First != piece.Second))
+            var rule = trials.IsExhausted ? null : RuleOf(edge, from, to);
+            if (found is [.., var last] && last.Rule == rule && Polyline.Distance(last.Points[^1], from) < _step)
             {
-                var rule = trials.IsExhausted ? null : RuleOf(edge, from, to);
-                if (found is [.., var last] && last.Rule == rule && found.Count > before
-                    && Polyline.Distance(last.Points[^1], from) < _step)
-                {
-                    last.Points.Add(to);
-                }
-                else if (rule is not null)
-                {
-                    found.Add(new(rule, [from, to], endsCatchup));
-                }
+                last.Points.Add(to);
+            }
+            else if (rule is not null)
+            {
+                found.Add((rule, [from, to]));
             }
         }
 
-        // Where a setting has an edge with a formula, its other edges need no second name.
         found.RemoveAll(one => one.Points.Count < _leastPoints);
-        return found.FindAll(one => one.Rule.Ratio is not null || one.Rule == _foundLate
+        List<List<PointPx>> gaps = [];
+        foreach (var (from, to) in pieces.Where(piece => !found.Exists(one => one.Points.IndexOf(piece.Second) > 0)))
+        {
+            if (gaps.Count == 0 || gaps[^1][^1] != from)
+            {
+                gaps.Add([from]);
+            }
+
+            gaps[^1].Add(to);
+        }
+
+        // Where a setting has a stretch with a formula, its other stretches need no second name.
+        var named = found.Where(one => one.Rule.Ratio is not null || one.Rule == _foundLate
             || !found.Exists(other => other.Rule.Setting == one.Rule.Setting && other.Rule.Ratio is not null));
+        var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? MapPicture.ShortestNamedEdge : _longestUnnamed);
+        return
+        [
+            .. named.Select(one => new RuledEdge(one.Rule, one.Points, endsCatchup)),
+            .. gaps.Where(gap => VisibleLength(edge, gap) >= least).Select(gap => new RuledEdge(CauseOf(edge, gap), gap, endsCatchup)),
+        ];
     }
+
+    /// <summary>Leaves out where a region beside the stretch is thinner than a pixel.</summary>
+    private double VisibleLength(Edge edge, List<PointPx> stretch)
+    {
+        int KindAt(PointPx place) => outlines.KindAt(place.X, place.Y);
+        return stretch.Zip(stretch.Skip(1), (from, to) =>
+            KindAt(Beside(from, to, 1)) == edge.Left && KindAt(Beside(from, to, -1)) == edge.Right ? Polyline.Distance(from, to) : 0).Sum();
+    }
+
+    /// <summary>What the simulator reports on the worse side of a stretch that no single rule explains.</summary>
+    private EdgeWords CauseOf(Edge edge, List<PointPx> stretch)
+    {
+        if (PointKind.FateOf(edge.Left) == PointKind.FateOf(edge.Right))
+        {
+            return new("writes start to wait", "writes start to wait");
+        }
+
+        var causes = stretch.Zip(stretch.Skip(1)).TakeWhile(_ => !trials.IsExhausted)
+            .Select(piece => trials.PointAt(Beside(piece.First, piece.Second, -1))).Where(point => point.Kind == edge.Right)
+            .CountBy(point => point.Outcome.Reason).Where(cause => cause.Key != Cause.Recovered).OrderByDescending(cause => cause.Value);
+        var words = causes.Select(cause => CauseWords.Of(cause.Key)).FirstOrDefault($"the replica is {PointKind.Looks[edge.Right].Label}");
+        return new(words, words);
+    }
+
+    /// <summary>The point just to the left of a piece of an edge, or with a <paramref name="side"/> of −1 just to the right.</summary>
+    private PointPx Beside(PointPx from, PointPx to, int side) => new PointPx((from.X + to.X) / 2, (from.Y + to.Y) / 2)
+        .Moved(from.DirectionTo(to).Turned, side * Math.Max(_pixel, 1.5 / outlines.Cells));
 
     private EdgeRule? RuleOf(Edge edge, PointPx from, PointPx to)
     {
-        var (middle, leftwards) = (new PointPx((from.X + to.X) / 2, (from.Y + to.Y) / 2), from.DirectionTo(to).Turned);
-        var off = Math.Max(_pixel, 1.5 / outlines.Cells);
-        var (left, right) = (trials.PointAt(middle.Moved(leftwards, off)), trials.PointAt(middle.Moved(leftwards, -off)));
+        var (left, right) = (trials.PointAt(Beside(from, to, 1)), trials.PointAt(Beside(from, to, -1)));
         if (left.Kind != edge.Left || right.Kind != edge.Right)
         {
             return null;

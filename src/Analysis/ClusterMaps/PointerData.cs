@@ -17,8 +17,12 @@ internal static class PointerData
         static double[] Lattice(MapAxis axis) =>
             [.. Enumerable.Range(0, _steps + 1).Select(step => axis.RoundValueAt((double)step / _steps)).Distinct()];
         var (across, up) = (Lattice(views[0].Map.Across), Lattice(views[0].Map.Up));
-        var points = InParallel.Map(
-            views, view => view.Panels.ConvertAll(panel => Simulate(view.Map.TrialsOf(panel.Version, stop), across, up)), stop);
+
+        // Panels that share their outlines have the same trials.
+        var distinct = views.SelectMany(view => view.Panels, (view, panel) => (view.Map, Panel: panel))
+            .DistinctBy(one => one.Panel.Outlines).ToList();
+        var points = distinct.Zip(InParallel.Map(distinct, one => Simulate(one.Map.TrialsOf(one.Panel.Version, stop), across, up), stop))
+            .ToDictionary(one => one.First.Panel.Outlines, one => one.Second);
 
         // Most texts, and many rows of points, occur again and again.
         var (texts, rows) = (new OrderedDictionary<string, int>(), new OrderedDictionary<string, int>());
@@ -32,11 +36,11 @@ internal static class PointerData
         return new()
         {
             ["axes"] = new JsonArray(Describe(views[0].Map.Across, across), Describe(views[0].Map.Up, up)),
-            ["views"] = List(views.Zip(points), view => new JsonObject
+            ["views"] = List(views, view => new JsonObject
             {
-                ["command"] = string.Join(' ', ["walsweep", "replay", folder, .. view.First.Map.Arguments]),
-                ["labels"] = List(view.First.Panels, panel => Html.Shown(panel.Version.Label)),
-                ["panels"] = List(view.Second, panel => List(panel.Chunk(across.Length), Row)),
+                ["command"] = string.Join(' ', ["walsweep", "replay", folder, .. view.Map.Arguments]),
+                ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
+                ["panels"] = List(view.Panels, panel => List(points[panel.Outlines].Chunk(across.Length), Row)),
             }),
             ["rows"] = List(rows.Keys, row => row),
             ["texts"] = List(texts.Keys, text => text),

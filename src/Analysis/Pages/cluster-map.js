@@ -102,6 +102,12 @@
     views.forEach(view => view.toggleAttribute("hidden", view.getAttribute("data-view") !== chosen));
     if (isPinned()) show(true);
   });
+  // Versions with the same map share a panel, which stays while any of them is switched on.
+  document.addEventListener("change", () => {
+    const on = [...document.querySelectorAll("input[name=version]:checked")].map(box => box.getAttribute("value"));
+    figure.querySelectorAll(".panel[data-versions*='|']").forEach(panel =>
+      panel.classList.toggle("off", !panel.getAttribute("data-versions")?.split("|").some(version => on.includes(version))));
+  });
   document.addEventListener("keydown", event => { if (event.key === "Escape") hide(); });
   document.addEventListener("pointerdown", event => { if (!event.composedPath().includes(figure)) hide(); });
 })();

@@ -18,7 +18,12 @@ internal sealed class ClusterSection
     [
         "Each point is one scenario. Only the two axes vary. Every other parameter has the sweep's middle value, unless the config's "
             + "\"map\" gives it another. A variant keeps its own settings.",
-        "An edge is named after a rule only if the rule's setting moves that edge in the simulator.",
+        "The map opens on the fault and retention where the versions differ most. That is the view with the most distinct maps, among "
+            + "the versions that ever catch up. In a tie, it is the one where their outcomes differ on the largest area.",
+        "A fault or retention that the config's \"map\" sets is kept.",
+        "Versions with the same map share a panel. A version with the same outcome everywhere gets a sentence instead.",
+        "An edge is named after a rule only if the rule's setting moves that edge in the simulator. Otherwise it is named after the "
+            + "cause that the simulator reports beyond it.",
         "Copy's WAL: the WAL that is written while the volume is copied. Writes held up: some were slowed down or blocked.",
         "The replica returns midway between two runs of the control plane. It misses WAL until the primary's next probe, which gives "
             + "an edge its steps and its flat top.",
@@ -44,18 +49,27 @@ internal sealed class ClusterSection
         }
 
         var (known, retentions) = (_versions.FindAll(version => version.Record is null), cluster.Retentions());
-        var maps = from fault in MapFault.For(config.Map)
-                   where cluster.Allows(fault.Changes)
-                   from bytes in retentions.OrderBy(bytes => bytes != cluster.Specs.Support(VolumeParameters.RetentionBytes).Min)
-                   select new ClusterMap(config, cluster, fault, bytes);
+        var own = cluster.Specs.Support(VolumeParameters.RetentionBytes).Min;
+        List<ClusterMap> maps =
+        [
+            .. from fault in MapFault.For(config.Map)
+               where cluster.Allows(fault.Changes)
+               from bytes in retentions.OrderBy(bytes => bytes != own)
+               select new ClusterMap(config, cluster, fault, bytes),
+        ];
         try
         {
-            Views = [.. maps.Select(map => (map, map.Trace(known, ClusterMap.FinestCells, stop)))];
+            Views = [.. maps.Zip(ClusterMap.Trace(maps, known, ClusterMap.FinestCells, stop))];
             if (Views.Exists(view => view.Panels.Count == 0))
             {
                 // The switches need every view.
                 Views = [.. Views.Take(1).Where(view => view.Panels.Count > 0)];
             }
+
+            var isGiven = config.Map.At.ContainsKey(VolumeParameters.RetentionBytes);
+            var opening = Views.Where(view => !isGiven || view.Map.RetentionBytes == Views[0].Map.RetentionBytes)
+                .OrderByDescending(view => ClusterPanel.SpreadOf(view.Panels)).Take(1);
+            Ordered = [.. opening.Union(Views)];
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
         {
@@ -64,30 +78,41 @@ internal sealed class ClusterSection
         }
     }
 
-    /// <summary>The first is the one that the report opens with.</summary>
+    /// <summary>By fault, and then by retention, starting with the cluster's own.</summary>
     internal List<(ClusterMap Map, List<ClusterPanel> Panels)> Views { get; } = [];
 
-    /// <summary>Null if no map could be drawn.</summary>
-    internal MapRow? First => Views is [var (map, panels), ..] ? map.RowOf(panels, ClusterMap.Name) : null;
+    /// <summary>The view that the report opens with; null if no map could be drawn, or if every map has a single colour.</summary>
+    internal MapRow? First => Views.Exists(view => !view.Panels.TrueForAll(panel => panel.IsFlat)) ? RowOf(0) : null;
+
+    /// <summary>The views, with the opening one first.</summary>
+    private List<(ClusterMap Map, List<ClusterPanel> Panels)> Ordered { get; } = [];
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "The map of one cluster"));
+        var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "Where does catch-up end?"));
+        if (maps.Views.Count == 0)
+        {
+            return section with { Paragraphs = maps._obstacle is { } why ? [$"There is no map: {why}."] : [.. maps.Shortfalls()] };
+        }
+
         if (maps.First is not { } first)
         {
-            return section with { Paragraphs = maps._obstacle is { } why ? [$"There is no such map: {why}."] : [.. maps.Shortfalls()] };
+            var flat = maps.RowOf(0);
+            var sentences = string.Join(' ', flat.FlatSentences.Prepend(flat.Subtitle).Append("The map would have no edges."));
+            return section with { Paragraphs = [sentences, .. maps.Shortfalls()], Tables = [maps.Table()] };
         }
 
         static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
-        var others = maps.Views.Skip(1)
-            .Select((view, index) => FigureOf(view.Map.RowOf(view.Panels, FormattableString.Invariant($"{ClusterMap.Name}-{index + 1}"))));
-        var faults = new FigureSwitch("Fault", [.. maps.Views.Select(view => (view.Map.Fault.Label, 0.0))]);
+        var others = Enumerable.Range(1, maps.Ordered.Count - 1).Select(index => FigureOf(maps.RowOf(index)));
+        var faults = new FigureSwitch(
+            "Fault", [.. maps.Ordered.Select(view => (view.Map.Fault.Label, (double)MapFault.All.ToList().IndexOf(view.Map.Fault)))]);
         var retentions = new FigureSwitch(
-            "Retention", [.. maps.Views.Select(view => (NumberText.Bytes(view.Map.RetentionBytes), view.Map.RetentionBytes))]);
-        var pointer = new Lazy<JsonObject>(() => PointerData.Of(maps.Views, findings.UsualFolder, findings.Extra.Stop));
+            "Retention", [.. maps.Ordered.Select(view => (NumberText.Bytes(view.Map.RetentionBytes), view.Map.RetentionBytes))]);
+        var pointer = new Lazy<JsonObject>(() => PointerData.Of(maps.Ordered, findings.UsualFolder, findings.Extra.Stop));
         return section with
         {
-            Paragraphs = [.. _guide, .. maps.Shortfalls()],
+            Paragraphs = [.. maps.Shortfalls()],
+            Guide = _guide,
             Figures = [FigureOf(first) with { Views = new([.. others], [faults, retentions], pointer) }],
             Tables = [maps.Table()],
             Commands =
@@ -97,6 +122,10 @@ internal sealed class ClusterSection
             ],
         };
     }
+
+    private MapRow RowOf(int index) => Ordered[index].Map
+        .RowOf(Ordered[index].Panels, index == 0 ? ClusterMap.Name : FormattableString.Invariant($"{ClusterMap.Name}-{index}"))
+        .WithoutFlatMaps().Merged();
 
     private IEnumerable<string> Shortfalls()
     {

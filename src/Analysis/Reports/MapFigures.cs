@@ -20,26 +20,31 @@ internal static class MapFigures
         var notes = Notes(findings, map, versions);
         MapPanel WithTexts(MapPanel one, int panel) =>
             one with { Texts = RegionWords.Texts(one.Heading, map.Kinds, versions[panel], notes, panel) };
-        ReportFigure FigureOf(MapRow row) =>
-            ReportFigure.Of(shape => new MapRowFigure(row with { Panels = [.. row.Panels.Select(WithTexts)] }, shape));
-        var first = FigureOf(OverviewMaps.Of(findings, map, name, ShareScale.CaughtUp));
+        MapRow RowOf(string figure, ShareScale scale)
+        {
+            var row = OverviewMaps.Of(findings, map, figure, scale);
+            return row with { Panels = [.. row.Panels.Select(WithTexts)] };
+        }
+
+        static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
+        var first = FigureOf(RowOf(name, ShareScale.CaughtUp));
         yield return first;
-        if (versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered)) is > 0 and var most)
+        if (versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered)) is > 0 and var most
+            && RowOf($"{name}-not-recovered", ShareScale.NotRecovered) is var failures && (!failures.IsFlat || most >= 0.01))
         {
             // Below 1 %, the map is almost blank.
             var isMinor = most < 0.01 || map.Map.Name == MapPlan.Plane;
-            var failures = OverviewMaps.Of(findings, map, $"{name}-not-recovered", ShareScale.NotRecovered);
-            yield return FigureOf(failures) with { NotesFrom = first.Wide, IsFolded = isMinor, IsFileOnly = isMinor };
+            yield return FigureOf(failures.WithoutFlatMaps()) with { NotesFrom = first.Wide, IsFolded = isMinor, IsFileOnly = isMinor };
         }
 
         yield return Detailed(findings, map, $"{name}-detail") with { NotesFrom = first.Wide };
     }
 
-    /// <summary>The detailed figure alone, folded.</summary>
+    /// <summary>The detailed figure alone, folded. With many variants the page only links to it, to stay within its size.</summary>
     internal static ReportFigure Detailed(SweepFindings findings, MapCounts map, string name)
     {
         var content = ContentOf(findings, map, name);
-        return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true };
+        return ReportFigure.Of(shape => new RegionFigure(content, shape)) with { IsFolded = true, IsFileOnly = HasManyVariants(findings) };
     }
 
     private static RegionFigureContent ContentOf(SweepFindings findings, MapCounts map, string name)
@@ -56,6 +61,9 @@ internal static class MapFigures
         };
     }
 
+    /// <summary>Whether the sweep has so many variants that their folded figures would make the page too large.</summary>
+    internal static bool HasManyVariants(SweepFindings findings) => findings.Config.Protocols.Count(version => version.IsVariant) > 3;
+
     /// <summary>The indexes of the versions that detailed maps of outcomes show.</summary>
     internal static IReadOnlyList<int> VersionsShown(SweepFindings findings) => VersionsShown(findings.Config);
 
@@ -70,6 +78,13 @@ internal static class MapFigures
             [.. shown.Where(index => findings.Config.Protocols[index].IsVariant && map.Kinds.OutsideCount(index) == findings.Scenarios)];
         return off.Count < shown.Count ? off : [];
     }
+
+    /// <summary>What to say instead of drawing maps if every scenario has the same outcome under every version; otherwise null.</summary>
+    internal static string? OnlyOutcome(SweepFindings findings) =>
+        Fates.All.Where(outcome => OverviewMaps.VersionsOf(findings.Config).Any(at => findings.Summary.Protocols[at].Fates[outcome] > 0))
+            .ToList() is [var only]
+            ? $"There is nothing to draw, because every scenario has the same outcome: {Fates.Label(only)}."
+            : null;
 
     /// <summary>Whether a map has enough scenarios to be drawn.</summary>
     internal static bool HasTrials(MapCounts map, SweepSummary summary) =>

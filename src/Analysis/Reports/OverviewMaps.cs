@@ -29,6 +29,7 @@ internal static class OverviewMaps
         var panels = versions.ConvertAll(one => scale.PanelOf(one.Shares, one.Line.Protocol, one.Line.Protocol.Label) with
         {
             Detail = NumberText.Percent(one.Line.ShareOf(scale.Outcome)),
+            IsInTitle = scale == ShareScale.CaughtUp && one.Line == main.Line,
         });
         return RowOf(findings, name, title, main.Shares, scale, panels);
     }
@@ -48,9 +49,13 @@ internal static class OverviewMaps
         return [.. MapFigures.VersionsShown(config).Union(successors).OrderBy(at => (ProtocolList.ReadingPlaceOf(versions[at]), at))];
     }
 
+    /// <summary>Of versions in reading order, the one that a title is about: another program's protocol, or else the newest.</summary>
+    internal static ProtocolVersion NewestOf(IEnumerable<ProtocolVersion> versions) => versions.Reverse().MaxBy(version =>
+        (!version.IsBuiltIn, !version.IsVariant, version.ComparedWith is not null || ProtocolVersion.Generations.Contains(version)))!;
+
     /// <summary>
-    /// The main version's map over outage and write rate for a few retentions. Null unless all three vary, and for folders of earlier
-    /// releases.
+    /// The main version's map over outage and write rate for a few retentions. Null unless all three vary, if all maps would have
+    /// the same single colour, and for folders of earlier releases.
     /// </summary>
     internal static MapRow? ByRetention(SweepFindings findings)
     {
@@ -76,7 +81,10 @@ internal static class OverviewMaps
         }).ToList();
         var title = $"{findings.Config.Protocols[main].Label} catches up in {panels[0].Detail} with a retention of {panels[0].Heading}, "
             + $"and in {panels[^1].Detail} with {panels[^1].Heading}";
-        return RowOf(findings, "regions-by-retention", title, shares[0], scale, panels);
+        var row = RowOf(findings, "regions-by-retention", title, shares[0], scale, panels);
+        return row.IsFlat && row.Legend.Count() == 1
+            ? null
+            : row with { Scale = $"{scale.Label} under {findings.Config.Protocols[main].Label}" };
     }
 
     private static MapRow RowOf(SweepFindings findings, string name, string title, MapShares any, ShareScale scale, List<MapPanel> maps) =>

@@ -21,12 +21,12 @@ internal static class PlaneSection
             return section with { Missing = new MissingData(MapFigures.TooFew, "configs/quickstart.json") };
         }
 
-        return section with
+        section = section with { Tables = CatchupLimitTables.Of(findings, [plane]) };
+        return MapFigures.OnlyOutcome(findings) is { } sentence ? section with { Paragraphs = [sentence] } : section with
         {
             Guide =
                 ["Divide your own backlog by the retention, and your write rate by the catch-up rate, to find your volume on this map."],
             Figures = [.. MapFigures.OverviewAndDetailed(findings, plane, "plane")],
-            Tables = CatchupLimitTables.Of(findings, [plane]),
         };
     }
 }

@@ -39,6 +39,12 @@ internal static class RegionSection
             return section with { Missing = new MissingData(MapFigures.TooFew, "configs/quickstart.json") };
         }
 
+        section = section with { Tables = CatchupLimitTables.Of(findings, maps.Select(map => map.Counts)) };
+        if (MapFigures.OnlyOutcome(findings) is { } sentence)
+        {
+            return section with { Paragraphs = [sentence] };
+        }
+
         var first = findings.CatchupLimitOf(maps[0].Counts);
         var byRetention = OverviewMaps.ByRetention(findings);
         var drawn = MapFigures.VersionsShown(findings).Count <= _fewVersions ? maps : maps.Take(1);
@@ -60,7 +66,6 @@ internal static class RegionSection
                     : new[] { ReportFigure.Of(shape => new MapRowFigure(byRetention, shape)) with { IsFolded = true } },
                 .. drawn.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name)),
             ],
-            Tables = CatchupLimitTables.Of(findings, maps.Select(map => map.Counts)),
         };
     }
 

@@ -61,7 +61,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         await frames.Last.ClickAsync();
         await page.Keyboard.PressAsync("ArrowRight");
         var card = (await page.Locator(".card").BoundingBoxAsync())!;
-        foreach (var frame in (await frames.AllAsync()).Skip(1))
+        foreach (var frame in await frames.AllAsync())
         {
             var box = (await frame.BoundingBoxAsync())!;
             Assert.True(box.Width >= 260 && box.Y + box.Height < card.Y, $"a panel of {box.Width} px ends at {box.Y + box.Height}");
@@ -69,11 +69,18 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
 
         var options = (await page.InnerTextAsync(".card code")).Split(' ')[3..];
         var results = (await page.Locator(".card > b").AllInnerTextsAsync()).Zip(await page.Locator(".card > span").AllInnerTextsAsync());
-        Assert.Equal(5, results.Count());
+        Assert.Equal(8, results.Count());
         Assert.All(results, result => MessageAssert.InOrder(
             TestCli.Expect(ExitCode.Done, ["replay", _folder.Path, .. options, "--protocol", result.First]).Output.Split('\n')[0],
             result.Second[result.Second.IndexOf(" in ", StringComparison.Ordinal)..]));
         await page.Keyboard.PressAsync("Escape");
         Assert.Equal(0, await page.Locator(".card, .point").CountAsync());
+
+        // V1.5 and V1.5 as built share a panel, which goes only when both are switched off.
+        var panels = await frames.CountAsync();
+        await page.Locator("input[name=version][value=v1_5]").UncheckAsync();
+        Assert.Equal(panels, await frames.CountAsync());
+        await page.Locator("input[name=version][value=v1_5_built]").UncheckAsync();
+        Assert.Equal(panels - 1, await frames.CountAsync());
     }
 }

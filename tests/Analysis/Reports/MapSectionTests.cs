@@ -66,7 +66,8 @@ public sealed class MapSectionTests
         true, false)]
     public void Catch_up_limits_and_calculated_limits_are_shown_only_where_they_apply(string members, bool hasBars, bool hasLimits)
     {
-        var findings = Swept(Configs.Parse($$"""{ "name": "swept", "seed": 3, "count": 400, "protocols": ["v1_5", "v2"], {{members}} }"""));
+        var findings =
+            Swept(Configs.Parse($$"""{ "name": "swept", "seed": 3, "count": 400, "protocols": ["v1", "v1_5", "v2"], {{members}} }"""));
         var section = RegionSection.Build(findings);
         Assert.Equal([("regions", false), ("regions-detail", true)], section.Figures.Select(figure => (figure.Wide.Name, figure.IsFolded)));
         Assert.Equal(hasLimits, Drawn.Alone(section.Figures[1].Wide).Contains("backlog = retention", StringComparison.Ordinal));

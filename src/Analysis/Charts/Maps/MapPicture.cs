@@ -25,7 +25,11 @@ internal sealed record RegionLook(string Style, string Label, string Light, stri
 }
 
 /// <summary>A stretch of an edge, and what to write along it.</summary>
-internal sealed record EdgeName(string Text, List<PointPx> Points);
+internal sealed record EdgeName(string Text, List<PointPx> Points)
+{
+    /// <summary>The kind of region that the text names, and must lie in; null if it names the edge itself.</summary>
+    internal int? Band { get; init; }
+}
 
 /// <summary>One line of text on a region of some kind. It runs through <c>Middle</c> along the unit vector <c>Direction</c>.</summary>
 internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, int Kind, bool IsOfEdge)
@@ -42,9 +46,14 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     internal double WidthPx { get; } = DisplayText.WidthPx(Text, IsOfEdge ? SizePx : SizePx * DisplayText.BoldFactor);
 }
 
-/// <summary>Regions in a box, with names for edges and regions. A name is left out unless it fits within one region.</summary>
+/// <summary>
+/// Regions in a box, with names for edges and regions. A name must fit within one region. An edge without room for its name gets a number.
+/// </summary>
 internal sealed class MapPicture
 {
+    /// <summary>A shorter edge, as a fraction of the map's side, is too small to point at.</summary>
+    internal const double ShortestNamedEdge = 0.05;
+
     private const int _placesAcross = 12;
 
     /// <summary>Where along its edge a name is tried.</summary>
@@ -57,7 +66,9 @@ internal sealed class MapPicture
     /// <summary>The frame, the edges and the labels so far.</summary>
     private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
 
-    internal MapPicture(Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box)
+    /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
+    internal MapPicture(
+        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null)
     {
         (_outlines, _looks, _box) = (outlines, looks, box);
         foreach (var line in Edges.Append(InBox([new(0, 0), new(1, 0), new(1, 1), new(0, 1), new(0, 0)])))
@@ -65,9 +76,26 @@ internal sealed class MapPicture
             _obstacles.AddRange(line.Zip(line.Skip(1), (from, to) => (from, to, 0.0)));
         }
 
-        foreach (var same in names.OrderByDescending(name => Polyline.Length(name.Points)).GroupBy(name => name.Text))
+        List<List<EdgeName>> unnamed = [];
+        foreach (var edge in Joined(names))
         {
-            Add(same.Select(Along).FirstOrDefault(lines => lines is not null));
+            var lines = edge.Select(Along).FirstOrDefault(lines => lines is not null);
+            Add(lines);
+            if (lines is null && edge[0].Band is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
+            {
+                unnamed.Add(edge);
+            }
+        }
+
+        foreach (var name in unnamed.Select(edge => edge[0]).Where(_ => numbered is not null))
+        {
+            var index = numbered!.Contains(name.Text) ? numbered.IndexOf(name.Text) : numbered.Count;
+            var number = Beside(name, NumberOf(index));
+            Add(number);
+            if (number is not null && index == numbered.Count)
+            {
+                numbered.Add(name.Text);
+            }
         }
 
         foreach (var kind in outlines.Regions.Select(region => region.Kind).Distinct().Order())
@@ -90,6 +118,8 @@ internal sealed class MapPicture
         """) + string.Concat(looks.Select(look =>
         $".ws .{look.Style}{{fill:{look.Fill(isDark)}}}\n.ws .on-{look.Style}{{fill:{look.Ink(isDark)}}}\n"));
 
+    internal static string NumberOf(int index) => FormattableString.Invariant($"({index + 1})");
+
     internal void Draw(ICanvas canvas)
     {
         foreach (var region in Regions)
@@ -106,6 +136,24 @@ internal sealed class MapPicture
 
     /// <summary>A text on one line, and then on two.</summary>
     private static string[][] Breaks(string text) => MapCurves.Halves(text) is [_, _] halves ? [[text], halves] : [[text]];
+
+    /// <summary>Groups the stretches that one label serves, longest first: those of one band, or neighbours with the same name.</summary>
+    private static List<List<EdgeName>> Joined(IEnumerable<EdgeName> names)
+    {
+        const double Near = 0.08;
+        static bool Continues(EdgeName one, EdgeName other) => one.Text == other.Text
+            && (one.Band is not null || one.Points.Exists(point => other.Points.Exists(its => Polyline.Distance(point, its) < Near)));
+        List<List<EdgeName>> groups = [];
+        foreach (var name in names.OrderByDescending(name => Polyline.Length(name.Points)))
+        {
+            var near = groups.FindAll(group => group.Exists(other => Continues(name, other)));
+            var place = near.Count == 0 ? groups.Count : groups.IndexOf(near[0]);
+            groups.RemoveAll(near.Contains);
+            groups.Insert(place, [.. near.SelectMany(group => group), name]);
+        }
+
+        return groups;
+    }
 
     private List<PointPx> InBox(List<PointPx> points) => points.ConvertAll(InBox);
 
@@ -126,17 +174,24 @@ internal sealed class MapPicture
             IsOfEdge: true)),
     ];
 
-    /// <summary>The free space around some lines of text; negative if they touch anything.</summary>
-    private double RoomPx(MapLabel[] lines)
+    /// <summary>Whether some lines of text touch nothing.</summary>
+    private bool IsFree(MapLabel[] lines) => RoomPx(lines, leastPx: 0, mostPx: 0) >= 0;
+
+    /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>
+    private double RoomPx(MapLabel[] lines, double leastPx, double mostPx)
     {
-        var room = lines[0].Kind < 0 ? -1 : double.PositiveInfinity;
+        var room = lines[0].Kind < 0 ? -1 : mostPx;
         foreach (var line in lines)
         {
             var spine = line.Spine;
-            for (var at = 0; at < _obstacles.Count && room >= 0; at++)
+            var around = BoxPx.Spanned(spine.From, spine.To, MapLabel.RadiusPx);
+            for (var at = 0; at < _obstacles.Count && room >= leastPx; at++)
             {
                 var (from, to, radiusPx) = _obstacles[at];
-                room = Math.Min(room, Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx);
+                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around))
+                {
+                    room = Math.Min(room, Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx);
+                }
             }
         }
 
@@ -166,14 +221,30 @@ internal sealed class MapPicture
             {
                 var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
                 MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
-                if (RoomPx(At(offPx)) >= 0 && RoomPx(At(offPx + gapPx + (3 * Math.Sign(gapPx)))) >= 0)
+                var label = At(offPx);
+                if (IsFree(label) && (name.Band is { } band ? label[0].Kind == band : IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
                 {
-                    return At(offPx);
+                    return label;
                 }
             }
         }
 
         return null;
+    }
+
+    /// <summary>A short upright text next to an edge. If no place is free, it may cross an edge, but never a label or the frame.</summary>
+    private MapLabel[]? Beside(EdgeName name, string text)
+    {
+        List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
+        PointPx[] ways = [new(0, -0.8), new(0, 0.8), new(1.2, 0), new(-1.2, 0), new(1, -0.8), new(-1, 0.8), new(1, 0.8), new(-1, -0.8)];
+        var places = (from distancePx in (double[])[11, 15]
+                      from place in _placesAlong.Append(0.05).Append(0.95)
+                      from way in ways
+                      let middle = line[(int)(place * (line.Count - 1))].Moved(way, distancePx)
+                      where _box.Contains(new(middle.X - 9, middle.Y - 7, 18, 14), 0)
+                      select EdgeLabel([text], middle, new(1, 0))).ToList();
+        return places.Find(IsFree) ?? places.Find(label =>
+            label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * MapLabel.RadiusPx));
     }
 
     /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
@@ -192,7 +263,8 @@ internal sealed class MapPicture
                     [label with { Middle = new(left + (width * column / _placesAcross), top + (height * row / _placesAcross)) }];
 
                 // Among places with equal room, the middle wins.
-                var roomPx = RoomPx(lines) * (1 - (0.001 * (Math.Abs((2 * row) - _placesAcross) + Math.Abs((2 * column) - _placesAcross))));
+                var roomPx = RoomPx(lines, mostPx, _box.Width)
+                    * (1 - (0.001 * (Math.Abs((2 * row) - _placesAcross) + Math.Abs((2 * column) - _placesAcross))));
                 if (roomPx > mostPx && KindAt(lines[0].Middle) == kind)
                 {
                     (best, mostPx) = (lines, roomPx);

@@ -1,43 +1,22 @@
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>One map of a <see cref="MapRow"/>. A page hides it together with <c>Version</c>, unless that is null.</summary>
-internal sealed record MapPanel(ProtocolVersion? Version, string Heading, Outlines Outlines, IReadOnlyList<EdgeName> EdgeNames)
-{
-    /// <summary>A few words after the heading.</summary>
-    internal string Detail { get; init; } = "";
-
-    /// <summary>Whether it has so little to show that it may give its width to the others.</summary>
-    internal bool MayBeNarrow { get; init; }
-
-    /// <summary>The hover texts of its cells, if any.</summary>
-    internal CellGrid? Texts { get; init; }
-}
-
-/// <summary>Maps over the same axes, for the page and for a slide. <c>Looks</c> has an entry for each kind of region.</summary>
-internal sealed record MapRow(
-    string Name, string Title, string Subtitle, Axis X, Axis Y, IReadOnlyList<RegionLook> Looks, IReadOnlyList<MapPanel> Panels)
-{
-    /// <summary>What the colours measure, if they are the steps of a scale.</summary>
-    internal string? Scale { get; init; }
-
-    /// <summary>The height of a map on a desktop, which is also the least width.</summary>
-    internal double SidePx { get; init; } = 260;
-
-    /// <summary>The looks that occur.</summary>
-    internal IEnumerable<RegionLook> Legend => Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind)
-        .Distinct().Order().Select(kind => Looks[kind]);
-}
-
 /// <summary>Draws a <see cref="MapRow"/> as wide as the page. Maps that do not fit go into further rows.</summary>
 internal sealed class MapRowFigure : Figure
 {
-    private const double _pagePx = 1264, _phonePx = 420, _narrowPanelPx = 50, _widestPanelPx = 590;
+    private const double _pagePx = 1264, _phonePx = 420, _widestPanelPx = 590;
     private const double _gapPx = 23, _headingPx = 18, _axisPx = 44;
 
+    /// <summary>A heading may reach this far into the gap after its map.</summary>
+    private const double _overhangPx = 9;
+
+    private const double _headingSizePx = Theme.HeadlineSizePx * DisplayText.BoldFactor;
+
     private readonly MapRow _row;
+
+    /// <summary>The names of edges that only have a number on the maps.</summary>
+    private readonly List<string> _numbered = [];
 
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
@@ -52,72 +31,100 @@ internal sealed class MapRowFigure : Figure
         _row = row;
         var leftPx = Math.Ceiling(36 + Ticks.Choose(row.Y, size.PanelHeightPx, Theme.NoteSizePx, isVertical: true)
             .Max(tick => DisplayText.WidthPx(tick.Label, Theme.NoteSizePx)));
-        var leastPx = Math.Max(size.LeastPanelPx, Math.Max(row.Panels.Max(HeadingPx), DisplayText.WidthPx(row.X.Label, Theme.TextSizePx)));
-        var (columns, widthsPx) = Widths(WidthPx - leftPx - 10 + _gapPx, leastPx);
-        var stepPx = _headingPx + size.PanelHeightPx + _axisPx;
-        var panels = new List<Panel>();
-        foreach (var (index, map) in row.Panels.Index())
+        var partPx = row.Panels.SelectMany(map => map.HeadingParts).Max(part => DisplayText.WidthPx(part, _headingSizePx)) - _overhangPx;
+        var leastPx = Math.Max(size.LeastPanelPx, Math.Max(partPx, DisplayText.WidthPx(row.X.Label, Theme.TextSizePx)));
+        var (columns, widthPx) = Columns(WidthPx - leftPx - 10 + _gapPx, leastPx);
+        var (panels, topPx) = (new List<Panel>(), TopPx);
+        foreach (var maps in row.Panels.Chunk(columns))
         {
-            var x = index % columns == 0 ? leftPx : panels[^1].Area.Box.Right + _gapPx;
-            var box = new BoxPx(x, TopPx + (index / columns * stepPx) + _headingPx, widthsPx[index], size.PanelHeightPx);
-            var panel = PanelOf(map, box) with { YTitlePx = leftPx - MarginPx - 6 };
-            panels.Add(index % columns == 0 ? panel : panel with { HasYLabels = false, YTicks = [] });
+            var headings = Array.ConvertAll(maps, map => HeadingOf(map, widthPx + _overhangPx));
+            topPx += _headingPx * headings.Max(lines => lines.Count);
+            foreach (var (index, map) in maps.Index())
+            {
+                var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
+                var panel = PanelOf(map, headings[index], box) with { YTitlePx = leftPx - MarginPx - 6 };
+                panels.Add(index == 0 ? panel : panel with { HasYLabels = false, YTicks = [] });
+            }
+
+            topPx += size.PanelHeightPx + _axisPx;
         }
 
+        IsOneRow = columns == row.Panels.Count;
+
+        // The legend lists the numbered edges, so their names must be placed now. A scale has none, and can wait until it is drawn.
+        Pictures.ForEach(picture => _ = row.Scale is null ? picture.Value : null);
         LegendItem[] scale = row.Scale is null ? [] : [LegendItem.Note($"{row.Scale}:")];
         Show(
-            panels, panels[^1].Area.Box.Bottom + _axisPx,
-            [[.. scale, .. row.Legend.Select(one => LegendItem.OfArea(one.Label, one.Style))]]);
+            panels, topPx,
+            [
+                [.. scale, .. row.Legend.Select(one => LegendItem.OfArea(one.Label, one.Style)), .. row.Notes.Select(LegendItem.Note)],
+                [.. _numbered.Select((name, index) => LegendItem.Note($"{MapPicture.NumberOf(index)} {name}"))],
+            ]);
     }
 
     public override string Description => $"{NumberText.Counted(_row.Panels.Count, "map")} over {AxisText.Span(_row.X)} and "
-        + $"{AxisText.Span(_row.Y)}. {string.Join(' ', _row.Panels.Select(Describe))}";
+        + $"{AxisText.Span(_row.Y)}. {string.Join(' ', _row.Panels.Select(Describe).Concat(_row.Notes))}";
+
+    internal bool IsOneRow { get; }
+
+    internal bool HasNumberedEdges => _numbered.Count > 0;
 
     internal List<Lazy<MapPicture>> Pictures { get; } = [];
 
     public override string StyleRules(bool isDark) => MapPicture.StyleRules(_row.Looks, isDark);
 
-    private static string HeadingOf(MapPanel map) => map.Detail.Length == 0 ? map.Heading : $"{map.Heading}: {map.Detail}";
-
-    private static double HeadingPx(MapPanel map) => DisplayText.WidthPx(HeadingOf(map), Theme.HeadlineSizePx * DisplayText.BoldFactor);
-
-    private static string Describe(MapPanel map) => map.EdgeNames.Count == 0
-        ? $"{HeadingOf(map)}."
-        : $"{HeadingOf(map)}, with edges at {DisplayText.Listed(map.EdgeNames.Select(name => name.Text).Distinct())}.";
-
-    /// <summary>Maps are narrow only if that saves a second row. Rows have about equal length: three and three, not five and one.</summary>
-    private (int Columns, double[] WidthsPx) Widths(double roomPx, double leastPx)
+    /// <summary>Lines break between names, never within one.</summary>
+    private static List<string> HeadingOf(MapPanel map, double widthPx)
     {
-        var (count, narrow) = (_row.Panels.Count, _row.Panels.Count(map => map.MayBeNarrow));
-        var fitting = Math.Max(1, (int)(roomPx / (leastPx + _gapPx)));
-        var otherPx = Math.Floor((roomPx - (narrow * (_narrowPanelPx + _gapPx))) / (count - narrow)) - _gapPx;
-        if (fitting < count && otherPx >= leastPx)
+        List<string> lines = [];
+        foreach (var part in map.HeadingParts)
         {
-            return (count, [.. _row.Panels.Select(map => map.MayBeNarrow ? _narrowPanelPx : otherPx)]);
+            if (lines.Count > 0 && DisplayText.WidthPx($"{lines[^1]} {part}", _headingSizePx) <= widthPx)
+            {
+                lines[^1] += $" {part}";
+            }
+            else
+            {
+                lines.AddRange(DisplayText.Wrap(part, widthPx + 1, _headingSizePx, 1));
+            }
         }
 
-        var rows = (count + fitting - 1) / fitting;
-        var columns = (count + rows - 1) / rows;
-        return (columns, [.. Enumerable.Repeat(Math.Min(_widestPanelPx, Math.Floor(roomPx / columns) - _gapPx), count)]);
+        return lines;
     }
 
-    private Panel PanelOf(MapPanel map, BoxPx box)
+    private static string Describe(MapPanel map)
     {
-        var picture = new Lazy<MapPicture>(() => new(map.Outlines, _row.Looks, map.EdgeNames, box));
+        var edges = DisplayText.Listed(map.EdgeNames.Where(name => name.Band is null).Select(name => name.Text).Distinct());
+        return $"{string.Join(' ', map.HeadingParts)}{(edges.Length == 0 ? "" : $", with edges at {edges}")}.";
+    }
+
+    /// <summary>Rows have about equal length: three and three, not five and one.</summary>
+    private (int Count, double WidthPx) Columns(double roomPx, double leastPx)
+    {
+        var (count, fitting) = (_row.Panels.Count, Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))));
+        var rows = (count + fitting - 1) / fitting;
+        var columns = (count + rows - 1) / rows;
+        return (columns, Math.Min(_widestPanelPx, Math.Floor(roomPx / columns) - _gapPx));
+    }
+
+    private Panel PanelOf(MapPanel map, List<string> heading, BoxPx box)
+    {
+        var picture = new Lazy<MapPicture>(() => new(map.Outlines, _row.Looks, map.EdgeNames, box, _numbered));
         Pictures.Add(picture);
-        var heading = DisplayText.Wrap(HeadingOf(map), box.Width + _gapPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 1);
+        void DrawHeading(ICanvas canvas, PlotArea _)
+        {
+            var y = box.Y - 6 - ((heading.Count - 1) * _headingPx);
+            DrawLines(canvas, heading, "headline", box.X, _headingPx, ref y);
+        }
+
         return new(new PlotArea(box, _row.X, _row.Y))
         {
-            Versions = map.Version?.Name,
-            HasXLabels = box.Width > _narrowPanelPx,
+            // cluster-map.js keeps a shared map until all its versions are switched off.
+            Versions = map.Version is null ? null : string.Join('|', map.WithTwins.Select(one => one.Version!.Name)),
             XTitle = _row.X.Label,
             YTitle = _row.Y.Label,
             Texts = map.Texts,
-            Layers =
-            [
-                (canvas, _) => canvas.Text(new(box.X, box.Y - 6), string.Concat(heading), "headline"),
-                (canvas, _) => picture.Value.Draw(canvas),
-            ],
+            Layers = [DrawHeading, (canvas, _) => picture.Value.Draw(canvas)],
         };
     }
 }

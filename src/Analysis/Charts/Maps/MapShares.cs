@@ -39,12 +39,14 @@ internal sealed class MapShares(Axis across, Axis up, FateCounts[,] cells)
 
     /// <summary>
     /// An outcome's share by fractions of the axes, interpolated between the centres of cells; NaN where there are no scenarios.
-    /// Listed values never mix.
+    /// Listed values never mix. Specks that chance may have put beyond one of the <paramref name="contours"/> are removed.
     /// </summary>
-    internal Func<double, double, double> Of(Fate outcome)
+    internal Func<double, double, double> Of(Fate outcome, IEnumerable<double> contours)
     {
         var (columns, rows) = (cells.GetLength(0), cells.GetLength(1));
-        var shares = Each(columns, rows, (column, row) => ShareAround(column, row, outcome));
+        var shares = ShareSmoothing.Of(
+            Each(columns, rows, (column, row) => ShareAround(column, row, outcome)), (!across.HasListedValues, !up.HasListedValues),
+            contours);
         static (int Low, int High, double Weight) Between(double fraction, int count, Axis axis)
         {
             var at = axis.HasListedValues ? Math.Floor(fraction * count) : Math.Clamp((fraction * count) - 0.5, 0, count - 1);
@@ -86,7 +88,7 @@ internal sealed class MapShares(Axis across, Axis up, FateCounts[,] cells)
         sum.CaughtUp + cell.CaughtUp, sum.RebuiltByDecision + cell.RebuiltByDecision,
         sum.RebuiltByAccident + cell.RebuiltByAccident, sum.NotRecovered + cell.NotRecovered);
 
-    private double ShareAround(int column, int row, Fate outcome)
+    private (double Share, long Total) ShareAround(int column, int row, Fate outcome)
     {
         var sum = cells[column, row];
         if (sum.Total < _steadyScenarios)
@@ -95,7 +97,7 @@ internal sealed class MapShares(Axis across, Axis up, FateCounts[,] cells)
             sum = Plus(sum, Sum(cells, column - wide, column + wide + 1, row - high, row + high + 1));
         }
 
-        return (double)sum[outcome] / sum.Total;
+        return ((double)sum[outcome] / sum.Total, sum.Total);
     }
 
     private static T[,] Each<T>(int columns, int rows, Func<int, int, T> valueAt)

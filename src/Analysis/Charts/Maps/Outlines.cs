@@ -43,6 +43,22 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         return odd == 0 ? -1 : int.TrailingZeroCount(odd);
     }
 
+    /// <summary>Whether both have the same regions, with edges that are less than a pixel of a drawn map apart.</summary>
+    internal bool LooksLike(Outlines other)
+    {
+        const double Pixel = 1.0 / 300;
+        static bool IsNear(PointPx point, Edge edge) =>
+            edge.Points.Zip(edge.Points.Skip(1)).Any(piece => Polyline.Distance((point, point), piece) < Pixel);
+        static bool Covers(Outlines one, Outlines two) =>
+            two.Regions.TrueForAll(region => one.Regions.Exists(own => own.Kind == region.Kind))
+            && two.Edges.TrueForAll(edge => edge.Points.TrueForAll(point =>
+                one.Edges.Exists(own => (own.Left, own.Right) == (edge.Left, edge.Right) && IsNear(point, own))));
+
+        // A corner tells whether the two sides of an edge are swapped.
+        return ReferenceEquals(this, other)
+            || (KindAt(Pixel, Pixel) == other.KindAt(Pixel, Pixel) && Covers(this, other) && Covers(other, this));
+    }
+
     /// <summary>One side of a cell. Walking along it in direction (Dx, Dy), the cell is on the left.</summary>
     private readonly record struct Side(int X, int Y, int Dx, int Dy)
     {

@@ -13,21 +13,28 @@ internal sealed class ShareScale
 
     private ShareScale(Fate outcome, params double[] contours)
     {
-        (Outcome, _contours) = (outcome, contours);
+        // Wide areas often have exactly a round share, because configs have round probabilities. A contour just above it avoids them.
+        (Outcome, _contours) = (outcome, Array.ConvertAll(contours, share => share + Math.Min(0.004, share / 20)));
         string Colour(int step, bool isDark) =>
             Theme.OnGround(Theme.ColourOf(outcome, Theme.ShadeCount - 1, isDark), 4 + (88 * step / contours.Length), isDark);
         double[] ends = [0, .. contours, 1];
+        RegionLook LookOf(int step)
+        {
+            var label = $"{NumberText.Plain(100 * ends[step])}–{NumberText.ExactPercent(ends[step + 1])}";
+            return new(FormattableString.Invariant($"share{(int)outcome}{step}"), label, Colour(step, false), Colour(step, true))
+            {
+                Names = step == 0 || step == contours.Length ? [label] : [],
+            };
+        }
+
         Looks =
         [
-            .. Enumerable.Range(0, contours.Length + 1).Select(step => new RegionLook(
-                FormattableString.Invariant($"share{(int)outcome}{step}"),
-                $"{NumberText.Plain(100 * ends[step])}–{NumberText.ExactPercent(ends[step + 1])}",
-                Colour(step, false), Colour(step, true))),
+            .. Enumerable.Range(0, contours.Length + 1).Select(LookOf),
             new("no-share", RegionWords.NoScenarios, Palette.Sand(isDark: false), Palette.Sand(isDark: true)),
         ];
     }
 
-    internal static ShareScale CaughtUp { get; } = new(Fate.CaughtUp, 0.1, 0.3, 0.5, 0.7, 0.9);
+    internal static ShareScale CaughtUp { get; } = new(Fate.CaughtUp, 0.15, 0.3, 0.5, 0.7, 0.85);
 
     internal static ShareScale NotRecovered { get; } = new(Fate.NotRecovered, 0.01, 0.05, 0.2, 0.5, 0.9);
 
@@ -40,12 +47,16 @@ internal sealed class ShareScale
 
     internal MapPanel PanelOf(MapShares shares, ProtocolVersion? version, string heading)
     {
-        var shareAt = shares.Of(Outcome);
+        var shareAt = shares.Of(Outcome, _contours);
         var outlines = Outlines.Trace(_cells, (x, y) => StepOf(shareAt(x, y)));
-        var contours = outlines.Edges.Where(edge => edge.Right == edge.Left + 1 && edge.Right <= _contours.Length);
-        return new(
-            version, heading, outlines,
-            [.. contours.Select(edge => new EdgeName(NumberText.ExactPercent(_contours[edge.Left]), edge.Points))]);
+
+        // Bands are named, not contours: where contours crowd, a number beside one would seem to belong to the next band.
+        var names = from edge in outlines.Edges
+                    where edge.Right <= _contours.Length
+                    from band in (int[])[edge.Left, edge.Right]
+                    where Looks[band].Names.Count == 0
+                    select new EdgeName(Looks[band].Label, edge.Points) { Band = band };
+        return new(version, heading, outlines, [.. names]);
     }
 
     private int StepOf(double share)

@@ -1,0 +1,115 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>One map of a <see cref="MapRow"/>. A page hides it together with <c>Version</c>, unless that is null.</summary>
+internal sealed record MapPanel(ProtocolVersion? Version, string Heading, Outlines Outlines, IReadOnlyList<EdgeName> EdgeNames)
+{
+    /// <summary>A few words after the heading.</summary>
+    internal string Detail { get; init; } = "";
+
+    /// <summary>Whether the title names it, so that it must be drawn.</summary>
+    internal bool IsInTitle { get; init; }
+
+    /// <summary>Other maps that look the same, and that this one is drawn for.</summary>
+    internal IReadOnlyList<MapPanel> Twins { get; init; } = [];
+
+    /// <summary>The hover texts of its cells, if any.</summary>
+    internal CellGrid? Texts { get; init; }
+
+    internal IEnumerable<MapPanel> WithTwins => Twins.Prepend(this);
+
+    /// <summary>Its names and details, in the parts between which a line may break.</summary>
+    internal IEnumerable<string> HeadingParts
+    {
+        get
+        {
+            var groups = WithTwins.GroupBy(map => map.Detail, map => map.Heading).OrderBy(names => names.Key.Length > 0).ToList();
+            foreach (var names in groups)
+            {
+                var end = names == groups[^1] ? "" : ";";
+                string[] last = names.Key.Length == 0 ? [names.Last() + end] : [$"{names.Last()}:", names.Key + end];
+                foreach (var part in names.SkipLast(1).Select(name => $"{name},").Concat(last))
+                {
+                    yield return part;
+                }
+            }
+        }
+    }
+
+    internal bool LooksLike(MapPanel other) =>
+        EdgeNames.Select(name => name.Text).ToHashSet().SetEquals(other.EdgeNames.Select(name => name.Text))
+        && Outlines.LooksLike(other.Outlines);
+}
+
+/// <summary>Maps over the same axes, for the page and for a slide. <c>Looks</c> has an entry for each kind of region.</summary>
+internal sealed record MapRow(
+    string Name, string Title, string Subtitle, Axis X, Axis Y, IReadOnlyList<RegionLook> Looks, IReadOnlyList<MapPanel> Panels)
+{
+    /// <summary>What the colours measure, if they are the steps of a scale.</summary>
+    internal string? Scale { get; init; }
+
+    /// <summary>The height of a map on a desktop, which is also the least width.</summary>
+    internal double SidePx { get; init; } = 260;
+
+    /// <summary>Sentences about the maps that are not drawn.</summary>
+    internal IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The looks that occur.</summary>
+    internal IEnumerable<RegionLook> Legend => Panels.SelectMany(panel => panel.Outlines.Regions).Select(region => region.Kind)
+        .Distinct().Order().Select(kind => Looks[kind]);
+
+    /// <summary>Whether no map has more than one colour.</summary>
+    internal bool IsFlat => Panels.All(map => FlatLookOf(map) is not null);
+
+    /// <summary>What each map of a single colour shows.</summary>
+    internal IEnumerable<string> FlatSentences => Sentences(Panels);
+
+    /// <summary>Replaces each map of a single colour with a sentence, unless the title names it or no map would be left.</summary>
+    internal MapRow WithoutFlatMaps()
+    {
+        List<MapPanel> flat = [.. Panels.Where(map => !map.IsInTitle && FlatLookOf(map) is not null)];
+        return IsFlat ? this : this with { Panels = [.. Panels.Except(flat)], Notes = [.. Notes, .. Sentences(flat)] };
+    }
+
+    /// <summary>Maps that look the same become one, with all their names.</summary>
+    internal MapRow Merged()
+    {
+        List<MapPanel> merged = [];
+        foreach (var map in Panels)
+        {
+            if (merged.FindIndex(map.LooksLike) is >= 0 and var index && merged[index] is var first)
+            {
+                merged[index] = first with { Twins = [.. first.Twins, .. map.WithTwins], IsInTitle = first.IsInTitle || map.IsInTitle };
+            }
+            else
+            {
+                merged.Add(map);
+            }
+        }
+
+        return this with { Panels = merged };
+    }
+
+    /// <summary>Keeps the maps that the title names, then the first of the others.</summary>
+    internal MapRow AtMost(int count)
+    {
+        List<MapPanel> dropped = [.. Panels.OrderBy(map => !map.IsInTitle).Skip(count)];
+        var note = $"The report has {NumberText.Counted(dropped.Count, "more map")}.";
+        return dropped.Count == 0 ? this : this with { Panels = [.. Panels.Except(dropped)], Notes = [.. Notes, note] };
+    }
+
+    /// <summary>A place without scenarios does not count as a second colour.</summary>
+    private RegionLook? FlatLookOf(MapPanel map) =>
+        map.Outlines.Regions.Select(region => Looks[region.Kind]).Where(look => look.Label != RegionWords.NoScenarios).Distinct().ToList()
+            is [var only] ? only : null;
+
+    private IEnumerable<string> Sentences(IEnumerable<MapPanel> maps) =>
+        from map in maps
+        let look = FlatLookOf(map)
+        where look is not null
+        group map by look into same
+        let names = DisplayText.Listed(same.SelectMany(map => map.WithTwins).Select(map => map.Heading))
+        select Scale is null ? $"{names}: always {same.Key.Label}." : $"{names}: {same.Key.Label} everywhere.";
+}
