@@ -43,7 +43,7 @@ internal static class AblationSection
             Figures =
             [
                 .. differences,
-                .. map is null
+                .. map is null || !PairFigures.HasColour(findings, mapped, map)
                     ? Array.Empty<ReportFigure>()
                     : [PairFigures.Maps(findings, mapped, map, "ablation-differences") with { IsFolded = true }],
             ],

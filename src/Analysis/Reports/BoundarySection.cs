@@ -36,14 +36,14 @@ internal static class BoundarySection
         ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
 
-        // The file has every ratio that was counted, even if it shows no boundary.
-        var file = Draw(Id, title, subtitle, [.. verdicts.Select(verdict => new BoundaryRow(verdict))]);
-        section = section with { Figures = [file with { IsFileOnly = true, IsFolded = true }] };
         if (rows.Length == 0)
         {
             return section with { Paragraphs = [$"{title}.", .. section.Paragraphs], IsFolded = true };
         }
 
+        // The file has every ratio that was counted, even one that shows no boundary.
+        var file = Draw(Id, title, subtitle, [.. verdicts.Select(verdict => new BoundaryRow(verdict))]);
+        section = section with { Figures = [file with { IsFileOnly = true, IsFolded = true }] };
         return section with
         {
             Paragraphs =

@@ -30,20 +30,19 @@ internal static class PairSection
         // Each figure is about one version, starting with V2 if the sweep has it.
         List<List<ComparedPair>> groups =
         [
-            .. pairs.GroupBy(pair => pair.Second).Select(group => group.OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList()),
+            .. pairs.GroupBy(pair => pair.Second).Select(group => group.Where(pair => PairFigures.IsShown(findings, pair))
+                .OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList()),
         ];
-        var (main, maps) = (groups[0], Maps(findings));
+        var maps = Maps(findings);
         List<ReportFigure> figures =
         [
-            .. FiguresOf(findings, main, maps),
-            .. groups.Skip(1).SelectMany(group => OtherFiguresOf(findings, group, maps, main[0].Second)),
+            .. groups.Take(1).Where(group => group.Count > 0).SelectMany(group => FiguresOf(findings, group, maps)),
+            .. groups.Skip(1).Where(group => group.Count > 0).SelectMany(group => OtherFiguresOf(findings, group, maps, pairs[0].Second)),
         ];
 
         return new ReportSection("pairs", groups.Count == 1 ? $"What {pairs[0].Second.Label} changes" : "What each version changes")
         {
-            Paragraphs = figures.TrueForAll(figure => figure.IsFileOnly)
-                ? ["No clear difference between the versions: there is nothing to draw."]
-                : [],
+            Paragraphs = figures.Count == 0 ? ["No clear difference between the versions: there is nothing to draw."] : [],
             Guide =
             [
                 "All versions ran the same scenarios, so differences come from the protocol, not from luck.",
@@ -84,26 +83,22 @@ internal static class PairSection
         // Without "own", names like "retention" or "patient_narrow" would give two figures one file.
         var name = version.Name.Replace('_', '-');
         var suffix = ProtocolVersion.All.Contains(version) ? name : name == version.Name ? $"own-{name}" : $"{name}-own";
+        var isFileOnly = version.IsVariant && MapFigures.HasManyVariants(findings);
         return
         [
             .. MapsOfChanges(findings, pairs, maps.Select(map => (map.Counts, $"differences-{suffix}"))).Take(1)
-                .Select(figure => figure with { IsFolded = !isSuccessor || !findings.Config.Shown.Contains(version) }),
+                .Select(figure => figure with { IsFolded = !isSuccessor || isFileOnly, IsFileOnly = isFileOnly }),
             .. PairFigures.Times(findings, pairs, $"pair-times-{suffix}", TimeTitle(pairs))
-                .Select(figure => figure with { IsFolded = true }),
+                .Select(figure => figure with { IsFolded = true, IsFileOnly = isFileOnly }),
         ];
     }
 
-    /// <summary>
-    /// The maps with a colour, then those whose changes are too small for one. The page leaves the latter out, but programs expect
-    /// their files.
-    /// </summary>
+    /// <summary>The maps that have a colour.</summary>
     private static IEnumerable<ReportFigure> MapsOfChanges(
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
         from map in maps
-        let hasColour = PairFigures.HasColour(findings, pairs, map.Counts)
-        where hasColour || PairFigures.HasSignificantChange(pairs, map.Counts)
-        orderby hasColour descending
-        select PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFileOnly = !hasColour };
+        where PairFigures.HasColour(findings, pairs, map.Counts)
+        select PairFigures.Maps(findings, pairs, map.Counts, map.Name);
 
     private static string TimeTitle(List<ComparedPair> pairs) => $"What {pairs[0].Second.Label} saves and costs in time";
 

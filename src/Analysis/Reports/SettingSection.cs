@@ -107,8 +107,10 @@ internal static class SettingSection
     private static IEnumerable<ReportFigure> Figures(SweepFindings findings, SettingFindings found)
     {
         var origin = MapFigures.Subtitle(findings);
+        var shown = findings.Config.Shown;
         var settings = new KnobFigureContent(
-            "knobs", Title(found), origin, findings.Config.Protocols, found.Main, found.Varied);
+            "knobs", Title(found), origin, shown, shown.ToList().IndexOf(found.Version),
+            [.. found.Varied.Select(one => one with { Costs = [.. shown.Select(version => one.Costs[findings.IndexOf(version)])] })]);
         yield return ReportFigure.Of(shape => new KnobFigure(settings, shape));
         if (found.MostTelling is not { } pair)
         {

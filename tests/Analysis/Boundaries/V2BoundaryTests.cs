@@ -82,11 +82,11 @@ public sealed class V2BoundaryTests
     }
 
     [Fact]
-    public void A_boundary_that_streaming_removes_is_only_in_the_files()
+    public void A_boundary_that_streaming_removes_is_only_in_the_tables()
     {
         var section = BoundarySection.Build(Sweep($"{AnyVolume}, \"rebuild_tail\": \"streamed\"", """ "outage": "1min" """));
         Assert.Empty(section.Verdicts);
-        Assert.True(Assert.Single(section.Figures).IsFileOnly);
+        Assert.Empty(section.Figures);
 
         using var file = new StringWriter();
         section.Tables[0].WriteCsv(file);

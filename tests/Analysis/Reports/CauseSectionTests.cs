@@ -38,7 +38,9 @@ public sealed class CauseSectionTests
     {
         var table = CauseSection.Build(
             new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/quickstart.json")), 400).Findings).Tables.Single();
-        Assert.Equal(["v1_5_explicit"], table.Columns.Where(column => column.Heading == "by rule").Select(column => column.Name));
+        Assert.Equal(
+            ["v1_5_explicit", "v1_5_hardened_explicit"],
+            table.Columns.Where(column => column.Heading == "by rule").Select(column => column.Name));
         Assert.Contains(table.Columns, column => column is { Name: "v2_explicit", Heading: null });
     }
 

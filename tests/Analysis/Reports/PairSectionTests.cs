@@ -116,11 +116,13 @@ public sealed class PairSectionTests
 
     /// <summary>Every cell of the maps of differences names a scenario that lies in it and changes as most there do.</summary>
     [Theory]
-    [InlineData("pairs", 0, new[] { "v1", "v1_5" })]
-    [InlineData("ablations", 2, new[] { "v2_no_reservation", "v2_no_promotion_hold" })]
-    public void Each_cell_names_a_scenario_that_is_typical_of_it(string section, int figureIndex, string[] versions)
+    [InlineData("pairs", new[] { "v1", "v1_5" })]
+    [InlineData("ablations", new[] { "v2_no_reservation", "v2_no_promotion_hold" })]
+    public void Each_cell_names_a_scenario_that_is_typical_of_it(string section, string[] versions)
     {
-        var grids = GridsOf((section == "pairs" ? PairSection.Build(_findings) : AblationSection.Build(_findings)).Figures[figureIndex]);
+        var grids = GridsOf(section == "pairs"
+            ? PairSection.Build(_findings).Figures[0]
+            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), RegionSection.FirstMap(_findings)!, "ablation-differences"));
         var source = _all.CreateSource();
         var varied = new double[source.VariedCount];
         var writeRate = _all.Specs.Varied.Index().Single(parameter => parameter.Item == VolumeParameters.WriteRate).Index;
@@ -225,7 +227,9 @@ public sealed class PairSectionTests
     [Fact]
     public void Generations_and_ablations_have_separate_figures()
     {
-        var (pairs, ablations) = (PairSection.Build(_findings), AblationSection.Build(_findings));
+        // With fewer scenarios, no cell of the ablations' map has a colour, and the map is left out.
+        Assert.Equal(["ablation-questions", "ablation-times"], AblationSection.Build(_findings).Figures.Select(figure => figure.Wide.Name));
+        var (pairs, ablations) = (PairSection.Build(_findings), AblationSection.Build(new SimulatedFindings(_all, 20_000).Findings));
         Assert.Equal(["differences", "pair-times"], pairs.Figures.Select(figure => figure.Wide.Name));
         Assert.Equal(
             ["ablation-questions", "ablation-times", "ablation-differences"], ablations.Figures.Select(figure => figure.Wide.Name));
@@ -260,7 +264,7 @@ public sealed class PairSectionTests
     {
         // No primary is lost, so lineage-first promotion has nothing to do.
         static SweepConfig ConfigWith(string others) => Configs.Parse($$"""
-            { "name": "none", "count": 500, "protocols": ["v2", {{others}}"v2_no_lineage_promotion"],
+            { "name": "none", "count": 10000, "protocols": ["v2", {{others}}"v2_no_lineage_promotion"],
               "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] } },
               "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "address_change_probability": 0.5, "restart_probability": 0.5 } }
             """);

@@ -32,6 +32,8 @@ public sealed class SupersededTests : IDisposable
         Assert.DoesNotMatch(@"V2\.[12]", table + File.ReadAllText(_folder["out/report/regions.svg"]));
         Assert.Contains("Build V2.3", table + errors, StringComparison.Ordinal);
         MessageAssert.Names(File.ReadAllText(_folder["out/report/summary.csv"]), "\nv2_1,", "\nv2_2,", "\nv2_3,");
+        MessageAssert.Names(File.ReadAllText(_folder["out/report/pair-times.csv"]), "v2_1,", "v2_2,");
+        Assert.All(Directory.GetFiles(_folder["out/report"], "*.svg"), path => Assert.DoesNotMatch(@"V2\.[12]", File.ReadAllText(path)));
     }
 
     [Theory]

@@ -37,7 +37,8 @@ public sealed class DifferenceFigure : Figure
         var rows = MapPanels.Place(CaptionsBy(_headings[0]), content.Map.Kinds.Y, TopPx, WidthPx, IsNarrow);
         var captions = _headings.Select(CaptionsBy).FirstOrDefault(captions => captions.All(caption => caption.Fits(rows.PlotWidthPx)))
             ?? CaptionsBy(_headings[^1]);
-        Show([.. captions.Select((caption, index) => PanelOf(index, rows, caption))], rows.BottomPx, Legend());
+        var isNamed = captions[0].Heading == _headings[0](content.Pairs[0]);
+        Show([.. captions.Select((caption, index) => PanelOf(index, rows, caption))], rows.BottomPx, Legend(isNamed));
     }
 
     /// <inheritdoc/>
@@ -143,13 +144,15 @@ public sealed class DifferenceFigure : Figure
 
     private static string Share(long count, long total) => NumberText.Percent((double)count / total);
 
-    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend()
+    /// <summary>If the headings are too short to name the version that the colours are about, the legend does.</summary>
+    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend(bool isNamed)
     {
         var kinds = _content.Map.Kinds;
         var hasEmptyCells = PlotArea.CellsOf(kinds.X, kinds.Y).Any(cell => kinds.CellAt(0, cell.X, cell.Y).Total == 0);
         return
         [
             [
+                .. isNamed ? [] : (LegendItem[])[LegendItem.Note($"Under {_content.Pairs[0].Second.Label}:")],
                 .. _kinds[..^1].Select(kind => LegendItem.OfAreas(
                     _content.Pairs[0].Changes.Meaning(kind), [.. Theme.Shades.Select(shade => DifferenceTheme.StyleOf(kind, shade))],
                     mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, kind, sample))),
