@@ -1,3 +1,4 @@
+using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 
@@ -8,34 +9,55 @@ internal static class MapSlide
 {
     private const int _mostMaps = 5;
 
-    /// <summary>The figure is enlarged this much, unless its headings would then not fit in one row.</summary>
-    private const float _scale = 2.3f;
+    /// <summary>The figure is enlarged this much, unless its maps would then not fit in one row, or have no room for their names.</summary>
+    private const float _scale = 2.3f, _crowdedScale = 1.9f;
 
     internal static Slide? OfCluster(SweepFindings findings) =>
         findings.Scenarios == 0 ? null : Of(findings.Extra.ClusterMaps.Value.First);
 
+    /// <summary>Null if no map has more than one colour.</summary>
     internal static Slide? OfSweep(SweepFindings findings) =>
-        RegionSection.FirstMap(findings) is { } map ? Of(OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp)) : null;
+        RegionSection.FirstMap(findings) is { } map
+            && OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp) is { IsFlat: false } row
+            ? Of(row.WithoutFlatMaps().Merged())
+            : null;
 
     internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
 
     private static Slide? Of(MapRow? row) => row is null ? null : new Slide(row.Title, row.Subtitle, (canvas, box) =>
     {
-        const double LeastPanelPx = 135, TrialHeightPx = 1000;
-        var maps = row with { Title = "", Subtitle = "", Panels = [.. row.Panels.Take(_mostMaps)] };
-        MapRowFigure LaidOut(float scale, double heightPx) =>
-            new(maps, ((box.Width / scale) + Figure.MarginPx, LeastPanelPx, Math.Floor(heightPx)));
-        var scale = _scale;
-        while (scale > 1 && LaidOut(scale, TrialHeightPx).HeightPx > 2 * TrialHeightPx)
-        {
-            scale -= 0.1f;
-        }
-
-        // The figure's own margins may overlap the slide's.
-        var aroundPx = (LaidOut(scale, TrialHeightPx).HeightPx % TrialHeightPx) - (3 * Figure.MarginPx);
-        var figure = LaidOut(scale, (box.Height / scale) - aroundPx);
-        canvas.Translate(box.Left - (scale * (float)Figure.MarginPx), box.Top - (1.7f * scale * (float)Figure.MarginPx));
+        var maps = row.AtMost(_mostMaps) with { Title = "", Subtitle = "" };
+        var (figure, scale) = Fitted(maps, box, _scale);
+        (figure, scale) = figure.HasNumberedEdges && scale > _crowdedScale ? Fitted(maps, box, _crowdedScale) : (figure, scale);
+        canvas.Save();
+        canvas.Translate(box.Left - (scale * (float)Figure.MarginPx), box.Top - (1.5f * scale * (float)Figure.MarginPx));
         canvas.Scale(scale);
         figure.Draw(new SkiaCanvas(canvas, Theme.PageRules(isDark: false) + figure.StyleRules(isDark: false)));
+        canvas.Restore();
     });
+
+    /// <summary>Lays the maps out in one row that fills the box, at this scale or a smaller one.</summary>
+    private static (MapRowFigure Figure, float Scale) Fitted(MapRow maps, PixelRect box, float scale)
+    {
+        const double LeastPanelPx = 115, LeastHeightPx = 100;
+        var heightPx = maps.SidePx;
+        MapRowFigure LaidOut() => new(maps, ((box.Width / scale) + Figure.MarginPx, LeastPanelPx, heightPx));
+        var figure = LaidOut();
+        while (scale > 1 && !figure.IsOneRow)
+        {
+            scale -= 0.1f;
+            figure = LaidOut();
+        }
+
+        // The figure's own margins may overlap the slide's. Lower maps can need a longer legend, so this may take several tries.
+        double SparePx() => Math.Floor((box.Height / scale) + (2.9 * Figure.MarginPx) - figure.HeightPx);
+        do
+        {
+            heightPx = Math.Max(LeastHeightPx, heightPx + SparePx());
+            figure = LaidOut();
+        }
+        while (SparePx() < 0 && heightPx > LeastHeightPx);
+
+        return (figure, scale);
+    }
 }

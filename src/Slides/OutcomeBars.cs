@@ -46,16 +46,21 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double lineA
 
     public void Render(RenderPack rp)
     {
-        foreach (var outcome in Fates.All)
+        // Each outcome is one shape that reaches down behind the better ones, so that a PDF viewer shows no seams.
+        foreach (var outcome in Enumerable.Reverse(Fates.All).Where(outcome => counts.Any(bar => bar[outcome] > 0)))
         {
             using var path = new SKPath();
-            foreach (var (index, bar) in counts.Index().Where(bar => bar.Item.Total > 0))
+            var floor = MathF.Round(Axes.GetPixelY(0));
+            float EdgeOf(int bar) => MathF.Round(Axes.GetPixelX((double)bar / counts.Count));
+            path.MoveTo(EdgeOf(0), floor);
+            foreach (var (index, bar) in counts.Index())
             {
-                var from = Axes.GetPixel(new((double)index / counts.Count, ShareUpTo(bar, outcome)));
-                var to = Axes.GetPixel(new((index + 1.0) / counts.Count, ShareUpTo(bar, outcome) - ((double)bar[outcome] / bar.Total)));
-                path.AddRect(new SKRect(MathF.Round(from.X), MathF.Round(from.Y), MathF.Round(to.X), MathF.Round(to.Y)));
+                var top = bar.Total == 0 ? floor : MathF.Round(Axes.GetPixelY(ShareUpTo(bar, outcome)));
+                path.LineTo(EdgeOf(index), top);
+                path.LineTo(EdgeOf(index + 1), top);
             }
 
+            path.LineTo(EdgeOf(counts.Count), floor);
             outcome.Fill(rp.Canvas, path);
         }
     }

@@ -2,52 +2,70 @@ using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 
-/// <summary>The share of replicas still recovering over time, for each version.</summary>
+/// <summary>The share of replicas still recovering over time, for each version. A line marks the time that the title is about.</summary>
 internal static class RecoverySlide
 {
-    private const int _mostVersions = 5;
-    private const float _yAxisPx = 160;
-    private const float _xAxisPx = 120;
+    /// <summary>More names do not fit beside the plot.</summary>
+    private const int _mostVersions = 8, _mostCurves = 6;
+
+    private const float _xAxisPx = 120, _abovePx = 16;
+
+    private static readonly double[] _roundTimesS = [0.001, 0.01, 0.1, 1, 10, 60, 600, 3600, 36_000];
 
     /// <summary>Null if too few replicas recover.</summary>
     internal static Slide? Of(SweepFindings findings)
     {
-        var versions = OverviewMaps.VersionsOf(findings.Config);
-        List<(RecoveryCurve Curve, int Style)> drawn =
+        var versions = findings.Config.Protocols;
+        List<RecoveryCurve> all =
         [
-            .. from version in versions.Take(_mostVersions)
-               let curve = RecoveryCurve.Of(findings.Config.Protocols[version], findings.Counts.TotalsOf(version))
-               where curve.Times.Points.Count > 0
-               select (curve, VersionTheme.IndexOf(curve.Protocol, findings.Config.Protocols)),
+            .. OverviewMaps.VersionsOf(findings.Config).Select(index => RecoveryCurve.Of(versions[index], findings.Counts.TotalsOf(index)))
+                .Where(curve => curve.Times.Points.Count > 0),
         ];
-        if (RecoveryCurve.AxesOf(drawn.Select(version => version.Curve)) is not var (time, share))
+        if (all.Count == 0)
         {
             return null;
         }
 
-        return new Slide(Title(findings, [.. drawn.Select(version => version.Curve)]), MapFigures.Subtitle(findings), (canvas, box) =>
+        var newest = OverviewMaps.NewestOf(all.Select(curve => curve.Protocol));
+        var subject = all.First(curve => curve.Protocol == newest);
+        var kept = all.OrderBy(curve => (curve != subject, !ProtocolVersion.All.Contains(curve.Protocol))).Take(_mostVersions).ToList();
+        List<List<RecoveryCurve>> groups =
+        [
+            .. kept.GroupBy(curve => kept.Find(other => other.Points.SequenceEqual(curve.Points))).Take(_mostCurves)
+                .Select(same => same.ToList()).OrderBy(same => all.IndexOf(same[0])),
+        ];
+        var (time, share) = RecoveryCurve.AxesOf(groups.Select(same => same[0]))!.Value;
+        var markS = MarkedTimeS(subject, time);
+        int StyleOf(RecoveryCurve curve) => VersionTheme.IndexOf(curve.Protocol, groups.Select(same => same[0].Protocol));
+        var title = Title(subject, [.. groups.SelectMany(same => same).Where(curve => curve != subject)], markS);
+        return new Slide(title, MapFigures.Subtitle(findings), (canvas, box) =>
         {
-            // The slowest is named at the top, like its curve.
+            // The names are in the order in which their curves cross the line.
             CurveName[] names =
             [
-                .. drawn.OrderByDescending(version => (SlowestS(version.Curve), version.Curve.All.NotRecovered))
-                    .Select((version, place) =>
-                        new CurveName(version.Curve.Protocol.Label, Slowest(version.Curve), version.Style, place)),
+                .. groups.OrderByDescending(same => ShareAt(same[0], markS)).Select((same, place) =>
+                    new CurveName(same[0].Protocol.Label, Detail(same[0], markS), StyleOf(same[0]), place)
+                    {
+                        Twins = [.. same.Skip(1).Select(curve => curve.Protocol.Label)],
+                    }),
             ];
-            var area = new PixelRect(box.Left + _yAxisPx, box.Right - CurveNames.WidthPx(names), box.Bottom - _xAxisPx, box.Top);
 
             // Headroom above 100 % for the line's width.
-            share = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1);
-            var plot = new SlidePlot(time, share, area);
-            var ticks = Ticks.InPercent(Ticks.Choose(share, area.Height, SlideTheme.TextSizePx, isVertical: true));
+            var up = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1);
+            var ticks = Ticks.InPercent(Ticks.Choose(up, box.Height - _xAxisPx - _abovePx, SlideTheme.TextSizePx, isVertical: true));
+            var left = box.Left + SlidePlot.YAxisPx(ticks.Select(tick => tick.Label));
+            var area = new PixelRect(left, box.Right - CurveNames.WidthPx(names), box.Bottom - _xAxisPx, box.Top + _abovePx);
+            var plot = new SlidePlot(time, up, area);
             SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
-            foreach (var (curve, style) in drawn)
+            plot.Line([new(time.FractionOf(markS), 0), new(time.FractionOf(markS), 1)], SlideTheme.Rule, 4, LinePattern.Solid);
+            foreach (var curve in groups.Select(same => same[0]))
             {
                 var line = curve.PointsUpTo(time.Max).Select(point => plot.At(point.At, point.Share));
-                plot.Line(line, SlideTheme.ColourOf(style), SlideTheme.CurvePx, SlideTheme.DashesOf(style));
+                plot.Line(line, SlideTheme.ColourOf(StyleOf(curve)), SlideTheme.CurvePx, SlideTheme.DashesOf(StyleOf(curve)));
             }
 
             plot.Draw(canvas);
@@ -55,19 +73,27 @@ internal static class RecoverySlide
         });
     }
 
-    /// <summary>Compares the newest version with its predecessor, or else states its recovery times.</summary>
-    private static string Title(SweepFindings findings, List<RecoveryCurve> curves)
+    /// <summary>The first round time on the curve by which three quarters have recovered, or else the last.</summary>
+    private static double MarkedTimeS(RecoveryCurve curve, Axis time)
     {
-        var inHeading = VersionsOpening.VersionsInHeading(findings);
-        var newest = curves.Find(curve => curve.Protocol == inHeading[0].Protocol) ?? curves[^1];
-        return VersionsOpening.Sooner(findings, inHeading) is { Length: > 0 } sooner ? sooner
-            : double.IsFinite(SlowestS(newest))
-            ? $"Under {newest.Protocol.Label} half of the recoveries end within {newest.TimeOf(500)}, 99 % within {newest.TimeOf(990)}"
-            : $"Under {newest.Protocol.Label} {newest.NeverShare} of the replicas never recover";
+        var endS = curve.PointsUpTo(time.Max)[^1].At;
+        List<double> times = [.. _roundTimesS.Where(timeS => timeS > time.Min && timeS < endS).DefaultIfEmpty(endS)];
+        return times.FirstOrDefault(timeS => ShareAt(curve, timeS) <= 0.25, times[^1]);
     }
 
-    private static double SlowestS(RecoveryCurve curve) => curve.All.Quantile(990, curve.RecoveryS);
+    private static double ShareAt(RecoveryCurve curve, double timeS) => (double)curve.All.StillRecovering(
+        curve.RecoveryS.Walk().Where(slot => (slot.Start + slot.End) / 2 > timeS).Sum(slot => slot.Count)) / curve.All.Count;
 
-    private static string Slowest(RecoveryCurve curve) =>
-        curve.All.NotRecovered == 0 ? $"99 % in {curve.TimeOf(990)}" : $"{curve.NeverShare} never";
+    private static string Title(RecoveryCurve subject, List<RecoveryCurve> others, double timeS)
+    {
+        var claim = $"After {NumberText.Duration(timeS)}, {NumberText.Percent(ShareAt(subject, timeS))} of the replicas are still "
+            + $"recovering under {subject.Protocol.Label}";
+        var shares = others.Select(curve => ShareAt(curve, timeS)).Order().Select(NumberText.Percent).Distinct().ToList();
+        var whom = others is [var only] ? only.Protocol.Label : "the others";
+        return shares.Count == 0 ? claim : $"{claim}, against {shares[0]}{(shares.Count > 1 ? $" to {shares[^1]}" : "")} under {whom}";
+    }
+
+    private static string Detail(RecoveryCurve curve, double timeS) =>
+        $"{NumberText.Percent(ShareAt(curve, timeS))} at {NumberText.Duration(timeS)}"
+        + (curve.All.NotRecovered == 0 ? "" : $", {curve.NeverShare} never end");
 }

@@ -4,16 +4,16 @@ using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Slides;
 
-/// <summary>Outcomes by setting value: one setting for up to three versions, or several for the main version.</summary>
+/// <summary>Outcomes by setting value: one setting for up to four versions, or several for the main version.</summary>
 internal static class SettingSlide
 {
-    private const int _mostVersions = 3;
-    private const int _mostSettings = 4;
+    private const int _mostPanels = 4;
 
     private const float _defaultPx = 6;
 
@@ -30,17 +30,14 @@ internal static class SettingSlide
         }
 
         List<Panel> panels = found.Varied is [var single]
-            ?
-            [
-                .. MapFigures.VersionsShown(findings).Take(_mostVersions)
-                    .Select(version => new Panel(findings.Config.Protocols[version].Label, single, version)),
-            ]
+            ? OfVersions(findings, single, found.Main)
             :
             [
-                .. found.Varied.OrderByDescending(settings => settings.SpreadOf(found.Main)).Take(_mostSettings)
-                    .Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main)),
+                .. found.Varied.Select(settings => new Panel(settings.Knob.Axis.Label, settings, found.Main))
+                    .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(_mostPanels),
             ];
-        return new Slide(Title(findings, found), MapFigures.Subtitle(findings), (canvas, box) =>
+        var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
+        return new Slide(title, MapFigures.Subtitle(findings), (canvas, box) =>
         {
             var row = new PanelRow(box, panels.Count);
             foreach (var (index, panel) in panels.Index())
@@ -48,6 +45,7 @@ internal static class SettingSlide
                 row.DrawHeading(canvas, index, panel.Name);
                 var plot = new SlidePlot(panel.Settings.Knob.Axis, _share, row.AreaOf(index), hasYLabels: index == 0);
                 SlidePlot.SetTicks(plot.Plot.Axes.Left, new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at))));
+                plot.Plot.Axes.Left.Label.Text = found.Varied.Count == 1 ? _share.Label : $"{_share.Label} under {found.Version.Label}";
                 plot.Plot.Axes.Bottom.Label.Text = found.Varied.Count == 1 ? plot.Plot.Axes.Bottom.Label.Text
                     : plot.X.Scale == AxisScale.Logarithmic ? "log scale" : "";
                 if (index > 0 && plot.X is { Min: 0, HasListedValues: false })
@@ -100,11 +98,92 @@ internal static class SettingSlide
         SlideTheme.Text.Draw(canvas, SettingWords.Default, at.X + 82, at.Y + 32);
     }
 
-    private static string Title(SweepFindings findings, SettingFindings found) =>
-        RetentionOpening.Of(findings)?.Heading ?? SettingSection.Title(found);
+    /// <summary>
+    /// The main version and the newest one, then others that the setting affects. Versions come before variants, which often have a value
+    /// of their own.
+    /// </summary>
+    private static List<Panel> OfVersions(SweepFindings findings, KnobSettings settings, int main)
+    {
+        var versions = findings.Config.Protocols;
+        List<Panel> all =
+        [
+            .. OverviewMaps.VersionsOf(findings.Config).Union([main]).Select(index => new Panel(versions[index].Label, settings, index))
+                .Where(panel => panel.Bars.Count >= 2),
+        ];
+        var newest = findings.IndexOf(OverviewMaps.NewestOf(all.Select(panel => versions[panel.Version])));
+        bool IsNeeded(Panel panel) => panel.Version == main || panel.Version == newest;
+        var others = all.Where(panel => Fates.All.Any(panel.Changes))
+            .OrderBy(panel => !ProtocolVersion.All.Contains(versions[panel.Version]));
+        var chosen = all.Where(IsNeeded).Union(others).DistinctBy(panel => IsNeeded(panel) ? panel.Name : string.Join(' ', panel.Outcomes));
+        return [.. all.Intersect(chosen.Take(_mostPanels))];
+    }
+
+    /// <summary>How the outcome that changes most changes under the main version, and under the last one.</summary>
+    private static string TitleOfVersions(List<Panel> panels, int main)
+    {
+        var (first, last) = (panels.Find(panel => panel.Version == main), panels[^1]);
+        var outcome = first.MostChanged;
+        return $"As {first.Growth}, the share {Fates.Label(outcome)} {first.CourseOf(outcome)} under {first.Name}"
+            + (last == first ? "" : $", and {last.CourseOf(outcome)} under {last.Name}");
+    }
+
+    private static string TitleOfSettings(Panel strongest, SettingFindings found) => Fates.All.Any(strongest.Changes)
+        ? $"Under {found.Version.Label}, {strongest.Name} matters most: as it grows, the share {Fates.Label(strongest.MostChanged)} "
+            + strongest.CourseOf(strongest.MostChanged)
+        : $"Under {found.Version.Label}, none of these settings clearly changes the outcomes";
 
     private readonly record struct Panel(string Name, KnobSettings Settings, int Version)
     {
+        /// <summary>A share that moves by less is nearly level in the picture.</summary>
+        private const double _leastChange = 0.02;
+
         public List<FateCounts> Outcomes => OutcomesByValue(Settings, Version);
+
+        public List<FateCounts> Bars => Outcomes.FindAll(counts => counts.Total > 0);
+
+        /// <summary>The outcome to talk about: catch-ups, unless another changes and they do not.</summary>
+        public Fate MostChanged => Changes(Fate.CaughtUp) ? Fate.CaughtUp : Fates.All.OrderByDescending(SpreadOf).FirstOrDefault(Changes);
+
+        /// <summary>The setting from its first bar to its last, to follow "as".</summary>
+        public string Growth
+        {
+            get
+            {
+                var axis = Settings.Knob.Axis;
+                var (from, _) = axis.RangeOf(Outcomes.FindIndex(counts => counts.Total > 0));
+                var (_, to) = axis.RangeOf(Outcomes.FindLastIndex(counts => counts.Total > 0));
+                return $"{(Settings.Knob.IsRetention ? "the retention" : axis.Label)} grows from {NumberText.Value(from, axis.Unit)} to "
+                    + NumberText.Value(to, axis.Unit);
+            }
+        }
+
+        public double SpreadOf(Fate outcome) => Bars.Max(bar => ShareOf(bar, outcome)) - Bars.Min(bar => ShareOf(bar, outcome));
+
+        public bool Changes(Fate outcome) =>
+            Differ(Bars.MinBy(bar => ShareOf(bar, outcome)), Bars.MaxBy(bar => ShareOf(bar, outcome)), outcome);
+
+        /// <summary>What a share does from the first bar to the last.</summary>
+        public string CourseOf(Fate outcome)
+        {
+            var shares = Bars.ConvertAll(bar => ShareOf(bar, outcome));
+            if (Differ(Bars[0], Bars[^1], outcome))
+            {
+                return $"{(shares[0] < shares[^1] ? "rises" : "falls")} from {NumberText.Percent(shares[0])} to "
+                    + NumberText.Percent(shares[^1]);
+            }
+
+            return Changes(outcome)
+                ? $"varies between {NumberText.Percent(shares.Min())} and {NumberText.Percent(shares.Max())}"
+                : $"stays near {NumberText.Percent(ShareOf(FateCounts.Sum(Bars), outcome))}";
+        }
+
+        private static double ShareOf(FateCounts bar, Fate outcome) => (double)bar[outcome] / bar.Total;
+
+        private static bool Differ(FateCounts one, FateCounts other, Fate outcome)
+        {
+            var (first, second) = (Proportion.Of(one[outcome], one.Total), Proportion.Of(other[outcome], other.Total));
+            return Math.Abs(ShareOf(one, outcome) - ShareOf(other, outcome)) >= _leastChange
+                && (first.High < second.Low || second.High < first.Low);
+        }
     }
 }

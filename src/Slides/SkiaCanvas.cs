@@ -46,6 +46,19 @@ internal sealed class SkiaCanvas : ICanvas
 
     void ICanvas.TextAlong(PointPx at, PointPx direction, string text, string style) => Write(at, direction, text, style, Anchor.Middle);
 
+    void ICanvas.Region(IEnumerable<List<PointPx>> outlines, string style)
+    {
+        // Each outline is a shape of its own. A PDF viewer would show links between them as hairlines.
+        using var path = new SKPath();
+        foreach (var line in outlines)
+        {
+            path.AddPoly([.. line.Select(point => new SKPoint((float)point.X, (float)point.Y))]);
+        }
+
+        Draw(path, Find(style, "fill"), strokePx: 0);
+        Draw(path, Find(style, "stroke"), Pixels(style, "stroke-width"));
+    }
+
     private string? Find(string style, string property) =>
         style.Split(' ').Select(name => _styles.GetValueOrDefault(($".ws .{name}", property))).LastOrDefault(value => value is not null);
 
@@ -54,9 +67,14 @@ internal sealed class SkiaCanvas : ICanvas
     private void Draw(ReadOnlySpan<PointPx> points, string? colour, float strokePx)
     {
         using var path = new SKPath();
+        path.AddPoly([.. points.ToArray().Select(point => new SKPoint((float)point.X, (float)point.Y))], close: false);
+        Draw(path, colour, strokePx);
+    }
+
+    private void Draw(SKPath path, string? colour, float strokePx)
+    {
         using var paint = new SKPaint { Color = SKColor.Parse(colour), IsStroke = strokePx > 0, StrokeWidth = strokePx };
         paint.IsAntialias = paint.IsStroke;
-        path.AddPoly([.. points.ToArray().Select(point => new SKPoint((float)point.X, (float)point.Y))], close: false);
         _canvas.DrawPath(path, paint);
     }
 

@@ -6,7 +6,7 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 namespace WalSweep.Slides;
 
 /// <summary>A slide, which can be drawn as a PNG or as a page of a PDF.</summary>
-/// <param name="Title">It gets two lines, and loses its final full stop.</param>
+/// <param name="Title">It gets two lines, in smaller type if need be, and loses its final full stop.</param>
 /// <param name="Origin">The footer, which names the data. It gets one line and may be empty.</param>
 /// <param name="Body">Draws the rest into a box.</param>
 internal sealed record Slide(string Title, string Origin, Action<SKCanvas, PixelRect> Body)
@@ -18,7 +18,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
     /// <summary>Four times as fast as the default, for files a quarter larger.</summary>
     private static readonly SKPngEncoderOptions _encoding = new(SKPngEncoderFilterFlags.Up, 3);
 
-    private const float _titleStepPx = 1.2f * SlideTheme.TitleSizePx;
+    private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
 
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
     internal static byte[] ToPdf(string title, IEnumerable<Slide> slides)
@@ -52,15 +52,21 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
     private void DrawOn(SKCanvas canvas)
     {
         canvas.Clear(SKColors.White);
-        var top = MarginPx;
-        foreach (var line in SlideTheme.Title.WrapEvenly(Title.TrimEnd('.'), WidthPx - (2 * MarginPx), 2))
+        var (top, font, title) = (MarginPx, SlideTheme.Title, Title.TrimEnd('.'));
+        while (font.SizePx > _smallestTitlePx && font.Wrap(title, WidthPx - (2 * MarginPx), 3).Count > 2)
         {
-            SlideTheme.Title.Draw(canvas, line, MarginPx, top + SlideTheme.TitleSizePx);
-            top += _titleStepPx;
+            font = font with { SizePx = font.SizePx - 4 };
         }
 
-        SlideTheme.Origin.Draw(
-            canvas, SlideTheme.Origin.Fitting(Analysis.Text.DisplayText.Clean(Origin), WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
+        foreach (var line in font.WrapEvenly(title, WidthPx - (2 * MarginPx), 2))
+        {
+            font.Draw(canvas, line, MarginPx, top + font.SizePx);
+            top += 1.2f * font.SizePx;
+        }
+
+        var origin = Analysis.Text.DisplayText.Clean(Origin);
+        var footer = SlideTheme.Origin.ShrunkTo(origin, WidthPx - (2 * MarginPx), _smallestOriginPx);
+        footer.Draw(canvas, footer.Fitting(origin, WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
         Body(canvas, new PixelRect(MarginPx, WidthPx - MarginPx, HeightPx - MarginPx, top + 24));
     }
 

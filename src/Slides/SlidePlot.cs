@@ -41,6 +41,9 @@ internal sealed class SlidePlot
 
     internal Axis Y { get; }
 
+    /// <summary>The room that a vertical axis needs for these labels and its title.</summary>
+    internal static float YAxisPx(IEnumerable<string> labels) => labels.Max(SlideTheme.Text.WidthPx) + 80;
+
     internal static void SetTicks(IAxis axis, IEnumerable<(double Fraction, string Label)> ticks) =>
         axis.TickGenerator = new NumericManual([.. ticks.Select(tick => ScottPlot.Tick.Major(tick.Fraction, tick.Label))]);
 
@@ -112,11 +115,12 @@ internal readonly struct PanelRow(PixelRect box, int count)
         return new PixelRect(left, left + widthPx, box.Bottom - _xAxisPx, box.Top + _headingPx);
     }
 
-    /// <summary>Draws the name, truncated to fit.</summary>
+    /// <summary>Draws the name, in smaller type or truncated if it does not fit.</summary>
     internal void DrawHeading(SKCanvas canvas, int panel, string name)
     {
         var area = AreaOf(panel);
-        _name.Draw(canvas, _name.Fitting(name, area.Width), area.Left, area.Top - 18);
+        var font = _name.ShrunkTo(name, area.Width, leastSizePx: 26);
+        font.Draw(canvas, font.Fitting(name, area.Width), area.Left, area.Top - 18);
     }
 }
 
@@ -126,13 +130,14 @@ internal static class CurveNames
     private const float _samplePx = 56;
 
     /// <summary>Longer names are truncated.</summary>
-    private const float _mostPx = 400;
+    private const float _mostPx = 560;
     private const float _gapPx = 16;
     private const float _stepPx = 1.2f * SlideTheme.HeadingSizePx;
     private const float _detailStepPx = 1.2f * SlideTheme.TextSizePx;
 
     internal static float WidthPx(IReadOnlyList<CurveName> names) =>
-        (2 * _gapPx) + _samplePx + names.Max(name => Math.Max(TextOf(name).WidthPx(Shown(name)), DetailOf(name).WidthPx(name.Detail)));
+        (2 * _gapPx) + _samplePx
+        + names.Max(name => Shown(name).Select(TextOf(name).WidthPx).Append(DetailOf(name).WidthPx(name.Detail)).Max());
 
     /// <summary>Names that would overlap move down, or up from the bottom.</summary>
     internal static void Draw(SKCanvas canvas, PixelRect plot, IReadOnlyList<CurveName> names)
@@ -148,16 +153,22 @@ internal static class CurveNames
             new LineStyle(SlideTheme.CurvePx, SlideTheme.ColourOf(name.Version), dashes)
                 .Render(canvas, new PixelLine(plot.Right + _gapPx, middle, plot.Right + _gapPx + _samplePx, middle), paint);
             var left = plot.Right + (2 * _gapPx) + _samplePx;
-            TextOf(name).Draw(canvas, Shown(name), left, middle + (0.36f * SlideTheme.HeadingSizePx));
-            DetailOf(name).Draw(canvas, name.Detail, left, middle + (0.36f * SlideTheme.HeadingSizePx) + _detailStepPx);
+            var baseline = middle + (0.36f * SlideTheme.HeadingSizePx) - _stepPx;
+            foreach (var line in Shown(name))
+            {
+                TextOf(name).Draw(canvas, line, left, baseline += _stepPx);
+            }
+
+            DetailOf(name).Draw(canvas, name.Detail, left, baseline + _detailStepPx);
             free = top + HeightPx(name);
             needed -= HeightPx(name);
         }
     }
 
-    private static string Shown(CurveName name) => TextOf(name).Fitting(DisplayText.Clean(name.Name), _mostPx);
+    private static float HeightPx(CurveName name) => ((1 + name.Twins.Count) * _stepPx) + (name.Detail.Length > 0 ? _detailStepPx : 0);
 
-    private static float HeightPx(CurveName name) => _stepPx + (name.Detail.Length > 0 ? _detailStepPx : 0);
+    private static IEnumerable<string> Shown(CurveName name) =>
+        name.Twins.Prepend(name.Name).Select(line => TextOf(name).Fitting(DisplayText.Clean(line), _mostPx));
 
     private static SlideText TextOf(CurveName name) =>
         new(SlideTheme.HeadingSizePx, true, SlideTheme.Skia(SlideTheme.ColourOf(name.Version)));
@@ -170,4 +181,7 @@ internal readonly record struct CurveName(string Name, string Detail, int Versio
 {
     /// <summary>Overrides the version's dashes.</summary>
     internal bool IsSolid { get; init; }
+
+    /// <summary>The names of other versions that have the same curve.</summary>
+    internal IReadOnlyList<string> Twins { get; init; } = [];
 }

@@ -29,17 +29,25 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
         foreach (var (part, typeface) in Parts(text))
         {
             using var font = FontOf(typeface);
-            foreach (var ink in HaloPx > 0 ? new[] { halo, paint } : [paint])
+            using var shaper = IsOurs(typeface) ? null : new SKShaper(typeface);
+            if (HaloPx > 0)
             {
-                if (IsOurs(typeface))
-                {
-                    canvas.DrawText(part, x, baseline, font, ink);
-                }
-                else
-                {
-                    using var shaper = new SKShaper(typeface);
-                    canvas.DrawShapedText(shaper, part, x, baseline, SKTextAlign.Left, font, ink);
-                }
+                // A shape, not text, or a PDF would have every word twice.
+                using var outline = shaper?.Shape(part, x, baseline, font) is { } shaped
+                    ? font.GetTextPath(
+                        [.. shaped.Codepoints.SelectMany(glyph => BitConverter.GetBytes((ushort)glyph))], SKTextEncoding.GlyphId,
+                        shaped.Points)
+                    : font.GetTextPath(part, new SKPoint(x, baseline));
+                canvas.DrawPath(outline, halo);
+            }
+
+            if (shaper is null)
+            {
+                canvas.DrawText(part, x, baseline, font, paint);
+            }
+            else
+            {
+                canvas.DrawShapedText(shaper, part, x, baseline, SKTextAlign.Left, font, paint);
             }
 
             x += WidthPx(part, typeface);
@@ -93,6 +101,10 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
 
         return lines;
     }
+
+    /// <summary>The same type, made smaller if the text would not fit otherwise.</summary>
+    internal SlideText ShrunkTo(string text, float widthPx, float leastSizePx) =>
+        this with { SizePx = Math.Clamp(MathF.Floor(SizePx * widthPx / (WidthPx(text) + 1)), leastSizePx, SizePx) };
 
     /// <summary>The text, truncated with an ellipsis if needed.</summary>
     internal string Fitting(string text, float widthPx)

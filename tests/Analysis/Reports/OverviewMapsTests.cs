@@ -13,13 +13,14 @@ public sealed class OverviewMapsTests
     private static readonly SweepFindings _findings = new SimulatedFindings(ConfigOf(Choice), Count).Findings;
 
     [Fact]
-    public void The_first_map_has_a_scale_and_named_contours()
+    public void The_first_map_has_a_scale_and_each_label_names_the_band_that_it_is_in()
     {
         var figure = RegionSection.Build(_findings).Figures[0].Wide;
         MessageAssert.InOrder(figure.Title, "V2", "catches up", "short outages", "rebuilds", "long");
         var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
-        Assert.Contains(drawn.Where(style => style.Key.StartsWith("edge-name", StringComparison.Ordinal)).SelectMany(style => style),
-            name => name.Value.EndsWith("0\u00a0%", StringComparison.Ordinal));
+        var labels = ((MapRowFigure)figure).Pictures.SelectMany(picture => picture.Value.Labels).ToList();
+        Assert.InRange(labels.DistinctBy(label => label.Text).Count(), 2, 6);
+        Assert.All(labels, label => Assert.Equal(ShareScale.CaughtUp.Looks[label.Kind].Label, label.Text));
         Assert.Contains(drawn["detail"], text => text.Value == "share caught up:");
     }
 
@@ -98,6 +99,17 @@ public sealed class OverviewMapsTests
     }
 
     [Fact]
+    public void The_titles_of_the_slides_quote_the_shares_that_they_draw()
+    {
+        var shares = _findings.Settings!.Varied[0].Fates[2].Select(bar => NumberText.Percent((double)bar.CaughtUp / bar.Total)).ToList();
+        MessageAssert.InOrder(SettingSlide.Of(_findings)!.Title, "64 MiB to 1 GiB", $"rises from {shares[0]} to {shares[^1]} under V2");
+        var times = new SimulatedFindings(ConfigOf(Choice), 2000);
+        var late = times.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && !double.IsNaN(trial.Outcome.RecoveryS))
+            .Average(trial => trial.Outcome.RecoveryS > 60 ? 1.0 : 0);
+        MessageAssert.InOrder(RecoverySlide.Of(times.Findings)!.Title, $"After 1 min, {NumberText.Percent(late)} of", "under V2,");
+    }
+
+    [Fact]
     public void A_range_of_retentions_is_shown_as_five_narrow_ranges()
     {
         var content =
@@ -126,7 +138,11 @@ public sealed class OverviewMapsTests
             """);
         var findings = new SimulatedFindings(config, 300).Findings;
         Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
-        var grid = SvgWriter.WriteForPage(RegionSection.Build(findings).Figures[0].Wide, Stream.Null)[0];
+
+        // The section itself draws nothing, because every scenario has the same outcome.
+        Assert.Empty(RegionSection.Build(findings).Figures);
+        var figure = MapFigures.OverviewAndDetailed(findings, RegionSection.FirstMap(findings)!, "regions").First();
+        var grid = SvgWriter.WriteForPage(figure.Wide, Stream.Null)[0];
         var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
         Assert.Equal(
             ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()
