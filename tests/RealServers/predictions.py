@@ -133,20 +133,33 @@ def check(volume):
 def publish(volume, folder):
     """Returns the faults."""
     folder.mkdir(parents=True, exist_ok=True)
-    maps = {}
+    results = measure([predict(case, cluster_of(case, volume), (NEARBY, 1 / NEARBY)) for case in ALL_CASES])
+    write_table(results, folder / "trials.csv")
+    draw(results, volume, folder)
+    return summarise(results)
+
+
+def draw(results, volume, folder):
     with tempfile.TemporaryDirectory(prefix="walsweep-") as sweep:
         walsweep("run", CONFIG, "--out", sweep, "--no-report")
         for device_mib, case in {case.device_mib: case for case in ALL_CASES if case.tail == "held"}.items():
-            walsweep("report", sweep, "--no-slides", *cluster_of(case, volume))
-            maps[device_mib] = pathlib.Path(sweep, "report/cluster-map.svg").read_text(encoding="utf-8")
-
-    results = measure([predict(case, cluster_of(case, volume), (NEARBY, 1 / NEARBY)) for case in ALL_CASES])
-    write_table(results, folder / "trials.csv")
-    for device_mib, svg in maps.items():
-        own = [result for result in results if (result.case.device_mib, result.case.tail) == (device_mib, "held")]
-        (folder / f"map-{device_mib}MiB.svg").write_text(pictures.points_on_map(svg, VERSIONS, own), encoding="utf-8")
+            # The trials only cut the link, so the map must not open on another fault.
+            svg = walsweep("report", sweep, "--figure", "cluster-map", "--at=restart_probability=0", *cluster_of(case, volume))
+            own = [result for result in results if (result.case.device_mib, result.case.tail) == (device_mib, "held")]
+            (folder / f"map-{device_mib}MiB.svg").write_text(pictures.points_on_map(svg, VERSIONS, own), encoding="utf-8")
     (folder / "times.svg").write_text(pictures.times([result for result in results if result.has_times]), encoding="utf-8")
-    return summarise(results)
+
+
+def read_table(path):
+    with path.open(newline="") as file:
+        return [
+            Result(
+                Case(row["version"], float(row["outage_s"]), float(row["write_mib_per_s"]), int(row["device_mib"]), row["tail"]),
+                row["predicted"], float(row["predicted_s"] or "nan"), row["near_boundary"] == "true",
+                row["measured"], float(row["measured_s"] or "nan"),
+            )
+            for row in csv.DictReader(file)
+        ]
 
 
 def write_table(results, path):
@@ -175,7 +188,14 @@ def summarise(results):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", nargs="?", type=pathlib.Path, help="runs all trials, and writes their table and pictures here")
-    folder = parser.parse_args().folder
+    parser.add_argument("--redraw", type=float, metavar="MIB", help="only draws the folder's table again, for a volume of this size")
+    arguments = parser.parse_args()
+    folder = arguments.folder
+    if arguments.redraw:
+        if not folder:
+            parser.error("--redraw needs the folder")
+        draw(read_table(folder / "trials.csv"), round(arguments.redraw * MIB), folder)
+        return
     for stop in (signal.SIGINT, signal.SIGTERM):
         signal.signal(stop, lambda *_: stopping.set())
     [volume] = run_lane(Controller, lambda controller: [controller.volume])
