@@ -63,7 +63,8 @@ internal static partial class StorySlides
         var sentences = EndOfSentence().Split(opening.Heading);
         return TableSlide.Of(
             Brackets().Replace(sentences[0], ""), MapFigures.Subtitle(report.Findings()), numbers,
-            [string.Join(' ', [.. sentences.Skip(1), .. opening.Cautions])], (string?)opening.Verdict?["choice"]);
+            [string.Join(' ', [.. sentences.Skip(1), .. opening.Cautions.Except(opening.Asides)])],
+            (string?)opening.Verdict?["choice"]);
     }
 
     private static void Draw(LossStory loss, SKCanvas canvas, PixelRect box)

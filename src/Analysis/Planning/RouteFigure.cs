@@ -18,7 +18,7 @@ internal sealed class RouteFigure : Figure
     private readonly RulesAnswer _answer;
 
     public RouteFigure(RulesAnswer answer)
-        : base("rules", RulesText.Headline(answer), SubtitleOf(answer), (2 * MarginPx) + _labelPx + (RouteColumn.All.Count * _columnPx))
+        : base("rules", TitleOf(answer), SubtitleOf(answer), (2 * MarginPx) + _labelPx + (RouteColumn.All.Count * _columnPx))
     {
         _answer = answer;
         List<Action<ICanvas>> parts = [DrawHeadings];
@@ -52,6 +52,10 @@ internal sealed class RouteFigure : Figure
         .ws .route-mark{fill:{{Palette.GreenLine(isDark)}}}
 
         """;
+
+    /// <summary>The picture travels without its text, and other configs can need other rules.</summary>
+    private static string TitleOf(RulesAnswer answer) =>
+        RulesText.Headline(answer) + (answer.SafetySteps > 0 ? $", on the clusters of {answer.Question.Config.Name}" : "");
 
     private static string SubtitleOf(RulesAnswer answer) =>
         $"Each row adds one step to the row above, on the same {NumberText.Counted(answer.Question.Scenarios, "scenario")} of "

@@ -29,7 +29,8 @@ internal static class BuildSection
                 : null,
             safety?.Rules is null ? null : AboutEstablished,
         ];
-        string[] remarks = [string.Join(' ', Definitions(findings.Config)), string.Join(' ', opening.Findings)];
+        string[] remarks =
+            [string.Join(' ', Definitions(findings.Config)), string.Join(' ', [.. opening.Asides, .. opening.Findings])];
         return new(Id, Question)
         {
             Paragraphs = safety?.Rules is { } rules ? [$"{FirstStep(rules)} {FirstStepPrice(rules)}"] : [],

@@ -28,6 +28,9 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
     /// <summary>What must be said wherever the answer is.</summary>
     internal IReadOnlyList<string> Cautions { get; init; } = [];
 
+    /// <summary>The cautions that are not about the answer itself. The page and the slides keep them apart from it.</summary>
+    internal IReadOnlyList<string> Asides { get; init; } = [];
+
     /// <summary>What the answer rests on, for verdict.json; null if it compares no alternatives.</summary>
     internal JsonObject? Verdict { get; init; }
 

@@ -66,7 +66,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
             Question = opening.Question,
-            Cautions = opening.Cautions,
+            Cautions = [.. opening.Cautions.Except(opening.Asides)],
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Finding = opening.Heading,
             Numbers = opening.Numbers,

@@ -86,8 +86,6 @@ internal sealed class VersionVerdict
         }
     }
 
-    internal bool V2LosesLess => OfV2.Gains.Exists(gain => gain.Measure.IsLostWrites);
-
     private bool RepeatsVerdict => Choice == ProtocolVersion.V2 && OfV2.Gains.Concat(OfV2.Prices).SequenceEqual(Verdict.Named);
 
     private bool HasV2AndV15 => _versions.Contains(ProtocolVersion.V2) && _versions.Contains(ProtocolVersion.V15);

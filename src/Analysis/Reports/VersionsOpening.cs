@@ -16,7 +16,7 @@ internal static class VersionsOpening
         var decided = findings.Scenarios >= Sample.Least ? verdict : null;
         return new Opening(
             question, answer, VersionNumbers.Of(findings, lines, decided),
-            [.. WhyV2IsSafer(findings, decided), .. Assumptions(findings, lines), .. ControlPlane(findings)],
+            [.. Assumptions(findings, lines), .. ControlPlane(findings)],
             findings.Summary.TellsSafety ? SafetySection.Id
                 : findings is { Settings: not null, Config.Protocols.Count: 1 } ? SettingSection.Id
                 : BoundarySection.Id)
@@ -24,6 +24,7 @@ internal static class VersionsOpening
             Cautions = decided is not null ? [.. remarks, .. decided.V2AgainstV15, .. Flaws(findings, decided)]
                 : lines.Count == 1 ? [.. remarks, .. SafetyRemarks.BestEffort(findings, lines[0].Protocol)]
                 : [],
+            Asides = [.. decided?.V2AgainstV15 ?? []],
             HasLongTable = true,
             Verdict = decided?.Json(),
             DependsOnCutOff = decided?.DependsOnCutOff,
@@ -182,11 +183,6 @@ internal static class VersionsOpening
             : line.RecoveryCount == 0 ? $"Under {name} no replica falls behind."
             : $"{name} always catches up.";
     }
-
-    private static IEnumerable<string> WhyV2IsSafer(SweepFindings findings, VersionVerdict? verdict) =>
-        verdict is { V2LosesLess: true } && VersionMeasure.ModesOf(findings)[0] != Durability.BestEffort
-            ? ["V2 is safer because of its promotion rule, new epochs on restart, and truncation."]
-            : [];
 
     /// <summary>What the table's row of lost writes assumes.</summary>
     private static IEnumerable<string> Assumptions(SweepFindings findings, List<ProtocolSummary> lines) =>

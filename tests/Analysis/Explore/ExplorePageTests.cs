@@ -86,49 +86,11 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() =>
-        UseAsync(["failover", "--set", "count=3000", "--set", "seed=7"], async (page, server) =>
-    {
-        using var folder = new TemporaryFolder();
-        await TypeAsync(page, "retention_bytes", "256MiB");
-        await page.SelectOptionAsync("#view", "caught_up");
-        await SettleAsync(page);
-        await page.Locator("canvas").Last.ClickAsync();
-        await SettleAsync(page);
-        async Task<string[]> CommandAsync(string name) =>
-        [
-            .. (await page.InnerTextAsync($"#{name}")).Split(' ').SkipWhile(word => word != name)
-                .Select(word => word.StartsWith("results/", StringComparison.Ordinal) ? folder["out"] : word),
-        ];
-        Assert.Equal(ExitCode.Done, TestCli.Run([.. await CommandAsync("run"), "--no-slides"]).ExitCode);
+        ReproduceAsync("failover", "time without writes, mean", "acknowledged writes lost (");
 
-        // The first table of the report has a row for each number, and a column for each version.
-        string report = File.ReadAllText(folder["out/report/index.html"]);
-        var rows = Regex.Matches(report, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
-            .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
-        string[] names =
-            ["caught up", "rebuilt", "not recovered", "recovery time, median", "writes blocked, mean", "acknowledged writes lost"];
-        var versions = Enumerable.Range(1, await page.Locator("canvas").CountAsync()).ToList();
-        Assert.Equal(
-            versions.SelectMany(version => names.Select(name => rows.First(row => row[0] == name)[version])), await NumbersAsync(page));
-
-        string? source = await page.Locator("#timelines img[src$='protocol=v2']").GetAttributeAsync("src");
-        var replay = TestCli.Run([.. await CommandAsync("replay"), "--protocol", "v2", "--svg", folder["v2.svg"]]);
-        Assert.Contains("Equal to the stored row.", replay.Output, StringComparison.Ordinal);
-
-        // The page's timelines have the same events, on a time axis that all versions share.
-        async Task<string> TimelineAsync(string version) => Encoding.UTF8.GetString(await server.BytesAsync(source![..^2] + version));
-        static string Parts(string svg, string pattern) => Regex.Matches(svg, pattern).Select(one => one.Value).Aggregate(string.Concat);
-        const string Events = "<desc.*</desc>", Times = "<text class=\"tick\" x=\"[\\d.]+(?=[^>]*middle)";
-        Assert.Equal(Parts(File.ReadAllText(folder["v2.svg"]), Events), Parts(await TimelineAsync("v2"), Events));
-        Assert.Equal(Parts(await TimelineAsync("v1"), Times), Parts(await TimelineAsync("v2"), Times));
-        await page.WaitForFunctionAsync($"[...timelines.children].filter(image => image.naturalWidth > 0).length === {versions.Count}");
-
-        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-config"))).SaveAsAsync(folder["saved.json"]);
-        Assert.Equal(File.ReadAllBytes(folder["out/config.lock.json"]), ConfigLock.Write(ConfigReader.Load(folder["saved.json"])));
-        Assert.InRange(File.ReadAllLines(folder["saved.json"]).Length, 10, 60);
-        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-png"))).SaveAsAsync(folder["saved.png"]);
-        Assert.Equal("PNG"u8.ToArray(), File.ReadAllBytes(folder["saved.png"])[1..4]);
-    });
+    [BrowserFact]
+    public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() =>
+        ReproduceAsync("quickstart", "writes blocked, mean", "acknowledged writes lost if the primary fails too (sync_quorum)");
 
     [BrowserFact]
     public Task Everything_works_by_keyboard() => UseAsync(["--set", "count=2000"], async (page, _) =>
@@ -186,6 +148,50 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         await page.Keyboard.PressAsync("Enter");
         await SettleAsync(page);
     }
+
+    private Task ReproduceAsync(string config, string withoutWritesRow, string lostRow) =>
+        UseAsync([config, "--set", "count=3000", "--set", "seed=7"], async (page, server) =>
+    {
+        using var folder = new TemporaryFolder();
+        await TypeAsync(page, "retention_bytes", "256MiB");
+        await page.SelectOptionAsync("#view", "caught_up");
+        await SettleAsync(page);
+        await page.Locator("canvas").Last.ClickAsync();
+        await SettleAsync(page);
+        async Task<string[]> CommandAsync(string name) =>
+        [
+            .. (await page.InnerTextAsync($"#{name}")).Split(' ').SkipWhile(word => word != name)
+                .Select(word => word.StartsWith("results/", StringComparison.Ordinal) ? folder["out"] : word),
+        ];
+        Assert.Equal(ExitCode.Done, TestCli.Run([.. await CommandAsync("run"), "--no-slides"]).ExitCode);
+
+        // The report's table of versions has a row for each number, and a column for each version.
+        string table = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)id=\"build\".*?</table>").Value;
+        var rows = Regex.Matches(table, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
+            .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
+        string[] names = ["caught up", "rebuilt", "not recovered", "recovery time, median", withoutWritesRow, lostRow];
+        var versions = (await page.Locator(".map h2").AllTextContentsAsync()).Select(label => Array.IndexOf(rows[0], label)).ToList();
+        string Cell(string name, int version) => rows.First(row => row[0].StartsWith(name, StringComparison.Ordinal))[version];
+        Assert.Equal(versions.SelectMany(version => names.Select(name => Cell(name, version))), await NumbersAsync(page));
+
+        string? source = await page.Locator("#timelines img[src$='protocol=v2']").GetAttributeAsync("src");
+        var replay = TestCli.Run([.. await CommandAsync("replay"), "--protocol", "v2", "--svg", folder["v2.svg"]]);
+        Assert.Contains("Equal to the stored row.", replay.Output, StringComparison.Ordinal);
+
+        // The page's timelines have the same events, on a time axis that all versions share.
+        async Task<string> TimelineAsync(string version) => Encoding.UTF8.GetString(await server.BytesAsync(source![..^2] + version));
+        static string Parts(string svg, string pattern) => Regex.Matches(svg, pattern).Select(one => one.Value).Aggregate(string.Concat);
+        const string Events = "<desc.*</desc>", Times = "<text class=\"tick\" x=\"[\\d.]+(?=[^>]*middle)";
+        Assert.Equal(Parts(File.ReadAllText(folder["v2.svg"]), Events), Parts(await TimelineAsync("v2"), Events));
+        Assert.Equal(Parts(await TimelineAsync("v1"), Times), Parts(await TimelineAsync("v2"), Times));
+        await page.WaitForFunctionAsync($"[...timelines.children].filter(image => image.naturalWidth > 0).length === {versions.Count}");
+
+        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-config"))).SaveAsAsync(folder["saved.json"]);
+        Assert.Equal(File.ReadAllBytes(folder["out/config.lock.json"]), ConfigLock.Write(ConfigReader.Load(folder["saved.json"])));
+        Assert.InRange(File.ReadAllLines(folder["saved.json"]).Length, 10, 60);
+        await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-png"))).SaveAsAsync(folder["saved.png"]);
+        Assert.Equal("PNG"u8.ToArray(), File.ReadAllBytes(folder["saved.png"])[1..4]);
+    });
 
     /// <summary>Also fails if the page's script fails, or if it asks another server for anything.</summary>
     private async Task UseAsync(string[] arguments, Func<IPage, ExploreProcess, Task> use)
