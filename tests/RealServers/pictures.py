@@ -75,6 +75,11 @@ def names_clear_of(svg, points):
         element, _, (x, y), (cos, sin) = lines[0]
         places = ((x + step * cos, y + step * sin) for step in sorted(range(-60, 61, 2), key=abs))
         x, y = next(place for place in places if all(distance(point, place, (1, 0), 9) > CLEAR_PX for point in points))
+
+        # A number that is also a little further along the edge can go.
+        if name == letter and sum(other[0][1] == name and math.dist(other[0][2], (x, y)) < 100 for other in edge_names(svg)) > 1:
+            svg = svg.replace(element, "")
+            continue
         style = re.search(r'class="[^"]*"', element)[0]
         svg = svg.replace(element, text(x, y + 4, letter, f'{style} text-anchor="middle"'))
         for other, *_ in lines[1:]:
