@@ -66,6 +66,12 @@ internal static class PairFigures
             .Any(cell => content.ChangesAt(pair.Index, cell.X, cell.Y).Shown.Kind != Changes.None));
     }
 
+    /// <summary>Whether the outcomes of any pair differ significantly in any cell, however little.</summary>
+    internal static bool HasSignificantChange(IReadOnlyList<ComparedPair> pairs, MapCounts map) =>
+        pairs.Any(pair => PlotArea.CellsOf(map.Kinds.X, map.Kinds.Y).Any(cell =>
+            new ChangeCounts((first, second) => map.PairAt(pair.Index, cell.X, cell.Y, first, second)) is var changes
+                && McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance));
+
     /// <summary>A pair with a hidden version is only in the tables.</summary>
     internal static bool IsShown(SweepFindings findings, ComparedPair pair) =>
         findings.Config.Shown.Contains(pair.First) && findings.Config.Shown.Contains(pair.Second);

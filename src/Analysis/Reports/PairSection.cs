@@ -42,7 +42,9 @@ internal static class PairSection
 
         return new ReportSection("pairs", groups.Count == 1 ? $"What {pairs[0].Second.Label} changes" : "What each version changes")
         {
-            Paragraphs = figures.Count == 0 ? ["No clear difference between the versions: there is nothing to draw."] : [],
+            Paragraphs = figures.TrueForAll(figure => figure.IsFileOnly)
+                ? ["No clear difference between the versions: there is nothing to draw."]
+                : [],
             Guide =
             [
                 "All versions ran the same scenarios, so differences come from the protocol, not from luck.",
@@ -71,6 +73,11 @@ internal static class PairSection
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
     [
         .. MapsOfChanges(findings, pairs, maps).Select((figure, index) => figure with { IsFolded = index > 0 }),
+
+        // Changes that are real but too small for a colour stay off the page. Programs written for Release 1 expect their files.
+        .. from map in maps
+           where !PairFigures.HasColour(findings, pairs, map.Counts) && PairFigures.HasSignificantChange(pairs, map.Counts)
+           select PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = true, IsFileOnly = true },
         .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
     ];
 
