@@ -225,6 +225,7 @@ public sealed class PairSectionTests
     }
 
     [Fact]
+    [Heavy]
     public void Generations_and_ablations_have_separate_figures()
     {
         // With fewer scenarios, no cell of the ablations' map has a colour, and the map is left out.
