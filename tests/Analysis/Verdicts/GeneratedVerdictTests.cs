@@ -37,6 +37,7 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
     [InlineData("the rows give")]
     [InlineData("a large price of v2_2 is missing")]
     [InlineData("clearly better than v1")]
+    [InlineData("promotion_hold helps neither side")]
     [Heavy]
     public void The_checker_finds_a_planted_fault(string fault)
     {
@@ -52,6 +53,9 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
                 break;
             case "clearly better than v1":
                 verdict["choice"] = "v1";
+                break;
+            case "promotion_hold helps neither side":
+                verdict["setting"] = "promotion_hold";
                 break;
             default:
                 verdict["prices"] = new JsonArray();

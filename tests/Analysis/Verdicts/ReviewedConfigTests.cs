@@ -38,6 +38,11 @@ public sealed class ReviewedConfigTests
         MessageAssert.InOrder(sweep.Answer, "build V2: it loses acknowledged writes less often than V1.5", "sync_quorum", "keep 16 GiB");
         Assert.StartsWith("With 16 GiB, V2 catches up more often than with 1 GiB", sweep.Remarks, StringComparison.Ordinal);
         Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
+        Assert.Empty(sweep.Faults());
+
+        // The checker would find the reason that holds only against the smallest size.
+        sweep.Json["verdict"]!["gains"]![0]!["measure"] = "recovery_s_median";
+        Assert.Contains(sweep.Faults(), fault => fault.StartsWith("recovery_s_median is no reason", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -27,8 +27,8 @@ internal sealed partial class VerdictChecker
             return;
         }
 
-        static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, var to]
-            && row.Number("retention_bytes") >= from && row.Number("retention_bytes") < to;
+        static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, ..] ends
+            && row.Number("retention_bytes") is var bytes && (bytes == from || (bytes > from && bytes < ends[^1]));
         _recounts = names.ToDictionary(name => name, name => new Recount([.. rows[(string)version!].Where(row => IsIn(name, row))], []));
         _timeError = 0.14;
         foreach (var range in _recounts.Values)
@@ -103,7 +103,7 @@ internal sealed partial class VerdictChecker
         var sizes = _recounts.Keys.TakeWhile(size => size != choice).ToList();
         if (sizes is [.., var smaller] && _verdict["gains"]!.AsArray() is [var gain, ..] && sizes.Contains((string)gain!["rival"]!)
             && (string)gain["measure"]! is not "caught_up" and var measure && WorseIn(smaller, choice, large: false).Any()
-            && _recounts[smaller].Measures[measure].Value <= 1.02 * _recounts[choice].Measures[measure].Value)
+            && _recounts[smaller].Measures[measure].Value <= _recounts[choice].Measures[measure].Value + (IsTime(measure) ? 1 : 0))
         {
             yield return $"{measure} is no reason for {choice}: {smaller} has it too";
         }
