@@ -17,14 +17,14 @@ public sealed class AblationSweepTests
     public void All_versions_can_run_in_one_sweep()
     {
         using var folder = new TemporaryFolder();
-        string quickstart = Golden.Read("configs/quickstart.json");
+        string quickstart = Golden.Read("configs/earlier/quickstart.release-5.json");
         string fewer = quickstart.Replace("\"count\": 200000", $"\"count\": {Count}", StringComparison.Ordinal);
         File.WriteAllText(folder["all.json"], Regex.Replace(fewer, "\"protocols\": .*", $"\"protocols\": [{Names}],"));
         var (exitCode, table, _) = RunAt(200, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
         // The first screen has the candidates. Ablations have their own section, and summary.csv has every version.
-        Assert.Matches(@"^ +V1 +V1\.5 +V2 +V2 in turn +V2\.3\n", table);
+        Assert.Matches(@"cost\?\n +V1 +V1\.5 +V2 +V2 in turn +V2\.3\n", table);
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);
 

@@ -22,10 +22,10 @@ public sealed class CommandLineTests
         Assert.Equal(["Sweep stormy: 100 scenarios under V1, V1.5, V2, on 1 thread", $"Results folder: {folder["out"]}"], lines[..2]);
         Assert.StartsWith("Simulated 100 scenarios in ", lines[2], StringComparison.Ordinal);
         Assert.Equal("Drawing the report", lines[3]);
-        Assert.All(lines[4..^2], finding => Assert.Contains("V2", finding, StringComparison.Ordinal));
-        Assert.StartsWith("To repeat the safety test as a sweep: walsweep run ", lines[^2], StringComparison.Ordinal);
+        Assert.StartsWith("To repeat the safety test as a sweep: walsweep run ", lines[4], StringComparison.Ordinal);
+        Assert.Equal($"Slides for a review: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[5]);
         Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);
-        Assert.Equal(9, lines.Length);
+        Assert.Equal(7, lines.Length);
     }
 
     /// <summary>Calls an action before each line.</summary>
@@ -57,7 +57,7 @@ public sealed class CommandLineTests
         string config = ConfigFiles.Stormy(folder, 3000);
         var first = Run("run", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
-        Assert.Matches(@"^ +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
+        Assert.Matches(@"cost\?\n +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
         Assert.Contains("<svg", File.ReadAllText(Path.Combine(folder["out"], "report", "regions.svg")), StringComparison.Ordinal);
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs")));

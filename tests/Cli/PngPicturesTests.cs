@@ -23,25 +23,25 @@ public sealed class PngPicturesTests : IDisposable
     public void Slides_are_drawn_by_default_and_PNG_figures_on_request()
     {
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
-        Assert.Equal(["slide-cluster-map.png", "slide-recovery.png", "slide-regions.png"], Pictures);
+        Assert.Equal(["slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png"], Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 5 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 6 PNG");
         string[] all =
         [
-            "cluster-map.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png",
-            "slide-cluster-map.png", "slide-recovery.png", "slide-regions.png",
+            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png",
+            "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
         ];
         Assert.Equal(all, Pictures);
-        Assert.All(all[..5], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
+        Assert.All(all[..6], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // A figure's PNG is kept until the figure changes.
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "slide-boundary-retention.png", .. all[5..]], Pictures);
+        Assert.Equal(["cluster-map.png", "lost-writes.png", "slide-boundary-retention.png", .. all[6..]], Pictures);
 
         Expect(ExitCode.Done, "report", "--no-slides", _folder["out"]);
-        Assert.Equal(["cluster-map.png"], Pictures);
+        Assert.Equal(["cluster-map.png", "lost-writes.png"], Pictures);
     }
 
     [Theory]
@@ -62,9 +62,12 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 4 of 5 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 5 of 6 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
-            ["cluster-map.png", "pair-times.png", "recovery.png", "regions-detail.png", "slide-cluster-map.png", "slide-recovery.png"],
+            [
+                "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "slide-cluster-map.png",
+                "slide-lost-writes.png", "slide-recovery.png",
+            ],
             Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;
 
@@ -121,7 +122,7 @@ public sealed class ReportVerbTests
 
         // One version needs no switch. Without outages there is no map, so the page suggests a sweep that has one.
         Assert.DoesNotContain("name=\"version\"", page, StringComparison.Ordinal);
-        Assert.DoesNotContain("<figure", page, StringComparison.Ordinal);
+        Assert.Equal(["lost-writes.svg"], Regex.Matches(page, "(?<=href=\")[^\"]+\\.svg").Select(link => link.Value));
         Assert.Contains("walsweep run configs/quickstart.json", page, StringComparison.Ordinal);
         Assert.Contains("nothing recovers here", page, StringComparison.Ordinal);
     }

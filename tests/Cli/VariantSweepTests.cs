@@ -162,7 +162,7 @@ public sealed class VariantSweepTests : IDisposable
         Run("run", Config(others + variant), "--out", _folder["out"], "--no-slides");
         MessageAssert.Names(
             File.ReadAllText(_folder["out/report/index.html"]),
-            "&lt;Mine&gt; is V1.5 with retention_bytes = 0.875 × wal_capacity_bytes and retention_time = none.");
+            "&lt;Mine&gt; is V1.5 with up to 7/8 of the WAL device kept for any time.");
     }
 
     [Fact]

@@ -59,20 +59,22 @@ public static class PageWriter
                 Html.Own("script", _script))));
     }
 
-    /// <summary>While the page is too large, drops the hover texts of folded figures, longest first.</summary>
+    /// <summary>While the page is too large, drops the hover texts of folded figures, and then the figures, longest first.</summary>
     private static string WithinSize(XElement page)
     {
         var html = Html.Write(page);
-        foreach (var notes in page.Descendants("details").Elements("figure").Elements("script")
-            .OrderByDescending(notes => notes.Value.Length))
+        bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes;
+        List<XElement> figures = [.. page.Descendants("details").Elements("figure").Where(one => one.Element("figcaption")!.HasElements)];
+        foreach (var notes in figures.Elements("script").OrderByDescending(notes => notes.Value.Length).TakeWhile(_ => IsTooLarge()))
         {
-            if (Encoding.UTF8.GetByteCount(html) <= MostBytes)
-            {
-                break;
-            }
-
             notes.Parent!.Element("figcaption")!.AddFirst("For the numbers of its cells, open ");
             notes.Remove();
+            html = Html.Write(page);
+        }
+
+        foreach (var figure in IsTooLarge() ? figures.OrderByDescending(one => Html.Write(one).Length).TakeWhile(_ => IsTooLarge()) : [])
+        {
+            figure.ReplaceWith(Html.Of("p", ("class", "files"), "Too large for this page: ", figure.Element("figcaption")!.Element("a")));
             html = Html.Write(page);
         }
 

@@ -242,7 +242,7 @@
   }
 
   document.querySelectorAll("figure").forEach(figure => {
-    const owner = figure.dataset.notes ? document.getElementById(figure.dataset.notes).closest("figure") : figure;
+    const owner = document.getElementById(figure.dataset.notes ?? "")?.closest("figure") ?? figure;
     const data = JSON.parse(owner.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
     const grids = data.grids.map(grid => ({ ...grid, texts: data.texts }));
     if (grids.length > 0) {

@@ -97,7 +97,7 @@ public sealed class ChoiceAxisTests
         MessageAssert.InOrder(opening.Heading, "V2", "keep 800 MiB", "faster than with 64 MiB");
         Assert.Equal(
             ["V2", "1.2\u00a0min", "1.2\u00a0min", "11\u00a0s", "11\u00a0s", "none in 4,000", "none in 4,000"],
-            opening.Numbers!.Rows[0].Cells.SkipLast(1).Select(cell => cell.Text));
+            opening.Numbers!.Rows[0].Cells.Select(cell => cell.Text));
         var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
         Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));

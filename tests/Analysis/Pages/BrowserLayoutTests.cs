@@ -48,7 +48,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
             ("card outside", "tip.style.marginLeft = '-1280px'"),
         ])
         {
-            await using var opened = await browser.OpenAsync(report.Path);
+            await using var opened = await report.OpenMapsAsync(browser);
             async Task<bool> IsFound() => (await PageLayout.FaultsAsync(opened)).Concat(await PageLayout.CardFaultsAsync(opened))
                 .Any(found => found.StartsWith(fault, StringComparison.Ordinal));
             Assert.False(await IsFound(), $"{fault} before the damage");
@@ -65,9 +65,9 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
             await using var opened = await browser.OpenAsync(path);
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             var folded = await PageLayout.FaultsAsync(opened);
+            await opened.UnfoldAsync();
             const string Cut = "() => [...document.querySelectorAll('#safety .scroll')].some(box => box.scrollWidth > box.clientWidth)";
             Assert.False(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut), "the safety table is cut off");
-            await opened.UnfoldAsync();
             await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-view]').forEach(view => { view.hidden = false; })");
             faults.AddRange(folded.Union(await PageLayout.FaultsAsync(opened)).Union(await PageLayout.CardFaultsAsync(opened))
                 .Select(fault => $"{widthPx} px, {fault}"));

@@ -16,7 +16,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_page_opens_without_requests_and_escapes_config_text()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         Assert.Equal(SweptPage.Title, await opened.Page.TitleAsync());
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync(".note"));
@@ -28,7 +28,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Hovering_over_a_cell_shows_its_numbers()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         await opened.Page.Locator(MapOfV2).ScrollIntoViewIfNeededAsync();
         var map = (await opened.Page.Locator(MapOfV2).BoundingBoxAsync())!;
         Assert.Null(await opened.CardAsync());
@@ -45,7 +45,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task A_click_pins_the_card_of_a_cell()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         var map = opened.Page.Locator(MapOfV2);
         await map.ClickAsync();
         string? card = await opened.CardAsync();
@@ -59,7 +59,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_keyboard_moves_between_cells_and_between_maps()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         var keys = opened.Page.Keyboard;
         await opened.Page.FocusAsync("input[name=theme]:checked");
         await keys.PressAsync("Tab");
@@ -87,7 +87,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Switching_a_version_off_hides_it_in_maps_and_tables()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         foreach (int widthPx in (int[])[1280, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
@@ -119,7 +119,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task The_theme_follows_the_system_unless_switched_and_always_prints_light()
     {
         const string Light = "rgb(255, 255, 255)", Dark = "rgb(20, 24, 29)";
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         foreach (var (scheme, system) in new[] { (ColorScheme.Light, Light), (ColorScheme.Dark, Dark) })
         {
             await opened.Page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
@@ -141,7 +141,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Every_table_fits_on_A4_paper()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         await opened.Page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
         await opened.Page.EvaluateAsync("() => { document.body.style.width = '182mm'; }");
         Assert.Empty(
@@ -153,7 +153,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_page_fits_a_desktop_and_a_phone()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
@@ -176,7 +176,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task All_text_has_enough_contrast_in_both_themes()
     {
-        await using var opened = await browser.OpenAsync(report.Path);
+        await using var opened = await report.OpenMapsAsync(browser);
         await opened.UnfoldAsync();
         foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
         {
@@ -191,7 +191,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
-        await using var opened = await browser.OpenAsync(report.Path, withScript: false);
+        await using var opened = await report.OpenMapsAsync(browser, withScript: false);
         Assert.True(await opened.Page.IsVisibleAsync("svg:visible .panel >> nth=2"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));

@@ -31,6 +31,14 @@ public sealed class SweptPage : IDisposable
 
     public string Path => System.IO.Path.Combine(_folder["out"], "report", "index.html");
 
+    /// <summary>Opens the page, and unfolds the section with the maps of the whole sweep as a reader would.</summary>
+    public async Task<OpenPage> OpenMapsAsync(Browser browser, bool withScript = true)
+    {
+        var opened = await browser.OpenAsync(Path, withScript);
+        await opened.Page.ClickAsync("#regions>details>summary");
+        return opened;
+    }
+
     /// <summary>The text of a cell in the standalone SVG file, at the given fractions of a map's width and height.</summary>
     public (string Text, double X, double Y) CellOfFigure(int panelIndex, double x, double y)
     {

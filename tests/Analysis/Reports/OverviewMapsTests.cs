@@ -161,6 +161,11 @@ public sealed class OverviewMapsTests
         Assert.InRange(Encoding.UTF8.GetByteCount(large), 0, PageWriter.MostBytes);
         Assert.Equal((3, 2), (small.Split("application/json").Length, large.Split("application/json").Length));
         Assert.Contains("open <a href=\"regions-retention.svg\">", large, StringComparison.Ordinal);
+
+        // If that is not enough, the figure itself goes.
+        var larger = PageWith((2 * PageWriter.MostBytes) - Encoding.UTF8.GetByteCount(small) - Encoding.UTF8.GetByteCount(large) + 3000);
+        Assert.InRange(Encoding.UTF8.GetByteCount(larger), 0, PageWriter.MostBytes);
+        Assert.Contains("Too large for this page: <a href=\"regions-", larger, StringComparison.Ordinal);
     }
 
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""

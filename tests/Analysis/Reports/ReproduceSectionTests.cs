@@ -49,7 +49,7 @@ public sealed class ReproduceSectionTests
         MessageAssert.InOrder(errors, "--figure", "regions,", "regions-narrow,", "\"region\"");
         Assert.Contains("not with --figure", Expect(ExitCode.Usage, "report", folder["out"], "--figure", "regions", "--png").Errors,
             StringComparison.Ordinal);
-        Expect(ExitCode.Done, "run", ConfigFiles.Calm(folder, 50), "--out", folder["calm"], "--no-report");
+        Expect(ExitCode.Done, "run", ConfigFiles.Calm(folder, 50), "--protocols", "v2_3", "--out", folder["calm"], "--no-report");
         Assert.Contains(
             "has no figures", Expect(ExitCode.Usage, "report", folder["calm"], "--figure", "regions").Errors, StringComparison.Ordinal);
     }

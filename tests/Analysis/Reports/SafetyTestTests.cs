@@ -86,7 +86,7 @@ public sealed class SafetyTestTests : IDisposable
 
     [Fact]
     public void It_says_when_a_single_failing_replica_cannot_separate_the_versions() => MessageAssert.Names(
-        Run("""  "weather": { "outage": { "log_uniform": ["1s", "1h"] } }""").Errors,
+        Run("""  "weather": { "outage": { "log_uniform": ["1s", "1h"] } }""").Output,
         "cannot separate V1.5 from V2", "only one replica", "correlated_probability");
 
     [Fact]
@@ -105,27 +105,27 @@ public sealed class SafetyTestTests : IDisposable
 
     [Fact]
     public void A_loss_that_is_too_rare_to_decide_is_named_in_the_answer() => MessageAssert.InOrder(
-        Run("""  "weather": { "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05 }""").Errors,
+        Run("""  "weather": { "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05 }""").Output,
         "Run more scenarios: V2 may be safer than V1.5", "none seen vs 0.", "If it is not", "build V1.5: it", "recovers faster");
 
     [Fact]
     public void Its_own_sweep_opens_with_what_the_versions_lose()
     {
         Run($"\"weather\": {{ {_bothFail} }}");
-        string errors = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Errors;
-        MessageAssert.InOrder(errors, "build V2: it loses acknowledged writes less often than V1.5", "none seen vs");
+        string output = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Output;
+        MessageAssert.InOrder(output, "build V2: it loses acknowledged writes less often than V1.5", "none seen vs");
     }
 
     [Fact]
     public void A_sweep_of_rules_says_which_one_the_test_needs() => MessageAssert.Names(
-        Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Errors,
+        Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Output,
         "For safety it needs promotion by lineage");
 
     [Fact]
     public void If_it_cannot_run_the_report_is_written_and_says_why()
     {
-        var (output, errors) = Run("""  "parameters": { "lease_timeout": { "of": "primary_loss", "times": 10 } }""");
-        MessageAssert.Names(errors, "Safety is not tested", "lease_timeout");
+        var (output, _) = Run("""  "parameters": { "lease_timeout": { "of": "primary_loss", "times": 10 } }""");
+        MessageAssert.Names(output, "Safety is not tested", "lease_timeout");
         Assert.DoesNotContain("none in", output, StringComparison.Ordinal);
     }
 
@@ -136,11 +136,11 @@ public sealed class SafetyTestTests : IDisposable
     {
         const string Device = """parameters.wal_capacity_bytes={"log_uniform": ["20GiB", "256GiB"]}""";
         const string Replay = """parameters.catchup_rate={"log_uniform": ["220MiB/s", "2GiB/s"]}""";
-        string errors = TestCli.Expect(
+        string output = TestCli.Expect(
             ExitCode.Done, "run", "overnight", "--count", "60k", "--protocols", "v1,v1_5,v2,v2_2,v1_5_tuned",
             "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1",
-            "--out", _folder["out"], "--no-slides").Errors;
-        MessageAssert.InOrder(errors, "build V2.2:", "catches up less often than V1.5 tuned", "V2 loses acknowledged writes less often");
+            "--out", _folder["out"], "--no-slides").Output;
+        MessageAssert.InOrder(output, "build V2.2:", "catches up less often than V1.5 tuned", "V2 loses acknowledged writes less often");
         void Check(string table, string column, double tolerance, params double[] percents) => Assert.All(
             StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"])).Zip(percents),
             pair => Assert.Equal(pair.Second, 100 * pair.First.Number(column) / pair.First.Number("trials"), pair.Second * tolerance));

@@ -147,7 +147,8 @@ public sealed class MisleadingConfigTests
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "3k", "--out", folder.Path, "--no-slides");
         var answer = (string)JsonNode.Parse(File.ReadAllText(folder["report/verdict.json"]))!["answer"]!;
         MessageAssert.InOrder(output, "not recovered", answer, "Compared with V1.5, V2 loses acknowledged writes less often");
-        MessageAssert.InOrder(errors, "Under best_effort, every version can lose writes");
+        MessageAssert.InOrder(output, answer, "Under best_effort, every version can lose writes");
+        Assert.DoesNotContain(answer[..20], errors, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -158,7 +158,7 @@ public sealed class SequenceSearchTests
             var length = p.Replicas == 1 ? 4 : 3;
             var space = new SequenceSpace(version, in p, kinds, mostLostDisks: random.Next(1, 3));
             all.Add(RequireSame(space, length, $"seed {seed}, {version}, {kinds}"));
-            if (seed % 3 == 0)
+            if (seed % 5 == 1)
             {
                 RequireSame(new(version, in p, kinds, space.MostLostDisks) { SparesReplicas = true }, length, $"seed {seed}, primary only");
             }

@@ -28,6 +28,7 @@ public sealed partial class PublishedClaimsTests
         ("V2.3 catches up more often than V2, and recovers no fewer replicas", true,
             mix => IsRarer(mix, Fate.CaughtUp, "v2", "v2_3") && !IsRarer(mix, Fate.NotRecovered, "v2", "v2_3")),
         ("V2.3 keeps more WAL than V2", true, mix => mix.WalBytes("v2_3") > mix.WalBytes("v2")),
+        ("V2.3 keeps more WAL than V1.5 hardened", true, mix => mix.WalBytes("v2_3") > mix.WalBytes(_hardened)),
         ("V2.3 holds writes up for longer than V2", true, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
         ("With the three rules, V1.5 always gets a primary again", false, mix => mix.ThreeRules.StillBroken is null),
         ("V2 recovers faster than V1.5", false, mix => mix.MedianS("v2") < mix.MedianS("v1_5")),

@@ -36,7 +36,8 @@ public sealed class SweepMetadataTests
         foreach (var definition in ParameterSpace.All)
         {
             string[] kinds = [.. _kinds.Where(kind => metadata.ContainsKey($"walsweep.{kind}.{definition.Key}"))];
-            bool isColumn = config.Specs.Varied.Contains(definition) || (definition.IsWeatherFact && config.Specs[definition] is DrawnSpec);
+            bool isColumn = config.Specs.Varied.Concat(config.OwnParameters).Contains(definition)
+                || (definition.IsWeatherFact && config.Specs[definition] is DrawnSpec);
             bool isNewDefault = definition.IsNew && ConfigLock.IsDefault(config.Specs, definition);
             Assert.True(kinds.Length == (isColumn || isNewDefault ? 0 : 1), $"{definition.Key}: {string.Join(", ", kinds)}");
         }
