@@ -47,7 +47,7 @@ public sealed class PublishedResultsTests
     {
         string text = Golden.Read("results/README.md");
         Assert.InRange(Regex.Count(Regex.Replace(text, @"\]\([^)]*\)", " "), @"(?<!\S)\S*\w\S*"), 1, 800);
-        string[] shown = ["v1", "v1_5", "v1_5_tuned", "v2", "v2_3"];
+        string[] shown = ["v1", "v1_5", "v1_5_built", "v1_5_tuned", "v1_5_hardened", "v2", "v2_tuned", "v2_3"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
         string[] Shares(Fate fate) =>
             [.. summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])).Replace('\u00a0', ' '))];
