@@ -113,7 +113,14 @@ internal static class TradeOffSetting
         static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
         static double TimeOf(Outcome trial) => Timings.TimeOf(trial.RecoveryS, FateOf(trial));
         double Share(Func<Outcome, bool> isCounted) => (double)trials.Count(isCounted) / trials.Length;
-        double Quantile(double share) => trials.Select(TimeOf).Order().ElementAt((int)(share * trials.Length));
+        double Quantile(double share)
+        {
+            // As in the report, trials that need no recovery are left out, and those that end unrecovered rank last.
+            var timesS = trials.Select(trial => FateOf(trial) == Fate.NotRecovered ? double.PositiveInfinity : trial.RecoveryS)
+                .Where(timeS => !double.IsNaN(timeS)).Order().ToList();
+            return timesS.Count == 0 ? double.NaN : timesS[(int)(share * timesS.Count)];
+        }
+
         return measure switch
         {
             { IsLostWrites: true } => Share(trial => trial.LostEntries > 0),
