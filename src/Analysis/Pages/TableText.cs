@@ -39,7 +39,10 @@ public static partial class TableText
     internal static string Escaped(string text)
     {
         string clean = DisplayText.Clean(text, int.MaxValue);
-        return string.Concat(clean.Select(c => @"\`*_[]<>|#&~".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : c.ToString()));
+        string escaped = string.Concat(clean.Select(c => @"\`*_[]<>|#&~".Contains(c, StringComparison.Ordinal) ? $"\\{c}" : c.ToString()));
+
+        // GitHub makes a link of a bare address too.
+        return escaped.Replace("://", @"\://", StringComparison.Ordinal).Replace("www.", @"www\.", StringComparison.Ordinal);
     }
 
     /// <summary>

@@ -66,6 +66,7 @@ internal static class SettingAdvice
         var verdict = new Verdict(
             [.. byValue.Keys.OrderBy(one => byValue[one].Values[at])], (one, rival) => byValue[one].Against(byValue[rival]),
             cheapestFirst: isSize, setting.Definition.Default is ConstantSpec usual ? Named(usual.Value) : null);
+        verdict = isSize ? verdict.ExplainingSize() : verdict;
         var values = VerdictText.Either(verdict.Equal.Select(one => one.Label));
         var (advice, reason) = ($"set the {setting.Name} to {values}", VerdictText.OfValues(verdict));
         return verdict.Kind switch

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Verdicts;
@@ -10,6 +11,10 @@ namespace WalSweep.Analysis.Verdicts;
 /// </summary>
 internal static class TrialStory
 {
+    /// <summary>The story of a scenario that is replayed.</summary>
+    internal static List<string> Of(ReplaySource source, IEnumerable<ProtocolVersion> versions) =>
+        Of([.. versions.Select(version => (version.Label, source.Row(version)))], source.Parameters.Durability);
+
     /// <summary>A shorter stop of writes is not worth a sentence.</summary>
     private const double _leastBlockedS = 1;
 

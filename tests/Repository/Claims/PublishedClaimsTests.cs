@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Repository.Claims;
 /// <summary>Whether the claims of results/README.md depend on the numbers that overnight assumes.</summary>
 public sealed partial class PublishedClaimsTests
 {
-    private const string _page = "results/README.md", _tuned = "v1_5_tuned", _built = "v1_5_built", _hardened = "v1_5_hardened";
+    private const string _page = "results/claims.md", _tuned = "v1_5_tuned", _built = "v1_5_built", _hardened = "v1_5_hardened";
     private const int _mixes = 200, _explainedMixes = 6;
 
     private static readonly (string Text, bool IsMade, Func<Mix, bool> Holds)[] _claims =
@@ -23,16 +23,15 @@ public sealed partial class PublishedClaimsTests
             mix => IsRarer(mix.Without(RecoveryParameters.RebuildTail), Fate.NotRecovered, "v1_5", "v2")),
         ("V2 tuned keeps several times the WAL of V2.3", true, mix => mix.WalBytes("v2_tuned") > 3 * mix.WalBytes("v2_3")),
         ("V1.5 hardened catches up more often than V2.3", true, mix => IsRarer(mix, Fate.CaughtUp, "v2_3", _hardened)),
-        ("V2.3 is more often clearly sooner than V1.5 hardened than clearly later", true,
-            mix => mix.Sooner("v2_3", _hardened) > mix.Sooner(_hardened, "v2_3")),
         ("V2.3 catches up more often than V2, and recovers no fewer replicas", true,
             mix => IsRarer(mix, Fate.CaughtUp, "v2", "v2_3") && !IsRarer(mix, Fate.NotRecovered, "v2", "v2_3")),
         ("V2.3 keeps more WAL than V2", true, mix => mix.WalBytes("v2_3") > mix.WalBytes("v2")),
-        ("V2.3 keeps more WAL than V1.5 hardened", true, mix => mix.WalBytes("v2_3") > mix.WalBytes(_hardened)),
-        ("V2.3 holds writes up for longer than V2", true, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
         ("With the three rules, V1.5 always gets a primary again", false, mix => mix.ThreeRules.StillBroken is null),
         ("V2 recovers faster than V1.5", false, mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
         ("V2.3 has a shorter median than V1.5 hardened", false, mix => mix.MedianS("v2_3") < mix.MedianS(_hardened)),
+        ("Against V1.5 hardened, V2.3 wins more recoveries than it loses", false,
+            mix => mix.Sooner("v2_3", _hardened) > mix.Sooner(_hardened, "v2_3")),
+        ("V2.3 holds writes up for longer than V2", false, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
     ];
 
     [Fact]
