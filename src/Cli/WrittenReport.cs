@@ -102,6 +102,16 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
                 streams.Say($"To repeat the safety test as a sweep: {CommandText.Of("run", Files.Folder.PathOf(config.FileName))}");
             }
 
+            if (Page.Sections.Any(one => one is { Id: PromiseSection.Id, Commands.Count: > 0 }))
+            {
+                streams.Say($"To try longer sequences of faults: {CommandText.Of("check", Sweep.Layout.ConfigLockPath)}");
+            }
+
+            if (Page.Sections.Any(one => one is { Id: BuildSection.Id, Commands.Count: > 0 }))
+            {
+                streams.Say($"To find which rules to build, in order: {CommandText.Of("rules", Sweep.Layout.ConfigLockPath)}");
+            }
+
             foreach (string slides in Files.Paths.Where(path => Path.GetFileName(path) == ReportSlides.ReviewFile))
             {
                 FileLink.Say("Slides for a review: ", slides, "", streams);

@@ -6,7 +6,7 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 namespace WalSweep.Slides;
 
 /// <summary>A slide, which can be drawn as a PNG or as a page of a PDF.</summary>
-/// <param name="Title">It gets two lines, in smaller type if need be, and loses its final full stop.</param>
+/// <param name="Title">It loses its final full stop. If it needs more than two lines, it gets smaller type, and up to four.</param>
 /// <param name="Origin">The footer, which names the data. It gets one line and may be empty.</param>
 /// <param name="Body">Draws the rest into a box.</param>
 internal sealed record Slide(string Title, string Origin, Action<SKCanvas, PixelRect> Body)
@@ -58,7 +58,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
             font = font with { SizePx = font.SizePx - 4 };
         }
 
-        foreach (var line in font.WrapEvenly(title, WidthPx - (2 * MarginPx), 2))
+        foreach (var line in font.WrapEvenly(title, WidthPx - (2 * MarginPx), 4))
         {
             font.Draw(canvas, line, MarginPx, top + font.SizePx);
             top += 1.2f * font.SizePx;

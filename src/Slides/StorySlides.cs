@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
@@ -10,8 +9,10 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Slides;
 
 /// <summary>The slides on safety and on what to build. Each is null if the report lacks what it shows.</summary>
-internal static partial class StorySlides
+internal static class StorySlides
 {
+    private const string _aboutV23 = "V2.3 is like V2, but reserves WAL as soon as a replica drops out, and slows writes to keep it.";
+
     internal static Slide? Loss(SweepReport report) =>
         report.Safety()?.Loss is { } loss ? new(loss.Title, loss.Setting, (canvas, box) => Draw(loss, canvas, box)) : null;
 
@@ -23,15 +24,20 @@ internal static partial class StorySlides
         }
 
         var findings = report.Findings();
+        string?[] notes = [PromiseSection.InSample(findings, check), PromiseSection.RestsOn(findings)];
         return TableSlide.Of(
-            PromiseSection.Claim(rules), $"{findings.Config.Name}, under {Spelling.Of(check.Mode)}", PromiseSection.Table(rules),
-            PromiseSection.InSample(findings, check) is { } shares ? [shares] : []);
+            PromiseSection.Claim(findings, check, rules),
+            $"{findings.Config.Name}, under {Spelling.Of(check.Mode)}. The last column uses the promotion rule \"established\".",
+            PromiseSection.Table(rules), notes[0] is null ? [] : [string.Join(' ', notes.OfType<string>())]);
     }
 
     /// <summary>The first slide that names every version, so it says what the variants are.</summary>
     internal static Slide? Promises(SweepReport report) => report.Safety()?.Check is not { } check ? null : TableSlide.Of(
         PromiseSection.Claim(check), $"{PromiseSection.Scope(check)} A step starts or ends a fault.", PromiseSection.Table(check),
-        [.. check.Result.Plan.Versions.OfType<Variant>().Select(BuildSection.Definition)]);
+        [
+            .. check.Result.Plan.Versions.OfType<Variant>().Select(BuildSection.Definition),
+            .. check.Result.Plan.Versions.Contains(ProtocolVersion.V23) ? [_aboutV23] : Array.Empty<string>(),
+        ]);
 
     internal static Slide? BuildFirst(SweepReport report)
     {
@@ -42,17 +48,17 @@ internal static partial class StorySlides
 
         var findings = report.Findings();
         var modes = SafetyRemarks.Modes(findings);
-        var scenarios = NumberText.Counted(rules.After.SafetyScenarios, "scenario");
+        var scenarios = NumberText.Count(rules.After.SafetyScenarios);
         return TableSlide.Of(
             BuildSection.FirstStep(rules), $"For the order of the other rules: {BuildSection.RulesCommand(findings)}",
             BuildSection.FirstStepTable(rules),
             [
-                $"The first four rows are from {scenarios} in which primaries fail, under {modes}.",
+                $"These are the sweep's first {NumberText.Counted(rules.After.Scenarios, "scenario")}. The first four rows count the "
+                    + $"{scenarios} under {modes}{(findings.Summary.TellsSafety ? "" : ", run again with a primary that fails")}.",
                 BuildSection.AboutEstablished,
             ]);
     }
 
-    /// <summary>The title is the answer's first sentence without its numbers, which the table has.</summary>
     internal static Slide? Verdict(SweepReport report)
     {
         if (report.Answer() is not { Numbers: { } numbers } opening)
@@ -60,10 +66,15 @@ internal static partial class StorySlides
             return null;
         }
 
-        var sentences = EndOfSentence().Split(opening.Heading);
+        // A warning may have replaced the verdict as the heading.
+        var cautions = opening.Cautions.Except(opening.Asides);
+        List<string> sentences = opening.AfterSafety is var (whole, shorter) && whole[0] == opening.Heading
+            ? [.. shorter, .. cautions.Except(whole)]
+            : [opening.Heading, .. cautions];
+        var followsRules = report.Safety()?.Rules?.IsFirstStep == true && sentences[0].StartsWith("Build ", StringComparison.Ordinal);
+        var origin = $"{MapFigures.Subtitle(report.Findings())}. {(opening.HasLongTable ? BuildSection.Terms : "")}";
         return TableSlide.Of(
-            Brackets().Replace(sentences[0], ""), MapFigures.Subtitle(report.Findings()), numbers,
-            [string.Join(' ', [.. sentences.Skip(1), .. opening.Cautions.Except(opening.Asides)])],
+            followsRules ? $"Then b{sentences[0][1..]}" : sentences[0], origin, numbers, [string.Join(' ', sentences.Skip(1))],
             (string?)opening.Verdict?["choice"]);
     }
 
@@ -83,10 +94,4 @@ internal static partial class StorySlides
         canvas.Scale(scale);
         figure.Draw(new SkiaCanvas(canvas, Theme.PageRules(isDark: false) + figure.StyleRules(isDark: false)));
     }
-
-    [GeneratedRegex(@"(?<=\.) (?=\p{Lu})")]
-    private static partial Regex EndOfSentence();
-
-    [GeneratedRegex(@" \([^()]*\)")]
-    private static partial Regex Brackets();
 }

@@ -24,7 +24,7 @@ public sealed class AblationSweepTests
         Assert.Equal(ExitCode.Done, exitCode);
 
         // The first screen has the candidates. Ablations have their own section, and summary.csv has every version.
-        Assert.Matches(@"cost\?\n +V1 +V1\.5 +V2 +V2 in turn +V2\.3\n", table);
+        Assert.Matches(@"\n +V1 +V1\.5 +V2 +V2 in turn +V2\.3\n", table);
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);
 

@@ -23,9 +23,11 @@ public sealed class CommandLineTests
         Assert.StartsWith("Simulated 100 scenarios in ", lines[2], StringComparison.Ordinal);
         Assert.Equal("Drawing the report", lines[3]);
         Assert.StartsWith("To repeat the safety test as a sweep: walsweep run ", lines[4], StringComparison.Ordinal);
-        Assert.Equal($"Slides for a review: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[5]);
+        Assert.Equal($"To try longer sequences of faults: walsweep check {folder["out/config.lock.json"]}", lines[5]);
+        Assert.Equal($"To find which rules to build, in order: walsweep rules {folder["out/config.lock.json"]}", lines[6]);
+        Assert.Equal($"Slides for a review: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[7]);
         Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);
-        Assert.Equal(7, lines.Length);
+        Assert.Equal(9, lines.Length);
     }
 
     /// <summary>Calls an action before each line.</summary>
@@ -57,7 +59,7 @@ public sealed class CommandLineTests
         string config = ConfigFiles.Stormy(folder, 3000);
         var first = Run("run", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
-        Assert.Matches(@"cost\?\n +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
+        Assert.Matches(@"\n +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
         Assert.Contains("<svg", File.ReadAllText(Path.Combine(folder["out"], "report", "regions.svg")), StringComparison.Ordinal);
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs")));

@@ -162,7 +162,7 @@ public sealed class VariantSweepTests : IDisposable
         Run("run", Config(others + variant), "--out", _folder["out"], "--no-slides");
         MessageAssert.Names(
             File.ReadAllText(_folder["out/report/index.html"]),
-            "&lt;Mine&gt; is V1.5 with up to 7/8 of the WAL device kept for any time.");
+            "&lt;Mine&gt; is V1.5 with a retention of 7/8 of the WAL device (no time limit).");
     }
 
     [Fact]

@@ -12,14 +12,14 @@ public sealed class ReviewTests
         var pdf = ReviewOf("quickstart", 3000);
         string[][] expected =
         [
-            ["In 3 steps, V1.5 loses", "has their only copy", "V2 loses no acknowledged write"],
+            ["In 3 steps, V1.5 loses", "only copy", "V2 loses no acknowledged write"],
             ["because of three rules", "promotion", "epoch_on_restart", "truncation"],
             ["all four promises", "broken if a disk dies", "V1.5 hardened is V1.5 with the three rules"],
             ["outage", "write rate", "missed WAL"],
             ["share caught up"],
             ["still recovering"],
-            ["Build the three rules first", "time without writes", "walsweep rules"],
-            ["Build V2.3", "most WAL kept", "can be left without a primary"],
+            ["First build the three rules", "time without writes", "walsweep rules"],
+            ["Then build V2.3: it recovers", "most WAL kept", "can be left without a primary"],
         ];
         var pages = PagesOf(pdf);
         Assert.Equal(expected.Length, pages.Count);

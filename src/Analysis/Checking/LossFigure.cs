@@ -16,6 +16,9 @@ internal sealed class LossFigure : Figure
     /// <summary>In a narrower column, a heading is only the number of its step, which the note explains.</summary>
     private const double _leastColumnPx = 70;
 
+    /// <summary>In a narrower column, a role may lose its word, so a legend explains the colours.</summary>
+    private const double _wordyColumnPx = 105;
+
     private static readonly (string Word, string Colour, int Percent)[] _roles =
     [
         ("primary", Palette.SkyBlue, 60), ("waits", Palette.SkyBlue, 20), ("stale primary", Palette.ReddishPurple, 50),
@@ -50,7 +53,7 @@ internal sealed class LossFigure : Figure
         Description = string.Join(' ', results.Prepend(story.Sequence.Text()));
         var steps = string.Join(' ', _phases.Where(phase => phase.Step > 0).Select(phase => $"{phase.Step}: {phase.Heading}."));
         LegendItem[] legend = [.. shown.Select(role => LegendItem.OfArea(_roles[(int)role].Word, StyleOf(role)))];
-        Show(parts, y + 6, isBrief ? [legend] : [], isBrief ? steps : "");
+        Show(parts, y + 6, _columnPx < _wordyColumnPx ? [legend] : [], isBrief ? steps : "");
     }
 
     public override string Description { get; }
@@ -79,7 +82,9 @@ internal sealed class LossFigure : Figure
         var (words, style) = phase.Step > 0 ? ($"{phase.Step}. {phase.Heading}", "strong") : (phase.Heading, "detail");
         var lines = DisplayText.Wrap(words, _columnPx - 4, Theme.DetailSizePx * DisplayText.BoldFactor, 5)
             .ConvertAll(line => (line, style));
-        lines.AddRange(phase.FromS is 0 or double.PositiveInfinity ? [] : [($"at {NumberText.Duration(phase.FromS)}", "note")]);
+        var isAtOnce = _phases.TakeWhile(other => other != phase).Any(other => other.FromS == phase.FromS);
+        var when = isAtOnce ? "at once" : $"at {NumberText.Duration(phase.FromS)}";
+        lines.AddRange(phase.FromS is 0 or double.PositiveInfinity ? [] : [(when, "note")]);
         return lines;
     }
 
@@ -138,7 +143,8 @@ internal sealed class LossFigure : Figure
             var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _lanePx);
             var word = _roles[(int)role].Word;
             canvas.Rectangle(box, StyleOf(role));
-            DrawFitting(canvas, box, "detail", isCutOff ? $"{word}, cut off" : word, word, role == NodeRole.StalePrimary ? "stale" : word);
+            var brief = role == NodeRole.StalePrimary ? "stale" : word;
+            DrawFitting(canvas, box, "detail", isCutOff ? [$"{word}, cut off", $"{brief}, cut off", "cut off"] : [word, brief]);
         }
     }
 
@@ -153,7 +159,7 @@ internal sealed class LossFigure : Figure
 
         var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _stripPx);
         canvas.Rectangle(box, "loss-strip");
-        string[] words = isOnlyCopy ? ["has their only copy", "only copy"] : ["has a copy of them", "a copy"];
+        string[] words = isOnlyCopy ? ["only copy of these writes", "the only copy", "only copy"] : ["has these writes", "a copy"];
         DrawFitting(canvas, box, "strong loss-on-strip", words);
         if (to < lane.Count)
         {

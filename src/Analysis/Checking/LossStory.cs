@@ -11,17 +11,19 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     public string Title => $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {Loser.Version.Label} {Loser.Result()}"
         + (Rival is null ? "" : $", and {Rival.Version.Label} {(Rival.LostWrites == 0 ? "none" : NumberText.Count(Rival.LostWrites))}");
 
-    public string Setting => $"The shortest such sequence of faults under {Spelling.Of(Sequence.Space.Parameters.Durability)}, "
-        + $"with writes at {NumberText.Rate(Sequence.Space.Parameters.WriteRatePerS)}.";
+    /// <summary>A shallow check has tried every sequence of two steps, but only some of three.</summary>
+    public string Setting => $"Simulated under {Spelling.Of(Sequence.Space.Parameters.Durability)}, with writes at "
+        + $"{NumberText.Rate(Sequence.Space.Parameters.WriteRatePerS)}."
+        + (Sequence.Steps.Length <= 3 ? " It is the shortest such sequence of faults." : "");
 
     /// <summary>
     /// Tells of V1.5 if it loses writes, otherwise of the newest version that does; null if none does. The rival is V2 if it keeps the
     /// writes in that sequence, otherwise the newest version that does.
     /// </summary>
-    public static LossStory? Of(CheckResult check)
+    public static LossStory? Of(CheckResult check, CheckResult? longer = null)
     {
-        var sequence = check.Counterexamples.Where(one => one.Promise == Promise.Lost).Reverse()
-            .MaxBy(one => (one.Version == ProtocolVersion.V15, one.Version.Origin == ProtocolVersion.V15));
+        var sequence = check.Counterexamples.Concat(longer?.Counterexamples ?? []).Where(one => one.Promise == Promise.Lost)
+            .Reverse().MaxBy(one => (one.Version == ProtocolVersion.V15, one.Version.Origin == ProtocolVersion.V15));
         if (sequence is null)
         {
             return null;

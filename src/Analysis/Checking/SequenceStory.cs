@@ -100,7 +100,8 @@ internal sealed class SequenceStory
             var (node, isInPlace) = (after.Primary, before.Primary == after.Primary);
             if (isInPlace && after.Term > before.Term && after.Epoch == before.Epoch && _end.Result.LeakedEntries > 0)
             {
-                sentences.Add($"Node {node} restarts in its old epoch and reuses LSNs. The replicas keep their older entries.");
+                sentences.Add($"Node {node} restarts in its old epoch, and gives new writes LSNs that the replicas already hold. "
+                    + "They acknowledge those writes, but keep their older entries.");
             }
             else if (isInPlace && (before.Roles[node], after.Roles[node]) == (NodeRole.Down, NodeRole.WaitingPrimary)
                 && Version.Rules?[Rule.EpochOnRestart] == Behaviour.V2)
@@ -112,13 +113,15 @@ internal sealed class SequenceStory
         var last = _moments[^1];
         sentences.Add((last.Roles[last.Primary] == NodeRole.Primary, Failovers.Any(), LostWrites > 0) switch
         {
-            (true, true, true) => $"Node {last.Primary} is promoted without the writes.",
+            (true, true, true) => $"Node {last.Primary} is then promoted without the writes.",
             (true, true, false) => $"Node {last.Primary} is promoted with every acknowledged write.",
             (false, _, true) => "No node is left with a valid copy.",
             (false, _, false) => "No node is promoted, so writes stop.",
             _ => "",
         });
-        return string.Join(' ', sentences.Distinct()).Trim();
+        var isCopyLeft = Enumerable.Range(0, Nodes).Any(node => AtEnd(node).HoldsLost);
+        sentences.Add(isCopyLeft ? "A replica's copy does not help, because clients read from the primary." : "");
+        return string.Join(' ', sentences.Distinct().Where(sentence => sentence.Length > 0));
     }
 
     /// <summary>For example "loses 86 acknowledged writes".</summary>

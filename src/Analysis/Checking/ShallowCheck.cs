@@ -15,6 +15,9 @@ internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostD
 
     public Durability Mode => Result.Plan.Modes[0];
 
+    /// <summary>What random scenarios broke. They are longer than these sequences, and so can break more.</summary>
+    public IReadOnlyList<(ProtocolVersion Version, Promise Promise)> BrokenInSample { get; init; } = [];
+
     public static CheckPlan PlanOf(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, Durability mode)
     {
         static double EventsIn(SequenceSpace space) =>
@@ -33,6 +36,19 @@ internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostD
         var without = new CheckSearch(result.Plan with { Versions = inDoubt, LostDisks = 0 }, options).Run();
         options.CancellationToken.ThrowIfCancellationRequested();
         return new(result, without);
+    }
+
+    public bool BreaksAny(VersionResult found) =>
+        found.Counts.BrokenPromises != 0 || BrokenInSample.Any(one => one.Version == found.Version);
+
+    /// <summary>
+    /// For a picture of a loss that only the sample found: four steps that cut or repair links, which is how a stale replica gets promoted.
+    /// </summary>
+    public CheckResult LongerLosses(ParallelOptions options)
+    {
+        var losing = BrokenInSample.Where(one => one.Promise == Promise.Lost && Result.Faults == 3).Select(one => one.Version);
+        var plan = Result.Plan with { Faults = 4, FaultsOnAnyNode = 4, Kinds = StepKinds.Link, EndsAt = Promises.Only(Promise.Lost) };
+        return new CheckSearch(plan with { Versions = [.. losing.OrderBy(one => one != ProtocolVersion.V15).Take(1)] }, options).Run();
     }
 
     /// <summary>The shortest sequence that breaks a promise. It loses a disk only if all of them do. Null if none breaks it.</summary>

@@ -92,7 +92,7 @@ internal sealed class GrowingSample
         yield return (Fates.Label(Fate.NotRecovered), Share(Fate.NotRecovered));
         yield return ("recovery", Measure.Median.Text(totals.RecoveryOrNeverS(500)));
         var withoutWritesS = _failovers?.WithoutWritesSOf(version, VersionMeasure.ModesOf(Config, totals)).Value ?? totals.BlockedS.Mean;
-        yield return ("no writes", Measure.WithoutWrites.Text(withoutWritesS));
+        yield return (_failovers is null ? "blocked" : "no writes", Measure.WithoutWrites.Text(withoutWritesS));
         yield return ("writes lost", LostWrites(version));
     }
 

@@ -38,12 +38,16 @@ internal sealed class DesignSample
         Rebuilt = 16,
         ByAccident = 32,
         CountsForSafety = 64,
+        CutShort = 128,
     }
 
     public int Scenarios => _marks.Length;
 
     /// <summary>Those under a synchronous mode, or all if the config has none.</summary>
     public int SafetyScenarios => CountOf(Marks.CountsForSafety);
+
+    /// <summary>The share of those that used up their events. Such a trial can hide a loss.</summary>
+    public double CutShortShare => (double)CountOf(Marks.CutShort) / SafetyScenarios;
 
     public double RebuiltShare => (double)CountOf(Marks.Rebuilt) / Scenarios;
 
@@ -151,6 +155,7 @@ internal sealed class DesignSample
             if (trials.CountsForSafety)
             {
                 _marks[index] |= Marks.CountsForSafety | (Marks)trials.BrokenPromises;
+                _marks[index] |= outcome.Ended == Ending.EventBudget ? Marks.CutShort : default;
                 withoutWrites.AddEvery(1, [outcome.UnavailableS + outcome.BlockedS]);
             }
         }

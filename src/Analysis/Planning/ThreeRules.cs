@@ -1,13 +1,14 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Planning;
 
-/// <summary>How a design loses writes or brings them back: in a sequence, or else in a share of a sample.</summary>
-internal sealed record Harm(Promise Promise, Counterexample? Sequence, double Share = double.NaN);
+/// <summary>How a design loses writes or brings them back: in a sequence, or else in a sample.</summary>
+internal sealed record Harm(Promise Promise, Counterexample? Sequence, DesignSample? Sample = null);
 
 /// <summary>
 /// Tests on one config what <c>walsweep rules overnight</c> finds: V1.5 is safe with three rules, and with no two of them. It takes a
@@ -32,6 +33,18 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
     public Promise? StillBroken => Enum.GetValues<Promise>()
         .Where(promise => promise != Promise.NotRecovered && (Check.Shortest[(int)promise] is not null || After.CountOf(promise) > 0))
         .Cast<Promise?>().FirstOrDefault();
+
+    /// <summary>Whether trials that ended at the simulator's limits could hide much: any sequence, or 1 % of the sample.</summary>
+    public bool IsUndecided => Check.Counts.Undecided > 0 || !(Math.Max(Before.CutShortShare, After.CutShortShare) < 0.01);
+
+    /// <summary>Whether V1.5 without them loses writes, or brings them back, in the sample.</summary>
+    public bool HelpsInSample => Before.CountOf(Promise.Lost) + Before.CountOf(Promise.CameBack) > 0;
+
+    /// <summary>Whether writes stop for more than twice as long with them.</summary>
+    public bool IsCostly => Clearly.IsLonger(After.WithoutWrites.Value, 2 * Before.WithoutWrites.Value);
+
+    /// <summary>Whether they clearly make V1.5 safe, at no large price.</summary>
+    public bool IsFirstStep => StillBroken is null && !IsUndecided && HelpsInSample && !IsCostly;
 
     /// <summary>Null if the config cannot be tested with a failing primary, or under a synchronous mode.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
@@ -62,7 +75,7 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
     /// <summary>Lost writes come first.</summary>
     private static Harm? HarmOf(VersionResult found, Lazy<DesignSample> sample) => new[] { Promise.Lost, Promise.CameBack }
         .Select(promise => found.Shortest[(int)promise] is { } sequence ? new Harm(promise, sequence)
-            : sample.Value.CountOf(promise) > 0 ? new Harm(promise, null, sample.Value.ShareOf(promise))
+            : sample.Value.CountOf(promise) > 0 ? new Harm(promise, null, sample.Value)
             : null)
         .FirstOrDefault(harm => harm is not null);
 }

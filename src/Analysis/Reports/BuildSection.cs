@@ -14,8 +14,10 @@ internal static class BuildSection
 
     /// <summary>The promotion rule of the first step is not quite V2's.</summary>
     internal const string AboutEstablished =
-        "The three rules are epoch_on_restart, truncation and the promotion rule \"established\". That is V2's promotion, mended so "
-        + "that a lost disk does not leave the volume without a primary.";
+        "The three rules are epoch_on_restart, truncation and the promotion rule \"established\". That is V2's promotion, but a new "
+        + "primary first waits for its replicas to join it. So one lost disk cannot leave all nodes ineligible.";
+
+    internal const string Terms = $"Clearly: by {Clearly.Margin}. By accident: no rule chose the rebuild.";
 
     /// <summary>Whether an answer is about versions, and not about settings or V2's rules.</summary>
     internal static bool IsOfVersions(Opening opening) => opening.HasLongTable && opening.NextSection != SettingSection.Id;
@@ -33,7 +35,7 @@ internal static class BuildSection
             [string.Join(' ', Definitions(findings.Config)), string.Join(' ', [.. opening.Asides, .. opening.Findings])];
         return new(Id, Question)
         {
-            Paragraphs = safety?.Rules is { } rules ? [$"{FirstStep(rules)} {FirstStepPrice(rules)}"] : [],
+            Paragraphs = safety?.Rules is { } rules ? [$"{FirstStep(rules)} {FirstStepPrice(findings, rules)}"] : [],
             Tables = opening.Numbers is null ? [] : [opening.Numbers],
             Remarks = [.. remarks.Where(remark => remark.Length > 0)],
             Guide = [.. guide.OfType<string>()],
@@ -43,8 +45,9 @@ internal static class BuildSection
 
     internal static string RulesCommand(SweepFindings findings) => $"walsweep rules {findings.UsualFolder}/config.lock.json --out plan";
 
-    internal static StoryPart PartOf(Opening opening) =>
-        new(IsOfVersions(opening) ? Question : opening.Question, [], opening.Numbers, [opening.Heading, .. opening.Cautions]);
+    internal static StoryPart PartOf(Opening opening, SafetyCase? safety) => IsOfVersions(opening)
+        ? new(Question, safety?.Rules is { } rules ? [FirstStep(rules)] : [], opening.Numbers, [opening.Heading, .. opening.Cautions])
+        : new(opening.Question, [], opening.Numbers, [opening.Heading, .. opening.Cautions]);
 
     /// <summary>Says what each variant is, because its label can be anything, and which versions are hidden.</summary>
     internal static IReadOnlyList<string> Definitions(SweepConfig config) =>
@@ -59,8 +62,9 @@ internal static class BuildSection
     internal static string FirstStep(ThreeRules rules) => rules switch
     {
         { StillBroken: { } promise } => $"Three rules are not enough here: V1.5 with them can still {PromiseSection.Harm(promise)}.",
-        { Check.Counts.Undecided: > 0 } => "Three rules may make V1.5 safe, but some trials ended at the simulator's limits.",
-        _ => "Build the three rules first. With them, V1.5 lost no acknowledged write in any trial.",
+        { IsFirstStep: true } => "First build the three rules. With them, V1.5 lost no acknowledged write here.",
+        { IsCostly: true } => "The three rules keep V1.5's writes safe here, but writes stop for much longer.",
+        _ => "The three rules guard against rare faults here: in the random scenarios, V1.5 loses nothing without them.",
     };
 
     /// <summary>The same in numbers: a column for V1.5, and one for V1.5 with the three rules.</summary>
@@ -90,19 +94,25 @@ internal static class BuildSection
         return columns.Of("first-step", "", [("V1.5", rules.Before), ("V1.5 with the three rules", rules.After)]) with { IsTurned = true };
     }
 
-    private static string FirstStepPrice(ThreeRules rules) =>
-        $"When a primary fails, writes then stop for {NumberText.Duration(rules.After.WithoutWrites.Value)} on average, against "
-        + $"{NumberText.Duration(rules.Before.WithoutWrites.Value)} without them.";
+    private static string FirstStepPrice(SweepFindings findings, ThreeRules rules) =>
+        $"{(findings.Summary.TellsSafety ? "In these scenarios" : "If the primary fails too")}, writes stop for "
+        + $"{NumberText.Duration(rules.After.WithoutWrites.Value)} on average with the rules, and for "
+        + $"{NumberText.Duration(rules.Before.WithoutWrites.Value)} without.";
 
     internal static string Definition(Variant variant)
     {
+        if (ReferenceEquals(variant, Variant.V15AsBuilt))
+        {
+            return $"{variant.Label} also stops a primary whose lease has run out, and promotes no replica that lags far.";
+        }
+
         var rules = variant.Origin == ProtocolVersion.V15 && variant.Rules == ThreeRules.Design.Rules ? ["the three rules for safety"]
             : variant.OwnRules.Select(own => $"the {own.Rule} rule {(own.Word[0] == 'v' ? "of " : "")}{own.Word}");
         var (design, moreWal) = (Design.Of(variant), Change.KeepMoreWal);
         var keepsMoreWal = design.With(moreWal) == design;
         var settings = ParameterSpace.All.Where(variant.Settings.ContainsKey).Except(keepsMoreWal ? moreWal.Settings.Keys : [])
             .Select(one => $"{one.Key} = {variant.Settings[one].Text(one.Unit)}");
-        var changes = rules.Concat(keepsMoreWal ? ["up to 7/8 of the WAL device kept for any time"] : []).Concat(settings)
+        var changes = rules.Concat(keepsMoreWal ? ["a retention of 7/8 of the WAL device (no time limit)"] : []).Concat(settings)
             .DefaultIfEmpty("the same settings");
         return $"{variant.Label} is {variant.Origin.Label} with {DisplayText.Listed(changes)}.";
     }

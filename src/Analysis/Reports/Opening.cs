@@ -31,6 +31,9 @@ internal sealed record Opening(string Question, string Heading, ReportTable? Num
     /// <summary>The cautions that are not about the answer itself. The page and the slides keep them apart from it.</summary>
     internal IReadOnlyList<string> Asides { get; init; } = [];
 
+    /// <summary>The verdict's sentences, and a shorter form for the last slide, which follows those on safety.</summary>
+    internal (List<string> Whole, List<string> Shorter)? AfterSafety { get; init; }
+
     /// <summary>What the answer rests on, for verdict.json; null if it compares no alternatives.</summary>
     internal JsonObject? Verdict { get; init; }
 

@@ -2,6 +2,8 @@ using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Planning;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -22,7 +24,8 @@ internal static class PromiseSection
         }
 
         ReportTable?[] tables = [isOnFirstScreen ? null : Table(check), safety.Rules is null ? null : Table(safety.Rules)];
-        string?[] sentences = [Claim(check), InSample(findings, check), safety.Rules is null ? null : Claim(safety.Rules)];
+        string?[] sentences =
+            [Claim(check), InSample(findings, check), safety.Rules is null ? null : Claim(findings, check, safety.Rules)];
         var sequences =
             from promise in Enum.GetValues<Promise>()
             from same in check.Result.Versions.GroupBy(found => check.ExampleOf(found, promise)?.Text(), found => found.Version.Label)
@@ -35,15 +38,27 @@ internal static class PromiseSection
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [.. tables.OfType<ReportTable>()],
             Remarks = isOnFirstScreen ? [] : [Scope(check)],
-            Guide = [AboutSteps, $"\"Holds\" covers only these sequences, on {clusters} within the sweep's ranges.", .. sequences],
+            Guide = [AboutSteps, $"\"Holds\" covers only these trials, and {clusters} within the sweep's ranges.", .. sequences],
             Commands = [new("Try every sequence of up to four steps", CheckCommand(findings))],
         };
     }
 
     /// <summary>The section in short; null if nothing was checked.</summary>
-    internal static StoryPart? PartOf(SafetyCase? safety) => safety?.Check is not { } check ? null : new(
-        Question, safety.Loss is { } loss ? [$"{loss.Title}.", Claim(check)] : [Claim(check)], Table(check),
-        [$"{Scope(check)} To go deeper, run \"walsweep check\"."]);
+    internal static StoryPart? PartOf(SweepFindings findings, SafetyCase? safety)
+    {
+        if (safety?.Check is not { } check)
+        {
+            return null;
+        }
+
+        string?[] claims =
+        [
+            safety.Loss is { } loss ? $"{loss.Title}." : null,
+            safety.Rules is { } rules ? Claim(findings, check, rules) : null,
+            Claim(check),
+        ];
+        return new(Question, [.. claims.OfType<string>()], Table(check), [Scope(check)]);
+    }
 
     internal static string CheckCommand(SweepFindings findings) => $"walsweep check {findings.UsualFolder}/config.lock.json --out found";
 
@@ -51,58 +66,70 @@ internal static class PromiseSection
     internal static string Claim(ShallowCheck check)
     {
         var versions = check.Result.Versions;
-        List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
-        var answer = versions switch
+        List<string> keeping = [.. versions.Where(found => found.KeepsAll && !check.BreaksAny(found)).Select(found => found.Version.Label)];
+        var breaking = versions.Count(check.BreaksAny);
+        var answer = versions.Count switch
         {
-            [_, _, ..] when keeping.Count == versions.Count => "every version keeps all four promises",
-            _ when keeping.Count > 0 => $"{(versions.Count > 1 ? "only " : "")}{DisplayText.Listed(keeping)} "
-                + $"{(keeping.Count == 1 ? "keeps" : "keep")} all four promises",
-            [{ Counts.BrokenPromises: not 0 } only] => $"{only.Version.Label} breaks a promise",
-            _ when versions.All(found => found.Counts.BrokenPromises != 0) => "every version breaks a promise",
+            > 1 when keeping.Count == versions.Count => "every version keeps all four promises in these trials",
+            _ when keeping.Count > 0 => $"{(breaking > 0 && breaking + keeping.Count == versions.Count ? "only " : "")}"
+                + $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all four promises in these trials",
+            1 when breaking == 1 => $"{versions[0].Version.Label} breaks a promise",
+            _ when breaking == versions.Count => "every version breaks a promise",
             _ => "no version is shown to keep all four promises",
         };
-        return $"In short sequences of faults under {Spelling.Of(check.Mode)}, {answer}.";
+        return $"Under {Spelling.Of(check.Mode)}, {answer}.";
     }
 
     /// <summary>What the table of the three rules shows.</summary>
-    internal static string Claim(ThreeRules rules) => rules.Without.Contains(null)
-        ? "V2 has three rules for safety that V1.5 lacks, but not all of them were needed here."
-        : "V2 is safer than V1.5 because of three rules, and no two of them are enough.";
+    internal static string Claim(SweepFindings findings, ShallowCheck check, ThreeRules rules) => rules switch
+    {
+        { StillBroken: Promise.Lost or Promise.CameBack } => "V2 has three rules for safety, but they do not keep V1.5's writes safe here.",
+        _ when rules.Without.Contains(null) => "V2 has three rules for safety. Not all of them proved necessary here.",
+        _ when LossesOf(findings, check) is var (older, newer) && older.Lost > newer.Lost =>
+            "V2 is safer than V1.5 because of three rules, and no two of them are enough.",
+        _ => "V1.5 needs three of V2's rules to keep its writes safe, and no two of them are enough.",
+    };
+
+    /// <summary>The guess that most decides how often V1.5 loses writes; null if the sweep does not make it.</summary>
+    internal static string? RestsOn(SweepFindings findings) =>
+        findings.Config.Specs.Support(WeatherParameters.CorrelatedProbability).Max > 0
+            ? "These shares depend on how often an outage hits several replicas, which the config assumes."
+            : null;
 
     internal static string Scope(ShallowCheck check)
     {
         var (faults, anywhere) = (check.Result.Faults, Math.Min(check.Result.Faults, check.Result.Plan.FaultsOnAnyNode));
-        return $"Tried under {Spelling.Of(check.Mode)}: every sequence of up to {NumberText.Counted(anywhere, "step")}"
-            + (faults > anywhere ? $", and of {faults} steps that hit no replica." : ".");
+        return $"Tried under {Spelling.Of(check.Mode)}: the random scenarios, and every sequence of "
+            + (anywhere == 1 ? "1 step" : $"up to {anywhere} steps") + (faults > anywhere ? $", or of {faults} that hit no replica." : ".");
     }
 
     /// <summary>What must be said of a version that the report recommends; null if it kept the three promises of safety.</summary>
     internal static string? Caution(ShallowCheck check, string? versionName)
     {
         var found = check.Result.Versions.FirstOrDefault(one => one.Version.Name == versionName);
-        var example = Enum.GetValues<Promise>().Where(promise => promise != Promise.NotRecovered)
-            .Select(promise => found is null ? null : check.ExampleOf(found, promise)).FirstOrDefault(one => one is not null);
-        if (example is null)
+        List<Counterexample> examples =
+        [
+            .. Enum.GetValues<Promise>().Where(promise => found is not null && promise != Promise.NotRecovered)
+                .Select(promise => check.ExampleOf(found!, promise)).OfType<Counterexample>(),
+        ];
+        if (examples.Count == 0)
         {
             return null;
         }
 
-        var remedy = example.Promise == Promise.NoPrimary && example.Version.Rules?[Rule.Promotion] == Behaviour.V2
-            ? " The promotion rule \"established\" mends that."
+        var harms = examples.GroupBy(one => one.LosesDisk, one => Harm(one.Promise)).OrderBy(same => same.Key)
+            .Select(same => $"can {VerdictText.Either(same)}{(same.Key ? " if a disk dies" : "")}");
+        var remedy = examples is [{ Promise: Promise.NoPrimary }] && found!.Version.Rules?[Rule.Promotion] == Behaviour.V2
+            ? " Try it with the promotion rule \"established\", which is made for that case."
             : "";
-        return $"Under {Spelling.Of(check.Mode)}, {example.Version.Label} can {Harm(example.Promise)}"
-            + $"{(example.LosesDisk ? " if a disk dies" : "")}.{remedy}";
+        return $"Under {Spelling.Of(check.Mode)}, {found!.Version.Label} {string.Join(", and ", harms)}.{remedy}";
     }
 
     /// <summary>How often V1.5 and V2 lose writes in random scenarios; null if that is not known.</summary>
     internal static string? InSample(SweepFindings findings, ShallowCheck check)
     {
-        (long Lost, long Trials) Losses(ProtocolVersion version) => findings.Summary.TellsSafety ? VersionMeasure.Losses(findings, version)
-            : VersionMeasure.Tested(findings, version) is var test ? test.ShareOf(test.Losses)
-            : default;
         static string Share((long Lost, long Trials) of) => of.Lost == 0 ? "none" : NumberText.RarePercent((double)of.Lost / of.Trials);
-        var pair = new[] { ProtocolVersion.V15, ProtocolVersion.V2 }.Intersect(check.Result.Plan.Versions).Select(Losses).ToList();
-        if (pair is not [{ Trials: > 0 } older, var newer] || newer.Trials != older.Trials)
+        if (LossesOf(findings, check) is not var (older, newer))
         {
             return null;
         }
@@ -117,9 +144,12 @@ internal static class PromiseSection
     {
         var promises = Enum.GetValues<Promise>();
         var groups = check.Result.Versions.GroupBy(found => string.Join('|', promises.Select(promise => Cell(check, found, promise).Text)));
+
+        // A list of short names reads better if its lines break only between them.
+        static string Unbroken(string label) => label.Length <= 11 ? label.Replace(' ', '\u00a0') : label;
         var columns = new TableColumns<IEnumerable<VersionResult>>
         {
-            { Words("protocols", "version"), same => ReportCell.Of(string.Join(", ", same.Select(one => one.Version.Label))) },
+            { Words("protocols", "version"), same => ReportCell.Of(string.Join(", ", same.Select(one => Unbroken(one.Version.Label)))) },
         };
         foreach (var promise in promises)
         {
@@ -133,14 +163,11 @@ internal static class PromiseSection
     internal static ReportTable Table(ThreeRules rules)
     {
         static ReportCell Phrase(Rule rule, ProtocolVersion version) => ReportCell.Of(rule.PhraseOf(version.Rules!.Value[rule]));
-        static ReportCell Outcome(Harm? harm)
-        {
-            var where = harm?.Sequence is { } found ? NumberText.Counted(found.Steps.Length, "step")
-                : $"about {NumberText.RarePercent(harm?.Share ?? 0)} of the scenarios";
-            return harm is null ? ReportCell.Of("no harm was found")
-                : new($"can {Harm(harm.Promise)} in {where}", "") { IsBroken = true, Detail = harm.Sequence?.Text() };
-        }
-
+        static string Where(Harm harm) => harm.Sample is { } sample
+            ? $"{NumberText.RarePercent(sample.ShareOf(harm.Promise))} of {NumberText.Counted(sample.SafetyScenarios, "scenario")}"
+            : NumberText.Counted(harm.Sequence!.Steps.Length, "step");
+        static ReportCell Outcome(Harm? harm) => harm is null ? ReportCell.Of("no harm was found")
+            : new($"can {Harm(harm.Promise)} in {Where(harm)}", "") { IsBroken = true, Detail = harm.Sequence?.Text() };
         var columns = new TableColumns<(Rule Rule, Harm? Harm)>
         {
             { Words("rule", "rule"), line => ReportCell.Of(line.Rule.Name) },
@@ -161,16 +188,32 @@ internal static class PromiseSection
         _ => "leave a replica unrecovered",
     };
 
+    /// <summary>Those of V1.5 and V2 in random scenarios; null unless both were tested, and no cut-short trial could hide one.</summary>
+    private static ((long Lost, long Trials) Older, (long Lost, long Trials) Newer)? LossesOf(SweepFindings findings, ShallowCheck check)
+    {
+        (long Lost, long Trials) Losses(ProtocolVersion version)
+        {
+            var test = VersionMeasure.Tested(findings, version);
+            return !findings.Summary.TellsSafety ? test.ShareOf(test.Losses)
+                : CutOffRemarks.ShareOf(findings, version) < SafetyRemarks.ManyCutOff ? VersionMeasure.Losses(findings, version)
+                : default;
+        }
+
+        var pair = new[] { ProtocolVersion.V15, ProtocolVersion.V2 }.Intersect(check.Result.Plan.Versions).Select(Losses).ToList();
+        return pair is [{ Trials: > 0 } older, var newer] && newer.Trials == older.Trials ? (older, newer) : null;
+    }
+
     private static ReportColumn Words(string name, string heading) => new(name, heading, IsNumber: false);
 
     private static ReportCell Cell(ShallowCheck check, VersionResult found, Promise promise)
     {
-        if (check.ExampleOf(found, promise) is not { } example)
+        var (example, isInSample) = (check.ExampleOf(found, promise), check.BrokenInSample.Contains((found.Version, promise)));
+        if (example is null && !isInSample)
         {
             return ReportCell.Of(found.Counts.Undecided == 0 ? "holds" : "undecided");
         }
 
-        var text = example.LosesDisk ? "broken if a disk dies" : "broken";
-        return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {example.Text()}" };
+        var text = !isInSample && example!.LosesDisk ? "broken if a disk dies" : "broken";
+        return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {example?.Text() ?? "in the random scenarios"}" };
     }
 }

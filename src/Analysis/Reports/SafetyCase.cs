@@ -16,7 +16,7 @@ internal sealed record SafetyCase
     /// <summary>Null if no version lost a write.</summary>
     internal LossStory? Loss { get; private init; }
 
-    /// <summary>Null unless the sweep compares V1.5 with V2 or a successor, under a synchronous mode.</summary>
+    /// <summary>Null unless the sweep compares V1.5 with V2 or a successor under a synchronous mode, and the trials finish.</summary>
     internal ThreeRules? Rules { get; private init; }
 
     internal static SafetyCase Of(SweepFindings findings)
@@ -39,14 +39,40 @@ internal sealed record SafetyCase
             && versions.Exists(one => one.Origin == ProtocolVersion.V2 || ProtocolVersion.Successors.Contains(one.Origin));
         try
         {
-            var check = ShallowCheck.Run(config, versions, mode, options);
+            var check = ShallowCheck.Run(config, versions, mode, options) with { BrokenInSample = [.. BrokenIn(findings, versions, mode)] };
+            var loss = LossStory.Of(check.Result);
+            var v15 = ProtocolVersion.V15;
+            if (loss is null || (loss.Loser.Version != v15 && check.BrokenInSample.Contains((v15, Promise.Lost))))
+            {
+                loss = LossStory.Of(check.Result, check.LongerLosses(options));
+            }
+
             var rules = comparesV15WithV2 ? ThreeRules.Of(config, mode, options) : null;
-            return new() { Check = check, Loss = LossStory.Of(check.Result), Rules = rules };
+            options.CancellationToken.ThrowIfCancellationRequested();
+            return new() { Check = check, Loss = loss, Rules = rules is { IsUndecided: false } ? rules : null };
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
         {
             // These faults are not the sweep's, so another program's protocol may fail in them. The rest of the report still holds.
             return new() { Obstacle = $"a trial failed: {failure.GetBaseException().Message.TrimEnd('.')}" };
+        }
+    }
+
+    /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
+    private static IEnumerable<(ProtocolVersion, Promise)> BrokenIn(SweepFindings findings, List<ProtocolVersion> versions, Durability mode)
+    {
+        foreach (var version in versions)
+        {
+            var (totals, test) = (findings.TotalsOf(version), findings.SafetyTest?.CountsOf(version, mode));
+            if (totals.LossCountOf(mode) > 0 || test?.Losses.Count > 0)
+            {
+                yield return (version, Promise.Lost);
+            }
+
+            if (totals.LeakCountOf(mode) > 0 || test?.Leaks.Count > 0)
+            {
+                yield return (version, Promise.CameBack);
+            }
         }
     }
 }

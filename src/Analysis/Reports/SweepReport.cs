@@ -3,6 +3,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -61,7 +62,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
         typical.GetAwaiter().GetResult();
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
-        var promises = PromiseSection.PartOf(safety);
+        var promises = PromiseSection.PartOf(findings, safety);
         var note = string.Join('\n', isOfVersions ? [config.Note] : BuildSection.Definitions(config).Append(config.Note));
         return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
@@ -70,20 +71,28 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Finding = opening.Heading,
             Numbers = opening.Numbers,
-            Beside = hasLossFirst ? promises : null,
-            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening) }.OfType<StoryPart>()],
+            Beside = hasLossFirst ? promises! with { After = [.. promises.After, "To go deeper, run \"walsweep check\"."] } : null,
+            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening, safety) }.OfType<StoryPart>()],
             Verdict = opening.Json(),
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };
     }
 
-    /// <summary>The verdict, with a caution if the shallow check breaks the version that it recommends.</summary>
+    /// <summary>The verdict, with a caution for each version that it recommends and the shallow check breaks.</summary>
     internal Opening Answer()
     {
-        var choice = (string?)(Verdict.VersionsVerdict ?? Verdict.Verdict)?["choice"];
-        return Safety()?.Check is { } check && PromiseSection.Caution(check, choice) is { } caution
-            ? Verdict with { Cautions = [caution, .. Verdict.Cautions] }
-            : Verdict;
+        var verdict = Verdict.VersionsVerdict ?? Verdict.Verdict;
+        var chosen = (verdict?["equal"]?.AsArray() ?? []).Prepend(verdict?["choice"]).Select(name => (string?)name).Distinct();
+        List<string> cautions =
+            Safety()?.Check is { } check ? [.. chosen.Select(one => PromiseSection.Caution(check, one)).OfType<string>()] : [];
+        static List<string> Hedged(List<string> sentences) =>
+            sentences.ConvertAll(sentence => sentence.Replace(VersionAnswer.NoDownside, "", StringComparison.Ordinal));
+        return cautions.Count == 0 ? Verdict : Verdict with
+        {
+            Heading = Hedged([Verdict.Heading])[0],
+            Cautions = [.. cautions, .. Verdict.Cautions],
+            AfterSafety = Verdict.AfterSafety is var (whole, shorter) ? (Hedged(whole), Hedged(shorter)) : null,
+        };
     }
 
     /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
@@ -100,7 +109,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
 
     private static StoryPart? MapPart(IReadOnlyList<ReportSection> sections) =>
         sections.FirstOrDefault(section => section is { Id: ClusterSection.Id, Figures.Count: > 0 }) is { } map
-            ? new(map.Heading, [$"{map.Figures[0].Wide.Title.TrimEnd('.')}."], null, [])
+            ? new(map.Heading, [$"{map.Figures[0].Wide.Title.TrimEnd('.')}. That is for one cluster; see the report's map."], null, [])
             : null;
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)

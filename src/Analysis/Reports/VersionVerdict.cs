@@ -94,6 +94,8 @@ internal sealed class VersionVerdict
         ? _answer.GainsAndPrices(AlternativeOf(ProtocolVersion.V2), AlternativeOf(ProtocolVersion.V15))
         : ([], []);
 
+    private string[] Balance => _setting.Value is { } setting ? [$"The balance depends on {setting.Key}."] : [];
+
     internal ProtocolVersion VersionOf(Alternative alternative) => _versions.Find(version => version.Name == alternative.Name)!;
 
     /// <inheritdoc cref="VersionAnswer.Sentences"/>
@@ -104,9 +106,12 @@ internal sealed class VersionVerdict
             return [Opening.NoVerdict];
         }
 
-        string[] balance = _setting.Value is { } setting ? [$"The balance depends on {setting.Key}."] : [];
-        return [.. _answer.Sentences(advice, isOfSafety), .. balance];
+        return [.. _answer.Sentences(advice, isOfSafety), .. Balance];
     }
+
+    /// <summary>The same for a reader who has just heard about safety. It leaves lost writes out, unless they decide.</summary>
+    internal List<string> SentencesAfterSafety(Func<string, string> advice) =>
+        [.. new VersionAnswer(Verdict, fewerLosses: null, KnowsAllPrices).Sentences(advice, isOfSafety: false), .. Balance];
 
     internal JsonObject Json()
     {

@@ -26,6 +26,7 @@ internal static class VersionsOpening
                 : [],
             Asides = [.. decided?.V2AgainstV15 ?? []],
             HasLongTable = true,
+            AfterSafety = decided is null ? null : (decided.Sentences(Advice(findings)), decided.SentencesAfterSafety(Advice(findings))),
             Verdict = decided?.Json(),
             DependsOnCutOff = decided?.DependsOnCutOff,
         };

@@ -11,7 +11,7 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
     /// <summary>In characters: three lines of a slide's title.</summary>
     internal const int LongestHeadline = 220;
 
-    private const string _noDownside = ", with no clear downside";
+    internal const string NoDownside = ", with no clear downside";
 
     /// <summary>The headline, and then what it leaves out.</summary>
     /// <param name="advice">Words its start for the winner's label, such as "Build V2".</param>
@@ -20,7 +20,7 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
     {
         if (verdict.UnprovenRisk is not { } risk)
         {
-            return Choice(advice, isOfSafety, knowsAllPrices && !isOfSafety ? _noDownside : "");
+            return Choice(advice, isOfSafety, knowsAllPrices && !isOfSafety ? NoDownside : "");
         }
 
         var values = VerdictText.Values(risk with { Value = risk.RivalValue, RivalValue = risk.Value });
@@ -43,7 +43,7 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
         {
             ([], []) => $"{one.Label} does about as well as {rival.Label}.",
             ([], _) => $"{start} gains nothing here. It {paid}.",
-            (_, []) => $"{start} {gained}{(knowsAllPrices ? _noDownside : "")}.",
+            (_, []) => $"{start} {gained}{(knowsAllPrices ? NoDownside : "")}.",
             _ => $"{start} {gained}. But it {paid}.",
         };
     }

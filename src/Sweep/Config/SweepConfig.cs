@@ -71,7 +71,7 @@ public sealed class SweepConfig
     /// <summary>The cluster and the axes of the report's first map.</summary>
     internal MapChoice Map { get; set; } = MapChoice.Default;
 
-    /// <summary>Whether first screens, slides and explore leave out the versions that V2.3 replaces. Files keep them.</summary>
+    /// <summary>Whether the verdict, the figures and explore leave out the versions that V2.3 replaces. Tables keep them.</summary>
     internal bool HidesSuperseded { get; init; }
 
     /// <summary>The versions that they do show.</summary>

@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Tests.Analysis.Charts;
+using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Checking;
 
@@ -31,7 +33,7 @@ public sealed class LossStoryTests
         {
             var svg = RegionFigureTests.Parse(System.Text.Encoding.UTF8.GetString(SvgWriter.ToBytes(new LossFigure(story, shape))));
             List<string> texts = [.. svg.Descendants().Where(one => one.Name.LocalName == "text").Select(text => text.Value)];
-            Assert.Single(texts, text => text.EndsWith("only copy", StringComparison.Ordinal));
+            Assert.Single(texts, text => text.Contains("only copy", StringComparison.Ordinal));
             Assert.Single(texts, "× lost");
             Assert.Equal(2, texts.Count(text => text == "node 2"));
         }
@@ -61,7 +63,26 @@ public sealed class LossStoryTests
         Assert.Equal(
             ["V1, V1.5 | broken | broken | holds | holds", "V2 | broken if a disk dies | holds | broken if a disk dies | broken"],
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
-        Assert.Equal("Under sync_quorum, V2 can lose acknowledged writes if a disk dies.", PromiseSection.Caution(_overnight.Value, "v2"));
+        Assert.Equal(
+            "Under sync_quorum, V2 can lose acknowledged writes or be left without a primary if a disk dies.",
+            PromiseSection.Caution(_overnight.Value, "v2"));
+    }
+
+    /// <summary>Its fast replay rules out the three steps that break V1.5 elsewhere.</summary>
+    [Fact]
+    public void A_loss_that_only_the_random_scenarios_show_breaks_the_promise_and_gets_a_longer_picture()
+    {
+        var config = Configs.Parse("""
+            {
+              "name": "in_turn", "count": 300, "protocols": ["v1_5", "v2"], "parameters": { "catchup_rate": "2GiB/s", "fsync": "20us" },
+              "weather": { "outage": "1min", "correlated_probability": 1, "correlated_delay": { "uniform": ["0s", "3min"] } }
+            }
+            """);
+        var safety = SafetyCase.Of(new SimulatedFindings(config, 300).Findings);
+        Assert.Null(safety.Check!.Result.Versions[0].Shortest[(int)Promise.Lost]);
+        Assert.Equal("broken", PromiseSection.Table(safety.Check).Rows[0].Cells[1].Text);
+        Assert.StartsWith("In 4 steps, V1.5 loses ", safety.Loss!.Title, StringComparison.Ordinal);
+        Assert.DoesNotContain("shortest", safety.Loss.Setting, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -80,7 +101,7 @@ public sealed class LossStoryTests
     public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
     {
         var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
-        Assert.Equal("Tried under sync_quorum: every sequence of up to 1 step.", PromiseSection.Scope(check));
+        Assert.Equal("Tried under sync_quorum: the random scenarios, and every sequence of 1 step.", PromiseSection.Scope(check));
         Assert.Null(LossStory.Of(check.Result));
     }
 

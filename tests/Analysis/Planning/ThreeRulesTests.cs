@@ -1,4 +1,6 @@
 using WalSweep.Analysis.Planning;
+using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Planning;
 
@@ -14,8 +16,7 @@ public sealed class ThreeRulesTests
         Assert.Equal(
             [(Promise.Lost, null), (Promise.CameBack, 3), (Promise.Lost, 3)],
             rules.Without.Select(harm => (harm!.Promise, harm.Sequence?.Steps.Length)));
-        Assert.EndsWith("no two of them are enough.", PromiseSection.Claim(rules), StringComparison.Ordinal);
-        Assert.StartsWith("Build the three rules first.", BuildSection.FirstStep(rules), StringComparison.Ordinal);
+        Assert.StartsWith("First build the three rules.", BuildSection.FirstStep(rules), StringComparison.Ordinal);
     }
 
     /// <summary>A copy then outlasts its WAL, so V1.5 gives the replica up, and too few nodes are left to choose a primary.</summary>
@@ -23,6 +24,33 @@ public sealed class ThreeRulesTests
     public void Where_the_rules_are_not_enough_the_report_says_so() => Assert.Equal(
         "Three rules are not enough here: V1.5 with them can still be left without a primary.",
         BuildSection.FirstStep(Of(Durability.SyncQuorum, new ConfigChange("--set", "parameters.rebuild_tail", "rolling"))!));
+
+    [Fact]
+    public void Trials_that_were_cut_short_are_no_evidence_that_the_rules_are_enough()
+    {
+        var rules = Of(Durability.SyncQuorum, new("--set", "parameters.sync_interval", "10ms"), new("--count", "count", "100"))!;
+        Assert.InRange(rules.After.CutShortShare, 0.5, 1);
+        Assert.Equal((true, false), (rules.IsUndecided, rules.IsFirstStep));
+    }
+
+    [Fact]
+    public void The_rules_are_not_advised_where_the_random_scenarios_show_no_gain()
+    {
+        var config = Configs.Parse("""{ "name": "x", "count": 300, "durability": "sync_all", "parameters": { "replicas": 1 } }""");
+        var rules = ThreeRules.Of(config, Durability.SyncAll, new())!;
+        Assert.False(rules.HelpsInSample);
+        Assert.DoesNotContain("First build", BuildSection.FirstStep(rules), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Where_V2_loses_more_writes_than_V1_5_the_report_does_not_call_it_safer()
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/disks.json"), [new("--count", "count", "1000")]);
+        var findings = new SimulatedFindings(config, 1000).Findings;
+        var safety = SafetyCase.Of(findings);
+        MessageAssert.InOrder(PromiseSection.InSample(findings, safety.Check!)!, "V1.5 loses acknowledged writes in none, and V2 in");
+        Assert.DoesNotContain("V2 is safer", PromiseSection.Claim(findings, safety.Check!, safety.Rules!), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Under_best_effort_no_rule_is_claimed_to_help() => Assert.Null(Of(Durability.BestEffort));

@@ -163,9 +163,9 @@ public sealed class OverviewMapsTests
         Assert.Contains("open <a href=\"regions-retention.svg\">", large, StringComparison.Ordinal);
 
         // If that is not enough, the figure itself goes.
-        var larger = PageWith((2 * PageWriter.MostBytes) - Encoding.UTF8.GetByteCount(small) - Encoding.UTF8.GetByteCount(large) + 3000);
-        Assert.InRange(Encoding.UTF8.GetByteCount(larger), 0, PageWriter.MostBytes);
-        Assert.Contains("Too large for this page: <a href=\"regions-", larger, StringComparison.Ordinal);
+        var full = PageWith(PageWriter.MostBytes);
+        Assert.Contains("Too large for this page: <a href=\"regions-retention.svg\">", full, StringComparison.Ordinal);
+        Assert.DoesNotContain("id=\"regions-retention-figure\"", full, StringComparison.Ordinal);
     }
 
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>Whether the claims of results/README.md depend on the numbers that overnight assumes.</summary>
+/// <summary>Whether the published claims depend on the numbers that overnight assumes.</summary>
 public sealed partial class PublishedClaimsTests
 {
     private const string _page = "results/claims.md", _tuned = "v1_5_tuned", _built = "v1_5_built", _hardened = "v1_5_hardened";
@@ -29,7 +29,7 @@ public sealed partial class PublishedClaimsTests
         ("With the three rules, V1.5 always gets a primary again", false, mix => mix.ThreeRules.StillBroken is null),
         ("V2 recovers faster than V1.5", false, mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
         ("V2.3 has a shorter median than V1.5 hardened", false, mix => mix.MedianS("v2_3") < mix.MedianS(_hardened)),
-        ("Against V1.5 hardened, V2.3 wins more recoveries than it loses", false,
+        ("V2.3 is clearly sooner than V1.5 hardened more often than the reverse", false,
             mix => mix.Sooner("v2_3", _hardened) > mix.Sooner(_hardened, "v2_3")),
         ("V2.3 holds writes up for longer than V2", false, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
     ];
