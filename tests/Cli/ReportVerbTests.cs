@@ -12,12 +12,12 @@ public sealed class ReportVerbTests
     [
         "answers.csv", "boundaries-outage-write-rate.csv", "boundary-rows-outage-write-rate.csv", "causes.csv",
         "cluster-map-narrow.svg", "cluster-map.csv", "cluster-map.svg", "costs.csv",
-        "differences-narrow.svg", "differences.svg", "fates.csv", "index.html",
+        "differences-narrow.svg", "differences.svg", "fates.csv", "index.html", "lost-writes-narrow.svg", "lost-writes.svg",
         "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pair-timing.csv", "pairs.csv",
         "recovery-ccdf.csv", "recovery-limit.csv", "recovery-narrow.svg", "recovery.svg", "regions-detail-narrow.svg", "regions-detail.svg",
-        "regions-narrow.svg", "regions.svg", "safety-test.csv", "safety-test.json",
-        "slide-boundary-retention.png", "slide-cluster-map.png", "slide-recovery.png", "slide-regions.png", "summary.csv",
-        "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
+        "regions-narrow.svg", "regions.svg", "review.pdf", "safety-test.csv", "safety-test.json",
+        "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
+        "summary.csv", "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
         "verdict.json",
     ];
 
@@ -33,7 +33,8 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\n(Of V.+, build V|No clear winner).*\n.*V2.*\n(.*safety test.*\n)+Report: ", errors);
+        Assert.Matches(
+            "^Drawing the report\n(Of V.+, build V|No clear winner).*\n(.*V(1.5|2).*\n)+(To .*\n){3}Slides .*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));

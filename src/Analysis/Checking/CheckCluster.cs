@@ -31,13 +31,23 @@ internal sealed record CheckCluster(int Number, Example Scenario)
     ];
 
     /// <summary>Fewer than five if the config fixes so much that some are alike.</summary>
-    public static List<CheckCluster> AllOf(SweepConfig config, IReadOnlyList<ProtocolVersion> versions)
+    /// <remarks>
+    /// A results folder's config.lock.json spells out every default. There, or with <paramref name="isAsLocked"/>, a value that equals its
+    /// default counts as not set, or all clusters would be the same.
+    /// </remarks>
+    public static List<CheckCluster> AllOf(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, bool isAsLocked = false)
     {
+        var specs = config.Specs;
+        if (isAsLocked || ParameterSpace.All.All(one => one.IsNew || one.Default is not ConstantSpec || specs[one] != one.Default))
+        {
+            specs = new(ParameterSpace.All.Where(one => !ConfigLock.IsDefault(specs, one)).ToDictionary(one => one, one => specs[one]));
+        }
+
         List<Variant> variants = [.. versions.Select(OneCluster.Fixed).OfType<Variant>()];
         var scenarios = _kinds.Select((fit, index) =>
         {
-            var fitting = new Fitting(config.Specs, variants);
-            var (fewest, most) = config.Specs.Support(VolumeParameters.Replicas);
+            var fitting = new Fitting(specs, variants);
+            var (fewest, most) = specs.Support(VolumeParameters.Replicas);
             fitting.SetNearInRange(VolumeParameters.Replicas, fewest + (index % (most - fewest + 1)));
             fit(fitting);
             return fitting.ToScenario();

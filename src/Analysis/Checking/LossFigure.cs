@@ -11,7 +11,7 @@ internal sealed class LossFigure : Figure
 {
     public const string FileName = "lost-writes";
 
-    private const double _nodePx = 54, _lanePx = 22, _stripPx = 17, _gapPx = 3, _linePx = 15;
+    private const double _nodePx = 54, _lanePx = 22, _stripPx = 17, _gapPx = 3, _linePx = 15, _wordPx = 46;
 
     /// <summary>In a narrower column, a heading is only the number of its step, which the note explains.</summary>
     private const double _leastColumnPx = 70;
@@ -63,7 +63,7 @@ internal sealed class LossFigure : Figure
             $".ws .{StyleOf((NodeRole)index)}{{fill:{Theme.OnGround(role.Colour, role.Percent * (isDark ? 3 : 4) / 4, isDark)}}}\n"))
         + $$"""
         .ws .loss-strip{fill:{{Palette.VermillionText(isDark)}}}
-        .ws .loss-on-strip{fill:{{Palette.Ground(isDark)}}}
+        .ws .on-loss-strip{fill:{{Palette.Ground(isDark)}}}
         .ws .loss-none{fill:{{Palette.GreenLine(isDark)}}}
 
         """;
@@ -76,7 +76,9 @@ internal sealed class LossFigure : Figure
     {
         if (isBrief)
         {
-            return [phase.Step > 0 ? ($"{phase.Step}", "strong") : (phase.Heading, "note")];
+            // A word may be wider than its column, so every other one stands higher.
+            var heading = phase.Step > 0 ? ($"{phase.Step}", "strong") : (phase.Heading, "note");
+            return _columnPx < _wordPx && _phases.IndexOf(phase) % 2 == 1 ? [heading, ("", "note")] : [heading];
         }
 
         var (words, style) = phase.Step > 0 ? ($"{phase.Step}. {phase.Heading}", "strong") : (phase.Heading, "detail");
@@ -93,7 +95,7 @@ internal sealed class LossFigure : Figure
         foreach (var (phase, lines) in headings.Index())
         {
             canvas.Line([new(LeftOf(phase), bottomPx - (_linePx * lines.Count)), new(LeftOf(phase), bottomPx + 4)], "frame");
-            foreach (var (line, (text, style)) in lines.Index())
+            foreach (var (line, (text, style)) in lines.Index().Where(one => one.Item.Text.Length > 0))
             {
                 canvas.Text(new(LeftOf(phase) + 3, bottomPx - 3 - (_linePx * (lines.Count - 1 - line))), text, style);
             }
@@ -160,7 +162,7 @@ internal sealed class LossFigure : Figure
         var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _stripPx);
         canvas.Rectangle(box, "loss-strip");
         string[] words = isOnlyCopy ? ["only copy of these writes", "the only copy", "only copy"] : ["has these writes", "a copy"];
-        DrawFitting(canvas, box, "strong loss-on-strip", words);
+        DrawFitting(canvas, box, "strong on-loss-strip", words);
         if (to < lane.Count)
         {
             var rest = box with { X = LeftOf(to), Width = LeftOf(lane.Count) - LeftOf(to) };

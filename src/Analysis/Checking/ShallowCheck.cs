@@ -22,7 +22,7 @@ internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostD
     {
         static double EventsIn(SequenceSpace space) =>
             Simulation.Run(space.Version, new(in space.Parameters, space.TimelineOf([new(space.StartS, FaultKind.DiskLoss, 0)]))).Events;
-        var plan = new CheckPlan(versions, [mode], CheckCluster.AllOf(config, versions)) { FaultsOnAnyNode = 2 };
+        var plan = new CheckPlan(versions, [mode], CheckCluster.AllOf(config, versions, isAsLocked: true)) { FaultsOnAnyNode = 2 };
         var events = versions.SelectMany(version => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster)))
             .Average(EventsIn);
         return plan with { Faults = events <= _eventsForThreeSteps ? 3 : events <= _eventsForTwoSteps ? 2 : 1 };

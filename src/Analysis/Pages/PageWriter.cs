@@ -65,16 +65,20 @@ public static class PageWriter
         var html = Html.Write(page);
         bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes;
         List<XElement> figures = [.. page.Descendants("details").Elements("figure").Where(one => one.Element("figcaption")!.HasElements)];
-        foreach (var notes in figures.Elements("script").OrderByDescending(notes => notes.Value.Length).TakeWhile(_ => IsTooLarge()))
+        static int Folds(XElement part) => part.Ancestors("details").Count();
+        var allNotes = figures.Elements("script").OrderByDescending(one => (Folds(one), one.Value.Length));
+        foreach (var notes in allNotes.TakeWhile(_ => IsTooLarge()))
         {
             notes.Parent!.Element("figcaption")!.AddFirst("For the numbers of its cells, open ");
             notes.Remove();
             html = Html.Write(page);
         }
 
-        foreach (var figure in IsTooLarge() ? figures.OrderByDescending(one => Html.Write(one).Length).TakeWhile(_ => IsTooLarge()) : [])
+        var largestFirst = figures.OrderByDescending(one => (Folds(one), one.Value.Length));
+        foreach (var figure in IsTooLarge() ? largestFirst.TakeWhile(_ => IsTooLarge()) : [])
         {
-            figure.ReplaceWith(Html.Of("p", ("class", "files"), "Too large for this page: ", figure.Element("figcaption")!.Element("a")));
+            var link = figure.Element("figcaption")!.Element("a");
+            figure.ReplaceWith(Html.Of("p", ("class", "files"), Html.Of("span", "This figure is too large for the page:"), link));
             html = Html.Write(page);
         }
 

@@ -15,6 +15,8 @@ internal static class PromiseSection
     internal const string AboutSteps = "A step starts or ends a fault: a cut link, a crash, a lost disk, a node that is cut off from the "
         + "control plane, or an outage of the control plane. After the steps, everything is repaired.";
 
+    private const string _aboutClusters = "Those keep to the sweep's ranges, and vary what it leaves at the default.";
+
     /// <summary>Null without results. The table of promises is left out if the first screen has it.</summary>
     internal static ReportSection? Of(SweepFindings findings, SafetyCase? safety, bool isOnFirstScreen)
     {
@@ -38,7 +40,7 @@ internal static class PromiseSection
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [.. tables.OfType<ReportTable>()],
             Remarks = isOnFirstScreen ? [] : [Scope(check)],
-            Guide = [AboutSteps, $"\"Holds\" covers only these trials, and {clusters} within the sweep's ranges.", .. sequences],
+            Guide = [AboutSteps, $"\"Holds\" covers only these trials, and {clusters}. {_aboutClusters}", .. sequences],
             Commands = [new("Try every sequence of up to four steps", CheckCommand(findings))],
         };
     }

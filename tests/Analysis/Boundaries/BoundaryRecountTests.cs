@@ -80,8 +80,10 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
         Assert.Equal(File.ReadAllText(folder["out/report/v2-boundaries.csv"]), File.ReadAllText(folder["main/report/v2-boundaries.csv"]));
         string[] slides = ["retention", "replay-rate", "reservation-time", "wal-device"];
         Assert.All(slides, name => Assert.True(File.Exists(folder[$"main/report/slide-boundary-{name}.png"]), name));
+
+        // The boundaries follow the three questions and the maps that they explain.
         Assert.Contains(
-            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[2], StringComparison.Ordinal);
+            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[5], StringComparison.Ordinal);
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Ranges, FailureCauses }));
         Node.Install(output);

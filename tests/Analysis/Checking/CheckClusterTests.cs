@@ -5,6 +5,18 @@ namespace WalSweep.Tests.Analysis.Checking;
 public sealed class CheckClusterTests
 {
     [Fact]
+    public void The_lock_file_of_a_config_gives_the_same_clusters()
+    {
+        var config = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+        var locked = ConfigReader.Parse(ConfigLock.Write(config), "config.lock.json", ".");
+        static IEnumerable<ScenarioParameters> Of(SweepConfig one) => CheckCluster.AllOf(one, []).Select(each => each.Scenario.Resolve());
+        Assert.Equal(Of(config), Of(locked));
+        var plain = ConfigReader.Parse("""{ "name": "plain", "count": 1 }"""u8, "plain.json", ".");
+        Assert.Equal(Of(plain), Of(ConfigReader.Parse(ConfigLock.Write(plain), "config.lock.json", ".")));
+        Assert.Equal(5, Of(plain).Count());
+    }
+
+    [Fact]
     public void The_usual_clusters_lie_on_both_sides_of_each_ratio()
     {
         var clusters = ClustersOf("");

@@ -12,7 +12,8 @@ namespace WalSweep.Tests.Analysis.Explore;
 public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
-    public Task The_maps_follow_a_drag_and_Back_undoes_it() => UseAsync(["overnight", "--set", "count=4000"], async (page, _) =>
+    public Task The_maps_follow_a_drag_and_Back_undoes_it() =>
+        UseAsync([Golden.PathOf("configs/earlier/overnight.release-5.json"), "--set", "count=4000"], async (page, _) =>
     {
         var (numbers, map) = (await NumbersAsync(page), await MapAsync(page));
         Assert.Equal("64 MiB to 16 GiB", await TextAsync(page, ".control small"));

@@ -19,7 +19,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await using var opened = await report.OpenMapsAsync(browser);
         Assert.Equal(SweptPage.Title, await opened.Page.TitleAsync());
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
-        Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync(".note"));
+        Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
         Assert.Equal(["Fault", "Retention", "Versions", "Theme"], await opened.Page.Locator("legend").AllInnerTextsAsync());
     }
@@ -61,7 +61,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     {
         await using var opened = await report.OpenMapsAsync(browser);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync("input[name=theme]:checked");
+        await opened.Page.FocusAsync("#regions>details>summary");
         await keys.PressAsync("Tab");
         Assert.StartsWith("V1\n", await opened.CardAsync(), StringComparison.Ordinal);
         await keys.PressAsync("Tab");
@@ -154,12 +154,14 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task The_page_fits_a_desktop_and_a_phone()
     {
         await using var opened = await report.OpenMapsAsync(browser);
+        await opened.Page.ClickAsync("#v2-boundaries>details>summary");
+        await opened.Page.ClickAsync("#recovery>details>summary");
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                ((string[])["cluster-map", "regions", "boundary-retention", "recovery"])
+                ((string[])["lost-writes", "cluster-map", "regions", "boundary-retention", "recovery"])
                     .Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 

@@ -20,6 +20,9 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
     /// <summary>Its replay is slow, so every kind of cell occurs.</summary>
     private const string _config = "configs/earlier/quickstart.release-4.json";
 
+    /// <summary>With all six, the page would reach its size limit and drop the numbers of a map's cells.</summary>
+    private const string _versions = "v1,v1_5,v2,v2_shared_control,v2_2";
+
     private readonly TemporaryFolder _folder = new();
     private readonly JsonElement[] _grids;
 
@@ -29,7 +32,7 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
             Golden.Read(_config).Replace("\"count\": 200000", $"\"count\": {_count}", StringComparison.Ordinal));
         Assert.Equal(
             ExitCode.Done,
-            CommandLine.Run(["run", "--no-slides", _folder["few.json"], "--out", _folder["out"]],
+            CommandLine.Run(["run", "--no-slides", _folder["few.json"], "--protocols", _versions, "--out", _folder["out"]],
                 new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
         var layout = new ResultsLayout(_folder["out"]);
         Config = SweepFolder.ReadLocked(layout)!;

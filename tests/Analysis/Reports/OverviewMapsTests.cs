@@ -164,7 +164,7 @@ public sealed class OverviewMapsTests
 
         // If that is not enough, the figure itself goes.
         var full = PageWith(PageWriter.MostBytes);
-        Assert.Contains("Too large for this page: <a href=\"regions-retention.svg\">", full, StringComparison.Ordinal);
+        Assert.Contains("too large for the page:</span>\n<a href=\"regions-retention.svg\">", full, StringComparison.Ordinal);
         Assert.DoesNotContain("id=\"regions-retention-figure\"", full, StringComparison.Ordinal);
     }
 
