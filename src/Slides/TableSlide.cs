@@ -10,7 +10,7 @@ namespace WalSweep.Slides;
 internal static class TableSlide
 {
     private const float _largestPx = 40, _smallestPx = 14, _lineFactor = 1.25f, _paddingFactor = 0.5f, _largestNotePx = 30;
-    private const int _mostLines = 6;
+    private const int _mostLines = 20;
 
     private static readonly SKColor _broken = SKColor.Parse(Palette.VermillionText(isDark: false));
     private static readonly SKColor _chosen = SKColor.Parse(Analysis.Charts.Theme.OnGround(Palette.SkyBlue, 20, isDark: false));

@@ -23,8 +23,8 @@ public sealed class AblationSweepTests
         var (exitCode, table, _) = RunAt(200, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // The first screen has the candidates. Ablations have their own section, and summary.csv has every version.
-        Assert.Matches(@"\n +V1 +V1\.5 +V2 +V2 in turn +V2\.3\n", table);
+        // The table has every version that is not hidden. Ablations have their own section, and summary.csv has every version.
+        Assert.Matches(@"\n +V1 +V1\.5 +V2 +V2 (in turn +V2 shared control|shared control +V2 in turn) +V2\.3\n", table);
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);
 

@@ -143,7 +143,10 @@ public sealed class LabelTests
         IEnumerable<string> VersionsIn(string text) => name.Matches(text.Replace('\u00a0', ' ')).Select(match => match.Value);
         var texts = picture.Select(label => label.Text).ToList();
         var hidden = config.Protocols.Except(config.Shown).Select(version => version.Label);
-        return VersionsIn(title).Except(texts.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title")
+
+        // In a table, a name may take two lines.
+        var shown = texts.Concat(texts.Zip(texts.Skip(1), (line, next) => $"{line} {next}"));
+        return VersionsIn(title).Except(shown.SelectMany(VersionsIn)).Select(version => $"{version} is only in the title")
             .Concat(texts.Append(title).SelectMany(VersionsIn).Intersect(hidden).Select(version => $"{version} is hidden, but drawn"));
     }
 }

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Repository.Claims;
 public sealed class GuessesTests
 {
     private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
-    private static readonly string _page = Golden.Read("results/README.md").Replace('\n', ' ');
+    private static readonly string _page = Golden.Read("results/README.md").Replace("\n  ", " ", StringComparison.Ordinal);
 
     [Fact]
     public void Most_losses_of_V1_5_need_an_outage_of_both_replicas()

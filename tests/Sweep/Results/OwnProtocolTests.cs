@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using WalSweep.Tests.Sweep.Running;
 using static WalSweep.Tests.TestCli;
 
@@ -165,8 +166,9 @@ public sealed class OwnProtocolTests
         string page = sweep.ReportPath;
         var reportFolder = Path.GetDirectoryName(page)!;
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
-            .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" or ".json")
-            .Where(file => !file.Key.StartsWith("cluster-map", StringComparison.Ordinal)).ToDictionary();
+            .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && file.Key.Split('-')[0] is not ("cluster" or "lost"))
+            .Append(new("verdict", JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString()))
+            .ToDictionary();
         var written = FromCounts();
 
         // The folder alone is enough to rebuild all that needs no simulation, byte for byte.

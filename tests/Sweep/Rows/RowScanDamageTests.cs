@@ -38,7 +38,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("quickstart")]
+    [InlineData("earlier/quickstart.release-5")]
     [InlineData("failover")]
     [Heavy]
     public void A_damaged_part_with_valid_checksums_is_read_or_rejected_within_bounded_work(string name)
