@@ -69,7 +69,7 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     internal List<string> Wrap(string text, float widthPx, int mostLines)
     {
         List<string> lines = [];
-        foreach (var word in DisplayText.Clean(text).Split(' '))
+        foreach (var word in DisplayText.Clean(text, 5 * DisplayText.MaxLength).Split(' '))
         {
             if (lines.Count > 0 && WidthPx($"{lines[^1]} {word}") <= widthPx)
             {

@@ -23,8 +23,12 @@ public sealed class AblationSweepTests
         var (exitCode, table, _) = RunAt(200, "run", "--no-slides", folder["all.json"], "--out", folder["out"]);
         Assert.Equal(ExitCode.Done, exitCode);
 
-        // The table has every version that is not hidden. Ablations have their own section, and summary.csv has every version.
-        Assert.Matches(@"\n +V1 +V1\.5 +V2 +V2 (in turn +V2 shared control|shared control +V2 in turn) +V2\.3\n", table);
+        // Every version that the config lists has a column, unless it is hidden.
+        Assert.Matches(@"\n +V1 +V1\.5 +V2 ", table);
+        string headings = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)id=\"build\".*?</thead>").Value;
+        Assert.Equal(
+            ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).Select(version => version.Name),
+            Regex.Matches(headings, "(?<=data-versions=\")[^\"]+").Select(name => name.Value));
         AssertRows(folder["out"]);
         AssertLock(folder["out/config.lock.json"]);
 

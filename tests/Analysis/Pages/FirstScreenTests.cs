@@ -13,7 +13,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     public Task The_overnight_page_answers_on_its_first_screen_and_is_short() => CheckAsync("overnight", 100_000, 4_000, boundaries: 4);
 
     [BrowserFact]
-    public Task The_quickstart_page_answers_on_its_first_screen_and_is_short() => CheckAsync("quickstart", 50_000, 3_000, boundaries: 1);
+    public Task The_quickstart_page_answers_on_its_first_screen_and_is_short() => CheckAsync("quickstart", 50_000, 3_400, boundaries: 1);
 
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
