@@ -38,7 +38,7 @@ public sealed class AblationSweepTests
             string svg = File.ReadAllText(folder[$"out/report/{map}"]);
             Assert.All(ProtocolVersion.All, version => Assert.Equal(
                 version.ComparedWith is null || version == ProtocolVersion.V23,
-                svg.Contains($">{version.Label}: ", StringComparison.Ordinal)));
+                Regex.IsMatch(svg, $"(>|, ){Regex.Escape(version.Label)}[:,]")));
         }
 
         foreach (var version in ProtocolVersion.All)
