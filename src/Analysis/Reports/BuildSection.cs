@@ -101,7 +101,7 @@ internal static class BuildSection
 
     internal static string Definition(Variant variant)
     {
-        if (ReferenceEquals(variant, Variant.V15AsBuilt))
+        if (variant.Equals(Variant.V15AsBuilt) && Design.Of(variant) == Design.Of(Variant.V15AsBuilt))
         {
             return $"{variant.Label} also stops a primary whose lease has run out, and promotes no replica that lags far.";
         }
