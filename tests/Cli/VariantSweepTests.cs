@@ -68,7 +68,7 @@ public sealed class VariantSweepTests : IDisposable
         Run("verify", _folder["out"]);
         MessageAssert.Names(
             File.ReadAllText(_folder["out/report/index.html"]),
-            "V1.5 as built is V1.5 with the fencing rule of v2 and the promotion rule lag_limit.");
+            "V1.5 as built also stops a primary whose lease has run out, and promotes no replica that lags far.");
         MessageAssert.Names(
             Run("replay", _folder["out/report/safety-test.json"], "--scenario", "0", "--protocol", "v1_5_built"), "heartbeat_lsn");
     }

@@ -12,7 +12,7 @@ public sealed class EarlierReleaseTests
     {
         using var folder = new TemporaryFolder();
         string[] Run(string count) =>
-            ["run", Golden.PathOf("configs/overnight.json"), "--count", count, "--out", folder.Path, "--no-report"];
+            ["run", Golden.PathOf("configs/earlier/overnight.release-5.json"), "--count", count, "--out", folder.Path, "--no-report"];
         RunEarlier(Run("1000"));
         Assert.Equal(ExitCode.Done, TestCli.Run(Run("2000")).ExitCode);
         RunEarlier("verify", folder.Path);
