@@ -39,14 +39,17 @@ internal sealed class SimulatedPart
     private static TestTable TableOf(SweepConfig config, SweepJob job, int stored)
     {
         var scene = new Scene(config);
+        var ownScenes = config.Protocols.ToDictionary(version => version, version => new Scene(config, config.CreateSource(version)));
         var rows = new List<object?[]>();
         for (int i = 0; i < stored; i++)
         {
             scene.Draw(i * config.RowsEvery);
             foreach (var version in config.Protocols)
             {
-                var parameters = scene.Parameters;
-                var outcome = Simulation.Run(version, new Scenario(in parameters, scene.Timeline));
+                var own = ownScenes[version];
+                own.Draw(i * config.RowsEvery);
+                var parameters = own.Parameters;
+                var outcome = Simulation.Run(version.Base, new Scenario(in parameters, own.Timeline));
                 object?[] mode =
                     config.Durability.IsDrawn ? ["best_effort,sync_quorum,sync_all".Split(',')[(int)parameters.Durability]] : [];
                 object?[] varied = [.. scene.Varied.Zip(job.Source.Varied, Value), .. mode];
