@@ -111,7 +111,7 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
         var gained = draft.Gains switch
         {
             [var safety, var gain] => (draft.IsBrief ? VerdictText.Brief(safety) : VerdictText.Clauses([safety], ""))
-                + $", and {VerdictText.Clauses([gain], "", safety.Rival)}",
+                + $"{(gain.Rival == safety.Rival ? ", and" : ". It also")} {VerdictText.Clauses([gain], "", safety.Rival)}",
             var one => VerdictText.Clauses(one, ""),
         };
         var paid = VerdictText.Clauses(draft.Prices, "", draft.Gains.LastOrDefault()?.Rival);
