@@ -23,6 +23,9 @@ internal sealed record CheckPlan(
     /// <summary>A set of promises. If it has any, a version's search ends once one is broken, or a trial is undecided.</summary>
     public int EndsAt { get; init; }
 
+    /// <summary>Whether the search goes on for a promise until it has an example that loses no disk.</summary>
+    public bool WantsExamplesWithoutLostDisk { get; init; }
+
     public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
     {
         var listsNone = config.Protocols == ProtocolVersion.Generations;
@@ -52,5 +55,11 @@ internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<Ver
 internal sealed record VersionResult(
     ProtocolVersion Version, Durability Mode, SequenceCounts Counts, IReadOnlyList<Counterexample?> Shortest)
 {
+    /// <summary>Like <see cref="Shortest"/>, of the sequences that lose no disk. All are null unless the plan wants them.</summary>
+    public IReadOnlyList<Counterexample?> ShortestWithoutLostDisk { get; init; } = [];
+
+    /// <summary>The first sequence whose trial was cut short, and its cluster.</summary>
+    public (CheckCluster Cluster, Fault[] Steps)? Undecided { get; init; }
+
     public bool KeepsAll => Counts is { BrokenPromises: 0, Undecided: 0 };
 }

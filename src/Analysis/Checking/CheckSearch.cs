@@ -68,12 +68,12 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     {
         List<(VersionSearch VersionSearch, int Cluster, SequenceJob Job)> pieces = [];
         var search = Take();
-        foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Unbroken != 0))
+        foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Wanted != 0))
         {
             foreach (var (cluster, space) in subject.SpacesOf(length).Index())
             {
                 pieces.AddRange(Prefixes(search, space, length).Select(steps => (subject, cluster,
-                    new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Unbroken))));
+                    new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Wanted))));
             }
         }
 
@@ -150,15 +150,21 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     /// <summary>A version under a mode, with what has been found so far.</summary>
     private sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Durability mode)
     {
-        private readonly Counterexample?[] _shortest = new Counterexample?[Promises.Count];
+        private readonly Counterexample?[] _shortest = new Counterexample?[2 * Promises.Count];
         private SequenceCounts _counts;
+        private (CheckCluster, Fault[])? _undecided;
 
-        /// <summary>The promises that are still searched for.</summary>
-        public int Unbroken => (_counts.BrokenPromises & plan.EndsAt) != 0 || (plan.EndsAt != 0 && _counts.Undecided > 0)
+        /// <summary>The examples that are still searched for, as in <see cref="SequenceJob.Wanted"/>.</summary>
+        public int Wanted => (_counts.BrokenPromises & plan.EndsAt) != 0 || (plan.EndsAt != 0 && _counts.Undecided > 0)
             ? 0
-            : Promises.All & ~_counts.BrokenPromises;
+            : Enumerable.Range(0, plan.WantsExamplesWithoutLostDisk ? _shortest.Length : Promises.Count)
+                .Sum(bit => _shortest[bit] is null ? 1 << bit : 0);
 
-        public VersionResult Result => new(version, mode, _counts, _shortest);
+        public VersionResult Result => new(version, mode, _counts, _shortest[..Promises.Count])
+        {
+            ShortestWithoutLostDisk = _shortest[Promises.Count..],
+            Undecided = _undecided,
+        };
 
         public IEnumerable<SequenceSpace> SpacesOf(int length) =>
             plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster, length));
@@ -166,9 +172,10 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         public void Add(int cluster, SequenceJob job)
         {
             _counts.Add(in job.Counts);
-            foreach (var (promise, steps) in job.Examples.Index().Where(example => example.Item is not null))
+            _undecided ??= job.Undecided is null ? null : (plan.Clusters[cluster], job.Undecided);
+            foreach (var (bit, steps) in job.Examples.Index().Where(example => example.Item is not null))
             {
-                _shortest[promise] ??= new(version, (Promise)promise, plan.Clusters[cluster], job.Space, steps!);
+                _shortest[bit] ??= new(version, (Promise)(bit % Promises.Count), plan.Clusters[cluster], job.Space, steps!);
             }
         }
     }

@@ -6,9 +6,7 @@ namespace WalSweep.Analysis.Checking;
 /// The check that a report can afford: every sequence of two steps, and of three that spare the replicas. It also tells which promises
 /// break only if a disk is lost, because a reader weighs those differently.
 /// </summary>
-/// <param name="Result">Of all these sequences.</param>
-/// <param name="WithoutLostDisk">Of those in which no disk is lost, for the versions whose examples in the result lose one.</param>
-internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostDisk)
+internal sealed record ShallowCheck(CheckResult Result)
 {
     /// <summary>Where a usual trial takes more events than these, there is time for fewer steps.</summary>
     private const int _eventsForThreeSteps = 1_000, _eventsForTwoSteps = 4_000;
@@ -31,11 +29,9 @@ internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostD
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public static ShallowCheck Run(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, Durability mode, ParallelOptions options)
     {
-        var result = new CheckSearch(PlanOf(config, versions, mode), options).Run();
-        List<ProtocolVersion> inDoubt = [.. result.Counterexamples.Where(one => one.LosesDisk).Select(one => one.Version).Distinct()];
-        var without = new CheckSearch(result.Plan with { Versions = inDoubt, LostDisks = 0 }, options).Run();
+        var result = new CheckSearch(PlanOf(config, versions, mode) with { WantsExamplesWithoutLostDisk = true }, options).Run();
         options.CancellationToken.ThrowIfCancellationRequested();
-        return new(result, without);
+        return new(result);
     }
 
     public bool BreaksAny(VersionResult found) =>
@@ -52,7 +48,6 @@ internal sealed record ShallowCheck(CheckResult Result, CheckResult WithoutLostD
     }
 
     /// <summary>The shortest sequence that breaks a promise. It loses a disk only if all of them do. Null if none breaks it.</summary>
-    public Counterexample? ExampleOf(VersionResult found, Promise promise) =>
-        WithoutLostDisk.Versions.FirstOrDefault(other => other.Version == found.Version)?.Shortest[(int)promise]
-            ?? found.Shortest[(int)promise];
+    public static Counterexample? ExampleOf(VersionResult found, Promise promise) =>
+        found.ShortestWithoutLostDisk[(int)promise] ?? found.Shortest[(int)promise];
 }

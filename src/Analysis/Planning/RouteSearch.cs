@@ -49,7 +49,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
         {
             for (var size = 0; size <= rules.Count; size++)
             {
-                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => judge!.Judge(start.With(some), promises) is null)];
+                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => judge!.IsProven(start.With(some), promises))];
                 if (safe.Count > 0)
                 {
                     var best = safe[samples.BestOf(safe.ConvertAll(some => start.With(some)))];

@@ -32,9 +32,13 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     private readonly Dictionary<string, CheckPlan> _plans = [];
     private readonly Dictionary<(Design, int), Flaw?> _judged = [];
     private readonly List<Flaw> _remembered = [];
+    private readonly List<(Durability Mode, CheckCluster Cluster, Fault[] Steps)> _undecided = [];
 
     /// <summary>How many designs needed a search of the full length.</summary>
     public int WholeSearches { get; private set; }
+
+    /// <summary>How many searches of any length met a trial that was cut short.</summary>
+    public int UndecidedSearches => _undecided.Count;
 
     /// <summary>Null if the design keeps the promises.</summary>
     public Flaw? Judge(Design design, int promises)
@@ -48,10 +52,15 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
         return flaw;
     }
 
+    /// <summary>Like <see cref="Judge"/>, but it need not find a flaw, so it also stops at a sequence that was undecided before.</summary>
+    public bool IsProven(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known is null
+        : Recall(design, promises) is null
+            && !_undecided.Exists(one => SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps) > Promises.All)
+            && Judge(design, promises) is null;
+
     /// <summary>Tries only what is remembered, and short sequences.</summary>
     public Flaw? QuickFlawOf(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known
-        : _remembered.Where(flaw => (Promises.Only(flaw.Promise) & promises) != 0).Select(flaw => Repeat(flaw, design))
-            .FirstOrDefault(flaw => flaw is not null) ?? Search(design, promises, Math.Min(faults, FewFaults));
+        : Recall(design, promises) ?? Search(design, promises, Math.Min(faults, FewFaults));
 
     /// <summary>The check of one design, under the synchronous modes.</summary>
     public CheckPlan PlanOf(Design design)
@@ -66,7 +75,10 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
         return plan with { Versions = [variant], Faults = faults };
     }
 
-    /// <summary>The same steps at the same times, on the cluster of the same number.</summary>
+    private Flaw? Recall(Design design, int promises) => _remembered.Where(flaw => (Promises.Only(flaw.Promise) & promises) != 0)
+        .Select(flaw => Repeat(flaw, design)).FirstOrDefault(flaw => flaw is not null);
+
+    /// <summary>The same steps at the same times.</summary>
     private Flaw? Repeat(Flaw flaw, Design design)
     {
         if (flaw.Sequence is not { } sequence)
@@ -74,11 +86,17 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
             return (DesignSample.BrokenIn(config, design, flaw.Scenario!.Value) & Promises.Only(flaw.Promise)) != 0 ? flaw : null;
         }
 
-        var plan = PlanOf(design);
-        var cluster = plan.Clusters[Math.Min(sequence.Cluster.Number, plan.Clusters.Count) - 1];
-        var space = plan.SpaceOf(plan.Versions[0], sequence.Space.Parameters.Durability, cluster);
+        var (version, cluster, space) = SpaceOf(design, sequence.Space.Parameters.Durability, sequence.Cluster);
         var isBroken = (space.BrokenBy(sequence.Steps) & Promises.Only(flaw.Promise)) != 0;
-        return isBroken ? flaw with { Sequence = sequence with { Version = plan.Versions[0], Cluster = cluster, Space = space } } : null;
+        return isBroken ? flaw with { Sequence = sequence with { Version = version, Cluster = cluster, Space = space } } : null;
+    }
+
+    /// <summary>A design on its cluster that has the same number as one of another design.</summary>
+    private (ProtocolVersion Version, CheckCluster Cluster, SequenceSpace Space) SpaceOf(Design design, Durability mode, CheckCluster like)
+    {
+        var plan = PlanOf(design);
+        var cluster = plan.Clusters[Math.Min(like.Number, plan.Clusters.Count) - 1];
+        return (plan.Versions[0], cluster, plan.SpaceOf(plan.Versions[0], mode, cluster));
     }
 
     private Flaw? InSamples(Design design, int promises) => Remember(
@@ -101,6 +119,10 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     {
         var result = new CheckSearch(PlanOf(design) with { Faults = length, EndsAt = promises }, options).Run();
         options.CancellationToken.ThrowIfCancellationRequested();
+        _undecided.AddRange(
+            from found in result.Versions
+            where found.Undecided is not null
+            select (found.Mode, found.Undecided!.Value.Cluster, found.Undecided.Value.Steps));
         return Remember(result.Counterexamples.OrderBy(one => one.Steps.Length).Select(one => new Flaw(one.Promise, one)), promises)
             ?? (result.Versions.Any(found => found.Counts.Undecided > 0) ? new Flaw(Promise.Lost) : null);
     }

@@ -30,7 +30,7 @@ internal static class PromiseSection
             [Claim(check), InSample(findings, check), safety.Rules is null ? null : Claim(findings, check, safety.Rules)];
         var sequences =
             from promise in Enum.GetValues<Promise>()
-            from same in check.Result.Versions.GroupBy(found => check.ExampleOf(found, promise)?.Text(), found => found.Version.Label)
+            from same in check.Result.Versions.GroupBy(one => ShallowCheck.ExampleOf(one, promise)?.Text(), one => one.Version.Label)
             where same.Key is not null
             select $"How {DisplayText.Listed(same)} can {Harm(promise)}: {same.Key}";
         var clusters = NumberText.Counted(check.Result.Plan.Clusters.Count, "cluster");
@@ -112,7 +112,7 @@ internal static class PromiseSection
         List<Counterexample> examples =
         [
             .. Enum.GetValues<Promise>().Where(promise => found is not null && promise != Promise.NotRecovered)
-                .Select(promise => check.ExampleOf(found!, promise)).OfType<Counterexample>(),
+                .Select(promise => ShallowCheck.ExampleOf(found!, promise)).OfType<Counterexample>(),
         ];
         if (examples.Count == 0)
         {
@@ -209,7 +209,7 @@ internal static class PromiseSection
 
     private static ReportCell Cell(ShallowCheck check, VersionResult found, Promise promise)
     {
-        var (example, isInSample) = (check.ExampleOf(found, promise), check.BrokenInSample.Contains((found.Version, promise)));
+        var (example, isInSample) = (ShallowCheck.ExampleOf(found, promise), check.BrokenInSample.Contains((found.Version, promise)));
         if (example is null && !isInSample)
         {
             return ReportCell.Of(found.Counts.Undecided == 0 ? "holds" : "undecided");

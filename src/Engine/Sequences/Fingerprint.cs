@@ -14,7 +14,7 @@ internal struct Fingerprint
     private int _used;
     private ulong _low, _high;
 
-    public readonly UInt128 Value => new(_high, _low);
+    public readonly StateHash Value => new(_low, _high);
 
     /// <summary>Makes every bit of the result depend on all bits of a number (the finaliser of SplitMix64).</summary>
     public static ulong Mix(ulong bits)
@@ -41,3 +41,6 @@ internal struct Fingerprint
 
     private static ulong[] Keys(int count) => [.. Enumerable.Range(1, count).Select(number => Mix((ulong)number * 0x9E3779B97F4A7C15))];
 }
+
+/// <summary>The value of a <see cref="Fingerprint"/>. It is no UInt128, because .NET 10 cannot precompile methods that use one.</summary>
+internal readonly record struct StateHash(ulong Low, ulong High);

@@ -95,7 +95,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     {
         ref var trial = ref _trials[length];
         var state = StateOf(in trial, atS, _job.Length - length, open.LostDisks);
-        if (TryRecall(seenBeforeStep, state, in trial, out var found, out var mostEvents) && (found.BrokenPromises & _missing) == 0)
+        if (TryRecall(seenBeforeStep, state, in trial, out var found, out var mostEvents) && !HasWantedExample(in found, open))
         {
             counts.Add(in found);
             return mostEvents;
@@ -143,15 +143,26 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
             Remember(_seenRepaired, state, in found, eventsBefore, events);
         }
 
-        if (_missing != 0 && (found.BrokenPromises & _missing) is not 0 and var broken)
+        if (_missing != 0 && (ExamplesIn(in found, open) & _missing) is not 0 and var broken)
         {
             _job.Report(broken, _timeline.AsSpan(0, length));
             _missing &= ~broken;
         }
 
+        if (found.Undecided > 0)
+        {
+            _job.Undecided ??= _timeline[..length];
+        }
+
         counts.Add(in found);
         return events;
     }
+
+    private static int ExamplesIn(in SequenceCounts found, OpenFaults open) =>
+        open.LostDisks == 0 ? found.BrokenPromises | SequenceJob.WithoutLostDisk(found.BrokenPromises) : found.BrokenPromises;
+
+    private bool HasWantedExample(in SequenceCounts found, OpenFaults open) =>
+        (ExamplesIn(in found, open) & _missing) != 0 || (found.Undecided > 0 && _job.Undecided is null);
 
     private void Continue(ReadOnlySpan<Fault> faults, double pauseS, ref TrialState trial)
     {
@@ -160,12 +171,12 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         _job.Work += trial.Outcome.Events - eventsBefore;
     }
 
-    /// <summary>0 for a trial that is over.</summary>
-    private UInt128 StateOf(in TrialState trial, double atS, int stepsLeft, int lostDisks)
+    /// <summary>The default for a trial that is over.</summary>
+    private StateHash StateOf(in TrialState trial, double atS, int stepsLeft, int lostDisks)
     {
         if (!trial.IsPaused)
         {
-            return 0;
+            return default;
         }
 
         var print = new Fingerprint();
@@ -175,16 +186,16 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     }
 
     /// <summary>The same state can be reached with more events behind it. What was found then holds only within the budget.</summary>
-    private bool TryRecall(SeenStates seen, UInt128 state, in TrialState trial, out SequenceCounts found, out int mostEvents)
+    private bool TryRecall(SeenStates seen, StateHash state, in TrialState trial, out SequenceCounts found, out int mostEvents)
     {
         var isSeen = seen.TryFind(state, out found, out var furtherEvents);
         mostEvents = trial.Outcome.Events + furtherEvents;
-        return isSeen && state != 0 && mostEvents < _job.Space.Parameters.EventBudget;
+        return isSeen && state != default && mostEvents < _job.Space.Parameters.EventBudget;
     }
 
-    private void Remember(SeenStates seen, UInt128 state, in SequenceCounts found, int eventsBefore, int mostEvents)
+    private void Remember(SeenStates seen, StateHash state, in SequenceCounts found, int eventsBefore, int mostEvents)
     {
-        if (state != 0 && mostEvents < _job.Space.Parameters.EventBudget)
+        if (state != default && mostEvents < _job.Space.Parameters.EventBudget)
         {
             seen.Remember(state, in found, mostEvents - eventsBefore);
         }
@@ -196,7 +207,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
 /// <param name="SpaceNumber">Tells the states of this space from those of others.</param>
 /// <param name="Prefix">The steps that all sequences of this piece begin with; fewer than <paramref name="Length"/>.</param>
 /// <param name="Length">The steps of each sequence.</param>
-/// <param name="Wanted">The promises for which an example is wanted.</param>
+/// <param name="Wanted">The promises for which an example is wanted. See also <see cref="WithoutLostDisk"/>.</param>
 internal sealed record SequenceJob(SequenceSpace Space, int SpaceNumber, Fault[] Prefix, int Length, int Wanted)
 {
     public SequenceCounts Counts;
@@ -204,14 +215,20 @@ internal sealed record SequenceJob(SequenceSpace Space, int SpaceNumber, Fault[]
     /// <summary>What the piece cost, in events. Unlike the rest of the result, it depends on what other pieces have seen.</summary>
     public long Work;
 
-    /// <summary>For each wanted promise, the first sequence that breaks it.</summary>
-    public Fault[]?[] Examples { get; } = new Fault[]?[Promises.Count];
+    /// <summary>For each wanted promise, the first sequence that breaks it. Then the same again, of those that lose no disk.</summary>
+    public Fault[]?[] Examples { get; } = new Fault[]?[2 * Promises.Count];
 
-    public void Report(int promises, ReadOnlySpan<Fault> sequence)
+    /// <summary>The first sequence whose trial was cut short.</summary>
+    public Fault[]? Undecided { get; set; }
+
+    /// <summary>The bits that ask for examples of some promises in which no disk is lost.</summary>
+    public static int WithoutLostDisk(int promises) => promises << Promises.Count;
+
+    public void Report(int wanted, ReadOnlySpan<Fault> sequence)
     {
-        for (var promise = 0; promise < Promises.Count; promise++)
+        for (var bit = 0; bit < Examples.Length; bit++)
         {
-            Examples[promise] = (promises >> promise & 1) != 0 ? sequence.ToArray() : Examples[promise];
+            Examples[bit] = (wanted >> bit & 1) != 0 ? sequence.ToArray() : Examples[bit];
         }
     }
 }

@@ -45,6 +45,17 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    public void A_sequence_that_was_cut_short_is_remembered_too()
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/overnight.json"), [new("--set", "parameters.sync_interval", "1ms")]);
+        var samples = new Samples(config, 0, 10, _threads, _ => { });
+        var judge = new SafetyJudge(config, faults: 2, [samples], _threads, _ => { });
+        var rules = Only("promotion", "epoch_on_restart", "truncation");
+        Assert.Empty(new RouteSearch(config.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
+        Assert.Equal(1, judge.UndecidedSearches);
+    }
+
+    [Fact]
     public void Every_smallest_set_is_named()
     {
         var twin = Only("truncation")[0] with { Name = "twin" };

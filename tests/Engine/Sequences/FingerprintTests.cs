@@ -55,6 +55,6 @@ public sealed class FingerprintTests
         PausingTrial.Continue(ProtocolVersion.V15, [.. restarts], pauseS: 1000, ref trial);
         trial.AddFutureTo(ref print, 1000);
         Assert.Equal(Term.Most, trial.TermCount);
-        Assert.NotEqual(UInt128.Zero, print.Value);
+        Assert.NotEqual(default, print.Value);
     }
 }

@@ -12,8 +12,10 @@ internal sealed class PlainEnumeration(SequenceSpace space)
 
     public SequenceCounts Counts => _counts;
 
-    /// <summary>For each promise, the first sequence that broke it.</summary>
-    public Fault[]?[] Examples { get; } = new Fault[]?[Promises.Count];
+    /// <summary>For each promise, the first sequence that broke it. Then the same again, of those that lose no disk.</summary>
+    public Fault[]?[] Examples { get; } = new Fault[]?[2 * Promises.Count];
+
+    public Fault[]? Undecided { get; private set; }
 
     /// <summary>Tries every sequence of exactly this length.</summary>
     public PlainEnumeration Run(int length)
@@ -60,9 +62,15 @@ internal sealed class PlainEnumeration(SequenceSpace space)
         Simulation.Run(space.Version, new Scenario(in space.Parameters, _timeline.AsSpan(0, length + repairs)), ref _state);
         var broken = Promises.BrokenIn(in _state);
         _counts.Add(broken);
+        Undecided ??= broken is Promises.OutOfEvents or Promises.OutOfTime ? _timeline[..length] : null;
         for (var promise = 0; promise < Promises.Count; promise++)
         {
-            Examples[promise] ??= (broken >> promise & 1) != 0 ? _timeline[..length] : null;
+            if ((broken >> promise & 1) != 0)
+            {
+                Examples[promise] ??= _timeline[..length];
+                Examples[Promises.Count + promise] ??=
+                    _timeline.Take(length).Any(step => step.Kind == FaultKind.DiskLoss) ? null : _timeline[..length];
+            }
         }
     }
 

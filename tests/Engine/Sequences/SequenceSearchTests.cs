@@ -173,10 +173,11 @@ public sealed class SequenceSearchTests
             $"{counts.Sequences} sequences, {counts.OutOfEvents} and {counts.OutOfTime} undecided, "
             + $"broken {string.Join(' ', counts.Broken[..].ToArray())}, "
             + string.Join("; ", examples.Select(steps => string.Join(", ", steps ?? [])));
-        var job = new SequenceJob(space, 0, [], length, Promises.All);
+        var job = new SequenceJob(space, 0, [], length, Promises.All | SequenceJob.WithoutLostDisk(Promises.All));
         new SequenceSearch(new(sizeBits: 16), default).Run(job);
         var plain = new PlainEnumeration(space).Run(length);
-        var (expected, found) = (Describe(plain.Counts, plain.Examples), Describe(job.Counts, job.Examples));
+        var expected = Describe(plain.Counts, [.. plain.Examples, plain.Undecided]);
+        var found = Describe(job.Counts, [.. job.Examples, job.Undecided]);
         Assert.True(expected == found, $"{what}\nplain:  {expected}\nsearch: {found}");
         return job.Counts;
     }
