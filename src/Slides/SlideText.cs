@@ -145,6 +145,11 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     /// <summary>Splits the text into runs of one font.</summary>
     private List<(string Text, SKTypeface Typeface)> Parts(string text)
     {
+        if (text.Length > 0 && SlideFonts.Of(IsBold).ContainsGlyphs(text))
+        {
+            return [(text, SlideFonts.Of(IsBold))];
+        }
+
         List<(string Text, SKTypeface Typeface)> parts = [];
         foreach (var rune in text.EnumerateRunes())
         {

@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Counting;
 /// <summary>
 /// Finds a typical scenario for each map cell: the first with the cell's most frequent outcome or change. It reruns the sweep's first
 /// scenarios, in under a second, so the result is repeatable but a rare cell may have none. Custom protocols never have any, because
-/// this program may be unable to simulate them.
+/// this program may be unable to simulate them. Nor do hidden versions, which have no figures.
 /// </summary>
 internal sealed class TypicalScenarios
 {
@@ -24,9 +24,10 @@ internal sealed class TypicalScenarios
 
     internal TypicalScenarios(SweepConfig config, IReadOnlyList<SweepMap> maps, IReadOnlyList<ProtocolPair> pairs)
     {
-        bool[] known = [.. config.Protocols.Select(Has)];
+        var shown = config.Shown.Where(Has).ToHashSet();
+        bool[] known = [.. config.Protocols.Select(shown.Contains)];
         _found = maps.ToDictionary(map => map.Name, map => new Found(map, known, pairs));
-        var simulator = new BatchSimulator(config, config.CreateSource()) { Runs = Has };
+        var simulator = new BatchSimulator(config, config.CreateSource()) { Runs = shown.Contains };
         var places = new BatchPlaces(maps, config.Protocols.Count);
         var count = (int)Math.Min(Most, config.Count);
         for (var first = 0; first < count; first += BatchSimulator.Capacity)
@@ -52,12 +53,12 @@ internal sealed class TypicalScenarios
 
         /// <summary>The same by pair, cell and change: of outcome, and of time.</summary>
         private readonly int[] _changed, _timed;
-        private readonly IReadOnlyList<ProtocolPair> _pairs;
+        private readonly ProtocolPair[] _pairs;
         private readonly bool[] _known;
 
         internal Found(SweepMap map, bool[] known, IReadOnlyList<ProtocolPair> pairs)
         {
-            (_map, _cells, _pairs, _known) = (map, new CellNumbers(map.X.Axis, map.Y.Axis), pairs, known);
+            (_map, _cells, _pairs, _known) = (map, new CellNumbers(map.X.Axis, map.Y.Axis), [.. pairs], known);
             _scenarios = new int[known.Length * _cells.PerProtocol * Fates.Count];
             _changed = new int[pairs.Count * _cells.PerProtocol * FateChanges.Count];
             _timed = new int[_changed.Length];
@@ -88,7 +89,7 @@ internal sealed class TypicalScenarios
                     NoteFirst(ref _scenarios[(cells[trial] * Fates.Count) + (int)FateAt(trial)], numbered);
                 }
 
-                for (var pairIndex = 0; pairIndex < _pairs.Count; pairIndex++)
+                for (var pairIndex = 0; pairIndex < _pairs.Length; pairIndex++)
                 {
                     if (!_known[_pairs[pairIndex].First] || !_known[_pairs[pairIndex].Second])
                     {

@@ -226,7 +226,8 @@ internal sealed class DesignSample
             stop.ThrowIfCancellationRequested();
             var faults = _source.Draw(scenario, out var parameters, _timeline, _varied, out _);
             CountsForSafety = _hasOnlyBestEffort || parameters.Durability != Durability.BestEffort;
-            Simulation.Run(_version, new Scenario(in parameters, _timeline.AsSpan(0, faults)), ref _state);
+            var drawn = new Scenario(in parameters, _timeline.AsSpan(0, faults));
+            _version.Run(in drawn, Scopes.ForOutcomeOf(in drawn), ref _state);
             return ref _state.Result;
         }
     }

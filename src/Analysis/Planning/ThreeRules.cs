@@ -23,6 +23,9 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
     /// <summary>Enough to see a loss that happens in 0.3 % of the scenarios.</summary>
     private const int _searchedScenarios = 2_000;
 
+    /// <summary>Few enough for a quick report. A long sweep gives a hundredth of its scenarios, up to the safety test's.</summary>
+    private const int _leastScenarios = 3_000;
+
     public static IReadOnlyList<(Rule Rule, Behaviour Choice)> Rules { get; } =
         [(Rule.Promotion, Behaviour.Established), (Rule.EpochOnRestart, Behaviour.V2), (Rule.Truncation, Behaviour.V2)];
 
@@ -64,7 +67,8 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
 
         DesignSample SampleOf(Design design, int most) =>
             new(config, design, first: 0, (int)Math.Min(config.Count, most), options.CancellationToken);
-        var samples = InParallel.Map([With([]), Design], design => SampleOf(design, SafetyTest.MostScenarios));
+        var scenarios = (int)Math.Clamp(config.Count / 100, _leastScenarios, SafetyTest.MostScenarios);
+        var samples = InParallel.Map([With([]), Design], design => SampleOf(design, scenarios));
         var harms = partial.Versions.Zip(designs[1..], (found, design) => HarmOf(found, new(() => SampleOf(design, _searchedScenarios))));
         return new(samples[0], samples[1], whole.Versions[0], [.. harms]);
     }
