@@ -38,7 +38,7 @@ internal sealed class SimulatedPart
 
     private static TestTable TableOf(SweepConfig config, SweepJob job, int stored)
     {
-        var scene = new Scene(config);
+        var (scene, changed) = (new Scene(config), config.OwnParameters);
         var ownScenes = config.Protocols.ToDictionary(version => version, version => new Scene(config, config.CreateSource(version)));
         var rows = new List<object?[]>();
         for (int i = 0; i < stored; i++)
@@ -52,7 +52,9 @@ internal sealed class SimulatedPart
                 var outcome = Simulation.Run(version.Base, new Scenario(in parameters, own.Timeline));
                 object?[] mode =
                     config.Durability.IsDrawn ? ["best_effort,sync_quorum,sync_all".Split(',')[(int)parameters.Durability]] : [];
-                object?[] varied = [.. scene.Varied.Zip(job.Source.Varied, Value), .. mode];
+                object Own(ParameterDefinition one) => Value(one.Field!.Value.Get(ref parameters), one);
+                var drawn = scene.Varied.Zip(job.Source.Varied, (value, one) => changed.Contains(one) ? Own(one) : Value(value, one));
+                object?[] varied = [.. drawn, .. mode, .. changed.Except(job.Source.Varied).Select(Own)];
                 rows.Add(
                     [i * config.RowsEvery, version.Name, .. varied, .. RowFileTests.Contract.Select(c => c.Value(scene.Weather, outcome))]);
             }
