@@ -38,6 +38,19 @@ public sealed class SettingsVerbTests
             (string[])[" 1 GB ", " 512 MiB ", " 90/s ", " 2.5k/s "], value => Assert.Contains(value, table, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void Lost_writes_are_stated_with_their_mode()
+    {
+        using var folder = new TemporaryFolder();
+        File.WriteAllText(folder["lossy.json"], """
+            { "name": "lossy", "count": 400, "protocols": ["v1_5"], "durability": "best_effort",
+              "parameters": { "lease_timeout": { "choice": ["5s", "10min"] } },
+              "weather": { "primary_losses": 1, "primary_loss": "2min", "isolation_probability": 1 } }
+            """);
+        string output = TestCli.Expect(ExitCode.Done, "settings", folder["lossy.json"]).Output;
+        MessageAssert.InOrder(output, "loses acknowledged writes", "under best_effort", "(best_effort)");
+    }
+
     /// <summary>V2 cannot finish a rebuild if the writes during the copy overflow the WAL device.</summary>
     [Fact]
     public void Settings_warns_if_some_replicas_never_recover()

@@ -47,7 +47,7 @@ public sealed class VersionTableTests
         Assert.Contains(
             """
             rebuilt although catching up was faster        45 %     0.2 %       0 %
-            acknowledged writes lost                      1,200         0         0
+            acknowledged writes lost (sync_quorum)        1,200         0         0
             entries lost                              3,456,789         0         0
             discarded writes come back                       17         0         0
             entries leaked                                   18         0         0
@@ -55,7 +55,7 @@ public sealed class VersionTableTests
             """.ReplaceLineEndings("\n"),
             Write(isTerminal: false, noColour: false, summary: withLosses),
             StringComparison.Ordinal);
-        Assert.Matches("\nacknowledged writes lost +0 +0 +0\n", Write(isTerminal: false, noColour: false, summary: safe));
+        Assert.Matches("\nacknowledged writes lost \\(sync_quorum\\) +0 +0 +0\n", Write(isTerminal: false, noColour: false, summary: safe));
         Assert.Contains("entries leaked", Write(isTerminal: true, noColour: true, summary: withLosses), StringComparison.Ordinal);
     }
 
@@ -91,7 +91,7 @@ public sealed class VersionTableTests
     private static string Write(bool isTerminal, bool noColour, int width = 80, SweepSummary? summary = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        VersionTable.Write(SummarySection.Table(summary ?? _summary),
+        VersionTable.Write(SummarySection.Table(summary ?? _summary, [Durability.SyncQuorum]),
             new Streams(output, TextWriter.Null, isTerminal, ErrorsAreTerminal: false, width, noColour));
         return output.ToString();
     }

@@ -64,7 +64,7 @@ internal static class SettingStudyTable
                 new ReportColumn("clearly_later", "clearly later") { ShownAfter = "slower_s" },
                 result => Share(result, result.HowOftenClearly.Later)
             },
-            { "losses", hasFailover ? Measure.Lost.Heading : null, result => TableCells.Percent(result.LossShare) },
+            { "losses", hasFailover ? $"{Measure.Lost.Heading} ({study.Modes})" : null, result => TableCells.Percent(result.LossShare) },
             { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, one => TableCells.Time(one.UnavailableS) },
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }

@@ -19,18 +19,17 @@ internal static class SummarySection
             .. findings.Summary.TellsSafety
                 ?
                 [
-                    "Acknowledged writes lost: the serving primary no longer has them. "
-                        + $"It counts the scenarios under {SafetyRemarks.Modes(findings.Config.Durability.Modes)}.",
+                    "Acknowledged writes lost: the serving primary no longer has them.",
                     "Discarded writes come back: a later primary had excluded them.",
                 ]
                 : Array.Empty<string>(),
             .. ControlPlaneShare.Explained(findings),
         ],
-        Tables = [Table(findings.Summary, findings.Failures), .. RecoveryLimitShares.Tables(findings)],
+        Tables = [Table(findings.Summary, findings.Config.Durability.Modes, findings.Failures), .. RecoveryLimitShares.Tables(findings)],
     };
 
     /// <summary>The file has exact counts and times in seconds; the page has shares and times with units.</summary>
-    internal static ReportTable Table(SweepSummary summary, FailureCounts? failures = null)
+    internal static ReportTable Table(SweepSummary summary, IEnumerable<Durability> modes, FailureCounts? failures = null)
     {
         string? Safety(string heading) => summary.TellsSafety ? heading : null;
         static ReportCell Share(ProtocolSummary line, long count) =>
@@ -45,7 +44,7 @@ internal static class SummarySection
             { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
             { "needless_rebuilds", "rebuilt although catching up was faster", line => Share(line, line.NeedlessRebuildCount) },
             {
-                new ReportColumn("with_losses", Safety("acknowledged writes lost"), BeginsGroup: true),
+                new ReportColumn("with_losses", Safety($"acknowledged writes lost ({SafetyRemarks.Modes(modes)})"), BeginsGroup: true),
                 line => TableCells.Count(line.LossCount)
             },
             { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.LostEntries) },

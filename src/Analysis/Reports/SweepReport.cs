@@ -25,7 +25,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     internal CancellationToken Stop { get; init; }
 
     /// <summary>The table of totals: a row for each protocol.</summary>
-    public ReportTable Totals() => SummarySection.Table(Summarize(), counts.Find<BoundaryCounts>()?.Failures);
+    public ReportTable Totals() => SummarySection.Table(Summarize(), config.Durability.Modes, counts.Find<BoundaryCounts>()?.Failures);
 
     /// <summary>The totals. Omits V2 on the older control plane if the report's opening covers it.</summary>
     public ReportTable PrintedTotals()

@@ -36,7 +36,7 @@ internal static class SettingAdvice
 
         return groups.Count > _mostSentences || study.Settings[at].Values.Count > _mostValues
             ? [$"There are too many combinations to name the best of each. {Range(study)}"]
-            : groups.Select(group => $"For {group.Key}, {CutOff(group)}{Sentence(study.Settings[at], at, [.. group])}.");
+            : groups.Select(group => $"For {group.Key}, {CutOff(group)}{Sentence(study, at, [.. group])}.");
     }
 
     /// <summary>Comes first if the simulator's limits make up much of the failures, and so could decide.</summary>
@@ -53,8 +53,9 @@ internal static class SettingAdvice
             ? $"The mean recovery time ranges from {NumberText.Duration(least)} to {NumberText.Duration(most)}."
             : "Hardly any replica recovers.";
 
-    private static string Sentence(ComparedSetting setting, int at, List<SettingResult> results)
+    private static string Sentence(SettingStudy study, int at, List<SettingResult> results)
     {
+        var setting = study.Settings[at];
         if (results.TrueForAll(results[0].IsSameAs))
         {
             return $"the {setting.Name} changes nothing";
@@ -64,7 +65,7 @@ internal static class SettingAdvice
         var byValue = results.DistinctBy(result => result.Values[at]).ToDictionary(result => Named(result.Values[at]));
         var isSize = setting.Definition.Unit == UnitKind.Size;
         var verdict = new Verdict(
-            [.. byValue.Keys.OrderBy(one => byValue[one].Values[at])], (one, rival) => byValue[one].Against(byValue[rival]),
+            [.. byValue.Keys.OrderBy(one => byValue[one].Values[at])], (one, rival) => byValue[one].Against(byValue[rival], study.Modes),
             cheapestFirst: isSize, setting.Definition.Default is ConstantSpec usual ? Named(usual.Value) : null);
         verdict = isSize ? verdict.ExplainingSize() : verdict;
         var values = VerdictText.Either(verdict.Equal.Select(one => one.Label));

@@ -126,10 +126,10 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     }
 
     /// <summary>Every measure against another value's result, on the same scenarios.</summary>
-    internal IEnumerable<Contrast> Against(SettingResult rival)
+    internal IEnumerable<Contrast> Against(SettingResult rival, string modes)
     {
         var paired = MeanOf([.. _recoveryS.Zip(rival._recoveryS, (one, other) => one - other).Where(time => !double.IsNaN(time))]).Interval;
-        yield return Contrast.OfCounts(Measure.Lost, _losses, rival._losses, scenarios);
+        yield return Contrast.OfCounts(Measure.Lost, _losses, rival._losses, scenarios) with { Modes = modes };
         yield return Contrast.OfCounts(Measure.NotRecovered, _notRecovered, rival._notRecovered, scenarios);
 
         // A mean leaves out what does not recover. So it counts only if the scenarios that recover under both agree with it.

@@ -21,6 +21,9 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     /// <summary>A longer table would be unreadable.</summary>
     private const int _mostCombinations = 10_000;
 
+    /// <summary>The durability modes of its scenarios, in words.</summary>
+    public string Modes => DisplayText.Listed(Config.Durability.Modes.Select(mode => Spelling.Of(mode)));
+
     /// <summary>The study as people see it, without the versions that its config hides.</summary>
     public SettingStudy WithoutHidden() =>
         new(Config.With(Config.Shown), Settings, [.. Results.Where(result => Config.Shown.Contains(result.Version))]);

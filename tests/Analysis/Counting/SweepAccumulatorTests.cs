@@ -162,7 +162,7 @@ public sealed class SweepAccumulatorTests
     private static string CsvOf(SweepAccumulator accumulator)
     {
         using var text = new StringWriter();
-        SummarySection.Table(accumulator.Summarize(SyntheticSweep.Protocols, hasFailover: false)).WriteCsv(text);
+        SummarySection.Table(accumulator.Summarize(SyntheticSweep.Protocols, hasFailover: false), [Durability.SyncQuorum]).WriteCsv(text);
         return text.ToString();
     }
 }

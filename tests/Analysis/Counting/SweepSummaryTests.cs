@@ -18,7 +18,7 @@ public sealed class SweepSummaryTests
         string csv = In(culture, () =>
         {
             using var text = new StringWriter();
-            SummarySection.Table(summary).WriteCsv(text);
+            SummarySection.Table(summary, [Durability.SyncQuorum]).WriteCsv(text);
             return text.ToString();
         });
         Assert.Equal(

@@ -35,7 +35,7 @@ public sealed class NeverRecoversTests
         Assert.Equal(1, medianS / sorted[(Scenarios / 2) - 1], tolerance: LogHistogram.RelativeError);
 
         string[] expected = [NumberText.Duration(medianS), "never"];
-        Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary), "recovery, median")[1..]);
+        Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "recovery, median")[1..]);
         Assert.Equal(expected, Shown(VersionsOpening.Of(Findings).Numbers!, "recovery time, median")[1..]);
         Assert.Equal(expected, Shown(CostSection.Build(Findings).Tables[0], "median")[1..3].Select(text => text.Split(" (")[0]));
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
@@ -85,7 +85,7 @@ public sealed class NeverRecoversTests
     [Fact]
     public void The_causes_are_listed_below_not_recovered_and_add_up_to_it()
     {
-        var table = SummarySection.Table(Findings.Summary, Findings.Failures);
+        var table = SummarySection.Table(Findings.Summary, [Durability.SyncQuorum], Findings.Failures);
         var headings = table.ShownColumns().Select(column => table.Columns[column].Heading).ToList();
         Assert.Equal("· replay is no faster than writes", headings[headings.IndexOf("not recovered") + 1]);
         foreach (var (version, line) in Findings.Summary.Protocols.Index())
