@@ -26,9 +26,12 @@ internal static class StorySlides
         var findings = report.Findings();
         string?[] notes = [PromiseSection.InSample(findings, check), PromiseSection.RestsOn(findings)];
         return TableSlide.Of(
-            PromiseSection.Claim(findings, check, rules),
-            $"{findings.Config.Name}, under {Spelling.Of(check.Mode)}. The last column uses the promotion rule \"established\".",
-            PromiseSection.Table(rules), notes[0] is null ? [] : [string.Join(' ', notes.OfType<string>())]);
+            PromiseSection.Claim(findings, check, rules), $"{findings.Config.Name}, under {Spelling.Of(check.Mode)}.",
+            PromiseSection.Table(rules),
+            [
+                .. notes[0] is null ? [] : new[] { string.Join(' ', notes.OfType<string>()) },
+                $"The last column uses {BuildSection.Established}",
+            ]);
     }
 
     /// <summary>The first slide that names every version, so it says what the variants are.</summary>
@@ -48,13 +51,15 @@ internal static class StorySlides
 
         var findings = report.Findings();
         var modes = SafetyRemarks.Modes(findings);
-        var scenarios = NumberText.Count(rules.After.SafetyScenarios);
+        var isFree = rules.After.Median.Value <= rules.Before.Median.Value && rules.After.WalBytes <= rules.Before.WalBytes;
+        var rerun = findings.Summary.TellsSafety ? "" : ", run again with a primary that fails";
         return TableSlide.Of(
             BuildSection.FirstStep(rules), $"For the order of the other rules: {BuildSection.RulesCommand(findings)}",
             BuildSection.FirstStepTable(rules),
             [
-                $"These are the sweep's first {NumberText.Counted(rules.After.Scenarios, "scenario")}. The first four rows count the "
-                    + $"{scenarios} under {modes}{(findings.Summary.TellsSafety ? "" : ", run again with a primary that fails")}.",
+                (isFree ? "Here the rules cost no recovery time and no WAL. " : "")
+                    + $"These are the sweep's first {NumberText.Counted(rules.After.Scenarios, "scenario")}. "
+                    + $"The first four rows count those under {modes}{rerun}.",
                 BuildSection.AboutEstablished,
             ]);
     }
@@ -73,8 +78,9 @@ internal static class StorySlides
             : [opening.Heading, .. cautions];
         var followsRules = report.Safety()?.Rules?.IsFirstStep == true && sentences[0].StartsWith("Build ", StringComparison.Ordinal);
         var origin = $"{MapFigures.Subtitle(report.Findings())}. {(opening.HasLongTable ? BuildSection.Terms : "")}";
+        var notes = sentences.Skip(1).Concat(followsRules ? ["Other guesses can change the winner, so run your own config."] : []);
         return TableSlide.Of(
-            followsRules ? $"Then b{sentences[0][1..]}" : sentences[0], origin, numbers, [string.Join(' ', sentences.Skip(1))],
+            followsRules ? $"Then, on these guesses, b{sentences[0][1..]}" : sentences[0], origin, numbers, [string.Join(' ', notes)],
             (string?)opening.Verdict?["choice"]);
     }
 

@@ -18,8 +18,8 @@ public sealed class ReviewTests
             ["outage", "write rate", "missed WAL"],
             ["share caught up"],
             ["still recovering"],
-            ["First build the three rules", "time without writes", "walsweep rules"],
-            ["Then build V2.3: it recovers", "most WAL kept", "can be left without a primary"],
+            ["First build the three rules", "time without writes", "cost no recovery time", "walsweep rules"],
+            ["on these guesses, build V2.3: it recovers", "most WAL kept", "be left without a primary", "can change the winner"],
         ];
         var pages = PagesOf(pdf);
         Assert.Equal(expected.Length, pages.Count);

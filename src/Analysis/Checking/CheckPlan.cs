@@ -56,7 +56,7 @@ internal sealed record VersionResult(
     ProtocolVersion Version, Durability Mode, SequenceCounts Counts, IReadOnlyList<Counterexample?> Shortest)
 {
     /// <summary>Like <see cref="Shortest"/>, of the sequences that lose no disk. All are null unless the plan wants them.</summary>
-    public IReadOnlyList<Counterexample?> ShortestWithoutLostDisk { get; init; } = [];
+    public IReadOnlyList<Counterexample?> ShortestWithoutLostDisk { get; init; } = new Counterexample?[Promises.Count];
 
     /// <summary>The first sequence whose trial was cut short, and its cluster.</summary>
     public (CheckCluster Cluster, Fault[] Steps)? Undecided { get; init; }

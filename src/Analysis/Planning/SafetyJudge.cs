@@ -37,8 +37,8 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     /// <summary>How many designs needed a search of the full length.</summary>
     public int WholeSearches { get; private set; }
 
-    /// <summary>How many searches of any length met a trial that was cut short.</summary>
-    public int UndecidedSearches => _undecided.Count;
+    /// <summary>How many sequences are remembered because their trials were cut short.</summary>
+    public int UndecidedSequences => _undecided.Count;
 
     /// <summary>Null if the design keeps the promises.</summary>
     public Flaw? Judge(Design design, int promises)
@@ -52,10 +52,13 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
         return flaw;
     }
 
-    /// <summary>Like <see cref="Judge"/>, but it need not find a flaw, so it also stops at a sequence that was undecided before.</summary>
+    /// <summary>
+    /// Like <see cref="Judge"/>, but it also fails a design whose trial is cut short in a sequence that did so to another design. That
+    /// can be stricter, because the design's own search might time those steps differently.
+    /// </summary>
     public bool IsProven(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known is null
         : Recall(design, promises) is null
-            && !_undecided.Exists(one => SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps) > Promises.All)
+            && !_undecided.Exists(one => Promises.IsUndecided(SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps)))
             && Judge(design, promises) is null;
 
     /// <summary>Tries only what is remembered, and short sequences.</summary>

@@ -69,6 +69,12 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
             new(config, design, first: 0, (int)Math.Min(config.Count, most), options.CancellationToken);
         var scenarios = (int)Math.Clamp(config.Count / 100, _leastScenarios, SafetyTest.MostScenarios);
         var samples = InParallel.Map([With([]), Design], design => SampleOf(design, scenarios));
+        if (samples[0].CountOf(Promise.Lost) == 0 && samples[0].Scenarios < Math.Min(config.Count, SafetyTest.MostScenarios))
+        {
+            // The safety test may have seen a rarer loss, and this must not contradict it.
+            samples = InParallel.Map([With([]), Design], design => SampleOf(design, SafetyTest.MostScenarios));
+        }
+
         var harms = partial.Versions.Zip(designs[1..], (found, design) => HarmOf(found, new(() => SampleOf(design, _searchedScenarios))));
         return new(samples[0], samples[1], whole.Versions[0], [.. harms]);
     }

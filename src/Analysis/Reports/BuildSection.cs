@@ -13,9 +13,10 @@ internal static class BuildSection
     internal const string Id = "build", Question = "What should we build, and what does it cost?";
 
     /// <summary>The promotion rule of the first step is not quite V2's.</summary>
-    internal const string AboutEstablished =
-        "The three rules are epoch_on_restart, truncation and the promotion rule \"established\". That is V2's promotion, but a new "
-        + "primary first waits for its replicas to join it. So one lost disk cannot leave all nodes ineligible.";
+    internal const string AboutEstablished = $"The three rules are epoch_on_restart, truncation and {Established}";
+
+    internal const string Established = "the promotion rule \"established\". That is V2's promotion, but a new primary first waits "
+        + "for its replicas to join it. So after one lost disk, a node can still be promoted.";
 
     internal const string Terms = $"Clearly: by {Clearly.Margin}. By accident: no rule chose the rebuild.";
 

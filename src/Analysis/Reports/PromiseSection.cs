@@ -105,13 +105,13 @@ internal static class PromiseSection
             + (anywhere == 1 ? "1 step" : $"up to {anywhere} steps") + (faults > anywhere ? $", or of {faults} that hit no replica." : ".");
     }
 
-    /// <summary>What must be said of a version that the report recommends; null if it kept the three promises of safety.</summary>
+    /// <summary>What must be said of a version that the report recommends; null if it kept every promise.</summary>
     internal static string? Caution(ShallowCheck check, string? versionName)
     {
         var found = check.Result.Versions.FirstOrDefault(one => one.Version.Name == versionName);
         List<Counterexample> examples =
         [
-            .. Enum.GetValues<Promise>().Where(promise => found is not null && promise != Promise.NotRecovered)
+            .. Enum.GetValues<Promise>().Where(_ => found is not null)
                 .Select(promise => ShallowCheck.ExampleOf(found!, promise)).OfType<Counterexample>(),
         ];
         if (examples.Count == 0)
@@ -121,8 +121,8 @@ internal static class PromiseSection
 
         var harms = examples.GroupBy(one => one.LosesDisk, one => Harm(one.Promise)).OrderBy(same => same.Key)
             .Select(same => $"can {VerdictText.Either(same)}{(same.Key ? " if a disk dies" : "")}");
-        var remedy = examples is [{ Promise: Promise.NoPrimary }] && found!.Version.Rules?[Rule.Promotion] == Behaviour.V2
-            ? " Try it with the promotion rule \"established\", which is made for that case."
+        var remedy = examples[0].Promise == Promise.NoPrimary && found!.Version.Rules?[Rule.Promotion] == Behaviour.V2
+            ? " To keep a primary, try the promotion rule \"established\"."
             : "";
         return $"Under {Spelling.Of(check.Mode)}, {found!.Version.Label} {string.Join(", and ", harms)}.{remedy}";
     }
@@ -175,7 +175,7 @@ internal static class PromiseSection
             { Words("rule", "rule"), line => ReportCell.Of(line.Rule.Name) },
             { Words("v1_5", "V1.5"), line => Phrase(line.Rule, ProtocolVersion.V15) },
             { Words("v2", "V2"), line => Phrase(line.Rule, ProtocolVersion.V2) },
-            { Words("without", "V1.5 with only the other two"), line => Outcome(line.Harm) },
+            { Words("without", "V1.5 with the other two rules"), line => Outcome(line.Harm) },
         };
         var lines = ThreeRules.Rules.Select(one => one.Rule).Zip(rules.Without);
         return columns.Of("three-rules", "The three rules", lines) with { IsOfPageOnly = true };

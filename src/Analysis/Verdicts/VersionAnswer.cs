@@ -43,7 +43,7 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
         {
             ([], []) => $"{one.Label} does about as well as {rival.Label}.",
             ([], _) => $"{start} gains nothing here. It {paid}.",
-            (_, []) => $"{start} {gained}{(knowsAllPrices ? NoDownside : "")}.",
+            (_, []) => $"{start} {gained}.",
             _ => $"{start} {gained}. But it {paid}.",
         };
     }

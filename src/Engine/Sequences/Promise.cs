@@ -28,6 +28,8 @@ internal static class Promises
 
     public static int Only(Promise promise) => 1 << (int)promise;
 
+    public static bool IsUndecided(int broken) => broken is OutOfEvents or OutOfTime;
+
     /// <summary>The promises that a trial broke, or why it is undecided.</summary>
     public static int BrokenIn(in TrialState state)
     {

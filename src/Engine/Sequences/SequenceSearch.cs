@@ -19,7 +19,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
     private readonly Fault[] _timeline = new Fault[SequenceSpace.MostSteps + OpenFaults.MostSteps];
     private SequenceJob _job = null!;
 
-    /// <summary>The wanted promises that have no example yet, and the steps of the trial that is being simulated.</summary>
+    /// <summary>The wanted examples that are not found yet, and the steps of the trial that is being simulated.</summary>
     private int _missing, _length;
 
     /// <summary>The steps that can follow a sequence, in the order in which they are tried.</summary>

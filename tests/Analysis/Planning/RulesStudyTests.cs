@@ -52,7 +52,7 @@ public sealed class RulesStudyTests
         var judge = new SafetyJudge(config, faults: 2, [samples], _threads, _ => { });
         var rules = Only("promotion", "epoch_on_restart", "truncation");
         Assert.Empty(new RouteSearch(config.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
-        Assert.Equal(1, judge.UndecidedSearches);
+        Assert.Equal(1, judge.UndecidedSequences);
     }
 
     [Fact]

@@ -53,6 +53,14 @@ public sealed class ThreeRulesTests
     }
 
     [Fact]
+    public void A_short_sweep_gets_a_small_sample_unless_that_shows_no_loss()
+    {
+        var calm = Configs.Parse("""{ "name": "x", "count": 4000, "durability": "sync_all", "parameters": { "replicas": 1 } }""");
+        Assert.Equal(4_000, ThreeRules.Of(calm, Durability.SyncAll, new())!.Before.Scenarios);
+        Assert.Equal(3_000, Of(Durability.SyncQuorum, new ConfigChange("--count", "count", "4000"))!.Before.Scenarios);
+    }
+
+    [Fact]
     public void Under_best_effort_no_rule_is_claimed_to_help() => Assert.Null(Of(Durability.BestEffort));
 
     private static ThreeRules? Of(Durability mode, params ConfigChange[] changes) =>

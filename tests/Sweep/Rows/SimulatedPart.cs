@@ -52,9 +52,10 @@ internal sealed class SimulatedPart
                 var outcome = Simulation.Run(version.Base, new Scenario(in parameters, own.Timeline));
                 object?[] mode =
                     config.Durability.IsDrawn ? ["best_effort,sync_quorum,sync_all".Split(',')[(int)parameters.Durability]] : [];
-                object Own(ParameterDefinition one) => Value(one.Field!.Value.Get(ref parameters), one);
-                var drawn = scene.Varied.Zip(job.Source.Varied, (value, one) => changed.Contains(one) ? Own(one) : Value(value, one));
-                object?[] varied = [.. drawn, .. mode, .. changed.Except(job.Source.Varied).Select(Own)];
+                double Own(ParameterDefinition one) => one.Field!.Value.Get(ref parameters);
+                var drawn = scene.Varied.Zip(job.Source.Varied, (value, one) => changed.Contains(one) ? Own(one) : value);
+                var added = changed.Except(job.Source.Varied).ToList();
+                object?[] varied = [.. drawn.Zip(job.Source.Varied, Value), .. mode, .. added.Select(Own).Zip(added, Value)];
                 rows.Add(
                     [i * config.RowsEvery, version.Name, .. varied, .. RowFileTests.Contract.Select(c => c.Value(scene.Weather, outcome))]);
             }
