@@ -120,6 +120,8 @@ internal sealed class GridParameters
     /// <summary>A primary that restarts in place waits for the control plane and starts a new epoch.</summary>
     public bool ResumesInNewEpoch => _rules[Rule.EpochOnRestart] == Behaviour.V2;
 
+    public bool ResumesEmpty => _rules[Rule.EpochOnRestart] == Behaviour.EvenEmpty;
+
     /// <summary>An InSync replica goes on with a new primary, and nobody checks its log.</summary>
     public bool FollowsAnyPrimary => _rules[Rule.Truncation] == Behaviour.V1;
 

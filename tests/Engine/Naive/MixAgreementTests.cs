@@ -15,6 +15,7 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [
         "lag limit refuses a node that is behind", "lag limit refuses an invalid disk", "new epoch waits", "epoch established",
         "unserved epoch forgotten", "excluded replica catches up", "excluded at a probe", "handshake with a follower",
+        "resumed empty",
     ];
 
     [Fact]

@@ -142,6 +142,10 @@ internal sealed partial class NaiveTrial
             {
                 Resume();
             }
+            else if (_p.ResumesEmpty)
+            {
+                ResumeEmpty();
+            }
 
             return;
         }

@@ -50,7 +50,14 @@ public sealed class MixTests
     public void Every_choice_of_every_rule_changes_some_outcome()
     {
         var random = new Random(73);
-        Func<TestScenario>[] sources = [.. Enum.GetValues<ScenarioFamily>().Select(family => family.Drawing(73))];
+
+        // No family loses a disk.
+        Fault[] emptyRestart = [new(1, FaultKind.DiskLoss), new(2, FaultKind.RestartSameAddress)];
+        Func<TestScenario>[] sources =
+        [
+            .. Enum.GetValues<ScenarioFamily>().Select(family => family.Drawing(73)),
+            () => new(ScenarioParameters.For(emptyRestart, p => p), emptyRestart),
+        ];
         bool Differ(Rule rule, Behaviour one, Behaviour other) => Enumerable.Range(0, 20_000).Any(trial =>
         {
             var (scenario, rest) = (sources[trial % sources.Length](), RandomMixes.Draw(random));

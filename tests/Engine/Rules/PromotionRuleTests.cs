@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine.Rules;
 
-/// <summary>The two promotion rules that no version has (docs/model.md §23).</summary>
+/// <summary>The rules that no version has (docs/model.md §23).</summary>
 public sealed class PromotionRuleTests
 {
     private static readonly ProtocolVersion _lagLimit = With(Behaviour.V15, Behaviour.LagLimit);
@@ -31,6 +31,20 @@ public sealed class PromotionRuleTests
         });
         Assert.Equal(promotions, outcome.Promotions);
         Assert.Equal(100 * (lossS - 10), outcome.LostEntries, tolerance: 2);
+    }
+
+    /// <summary>As in redis/redis#1297. The lease ends 10 s after the loss, and 6,000 writes were acknowledged before it.</summary>
+    [Theory]
+    [InlineData(62, 0, 6000)]
+    [InlineData(90, 1, 0)]
+    public void Under_even_empty_a_primary_that_is_back_within_its_lease_empties_its_replicas(double restartS, int promotions, double lost)
+    {
+        var version = ProtocolVersion.Mix("mix", "Mix", RuleSet.Of(Behaviour.V15).With(Rule.EpochOnRestart, Behaviour.EvenEmpty));
+        Fault[] timeline = [new(60, FaultKind.DiskLoss), new(restartS, FaultKind.RestartSameAddress)];
+        var outcome = Run(version, timeline, p => p with { Durability = Durability.BestEffort, WriteRatePerS = 100 });
+        Assert.Equal((Ending.Completed, promotions, 2 - promotions), (outcome.Ended, outcome.Promotions, outcome.Rebuilds));
+        Assert.Equal(lost, outcome.LostEntries, tolerance: 2);
+        Assert.Equal(0, outcome.LeakedEntries);
     }
 
     [Fact]

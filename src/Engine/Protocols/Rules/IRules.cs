@@ -44,6 +44,9 @@ internal interface IRules
     /// <summary>Whether a primary serves only once enough replicas have joined its epoch.</summary>
     bool EstablishesEpochs { get; }
 
+    /// <summary>Whether a primary that restarts without its disk stays primary, unless it has been replaced.</summary>
+    bool ResumesEmpty { get; }
+
     LaggingTreatment CanAttemptCatchup(in ContactView view);
 
     ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view);
@@ -98,6 +101,8 @@ internal readonly struct Compiled<TProtocol> : IRules
     public bool ReadsHeartbeats => false;
 
     public bool EstablishesEpochs => false;
+
+    public bool ResumesEmpty => false;
 
     public LaggingTreatment CanAttemptCatchup(in ContactView view) => TProtocol.CanAttemptCatchup(in view);
 

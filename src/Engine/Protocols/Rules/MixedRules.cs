@@ -34,7 +34,8 @@ internal readonly struct MixedRules : IRules
         (Retention, LimitsRebuildReservations) = (retention.Retention, retention.LimitsRebuildReservations);
         GivesUpReplicas = Of(Rule.RebuildRetries).GivesUpReplicas;
         OrdersRebuilds = Of(Rule.RebuildOrders).OrdersRebuilds;
-        StartsEpochOnRestart = Of(Rule.EpochOnRestart).StartsEpochOnRestart;
+        ResumesEmpty = rules[Rule.EpochOnRestart] == Behaviour.EvenEmpty;
+        StartsEpochOnRestart = !ResumesEmpty && Of(Rule.EpochOnRestart).StartsEpochOnRestart;
         (TruncatesDivergentTail, ObeysWhoeverWrites) = (Of(Rule.Truncation).TruncatesDivergentTail, Of(Rule.Truncation).ObeysWhoeverWrites);
         (JudgesByGain, WatchesForCopy) = (convergence.JudgesByGain, convergence.WatchesForCopy);
         (PacesWrites, WatchesForNeed) = (convergence.PacesWrites || grant.PacesWrites, convergence.WatchesForNeed || grant.WatchesForNeed);
@@ -69,6 +70,8 @@ internal readonly struct MixedRules : IRules
     public RebuildOrders OrdersRebuilds { get; }
 
     public bool StartsEpochOnRestart { get; }
+
+    public bool ResumesEmpty { get; }
 
     public bool TruncatesDivergentTail { get; }
 

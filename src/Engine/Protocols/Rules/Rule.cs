@@ -11,6 +11,7 @@ internal enum Behaviour : byte
     V23,
     LagLimit,
     Established,
+    EvenEmpty,
 }
 
 /// <summary>One difference between versions that a team could build by itself (docs/rules.md).</summary>
@@ -23,7 +24,7 @@ internal sealed class Rule
     private static readonly List<Rule> _all = [];
 
     /// <summary>By <see cref="Behaviour"/>.</summary>
-    private static readonly string[] _words = ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established"];
+    private static readonly string[] _words = ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established", "even_empty"];
 
     /// <summary>A behaviour that several versions share is named after the first of these that has it.</summary>
     private static readonly Behaviour[] _bestKnown =
@@ -67,7 +68,8 @@ internal sealed class Rule
 
     public static readonly Rule EpochOnRestart = new("epoch_on_restart", _restartAxis,
         (Behaviour.V1, "keeps the epoch when the primary restarts"),
-        (Behaviour.V2, "starts a new epoch when the primary restarts"));
+        (Behaviour.V2, "starts a new epoch when the primary restarts"),
+        (Behaviour.EvenEmpty, "as V1.5, but a primary that has lost its disk resumes too, empty and in a new epoch"));
 
     public static readonly Rule Truncation = new("truncation", _restartAxis,
         (Behaviour.V1, "lets a replica follow a new primary without checking its log"),
@@ -147,7 +149,7 @@ internal sealed class Rule
 /// <summary>A design: one of the choices of each rule. Designs that behave alike are equal.</summary>
 internal readonly record struct RuleSet
 {
-    private const int _bitsOfRule = 3;
+    private const int _bitsOfRule = 4;
 
     private ulong Bits { get; init; }
 

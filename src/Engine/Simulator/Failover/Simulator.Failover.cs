@@ -189,7 +189,16 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         StartContents();
         AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
         _s.TailFloor = Branchless.Min(TailEntries, startLsn);
-        BeginTerm(startLsn, Rules.StartsEpochOnRestart);
+        var isEmpty = Rules.ResumesEmpty && primary.Blank;
+        if (isEmpty)
+        {
+            // The WAL and the pins were on that disk.
+            CutOffEverybody();
+            DropLostLog(Primary);
+            (primary.Blank, _s.TailFloor) = (false, startLsn);
+        }
+
+        BeginTerm(startLsn, Rules.StartsEpochOnRestart || isEmpty);
         if (!primary.Is(Hindrances.LinkDown))
         {
             RegainReach();

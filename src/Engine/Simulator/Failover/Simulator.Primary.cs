@@ -117,7 +117,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 break;
             default:
                 primary.Set(Hindrances.ProcessDown, on: false);
-                if (!Rules.StartsEpochOnRestart && !primary.Blank)
+                if (Rules.ResumesEmpty || (!Rules.StartsEpochOnRestart && !primary.Blank))
                 {
                     BeginTermInPlace();
                 }
