@@ -5,30 +5,51 @@ namespace WalSweep.Tests.Repository.Claims;
 /// <summary>Whether the plan in docs/plan.md depends on the numbers that overnight assumes.</summary>
 public sealed class PlanClaimsTests
 {
-    private const int _mixes = 200;
+    private const string _file = "tests/Repository/Claims/plans.txt";
+    private const int _mixes = 200, _mixesOfHeavyTier = 20;
 
-    private static readonly (string Text, Func<Route, bool> Holds)[] _claims =
+    /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
+    private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
     [
-        ("The three rules are enough, and no fewer others are", route => route.Kept == SafetyJudge.Safe
-            && route.Smallest.SelectMany(rules => rules).All(rule => rule.Name is "promotion" or "epoch_on_restart" or "truncation")),
-        ("All three are needed", route => route.Smallest is [{ Count: 3 }]),
-        ("The next step is to keep more WAL", route => NameOf(route, step: 1) == "keep more WAL"),
-        ("The one after it is a faster control plane", route => NameOf(route, step: 2) == "a faster control plane"),
+        ("The three rules are enough, and no fewer others are", plan => plan[0].Split([" or ", " + "], StringSplitOptions.None)
+            .All(rule => rule is "promotion" or "epoch_on_restart" or "truncation")),
+        ("All three are needed", plan => plan[0] == "epoch_on_restart + truncation + promotion"),
+        ("The next step is to keep more WAL", plan => plan[1] == "keep more WAL"),
+        ("The one after it is a faster control plane", plan => plan[2] == "a faster control plane"),
     ];
 
-    /// <summary>Each mix has 1,500 scenarios in each half, and sequences of three steps.</summary>
+    /// <summary>All mixes take a quarter of an hour of CPU time, so only the long tier makes every plan again.</summary>
     [Fact]
     [Heavy]
+    public void The_recorded_plans_are_those_of_today()
+    {
+        var count = LongTier.IsOn ? _mixes : _mixesOfHeavyTier;
+        var plans = InParallel.Map([.. Enumerable.Range(0, count)], PlanOf);
+        Golden.Check(_file, string.Concat(plans.Concat(Recorded().Skip(count)).Select(line => $"{line}\n")));
+    }
+
+    [Fact]
     public void The_manual_says_how_often_each_step_stays_the_same()
     {
-        var routes = Enumerable.Range(0, _mixes).AsParallel().AsOrdered().Select(seed => new RulesStudy(
-            new(Mix.Draw(seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
-            new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3)).ToList();
+        var plans = Recorded().Select(line => line.Split(" | ")[1..]).ToList();
+        Assert.Equal(_mixes, plans.Count);
         var lines = from claim in _claims
-                    let count = routes.Count(claim.Holds)
+                    let count = plans.Count(claim.Holds)
                     select $"| {(count >= _mixes * 19 / 20 ? "" : "*Not claimed:* ")}{claim.Text} | {count} |";
         DerivedTable.Check("docs/plan.md", "## How much of it rests on guesses?", ["| claim | holds in |", "|---|--:|", .. lines]);
     }
 
-    private static string NameOf(Route route, int step) => string.Join(' ', route.Steps.ElementAtOrDefault(step)?.Changes ?? []);
+    private static string[] Recorded() => Golden.Read(_file).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Each mix has 1,500 scenarios in each half, and sequences of three steps.</summary>
+    private static string PlanOf(int seed)
+    {
+        var route = new RulesStudy(
+            new(Mix.Draw(seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
+            new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
+        static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
+        var safe = route.Kept == SafetyJudge.Safe ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";
+        var (second, third) = (route.Steps.ElementAtOrDefault(1), route.Steps.ElementAtOrDefault(2));
+        return FormattableString.Invariant($"{seed} | {safe} | {Names(second?.Changes)} | {Names(third?.Changes)}");
+    }
 }
