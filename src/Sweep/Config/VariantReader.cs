@@ -137,7 +137,7 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
 
     private void WarnOfUnreadSettings(Variant variant, LocatedValue item)
     {
-        var unread = variant.Rules!.Value[Rule.Promotion] == Behaviour.LagLimit ? []
+        var unread = variant.Rules!.Value.LimitsLag ? []
             : variant.Settings.Keys.Intersect([RecoveryParameters.LagLimitEntries, RecoveryParameters.HeartbeatInterval]);
         errors.Warnings.AddRange(unread.Select(setting => item.Find(ConfigKeys.Parameters)!.Find(setting.Key)!)
             .Select(given => new ConfigError(given.Place, given.Path, "has no effect without the rule \"promotion\": \"lag_limit\"")));

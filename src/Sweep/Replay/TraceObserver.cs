@@ -40,7 +40,7 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
         _steps.Add(PolicyFacts.Of(node, view, route));
 
     public readonly void OnPromotion(in TrialState state, ReadOnlySpan<CandidateReport> reports, in PromotionView view, int chosen) =>
-        _steps.Add(PolicyFacts.Of(state.PrimaryNode, reports, in view, chosen, version?.Rules?[Rule.Promotion] == Behaviour.LagLimit));
+        _steps.Add(PolicyFacts.Of(state.PrimaryNode, reports, in view, chosen, version?.Rules?.LimitsLag == true));
 
     public readonly void OnTruncation(in TrialState state, int node, double droppedEntries) =>
         _steps.Add(new TraceTruncation(node, droppedEntries));

@@ -158,11 +158,13 @@ internal sealed class GridParameters
     /// <summary>A primary stops by itself when its lease has run out.</summary>
     public bool FencesItself => _rules[Rule.Fencing] == Behaviour.V2;
 
-    public bool ChoosesByEpoch => _rules[Rule.Promotion] is Behaviour.V15 or Behaviour.LagLimit;
+    public bool ChoosesByEpoch => _rules[Rule.Promotion] == Behaviour.V15 || LimitsLag;
 
     public bool ChoosesByLineage => _rules[Rule.Promotion] is Behaviour.V2 or Behaviour.Established;
 
-    public bool LimitsLag => _rules[Rule.Promotion] == Behaviour.LagLimit;
+    public bool LimitsLag => _rules[Rule.Promotion] is Behaviour.LagLimit or Behaviour.LagAndEpoch;
+
+    public bool DemandsLostEpoch => _rules[Rule.Promotion] == Behaviour.LagAndEpoch;
 
     /// <summary>A new epoch serves only once enough replicas have joined it.</summary>
     public bool EstablishesEpochs => _rules[Rule.Promotion] == Behaviour.Established && Durability != Durability.BestEffort;

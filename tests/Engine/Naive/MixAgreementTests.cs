@@ -25,7 +25,7 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [Fact]
     [Heavy]
     public void Both_simulators_agree_exactly_on_many_mixes() =>
-        RequireAgreement([.. Enumerable.Range(0, LongTier.IsOn ? 100_000 : 10_000)], leastCount: 5);
+        RequireAgreement([.. Enumerable.Range(0, LongTier.IsOn ? 100_000 : 10_000)], leastCount: 5, "lag limit refuses an old epoch");
 
     /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
     [Theory]
@@ -40,19 +40,20 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
         Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
 
-    private void RequireAgreement(int[] seeds, int leastCount)
+    private void RequireAgreement(int[] seeds, int leastCount, params string[] rare)
     {
+        string[] mustOccur = [.. _mustOccur, .. rare];
         var (compared, words) = (0, new List<string>());
         foreach (var seed in seeds)
         {
             var result = Compare((ulong)seed);
             compared += result.Outcome is null ? 0 : 1;
-            words.AddRange(result.Words.Intersect(_mustOccur));
+            words.AddRange(result.Words.Intersect(mustOccur));
         }
 
         output.WriteLine($"{compared} trials compared: {string.Join(", ", words.CountBy(word => word))}");
         Assert.True(compared > seeds.Length / 2, $"only {compared} trials fit the grid");
-        Assert.All(_mustOccur, word => Assert.True(words.Count(word.Equals) >= leastCount, $"too few compared trials: {word}"));
+        Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= leastCount, $"too few compared trials: {word}"));
     }
 
     private static NaiveResult Compare(ulong seed)

@@ -57,6 +57,8 @@ internal sealed partial class NaiveTrial
         var (isValid, isNear) = (report.Replica is { DiskValid: true, Rebuilds: false }, report.Last + _p.LagLimitEntries >= _heartbeatLsn);
         Note(!isValid, "lag limit refuses an invalid disk");
         Note(isValid && !isNear, "lag limit refuses a node that is behind");
-        return isValid && isNear;
+        var isOfOldEpoch = _p.DemandsLostEpoch && report.Epoch != CurrentTerm.Epoch;
+        Note(isValid && isNear && isOfOldEpoch, "lag limit refuses an old epoch");
+        return isValid && isNear && !isOfOldEpoch;
     }
 }

@@ -33,6 +33,16 @@ public sealed class PromotionRuleTests
         Assert.Equal(100 * (lossS - 10), outcome.LostEntries, tolerance: 2);
     }
 
+    /// <summary>Node 1 never served, so node 2 has every write. But it has not joined node 1's epoch.</summary>
+    [Fact]
+    public void Under_lag_and_epoch_nobody_follows_a_primary_that_no_replica_has_joined()
+    {
+        static ScenarioParameters Quorum(ScenarioParameters p) =>
+            p with { Durability = Durability.SyncQuorum, LagLimitEntries = double.PositiveInfinity };
+        var strict = Run(With(Behaviour.V15, Behaviour.LagAndEpoch), _successorDies, Quorum);
+        Assert.Equal((1, Ending.Unavailable, 2), (strict.Promotions, strict.Ended, Run(_lagLimit, _successorDies, Quorum).Promotions));
+    }
+
     /// <summary>As in redis/redis#1297. The lease ends 10 s after the loss, and 6,000 writes were acknowledged before it.</summary>
     [Theory]
     [InlineData(62, 0, 6000)]

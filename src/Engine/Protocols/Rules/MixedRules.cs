@@ -42,7 +42,7 @@ internal readonly struct MixedRules : IRules
         (RecoversInTurn, ReplaysSmallestGapFirst) = (Of(Rule.Turns).RecoversInTurn, Of(Rule.Turns).ReplaysSmallestGapFirst);
         HoldsBeforePromotion = Of(Rule.PromotionHold).HoldsBeforePromotion;
         Fencing = Of(Rule.Fencing).Fencing;
-        (ReadsHeartbeats, EstablishesEpochs) = (_promotion == Behaviour.LagLimit, _promotion == Behaviour.Established);
+        (ReadsHeartbeats, EstablishesEpochs) = (rules.LimitsLag, _promotion == Behaviour.Established);
     }
 
     public bool DropsExcludedFromRequired { get; }
@@ -131,6 +131,7 @@ internal readonly struct MixedRules : IRules
         Behaviour.V15 => ProtocolV15.PromotionPolicy(reports, in view),
         Behaviour.V2 => ProtocolV2.PromotionPolicy(reports, in view),
         Behaviour.LagLimit => Promotions.WithinLagLimit(reports, in view),
+        Behaviour.LagAndEpoch => Promotions.WithinLagLimitOfEpoch(reports, in view),
         _ => Promotions.OfNewestEpoch(reports, in view),
     };
 

@@ -23,6 +23,10 @@ internal static class Promotions
         return best;
     }
 
+    /// <summary><c>lag_and_epoch</c>: that choice prefers the highest epoch, so it is the lost primary's if any candidate's is.</summary>
+    public static int WithinLagLimitOfEpoch(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
+        WithinLagLimit(reports, in view) is >= 0 and var best && reports[best].Epoch == view.Epoch ? best : -1;
+
     /// <summary><c>established</c>: V2's choice, but by the newest epoch among the reports, like the last normal view of VR.</summary>
     /// <remarks>
     /// A primary serves only after as many replicas have joined its epoch as a write needs. So enough reports include the last epoch that

@@ -12,6 +12,7 @@ internal enum Behaviour : byte
     LagLimit,
     Established,
     EvenEmpty,
+    LagAndEpoch,
 }
 
 /// <summary>One difference between versions that a team could build by itself (docs/rules.md).</summary>
@@ -24,7 +25,8 @@ internal sealed class Rule
     private static readonly List<Rule> _all = [];
 
     /// <summary>By <see cref="Behaviour"/>.</summary>
-    private static readonly string[] _words = ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established", "even_empty"];
+    private static readonly string[] _words =
+        ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established", "even_empty", "lag_and_epoch"];
 
     /// <summary>A behaviour that several versions share is named after the first of these that has it.</summary>
     private static readonly Behaviour[] _bestKnown =
@@ -102,7 +104,8 @@ internal sealed class Rule
         (Behaviour.V15, "promotes the highest epoch, then the highest LSN"),
         (Behaviour.V2, "promotes only a node of the lost primary's epoch that has every acknowledged write"),
         (Behaviour.LagLimit, "promotes as V1.5, but only a node within lag_limit_entries of the primary's last heartbeat"),
-        (Behaviour.Established, "promotes as V2, but by the newest reported epoch; a new primary waits for enough replicas to join it"));
+        (Behaviour.Established, "promotes as V2, but by the newest reported epoch; a new primary waits for enough replicas to join it"),
+        (Behaviour.LagAndEpoch, "promotes as lag_limit, but only a node of the lost primary's epoch"));
 
     private Rule(string name, string axis, params (Behaviour Behaviour, string Phrase)[] choices)
     {
@@ -154,6 +157,9 @@ internal readonly record struct RuleSet
     private ulong Bits { get; init; }
 
     public Behaviour this[Rule rule] => (Behaviour)((Bits >> (_bitsOfRule * rule.Index)) & ((1 << _bitsOfRule) - 1));
+
+    /// <summary>Whether its promotion rule reads the primary's heartbeats.</summary>
+    public bool LimitsLag => this[Rule.Promotion] is Behaviour.LagLimit or Behaviour.LagAndEpoch;
 
     /// <summary>Every rule as a version has it.</summary>
     public static RuleSet Of(Behaviour version)
