@@ -18,7 +18,7 @@ public sealed class PublishedResultsTests
         var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
         Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
         Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");
-        Assert.InRange(Number(facts["scenarios"]) * config.Protocols.Count, 4e8, double.MaxValue);
+        Assert.InRange(Number(facts["scenarios"]) * config.Protocols.Count, 1e9, double.MaxValue);
     }
 
     [Fact]
