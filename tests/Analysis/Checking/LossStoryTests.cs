@@ -64,7 +64,8 @@ public sealed class LossStoryTests
             ["V1, V1.5 | broken | broken | holds | holds", "V2 | broken if a disk dies | holds | broken if a disk dies | broken"],
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
         Assert.Equal(
-            "Under sync_quorum, V2 can lose acknowledged writes or be left without a primary if a disk dies.",
+            "Under sync_quorum, V2 can leave a replica unrecovered, and can lose acknowledged writes or be left without a primary "
+                + "if a disk dies.",
             PromiseSection.Caution(_overnight.Value, "v2"));
     }
 
