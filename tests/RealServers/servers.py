@@ -57,6 +57,9 @@ class Link:
             self.end(*self._ends)
             self._ends.clear()
 
+    def admits(self, connection):
+        return not self.is_cut
+
     @staticmethod
     def end(*connections):
         for connection in connections:
@@ -66,11 +69,12 @@ class Link:
     def _accept(self):
         while True:
             near, _ = self._listener.accept()
-            with self._lock, contextlib.suppress(ConnectionError):
-                if self.is_cut:
+            with self._lock, contextlib.suppress(OSError):
+                if not self.admits(near):
                     near.close()
                     continue
                 far = socket.create_connection(self._target)
+                far.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, near.getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY))
                 self._ends += [near, far]
                 for ends in ((near, far), (far, near)):
                     threading.Thread(target=self._forward, args=ends, daemon=True).start()

@@ -1,0 +1,129 @@
+"""PostgreSQL under Patroni, with one etcd as the control plane."""
+
+import base64
+import contextlib
+import glob
+import http.client
+import json
+import os
+import shutil
+import subprocess
+
+from nodes import CONTROL, Cluster
+from servers import LOOPBACK, ROW_BYTES, free_port, wait_for
+from steps import sleep
+from wire import PostgresConnection
+
+TTL_S, LOOP_WAIT_S = 20, 2
+
+# A primary that cannot reach etcd stops after this long. The model's stops when its lease ends, so this is as late as is safe.
+RETRY_TIMEOUT_S = 16
+
+
+def url(port):
+    return f"http://{LOOPBACK}:{port}"
+
+
+class Patroni(Cluster):
+    connect = PostgresConnection
+
+    def __init__(self, folder, nodes, settings):
+        super().__init__(folder, nodes)
+        self._settings, self._etcd, self._apis = settings, self.door(CONTROL), [self.door(node) for node in self.nodes]
+        if os.geteuid() == 0:
+            self.owner = {"user": "postgres", "group": "postgres"}
+            shutil.chown(folder, "postgres")
+
+    def start(self):
+        peer, client = url(free_port()), url(self._etcd.target_port)
+        self.spawn(CONTROL, [
+            "etcd", "--listen-client-urls", client, "--advertise-client-urls", url(self._etcd.port), "--listen-peer-urls", peer,
+            "--initial-advertise-peer-urls", peer, "--initial-cluster", f"default={peer}"])
+
+        # Patroni exits if it meets an etcd that does not know its version yet.
+        wait_for("etcd", lambda: self._ask_etcd("GET", "/version").get("etcdcluster", "not_decided") != "not_decided")
+        self.start_node(0)
+        wait_for("the primary", lambda: self.named_primary() == 0 and self._count("pg_database"), 180)
+        with contextlib.closing(self.connect(self.data[0].target_port, lambda: True)) as connection:
+            connection.ask("set synchronous_commit = local; create table rows (number int, data text)")
+        for node in self.nodes[1:]:
+            self.start_node(node)
+        state = "sync" if self._settings.get("synchronous_mode") else "async"
+        standbys = f"pg_stat_replication where application_name like 'node%' and state = 'streaming' and sync_state = '{state}'"
+        wait_for("the standbys", lambda: self._count(standbys) == len(self.nodes) - 1, 180)
+
+        # By then, etcd knows of their state too.
+        sleep(2 * LOOP_WAIT_S)
+
+    def start_node(self, node):
+        config = self.folder / f"{node}.json"
+        config.write_text(json.dumps(self._config(node)))
+        config.chmod(0o644)
+        self.spawn(node, ["patroni", config])
+
+    def kill(self, member):
+        """As a reboot would, this also removes the server's lock file and its shared memory."""
+        super().kill(member)
+        lock = self.folder_of(member) / "data/postmaster.pid"
+        if lock.exists():
+            for line in lock.read_text().splitlines()[6:7]:
+                subprocess.run(["ipcrm", "-m", *line.split()[1:]], capture_output=True, check=False)
+            lock.unlink()
+
+    def wipe(self, node):
+        shutil.rmtree(self.folder_of(node))
+
+    def named_primary(self):
+        pairs = self._ask_etcd("POST", "/v3/kv/range", {"key": base64.b64encode(b"/service/trial/leader").decode()}).get("kvs")
+        return int(base64.b64decode(pairs[0]["value"]).removeprefix(b"node")) if pairs else None
+
+    @staticmethod
+    def write(connection, number):
+        # The rest of ROW_BYTES is the headers of the row, of its WAL record and of the commit.
+        connection.ask(f"insert into rows values ({number}, repeat('x', {ROW_BYTES - 104}))")
+
+    @staticmethod
+    def rows(connection):
+        return set(map(int, connection.ask("select number from rows")))
+
+    @staticmethod
+    def position(connection):
+        """In rows."""
+        lsn = "case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end"
+        return int(connection.ask(f"select {lsn} - '0/0'")[0]) / ROW_BYTES
+
+    def _ask_etcd(self, method, path, body=None):
+        with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection(LOOPBACK, self._etcd.target_port, 5)) as etcd:
+            etcd.request(method, path, body and json.dumps(body))
+            return json.load(etcd.getresponse())
+        return {}
+
+    def _count(self, rows):
+        with contextlib.suppress(OSError), contextlib.closing(self.connect(self.data[0].target_port, lambda: False)) as connection:
+            return int(connection.ask(f"select count(*) from {rows}")[0])
+        return 0
+
+    def _config(self, node):
+        def addresses(door):
+            return {"listen": f"{LOOPBACK}:{door.target_port}", "connect_address": f"{LOOPBACK}:{door.port}"}
+
+        # A crash here kills only processes, so nothing is lost without fsync.
+        parameters = {
+            "fsync": "off", "shared_buffers": "16MB", "unix_socket_directories": "", "dynamic_shared_memory_type": "mmap",
+            "wal_retrieve_retry_interval": "1s",
+        }
+        timers = {"ttl": TTL_S, "loop_wait": LOOP_WAIT_S, "retry_timeout": RETRY_TIMEOUT_S}
+        return {
+            "scope": "trial", "name": f"node{node}", "restapi": addresses(self._apis[node]), "watchdog": {"mode": "off"},
+            "etcd3": {"hosts": [f"{LOOPBACK}:{self._etcd.port}"], "use_proxies": True},
+            "bootstrap": {
+                "dcs": {**timers, **self._settings, "postgresql": {"use_pg_rewind": True}},
+                "initdb": ["no-sync", {"auth": "trust"}, {"wal-segsize": "1"}, {"locale": "C"}],
+            },
+            "postgresql": {
+                **addresses(self.data[node]), "data_dir": f"{self.folder_of(node)}/data", "pgpass": f"{self.folder_of(node)}/pgpass",
+                "bin_dir": max(glob.glob("/usr/lib/postgresql/*/bin")), "parameters": parameters,
+                "authentication": {"superuser": {"username": "postgres"}, "replication": {"username": "replicator"}},
+                "basebackup": ["no-sync", {"checkpoint": "fast"}], "remove_data_directory_on_rewind_failure": True,
+            },
+        }
