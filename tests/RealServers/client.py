@@ -46,24 +46,28 @@ class Client:
                     self._faulty ^= {(self._servers[node], fault[:4] if fault[:4] in ("link", "isol") else "process")}
                     self._cluster.apply(fault, self._servers[node])
                 last = time.monotonic()
-                while (now := time.monotonic()) < last + 4 * settle_s and self._written_at < max(last, self._flowing_since) + settle_s:
+                while not (is_settled := self._written_at >= max(last, self._flowing_since) + settle_s):
+                    if time.monotonic() > last + 4 * settle_s:
+                        break
                     sleep(0.5)
-                serves = now < self._written_at + 2
+                end = time.monotonic()
             finally:
                 self._is_running = False
             for job in jobs:
                 job.result()
-        return self._summary(serves, now)
+        seen = self._summary(is_settled or end < self._written_at + 2, end)
+        if len(self._acknowledged) < 0.7 * ROWS_PER_S * (end - start - seen.stopped_s - 2):
+            raise RuntimeError("the client cannot keep its rate: this machine is too busy")
+        return seen
 
     def _summary(self, serves, end):
         """As in the model: without a primary, a row is lost only if no node has it."""
+        answers = [rows for server in ([self._primary] if serves else self._cluster.nodes) if (rows := self._rows_of(server)) is not None]
+        if not answers:
+            raise RuntimeError("no server answers, so the lost rows cannot be counted")
+        rows = set().union(*answers)
         if serves:
-            rows = self._rows_of(self._primary)
-            if rows is None:
-                raise RuntimeError("the primary took writes, but its rows cannot be read")
             self._note(rows)
-        else:
-            rows = set().union(*(self._rows_of(server) or () for server in self._cluster.nodes))
         stopped_s = self._stopped_s + (0 if serves else end - self._written_at)
         return Seen(self._primaries, len(self._acknowledged - rows), len(self._came_back), round(stopped_s), serves)
 

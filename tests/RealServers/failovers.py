@@ -1,4 +1,4 @@
-"""Holds the model's failovers against Patroni and Redis Sentinel: walsweep predicts each trial, and then real servers go through it."""
+"""Compares the model's failovers with Patroni and Redis Sentinel: walsweep predicts each trial, and then real servers go through it."""
 
 import argparse
 import concurrent.futures
@@ -16,7 +16,7 @@ import sequences
 from client import Client, Seen
 from nodes import FAULTS
 from setups import SETUPS, traces_of
-from steps import stopping
+from steps import leave_signals_to_parent, stopping
 from trials import run_lane
 
 
@@ -35,11 +35,11 @@ class Trial:
     def agreement(self):
         setup, predicted, measured = SETUPS[self.setup], self.predicted, self.measured
         same = {
-            "a node is promoted": (len(predicted.primaries) > 1) == (len(measured.primaries) > 1),
-            "which": predicted.primaries == measured.primaries,
-            "writes are lost": setup.loses_writes(predicted) == setup.loses_writes(measured),
+            "fails over": (len(predicted.primaries) > 1) == (len(measured.primaries) > 1),
+            "same primaries": (predicted.primaries, predicted.serves_again) == (measured.primaries, measured.serves_again),
+            "loses writes": setup.loses_writes(predicted) == setup.loses_writes(measured),
         }
-        return same | {"all three": all(same.values()), "how many": setup.is_close(predicted.lost, measured.lost)}
+        return same | {"all three": all(same.values()), "number lost": setup.is_close(predicted.lost, measured.lost)}
 
     def row(self):
         row = {"setup": self.setup, "timeline": self.text}
@@ -69,7 +69,9 @@ def trials_of_file(path, names):
     trace = traces_of(path)[0]
     timeline = [(line["time_s"], line["event"], line["node"]) for line in trace if line.get("is_fault")]
     if unknown := sorted({fault for _, fault, _ in timeline} - set(FAULTS)):
-        raise ValueError(f"{path}: real servers cannot go through {', '.join(unknown)}. They know only {', '.join(FAULTS)}.")
+        raise ValueError(f"{path}: cannot replay {', '.join(unknown)}. The supported faults are {', '.join(FAULTS)}.")
+    if not timeline:
+        raise ValueError(f"{path}: the timeline has no fault")
     return [trial_of(name, timeline, trace[0]["replicas"] + 1) for name in names]
 
 
@@ -96,7 +98,8 @@ def measure_all(trials, lanes, save):
     errors, waiting, jobs = [], list(trials), {}
     while waiting or jobs:
         while waiting and len(jobs) < lanes:
-            trial, pool = waiting.pop(0), concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("fork"))
+            trial = waiting.pop(0)
+            pool = concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("fork"), leave_signals_to_parent)
             jobs[pool.submit(measure, trial)] = (trial, pool)
         for job in concurrent.futures.wait(jobs, return_when=concurrent.futures.FIRST_COMPLETED).done:
             trial, pool = jobs.pop(job)
@@ -146,6 +149,8 @@ def main():
     options = parse_options()
     names = options.only or list(SETUPS)
     try:
+        if options.out and not options.out.parent.is_dir():
+            raise ValueError(f"--out: the folder {options.out.parent} does not exist")
         if options.trials:
             trials = [Trial(name, *one) for name in names for one in sequences.choose(name, SETUPS[name], options.trials, options.seed)]
         else:

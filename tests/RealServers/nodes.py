@@ -36,7 +36,7 @@ def ports_of(folder):
     return {int(row[1].split(":")[1], 16) for row in rows if f"socket:[{row[9]}]" in files}
 
 
-class Door(Link):
+class Proxy(Link):
     """The address under which others know a server. All of them use the same one, so it has to tell their connections apart."""
 
     def __init__(self, cluster, owner):
@@ -64,8 +64,8 @@ class Cluster(contextlib.ExitStack):
     def __init__(self, folder, nodes):
         super().__init__()
         self.folder, self.nodes = pathlib.Path(folder).resolve(), range(nodes)
-        self.links_down, self._isolated, self._doors, self._children = set(), set(), [], {}
-        self.data = [self.door(node) for node in self.nodes]
+        self.links_down, self._isolated, self._proxies, self._children = set(), set(), [], {}
+        self.data = [self.proxy(node) for node in self.nodes]
         self.owner = {}
 
     def __enter__(self):
@@ -78,9 +78,9 @@ class Cluster(contextlib.ExitStack):
             raise
         return self
 
-    def door(self, owner):
-        self._doors.append(Door(self, owner))
-        return self._doors[-1]
+    def proxy(self, owner):
+        self._proxies.append(Proxy(self, owner))
+        return self._proxies[-1]
 
     def folder_of(self, member):
         return self.folder / f"{member}"
@@ -126,7 +126,7 @@ class Cluster(contextlib.ExitStack):
             hindered = self.links_down if fault.startswith("link") else self._isolated
             (hindered.add if fault in ("link_down", "isolation_start") else hindered.remove)(node)
 
-            # Finding the ports is slow. If it came between two doors, a node could tell the control plane of the other cut.
+            # Finding the ports is slow. If it came between two proxies, a node could tell the control plane of the other cut.
             ports = {folder: ports_of(folder) for folder in map(self.folder_of, (*self.nodes, CONTROL))}
-            for door in self._doors:
-                door.end_forbidden(ports)
+            for proxy in self._proxies:
+                proxy.end_forbidden(ports)

@@ -29,7 +29,7 @@ class Patroni(Cluster):
 
     def __init__(self, folder, nodes, settings):
         super().__init__(folder, nodes)
-        self._settings, self._etcd, self._apis = settings, self.door(CONTROL), [self.door(node) for node in self.nodes]
+        self._settings, self._etcd, self._apis = settings, self.proxy(CONTROL), [self.proxy(node) for node in self.nodes]
         if os.geteuid() == 0:
             self.owner = {"user": "postgres", "group": "postgres"}
             shutil.chown(folder, "postgres")
@@ -104,8 +104,8 @@ class Patroni(Cluster):
         return 0
 
     def _config(self, node):
-        def addresses(door):
-            return {"listen": f"{LOOPBACK}:{door.target_port}", "connect_address": f"{LOOPBACK}:{door.port}"}
+        def addresses(proxy):
+            return {"listen": f"{LOOPBACK}:{proxy.target_port}", "connect_address": f"{LOOPBACK}:{proxy.port}"}
 
         # A crash here kills only processes, so nothing is lost without fsync.
         parameters = {

@@ -17,7 +17,7 @@ import tempfile
 
 import pictures
 from controller import CAUGHT_UP, LIMIT_S, LINK_PER_S, MIB, NOT_RECOVERED, REBUILT, RESERVATION_S, RETENTION, Case, Controller
-from steps import stopping
+from steps import leave_signals_to_parent, stopping
 from trials import run_lane
 
 CONFIG = str(pathlib.Path(__file__).with_name("postgres.json"))
@@ -111,7 +111,7 @@ def measure(predicted):
     lanes = [[] for _ in predicted[:LANES]]
     for result in sorted(predicted, key=length_s, reverse=True):
         min(lanes, key=lambda lane: sum(map(length_s, lane))).append(result)
-    with concurrent.futures.ProcessPoolExecutor(len(lanes), multiprocessing.get_context("fork")) as pool:
+    with concurrent.futures.ProcessPoolExecutor(len(lanes), multiprocessing.get_context("fork"), leave_signals_to_parent) as pool:
         jobs = [pool.submit(run_lane, Controller, functools.partial(play, lane)) for lane in lanes]
         results = [result for job in jobs for result in job.result()]
     if errors := [result for result in results if isinstance(result, str)]:

@@ -41,7 +41,7 @@ class Sentinel(Cluster):
 
     def named_primary(self):
         address = self._ask(self._port, "sentinel get-master-addr-by-name trial")
-        return [door.port for door in self.data].index(int(address[1])) if address else None
+        return [proxy.port for proxy in self.data].index(int(address[1])) if address else None
 
     @staticmethod
     def write(connection, number):

@@ -3,6 +3,7 @@
 import dataclasses
 import multiprocessing
 import re
+import signal
 import subprocess
 
 from servers import wait_for
@@ -30,6 +31,12 @@ class Trial:
 def sleep(seconds):
     if stopping.wait(seconds):
         raise InterruptedError
+
+
+def leave_signals_to_parent():
+    """For the process of a lane. If it set `stopping` itself, it would wait for the sleep that the signal has interrupted."""
+    for stop in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(stop, lambda *_: None)
 
 
 def say(pair, text):

@@ -15,7 +15,7 @@ import traceback
 import checks
 from galera import Galera
 from servers import Postgres, PostgresUnderPgbench, PostgresWithSlot, Redis
-from steps import advise, cut, measure_rate, say, sleep, stopping
+from steps import advise, cut, leave_signals_to_parent, measure_rate, say, sleep, stopping
 
 SHORT_S, LONG_S = (3, 10), (40, 50)
 MOST_RATIO = 1.5
@@ -157,7 +157,7 @@ def main():
         signal.signal(stop, lambda *_: stopping.set())
 
     # Each lane has its own process, so that its clients and its link never wait for those of another.
-    with concurrent.futures.ProcessPoolExecutor(len(lanes), multiprocessing.get_context("fork")) as pool:
+    with concurrent.futures.ProcessPoolExecutor(len(lanes), multiprocessing.get_context("fork"), leave_signals_to_parent) as pool:
         jobs = [(name, pool.submit(run_lane, make_pair, work)) for name, make_pair, work in lanes]
         results = [(name, result) for name, job in jobs for result in job.result()]
     if options.trials:

@@ -45,7 +45,8 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         var answer = await page.InnerTextAsync("h1");
         Assert.Equal(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).Title, await page.InnerTextAsync("header .title"));
-        Assert.Matches(@"^Build V[\d.]+: it loses acknowledged writes less often than V1\.5 .+ under sync_quorum\), and .+\)\.$", answer);
+        Assert.Matches(
+            @"^Build V[\d.]+: it loses acknowledged writes less often than V1\.5 .*under sync_quorum\)?\. It also .+\)\.$", answer);
         Assert.Contains("keeps more WAL", await page.InnerTextAsync(".cautions"), StringComparison.Ordinal);
         var claim = await page.Locator(".opening .wide .title").First.TextContentAsync();
         Assert.StartsWith("In 3 steps, V1.5 loses ", claim, StringComparison.Ordinal);
