@@ -108,12 +108,12 @@ internal static class PromiseSection
     /// <summary>What must be said of a version that the report recommends; null if it kept every promise.</summary>
     internal static string? Caution(ShallowCheck check, string? versionName)
     {
-        var found = check.Result.Versions.FirstOrDefault(one => one.Version.Name == versionName);
-        List<Counterexample> examples =
-        [
-            .. Enum.GetValues<Promise>().Where(_ => found is not null)
-                .Select(promise => ShallowCheck.ExampleOf(found!, promise)).OfType<Counterexample>(),
-        ];
+        if (check.Result.Versions.FirstOrDefault(one => one.Version.Name == versionName) is not { } found)
+        {
+            return null;
+        }
+
+        var examples = Enum.GetValues<Promise>().Select(one => ShallowCheck.ExampleOf(found, one)).OfType<Counterexample>().ToList();
         if (examples.Count == 0)
         {
             return null;
@@ -121,10 +121,10 @@ internal static class PromiseSection
 
         var harms = examples.GroupBy(one => one.LosesDisk, one => Harm(one.Promise)).OrderBy(same => same.Key)
             .Select(same => $"can {VerdictText.Either(same)}{(same.Key ? " if a disk dies" : "")}");
-        var remedy = examples[0].Promise == Promise.NoPrimary && found!.Version.Rules?[Rule.Promotion] == Behaviour.V2
+        var remedy = examples[0].Promise == Promise.NoPrimary && found.Version.Rules?[Rule.Promotion] == Behaviour.V2
             ? " To keep a primary, try the promotion rule \"established\"."
             : "";
-        return $"Under {Spelling.Of(check.Mode)}, {found!.Version.Label} {string.Join(", and ", harms)}.{remedy}";
+        return $"Under {Spelling.Of(check.Mode)}, {found.Version.Label} {string.Join(", and ", harms)}.{remedy}";
     }
 
     /// <summary>How often V1.5 and V2 lose writes in random scenarios; null if that is not known.</summary>
