@@ -71,7 +71,10 @@ internal sealed class V2Boundary
         _ => (0.01, 10),
     };
 
-    /// <summary>The boundaries that have enough scenarios on both sides.</summary>
+    /// <summary>
+    /// The boundaries that have enough scenarios on both sides. If too few lie well inside the other boundaries, a chart takes all that
+    /// lie inside, including those with repeated outages or lost primaries.
+    /// </summary>
     internal static IReadOnlyList<V2Boundary> Of(BoundaryCounts counts, SweepConfig config) =>
     [
         .. Enum.GetValues<BoundaryKind>()

@@ -83,7 +83,10 @@ internal sealed class VersionAnswer(Verdict verdict, Contrast? fewerLosses, bool
         };
     }
 
-    /// <summary>What the headline may say, from the most to the least.</summary>
+    /// <summary>
+    /// What the headline may say, from the most to the least. Lost writes come first, then the deciding gain, and then the heaviest
+    /// price if it fits or the verdict is a trade-off.
+    /// </summary>
     private List<Draft> Drafts(List<Contrast> gains, List<Contrast> prices, bool isOfSafety)
     {
         var (isTradeOff, ofSafety) = (verdict.Kind == VerdictKind.TradeOff, prices.FindAll(price => price.Measure.Topic == Topic.Safety));

@@ -71,7 +71,8 @@ public sealed class CellPinned(int cellCount, bool hasSquares) : ICounts
     /// <para>The mean is assumed log-normal: a few trials pin most of the WAL, so a normal interval could reach below 0. With a heavy
     /// tail and few trials it is slightly too narrow (CellPinnedTests prints by how much). It is unbounded if nothing was pinned, with
     /// fewer than two trials, or without squares.</para>
-    /// <para>Source: S. T. Buckland and others, Introduction to Distance Sampling, 2001, on intervals of density.</para>
+    /// <para>Source: S. T. Buckland and others, Introduction to Distance Sampling, 2001, on intervals of density; W. G. Cochran,
+    /// Sampling Techniques, 1977, section 2.15.</para>
     /// </summary>
     /// <param name="cells">Distinct cells.</param>
     /// <param name="trials">How many trials they have.</param>
