@@ -34,8 +34,10 @@ spec:
         runAsUser: 1654
         seccompProfile:
           type: RuntimeDefault
-        # The group of the image's user. By default, Kubernetes does not apply it to a ReadWriteMany volume.
-        # Then add the group that may write to the volume below: see docs/cluster.md.
+        # The group of the image's user. Kubernetes applies it to a ReadWriteMany volume only if the driver's fsGroupPolicy is File:
+        #   kubectl get csidriver --output custom-columns=NAME:.metadata.name,POLICY:.spec.fsGroupPolicy
+        # With any other policy, add a group with write access to supplementalGroups, or run "chown 1654:1654 FOLDER" on a machine
+        # that mounts the volume.
         fsGroup: 1654
         supplementalGroups: []
       containers:

@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 namespace WalSweep.Cli;
 
 /// <summary>Keeps Windows and macOS from sleeping when idle. Dispose of it on the thread that created it.</summary>
+/// <remarks>This has not been tested on real Windows or macOS.</remarks>
 internal sealed class Awake : IDisposable
 {
     /// <summary>A laptop needs a minute or more for this many trials.</summary>

@@ -202,6 +202,7 @@ internal sealed class RunVerb : Verb
     }
 
     /// <summary>Lowers the sweep's count to what a run with a duration has reached, and returns the folder for that count.</summary>
+    /// <remarks>A run with that count gives the same rows and report. Up to 4,096 parts, the files are byte-identical too.</remarks>
     private static SweepFolder EndWhereItIs(SweepRunner runner, Streams streams)
     {
         var (layout, config) = (runner.Folder.Layout, runner.Folder.Config);

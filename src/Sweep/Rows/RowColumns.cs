@@ -194,7 +194,7 @@ public static class RowColumns
     public static readonly RowColumn ExposedS = Time(
         "exposed_s", "Time in which acknowledged data had fewer durable copies than the durability mode promises.");
 
-    /// <summary>Most WAL kept.</summary>
+    /// <summary>Most WAL kept. It can exceed the WAL device by less than one entry, because WAL is kept in whole entries.</summary>
     public static readonly RowColumn WalPeakBytes = Amount("wal_peak_bytes", "bytes", "The most WAL that was kept at any time.");
 
     /// <summary>WAL kept over time.</summary>

@@ -31,14 +31,7 @@ public sealed partial class JsonTraceTests
         // These keys occur only in the trace of a sweep.
         found["trial"].Add("scenario");
         found["comparison.differences"] = ["column", "stored", "replayed"];
-        var documented = new SortedDictionary<string, SortedSet<string>>();
-        var page = Golden.Read("docs/trace-format.md");
-        foreach (Match section in Regex.Matches(page, @"(?ms)^### `(?<kind>[a-z.]+)`$(?<body>.*?)(?=^#|\z)"))
-        {
-            documented[section.Groups["kind"].Value] =
-                [.. Regex.Matches(section.Groups["body"].Value, @"(?m)^\| `(?<key>[a-z_0-9]+)` \|").Select(key => key.Groups["key"].Value)];
-        }
-
+        var documented = DocumentedKeys();
         Assert.Equal(found.Keys, documented.Keys);
         Assert.All(found, kind => Assert.Equal(kind.Value, documented[kind.Key]));
         Assert.All(found.Values.SelectMany(keys => keys), key => Assert.Matches("^[a-z][a-z0-9_]*$", key));
@@ -61,6 +54,32 @@ public sealed partial class JsonTraceTests
                 }
             }
         }
+    }
+
+    /// <summary>
+    /// A table's keys belong to every kind that its heading names, and <c>log[].term</c> is a key of the objects in <c>log</c>. The
+    /// page's introduction gives every line the key <c>line</c>.
+    /// </summary>
+    private static SortedDictionary<string, SortedSet<string>> DocumentedKeys()
+    {
+        static IEnumerable<string> Quoted(string text) => text.Split('`').Where((_, index) => index % 2 == 1);
+        string page = Golden.Read("docs/trace-format.md");
+        Assert.Contains("The key `line` gives its kind.", page, StringComparison.Ordinal);
+        var documented = new SortedDictionary<string, SortedSet<string>>();
+        foreach (Match section in Regex.Matches(page, @"(?ms)^### (?<kinds>[^\n]+)$(?<body>.*?)(?=^#|\z)"))
+        {
+            var keys = Regex.Matches(section.Groups["body"].Value, @"(?m)^\| `[^|]+").SelectMany(cell => Quoted(cell.Value));
+            foreach (string kind in Quoted(section.Groups["kinds"].Value))
+            {
+                foreach (string[] path in (kind == "nodes" ? keys : keys.Append("line")).Select(key => key.Split("[].")))
+                {
+                    string owner = string.Join('.', path[..^1].Prepend(kind));
+                    (documented.TryGetValue(owner, out var known) ? known : documented[owner] = []).Add(path[^1]);
+                }
+            }
+        }
+
+        return documented;
     }
 
     [Fact]

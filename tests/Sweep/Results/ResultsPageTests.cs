@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using WalSweep.Tests.Analysis.CellTables;
 using WalSweep.Tests.Sweep.Parquet;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
@@ -9,7 +8,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>Checks the format versions in docs/results.md, and the queries there, in docs/columns.md and in docs/formats.md.</summary>
+/// <summary>Checks the format versions in docs/results.md, and the query in docs/columns.md.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
 public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstart quickstart)
@@ -40,9 +39,8 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
     [NodeFact]
     public void The_documented_queries_give_the_answers_shown()
     {
-        string[] pages = [Page, RowDocumentationTests.Page, CellDocumentationTests.Page];
-        var examples = Examples().Matches(string.Concat(pages.Select(Golden.Read)));
-        Assert.Equal(4, examples.Count);
+        var examples = Examples().Matches(Golden.Read(RowDocumentationTests.Page));
+        Assert.Single(examples);
         foreach (var (answer, example) in Ask(examples.Select(example => example.Groups["query"].Value)).Zip(examples))
         {
             var lines = example.Groups["answer"].Value.TrimEnd().Split('\n');
@@ -81,8 +79,8 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
         return JsonSerializer.Deserialize<string[][][]>(printed)!;
     }
 
-    /// <summary>A query, in SQL or within Python, and the table after it.</summary>
-    [GeneratedRegex("```(sql\n|python\n[^`]*?\"\"\")(?<query>[^`]*?)(\"\"\"[^`]*)?```\n\n(?<answer>(\\|[^\n]*\n)+)")]
+    /// <summary>A query and the table after it.</summary>
+    [GeneratedRegex("```sql\n(?<query>[^`]*)```\n\n(?<answer>(\\|[^\n]*\n)+)")]
     private static partial Regex Examples();
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);

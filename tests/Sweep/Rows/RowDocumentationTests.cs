@@ -13,12 +13,13 @@ public sealed class RowDocumentationTests
     public void The_columns_page_matches_the_declared_columns() => DerivedTable.Check(
         Page,
         "## Columns of the rows",
-        ["| column | type | unit | meaning | NULL if |", "|---|---|---|---|---|", .. _schema.Columns.Select(Line)]);
+        ["| column | meaning |", "|---|---|", .. _schema.Columns.Select(Line)]);
 
+    /// <summary>The values of <c>protocol</c> are in docs/parameters.md, which <c>ConfigReferenceTests</c> checks.</summary>
     [Fact]
     public void The_columns_page_explains_every_enumeration_value()
     {
-        foreach (var column in _schema.Columns.Where(column => column.Names is not null))
+        foreach (var column in _schema.Columns.Where(column => column.Names is not null && column.Name != "protocol"))
         {
             var rows = DerivedTable.Read(Page, $"### Values of `{column.Name}`");
             Assert.Equal(column.Names!, rows.Select(row => row[0]));
@@ -29,15 +30,22 @@ public sealed class RowDocumentationTests
     [Fact]
     public void Every_column_has_a_minimum_of_zero() => Assert.All(_schema.Columns, column => Assert.Equal(0, column.Min));
 
-    private static string Line(RowColumn column) =>
-        $"| `{column.Name}` | {Type(column)} | {column.Unit} | {column.Meaning} | {column.NullMeans} |";
+    [Fact]
+    public void Names_end_in_their_unit_and_only_times_and_bytes_are_doubles() => Assert.All(_schema.Columns, CheckUnitAndType);
 
-    private static string Type(RowColumn column) => column.Type switch
+    /// <summary>The pages state units and types as a rule, instead of listing them for each column.</summary>
+    internal static void CheckUnitAndType(RowColumn column)
     {
-        ColumnType.Int32 => "INT32",
-        ColumnType.Int64 => "INT64",
-        ColumnType.Double => "DOUBLE",
-        ColumnType.Boolean => "BOOLEAN",
-        _ => "STRING",
-    };
+        string unit = column.Name.Split('_') switch
+        {
+            [.., "byte", "s"] => "byte·s",
+            [.., var last] when last is "s" or "bytes" or "entries" => last,
+            _ => "",
+        };
+        Assert.Equal(unit, column.Unit);
+        Assert.Equal(unit is "s" or "bytes" or "byte·s", column.Type == ColumnType.Double);
+    }
+
+    private static string Line(RowColumn column) =>
+        $"| `{column.Name}` | {column.Meaning}{(column.NullMeans is null ? "" : $" NULL if {column.NullMeans}.")} |";
 }

@@ -44,7 +44,7 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
                 "aborted", "Trials in which the protocol gave up a catch-up or a rebuild. Those cut off by a fault do not count.",
                 row => map.Kinds.AbortedAt(row.Index, row.X, row.Y)),
 
-            // A double, because a large sweep's sum can exceed 64 bits. It is a multiple of 64 KiB·s, exact up to 2⁶⁹.
+            // A double, because a large sweep's sum can exceed 64 bits. Each trial is rounded to 64 KiB·s; the sum is exact up to 2⁶⁹.
             CellColumn.Number("wal_pinned_byte_s", "byte·s", CorrectedMeanings.WalPinnedInCell,
                 row => map.Pinned.ByteSIn(NumberOf(row))),
         ],

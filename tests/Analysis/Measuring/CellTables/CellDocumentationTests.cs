@@ -9,22 +9,23 @@ public sealed class CellDocumentationTests
 {
     internal const string Page = "docs/formats.md";
 
+    /// <summary>A column that an earlier file has too is not described again. The text above the table names it as a join key.</summary>
     [Fact]
     public void The_documented_columns_match_the_declared_ones()
     {
         var config = SmallSweep.Config(1);
         var counts = SweepTally.CountsOf(config);
         var map = counts.Maps[0];
+        HashSet<string> described = [];
         foreach (var (suffix, table) in CellFiles.TablesOf(config, counts, map))
         {
-            DerivedTable.Check(
-                Page,
-                $"### `cells/MAP{suffix}.parquet`",
-                [
-                    "| column | type | unit | meaning |",
-                    "|---|---|---|---|",
-                    .. table.Columns.Select(column => Line(column, map.Map)).Distinct(),
-                ]);
+            string heading = $"### `cells/MAP{suffix}.parquet`";
+            var shared = table.Columns.Where(column => described.Contains(Line(column, map.Map))).ToList();
+            string[] lines = [.. table.Columns.Select(column => Line(column, map.Map)).Where(described.Add)];
+            DerivedTable.Check(Page, heading, ["| column | meaning |", "|---|---|", .. lines]);
+            string introduction = Golden.Read(Page).Split(heading)[1].Split("\n|")[0];
+            Assert.Equal(shared.Select(column => column.Name), introduction.Split('`').Where((_, index) => index % 2 == 1));
+            Assert.All(table.Columns.Where(column => !IsEdge(column, map.Map)), RowDocumentationTests.CheckUnitAndType);
         }
     }
 
@@ -38,24 +39,15 @@ public sealed class CellDocumentationTests
         MessageAssert.InOrder(Golden.Read(Page), "2⁻⁷ s to 2²⁹ s", "four ranges");
     }
 
+    private static bool IsEdge(RowColumn column, SweepMap map) =>
+        column.Name.Split('_', 2) is ["from" or "to", var axis] && (axis == map.X.Axis.Column || axis == map.Y.Axis.Column);
+
+    /// <summary>Both axes share their lines, and the outcomes share one.</summary>
     private static string Line(RowColumn column, SweepMap map)
     {
-        var type = column.Type switch
-        {
-            ColumnType.Enumeration => "STRING",
-            ColumnType.Double => "DOUBLE",
-            ColumnType.Int32 => "INT32",
-            _ => "INT64",
-        };
-        var (name, unit) = (column.Name, column.Unit);
-        foreach (var axis in (Axis[])[map.X.Axis, map.Y.Axis])
-        {
-            if (name == $"from_{axis.Column}" || name == $"to_{axis.Column}")
-            {
-                (name, unit) = (name.Replace(axis.Column, "AXIS", StringComparison.Ordinal), "of the axis");
-            }
-        }
-
-        return $"| `{name}` | {type} | {unit} | {column.Meaning} |";
+        string[] outcomes = [.. Fates.All.Select(Fates.Column)];
+        return outcomes.Contains(column.Name)
+            ? $"| `{string.Join("`, `", outcomes)}` | Trials with this [outcome](glossary.md#outcomes). |"
+            : $"| `{(IsEdge(column, map) ? column.Name.Split('_')[0] + "_AXIS" : column.Name)}` | {column.Meaning} |";
     }
 }
