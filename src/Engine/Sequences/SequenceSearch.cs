@@ -4,6 +4,10 @@ namespace WalSweep.Engine;
 /// Tries every sequence of one length that has a given prefix, depth first. It continues each trial from a copy of the state that its
 /// prefix left, and skips states that it has seen. It serves one thread, and allocates only for a sequence that it reports.
 /// </summary>
+/// <remarks>
+/// Both shortcuts are exact: SequenceSearchTests compares every count with plain enumeration. Replicas are not interchangeable, because
+/// ties go to the lowest node number, so swapping two can change whether a promise holds.
+/// </remarks>
 internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToken stop)
 {
     /// <summary>Copying, hashing and judging a trial take about as long as this many events.</summary>

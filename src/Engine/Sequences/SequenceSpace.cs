@@ -19,6 +19,7 @@ internal sealed class SequenceSpace
 
     public StepKinds Kinds { get; }
 
+    /// <summary>A check allows one by default, since no protocol survives the loss of every copy.</summary>
     public int MostLostDisks { get; }
 
     /// <summary>Whether a step may hit only the node that is primary at its time, or the control plane.</summary>
@@ -36,7 +37,7 @@ internal sealed class SequenceSpace
     /// </summary>
     public double AfterWaitS(double timeS) => Periodic.FirstAtOrAfter(StartS, 2 * WaitS, timeS + WaitS);
 
-    /// <summary>A sequence together with the repairs that follow it.</summary>
+    /// <summary>A sequence together with its repairs. They come all at once, and nodes restart at their old addresses.</summary>
     public Fault[] TimelineOf(ReadOnlySpan<Fault> sequence)
     {
         Span<Fault> repairs = stackalloc Fault[OpenFaults.MostSteps];

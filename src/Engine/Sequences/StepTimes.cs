@@ -1,6 +1,9 @@
 namespace WalSweep.Engine;
 
-/// <summary>Takes the times of a next step from what the trial does without one (docs/check.md, "The times").</summary>
+/// <summary>
+/// Takes the times of a next step from what the trial does without one: at once, halfway through each phase on its first visit, just
+/// before each promotion, one wait after the last change, and one wait after the WAL of the absent replicas is gone.
+/// </summary>
 internal static class StepTimes
 {
     /// <summary>A trial may repeat itself for ever, so only this many changes of its phase are looked at.</summary>

@@ -8,7 +8,7 @@ public sealed partial class IncidentTests
 {
     private const string Folder = "configs/incidents";
     private const string Avoided = "_avoided";
-    private const string Page = "docs/incidents.md";
+    private const string Page = "docs/scenarios.md";
 
     private static readonly Lazy<Dictionary<string, ScenarioComparison>> _incidents =
         new(() => ScenarioFolder.Load([Golden.PathOf(Folder)]).Select(ScenarioComparison.Run)
@@ -39,18 +39,14 @@ public sealed partial class IncidentTests
     }
 
     [Fact]
-    public void The_incidents_page_matches_the_files_and_their_simulated_outcomes() => DerivedTable.Check(
-        Page,
-        "## What happened, and what would have avoided it",
-        ["| incident | what happened | simulated | what avoids it | simulated |", "|---|---|---|---|---|", .. Names.Select(Row)]);
+    public void The_outcomes_match_their_golden_file() => Golden.Check(
+        "tests/Sweep/Scenarios/golden/incidents.txt",
+        string.Concat(Names.SelectMany(name => (string[])[name, name + Avoided])
+            .Select(name => $"{name}: {Result(_incidents.Value[name])}\n")));
 
-    private static string Row(string name)
-    {
-        var (incident, avoided) = (_incidents.Value[name], _incidents.Value[name + Avoided]);
-        var source = Source().Match(incident.Scenario.Note).Groups["url"].Value;
-        return $"| [{name}](../{Folder}/{name}.json) | {incident.Scenario.Title} ([source]({source})) | {Result(incident)} | "
-            + $"[{avoided.Scenario.Title}](../{Folder}/{name}{Avoided}.json) | {Result(avoided)} |";
-    }
+    [Fact]
+    public void The_manual_links_the_source_of_every_incident() => Assert.All(Names, name => Assert.Contains(
+        $"]({Source().Match(_incidents.Value[name].Scenario.Note).Groups["url"].Value})", Golden.Read(Page), StringComparison.Ordinal));
 
     /// <summary>The result of the version that the file is about: the only one with expectations.</summary>
     private static ScenarioResult Judged(ScenarioComparison comparison) =>

@@ -4,6 +4,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>The outcome of a trial, ordered from good to bad as in legends and tables.</summary>
+/// <remarks>This is what the manual calls the outcome. The type <see cref="Outcome"/> has a trial's result columns.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum Fate : byte
 {

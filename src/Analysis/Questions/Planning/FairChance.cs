@@ -44,7 +44,9 @@ internal sealed class FairChance(IReadOnlyList<NamedScenario> scenarios, Samples
             one.Rebuilds < other.Rebuilds ? $"it takes {NumberText.Counted(one.Rebuilds, "rebuild")}, not {other.Rebuilds}" : null,
     ];
 
-    /// <summary>A rule may need others, so it is tried in several designs. Among equal gains, the first pair wins.</summary>
+    /// <summary>
+    /// A rule may need others, so it is tried in the final design, the target, the start and V2. Among equal gains, the first pair wins.
+    /// </summary>
     public ScenarioGain? BestScenario(IEnumerable<DesignPair> pairs)
     {
         var gains = from pair in pairs

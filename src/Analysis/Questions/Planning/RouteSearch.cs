@@ -61,6 +61,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
         return (0, []);
     }
 
+    /// <summary>Settings come first. Rules that gain only together are one step: every such pair is tried, and then all at once.</summary>
     private List<Change>? NextStep(Design design, List<Change> changes, int kept)
     {
         var tunings = changes.FindAll(change => change.Kind == ChangeKind.Tuning && design.With(change).Suits(specs));

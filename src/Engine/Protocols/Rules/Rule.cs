@@ -10,6 +10,11 @@ internal enum Behaviour : byte
     V22,
     V23,
     LagLimit,
+
+    /// <summary>
+    /// As in Viewstamped Replication, where a view change takes the log with the latest normal view. Likewise, a Raft leader commits an
+    /// entry of its own term before it answers reads, and Ceph accepts writes only after the peers have stored last_epoch_started.
+    /// </summary>
     Established,
     EvenEmpty,
     LagAndEpoch,
