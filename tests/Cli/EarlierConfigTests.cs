@@ -28,7 +28,10 @@ public sealed class EarlierConfigTests : IDisposable
 
     public void Dispose() => _clone.Dispose();
 
-    /// <summary>Lines are only ever added to the list, so updating it does not silence this test.</summary>
+    /// <summary>
+    /// Lines are only ever added to the list, so updating it does not silence this test. The list lets <c>run</c> tell an update from a
+    /// user's edit, so delete a line only if no release had that version.
+    /// </summary>
     [Fact]
     public void Every_earlier_version_of_a_shipped_config_is_kept()
     {

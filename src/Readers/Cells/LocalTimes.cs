@@ -34,7 +34,10 @@ internal static class LocalTimes
     public static Alternative In(TimeZoneInfo zone) =>
         new($"with the clocks changing as in {zone.Id}", choice => choice with { Zone = zone.Id });
 
-    /// <summary>Makes a function that converts local times to UTC, in the order in which they happened.</summary>
+    /// <summary>
+    /// Makes a function that converts local times to UTC, in the order in which they happened. In the hour that repeats, a time means its
+    /// first occurrence, unless that order says otherwise.
+    /// </summary>
     public static Func<long, long> ToUtc(TimeZoneInfo zone)
     {
         var (last, hasTurned) = (0L, false);

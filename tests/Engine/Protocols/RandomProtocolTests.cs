@@ -53,7 +53,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
         });
     }
 
-    /// <summary>If not, a sync interval can overfill the WAL device, under V1.5 too (docs/testing.md, "Known edges").</summary>
+    /// <summary>If not, a sync interval can overfill the WAL device, under V1.5 too: the pin of a live replica has no limit.</summary>
     private static bool DeviceFitsInFlightWrites(GridScenario scenario)
     {
         var p = scenario.Parameters;

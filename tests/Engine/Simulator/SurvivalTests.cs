@@ -52,7 +52,10 @@ public class SurvivalTests(ITestOutputHelper output)
         Assert.All(trials.Where(one => one.Key.Length > 0), one => Assert.True(one.Value.Losses > 0, one.Key));
     }
 
-    /// <summary>The first of the four situations that occurred, or an empty string.</summary>
+    /// <summary>
+    /// The first of the four situations that occurred, or an empty string. V1.5 goes by the LSN that a node claims, so it can promote one
+    /// without a valid disk. It keeps the epoch on a restart, so after a slow fsync replicas can keep entries that the primary lost.
+    /// </summary>
     private static string WhyItMayLose(SurvivalWatch watch, TestScenario scenario)
     {
         ref readonly var p = ref scenario.Parameters;

@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Sweep.Config;
 public partial class ConfigReferenceTests
 {
     private const string Page = "docs/config.md";
+    private const string Guide = "docs/guide/2-your-cluster.md";
     private const string Parameters = "docs/parameters.md";
 
     [Fact]
@@ -27,9 +28,8 @@ public partial class ConfigReferenceTests
     [Fact]
     public void Every_documented_example_is_a_valid_config()
     {
-        var blocks =
-            Golden.Read(Page).Split("```json\n").Skip(1).Select(part => part[..part.IndexOf("```", StringComparison.Ordinal)]).ToList();
-        Assert.NotEmpty(blocks);
+        string[] blocks = [Blocks(Guide, "json")[0], .. Blocks(Page, "json")];
+        Assert.True(blocks.Length > 1);
         var folder = Directory.CreateTempSubdirectory("walsweep");
         try
         {
@@ -45,21 +45,22 @@ public partial class ConfigReferenceTests
     [Fact]
     public void The_documented_errors_match_the_real_ones()
     {
-        string[] parts = Golden.Read(Page).Split("```");
-        var example = parts[1]["json\n".Length..].Replace("\"5k/s\"", "5000", StringComparison.Ordinal).Replace(
+        var example = Blocks(Guide, "json")[0].Replace("\"5k/s\"", "5000", StringComparison.Ordinal).Replace(
             "restart_probability", "restart_probabilty", StringComparison.Ordinal);
         var refusal = Assert.Throws<ConfigException>(() => ConfigReader.Parse(Encoding.UTF8.GetBytes(example), "my-cluster.json", "."));
-        Assert.Equal(parts[3], $"text\n{refusal.Message}\n");
+        Assert.Equal(Blocks(Page, "text")[0], $"{refusal.Message}\n");
     }
 
     [Fact]
     public void The_documented_warning_matches_the_real_one()
     {
-        string[] parts = Golden.Read(Page).Split("```");
-        var example = parts[1]["json\n".Length..].Replace("\"64MiB\"", "\"1MiB\"", StringComparison.Ordinal);
+        var example = Blocks(Guide, "json")[0].Replace("\"64MiB\"", "\"1MiB\"", StringComparison.Ordinal);
         var config = ConfigReader.Parse(Encoding.UTF8.GetBytes(example), "my-cluster.json", ".");
-        Assert.Equal(parts[5], $"text\nwarning: {Assert.Single(config.Warnings)}\n");
+        Assert.Equal(Blocks(Page, "text")[1], $"warning: {Assert.Single(config.Warnings)}\n");
     }
+
+    private static string[] Blocks(string page, string language) =>
+        [.. Golden.Read(page).Split($"```{language}\n").Skip(1).Select(part => part.Split("```")[0])];
 
     private static void CheckSection(string heading, IEnumerable<ParameterDefinition> definitions) =>
         DerivedTable.Check(Parameters, heading, ["| key | meaning | default | range |", "|---|---|---|---|", .. definitions.Select(Row)]);

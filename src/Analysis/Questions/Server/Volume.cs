@@ -49,7 +49,10 @@ internal sealed class Volume
     /// <summary>The largest share of the link that it was last offered.</summary>
     public double LimitBytesPerS { get; private set; }
 
-    /// <summary>Whether it needs no more of the link: it has caught up, or it was given up.</summary>
+    /// <summary>
+    /// Whether it needs no more of the link: it has caught up, or it was given up. A volume keeps its turn while it waits for the control
+    /// plane or for more of the link, and while V2.3 retries a failed rebuild, which it does without end.
+    /// </summary>
     public bool IsDone =>
         _trial.IsOver || Replica.Live || Replica.State == ReplicaState.Failed || (IsStuck && LimitBytesPerS >= _ownCopyBytesPerS);
 

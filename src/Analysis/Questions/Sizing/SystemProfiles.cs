@@ -66,7 +66,7 @@ internal static class SystemProfiles
         Store = LogStore.RingFile,
         Setting = "gcache.size",
         LineFormat = "wsrep_provider_options=\"{0}={1}\"",
-        ReconnectS = 6,
+        ReconnectS = 6, // Measured.
         Headroom = 0.2, // Includes the cache's header of 24 B for each write set.
         DefaultBytes = 128 * _miB,
         StaysAtDefault = true,

@@ -152,11 +152,13 @@ public sealed class AdviceTests
         Assert.Equal((Ending.Completed, 1), (outcome.Ended, outcome.Rebuilds));
     }
 
-    /// <summary>.ci/real runs the commands of the page.</summary>
+    /// <summary>.ci/real runs what follows "peak load:".</summary>
     [Fact]
-    public void The_docs_show_the_same_measuring_commands_as_the_answer() =>
-        Assert.All(SystemProfiles.All.Where(system => system != SystemProfiles.Valkey),
-            system => Assert.Contains($"\n    {system.Measure}\n", Golden.Read("docs/sizing.md"), StringComparison.Ordinal));
+    public void Without_a_rate_the_answer_ends_with_the_measuring_command() =>
+        Assert.All(SystemProfiles.All, system => Assert.EndsWith(
+            OperatingSystem.IsWindows() ? $"peak load, in PowerShell: {system.MeasureInPowerShell}" : $"peak load: {system.Measure}",
+            TestCli.Run("size", "--system", system.Name).Errors.TrimEnd(),
+            StringComparison.Ordinal));
 
     /// <summary>Configs may give lower values than the first releases allowed. Their distributions must not change with that.</summary>
     [Fact]

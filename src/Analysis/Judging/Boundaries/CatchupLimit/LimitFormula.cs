@@ -35,7 +35,7 @@ internal sealed record LimitFormula(
 
     /// <summary>
     /// The limits. A catch-up replays backlog ÷ (1 − ρ) entries in backlog ÷ (c − w), less what remains for the
-    /// barrier; rounds leave backlog·ρᵏ (docs/testing.md, "Exact answers").
+    /// barrier; rounds leave backlog·ρᵏ (see tests/Engine/ExactAnswers).
     /// </summary>
     internal static IReadOnlyList<LimitFormula> All { get; } =
     [
