@@ -10,11 +10,10 @@ internal static partial class MutantTable
             "Reserves => true;"),
         new("lag-limit-promotes-rebuilding-nodes", "Promotions.cs", "isBetter && report.HasValidDisk &&", "isBetter &&"),
         new("lag-limit-has-no-limit", "Promotions.cs", "report.DurableLsn + view.LagLimitEntries >= view.HeartbeatLsn", "true"),
-        new("heartbeats-without-control-plane", "TrialState.Terms.cs", "LostSinceS < double.PositiveInfinity || ControlPlaneDown",
-            "LostSinceS < double.PositiveInfinity"),
+        new("heartbeats-without-control-plane", "TrialState.Terms.cs", "Role.IsLost || ControlPlaneDown", "Role.IsLost"),
         new("established-forgets-epochs-under-best-effort", "Promotions.cs", "view.Durability == Durability.BestEffort ? view.Epoch : 0",
             "0"),
         new("established-serves-one-replica-early", "Simulator.Epochs.cs", "_s.PromisedCopies - 1 &&", "_s.PromisedCopies - 2 &&"),
-        new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Fenced)", ")"),
+        new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Role.IsFenced)", ")"),
     ];
 }

@@ -31,6 +31,14 @@ public partial class EngineSourceTests
         Assert.Empty(files.SelectMany(file => Offences(File.ReadAllText(file)).Select(offence => $"{Path.GetFileName(file)}: {offence}")));
     }
 
+    /// <summary>A position or a head that moved elsewhere would falsify the WAL that was measured.</summary>
+    [Fact]
+    public void Only_the_owner_of_the_WAL_moves_the_head_or_a_position()
+    {
+        var files = Directory.EnumerateFiles(Golden.PathOf("src/Engine/Simulator"), "*.cs", SearchOption.AllDirectories);
+        Assert.Equal(["KeptWal.cs"], files.Where(file => Movement().IsMatch(File.ReadAllText(file))).Select(Path.GetFileName));
+    }
+
     [Theory]
     [InlineData("var x = Math.Pow(2, y);", "Math.Pow")]
     [InlineData("var x = System.Math.Log(y);", "Math.Log")]
@@ -64,6 +72,9 @@ public partial class EngineSourceTests
         "double" => _double.Contains(match.Groups["member"].Value),
         _ => false,
     };
+
+    [GeneratedRegex(@"\.(Position|HeadMotion)(\.\w+)?( [-+]?= |\.ChangeRate)")]
+    private static partial Regex Movement();
 
     [GeneratedRegex("//[^\n]*")]
     private static partial Regex Comment();

@@ -92,10 +92,10 @@ public struct InvariantObserver : ITrialObserver
         check.Require(state.NowS >= _lastTimeS, "time went back");
         var sameTerm = state.TermCount == _lastTerms;
         check.Require(!sameTerm || state.HeadEntries >= _lastHead - check.SlackEntries, "the head went back");
-        check.Require(!sameTerm || state.CommittedLsn >= _lastCommitted
+        check.Require(!sameTerm || state.Commit.Lsn >= _lastCommitted
             || fault.Kind is FaultKind.StartsLagging or FaultKind.StartsNeedingRebuild, "the commit went back");
-        check.Require(state.CommittedLsn <= state.HeadEntries, "more is committed than written");
-        check.Require(!state.Blocked || state.HeadEntries <= state.CommittedLsn + parameters.InflightEntries + check.SlackEntries
+        check.Require(state.Commit.Lsn <= state.HeadEntries, "more is committed than written");
+        check.Require(!state.Commit.BlocksWrites || state.HeadEntries <= state.Commit.Lsn + parameters.InflightEntries + check.SlackEntries
             || state.AdmittedPerS == 0, "writes go on while blocked");
         check.Require(state.AdmittedPerS >= 0 && state.AdmittedPerS <= state.OfferedPerS, "more is admitted than offered");
         CheckWal(in check, in state, in parameters);
@@ -109,7 +109,7 @@ public struct InvariantObserver : ITrialObserver
 
         _lastTimeS = state.NowS;
         _lastHead = state.HeadEntries;
-        _lastCommitted = state.CommittedLsn;
+        _lastCommitted = state.Commit.Lsn;
         _lastTerms = state.TermCount;
     }
 
@@ -135,13 +135,13 @@ public struct InvariantObserver : ITrialObserver
                 "a pinned entry was dropped", number);
         }
 
-        check.Require(state.Committing || state.TermCount > 1
-            || Math.Floor(tail) <= Math.Max(state.CommittedLsn, state.HeadEntries - capacity), "uncommitted WAL was dropped");
+        check.Require(state.Commit.Advances || state.TermCount > 1
+            || Math.Floor(tail) <= Math.Max(state.Commit.Lsn, state.HeadEntries - capacity), "uncommitted WAL was dropped");
     }
 
     private static void CheckPacing(in Check check, in TrialState state, in ScenarioParameters parameters)
     {
-        check.Require(state.AdmittedPerS == state.OfferedPerS || state.Blocked || state.Full || state.Slowed || state.IsPaced,
+        check.Require(state.AdmittedPerS == state.OfferedPerS || state.Commit.BlocksWrites || state.Full || state.Slowed || state.IsPaced,
             "writes are held back without a reason");
         check.Require(!state.IsPaced || state.AdmittedPerS >= parameters.MinWriteShare * state.OfferedPerS,
             "pacing admits less than min_write_share");
@@ -177,10 +177,10 @@ public struct InvariantObserver : ITrialObserver
         ref readonly var primary = ref state.ReplicaOf(state.Primary);
         check.Require(
             primary.State == ReplicaState.Primary && !primary.Live && !primary.Pinned, "the primary is somebody's replica", state.Primary);
-        check.Require(!state.Serves || !primary.Is(Hindrances.ProcessDown), "a primary serves that is not there", state.Primary);
-        check.Require(!state.Serves || !primary.Blank, "a primary serves without its disk", state.Primary);
-        check.Require(!state.Serves || !state.EpochIsNew, "a primary serves before its epoch is established", state.Primary);
-        check.Require(state.Serves || state.AdmittedPerS == 0, "writes go on without a primary that serves");
+        check.Require(!state.Role.Serves || !primary.Is(Hindrances.ProcessDown), "a primary serves that is not there", state.Primary);
+        check.Require(!state.Role.Serves || !primary.Blank, "a primary serves without its disk", state.Primary);
+        check.Require(!state.Role.Serves || !state.Role.EpochIsNew, "a primary serves before its epoch is established", state.Primary);
+        check.Require(state.Role.Serves || state.AdmittedPerS == 0, "writes go on without a primary that serves");
         check.Require(!state.IsStalePrimary(state.Primary), "the primary is taken for one that was replaced", state.Primary);
     }
 
@@ -200,7 +200,7 @@ public struct InvariantObserver : ITrialObserver
         }
 
         var agrees = inSync == state.InSync && liveInSync == state.LiveInSync && live == state.Live
-            && pinned == (state.PinnedNodes & ~(1 << Replicas.Commit))
+            && pinned == (state.Wal.Pins & ~(1 << Replicas.Commit))
             && replaying == state.Replaying && copying == state.Copying && failed == state.FailedReplicas;
         check.Require(agrees, "the counts of replicas do not agree with the replicas");
     }
@@ -257,7 +257,7 @@ public struct InvariantObserver : ITrialObserver
                 throw new ModelViolationException(string.Create(
                         CultureInfo.InvariantCulture,
                         $"{rule}{whose}: after {kind} of node {node} at {_state.NowS} s, head {_state.HeadEntries}, tail "
-                            + $"{_state.TailEntries}, committed {_state.CommittedLsn}"));
+                            + $"{_state.TailEntries}, committed {_state.Commit.Lsn}"));
             }
         }
     }

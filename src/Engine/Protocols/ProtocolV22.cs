@@ -8,8 +8,8 @@ namespace WalSweep.Engine;
 /// </summary>
 public readonly struct ProtocolV22 : IProtocol
 {
-    // Writes above this share of the replay rate leave a replay too little to gain.
-    private const double _outrunningShare = 0.9;
+    /// <summary>Writes above this share of the replay rate leave a replay too little to gain.</summary>
+    internal const double OutrunningShare = 0.9;
 
     // Paced writes get this share of the replay rate.
     private const double _pacedShare = 0.5;
@@ -101,7 +101,7 @@ public readonly struct ProtocolV22 : IProtocol
     /// <summary>Hook 4: every restarted process registers. If it cannot, the handshake checks its log just as well.</summary>
     public static RejoinRoute RestartRejoinPolicy(in RestartView view) => RejoinRoute.RegistrationOrProbe;
 
-    private static bool Outruns(double writesPerS, double replayPerS) => writesPerS > _outrunningShare * replayPerS;
+    private static bool Outruns(double writesPerS, double replayPerS) => writesPerS > OutrunningShare * replayPerS;
 
     private static double HeldBackPerS(double writesPerS, double limitPerS) => limitPerS > 0 ? writesPerS - limitPerS : 0;
 

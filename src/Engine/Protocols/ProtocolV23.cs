@@ -8,9 +8,6 @@ namespace WalSweep.Engine;
 /// </summary>
 public readonly struct ProtocolV23 : IProtocol
 {
-    // Writes above this share of the replay rate leave a replay too little to gain.
-    private const double _outrunningShare = 0.9;
-
     private const double _writesPerReplayed = 0.5;
 
     // A catch-up with less work left than this, in seconds, does not wait out a burst.
@@ -108,7 +105,7 @@ public readonly struct ProtocolV23 : IProtocol
     /// <summary>Rule 6: every restarted process registers. If it cannot, the handshake checks its log just as well.</summary>
     public static RejoinRoute RestartRejoinPolicy(in RestartView view) => RejoinRoute.RegistrationOrProbe;
 
-    private static bool Outruns(double writesPerS, double replayPerS) => writesPerS > _outrunningShare * replayPerS;
+    private static bool Outruns(double writesPerS, double replayPerS) => writesPerS > ProtocolV22.OutrunningShare * replayPerS;
 
     /// <summary>A burst ends by itself, so a catch-up waits for that, unless it is nearly done.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

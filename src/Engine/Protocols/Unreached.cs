@@ -11,9 +11,6 @@ internal static class Unreached
     /// <summary>A limit counts as reached from this share on, so that rounding cannot matter.</summary>
     private const double _margin = 0.99;
 
-    /// <summary>V2.2 and V2.3 may pace writes above this share of the replay rate.</summary>
-    private const double _outrunningShare = 0.9;
-
     /// <summary>The same design with V2's rules for failovers. No scope but the full one reads those.</summary>
     public static RuleSet WithoutFailover(RuleSet rules) => rules.With(Rule.Promotion, Behaviour.V2).With(Rule.Fencing, Behaviour.V2)
         .With(Rule.EpochOnRestart, Behaviour.V2).With(Rule.Truncation, Behaviour.V2);
@@ -46,7 +43,7 @@ internal static class Unreached
         // The slowest replay and the fastest copy that a hook can believe in.
         var replayPerS = p.CatchupRatePerS * Branchless.Min(1, p.RateEstimate);
         var copyBytes = p.CopyBytesAfter(0) / Branchless.Max(1, p.RateEstimate);
-        return writesPerS < _margin * _outrunningShare * replayPerS
+        return writesPerS < _margin * ProtocolV22.OutrunningShare * replayPerS
             && outcome.WalPeakBytes < _margin * p.EntryBytes * ProtocolV21.BreakEvenEntries(replayPerS, writesPerS, copyBytes, in p);
     }
 

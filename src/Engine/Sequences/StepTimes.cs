@@ -60,8 +60,8 @@ internal static class StepTimes
     {
         var othersAreDue = trial.PrimaryAtS < double.PositiveInfinity || trial.NextOfNodesS < double.PositiveInfinity;
         var onlySyncs = !othersAreDue && trial.VolumeAtS == trial.NextSyncS;
-        var isSettled = trial.Serves && trial.LiveInSync + trial.FailedReplicas == trial.ReplicaCount
-            && trial.LostSinceS == double.PositiveInfinity && trial.NextOfNodesS == double.PositiveInfinity;
+        var isSettled = trial.Role.Serves && trial.LiveInSync + trial.FailedReplicas == trial.ReplicaCount
+            && !trial.Role.IsLost && trial.NextOfNodesS == double.PositiveInfinity;
         return isSettled || trial.NextEventS > space.Parameters.HorizonS || (onlySyncs && trial.NowS > lastChangeS + space.WaitS);
     }
 
@@ -85,7 +85,7 @@ internal static class StepTimes
     /// <summary>Who is primary, whether it serves and writes block, and each replica's state, stage and whether it is known.</summary>
     public static long PhaseOf(in TrialState trial)
     {
-        long phase = (trial.Serves ? 1 : 0) + (trial.Blocked ? 2 : 0);
+        long phase = (trial.Role.Serves ? 1 : 0) + (trial.Commit.BlocksWrites ? 2 : 0);
         for (var node = 0; node <= trial.ReplicaCount; node++)
         {
             ref readonly var replica = ref trial.Replicas[node];

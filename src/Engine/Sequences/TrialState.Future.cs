@@ -39,17 +39,19 @@ public partial struct TrialState
     {
         // A local stays in registers.
         var print = target;
-        var flags = Fingerprint.Flags(Blocked, Full, ControlPlaneDown, Serves, Fenced, Committing, Slowed, HasRefusedRebuild);
-        print.Add(atS, flags + (256 * (Primary + (8 * (PinnedNodes + (64 * (PacingNodes + (32 * StaleNodes))))))));
-        print.Add(atS == NowS ? HeadEntries : double.NaN, CommittedLsn);
-        print.Add(TailFloor, TermCount + (128 * (Epoch + (128 * (Full ? FullHolder + 1 : 0)))));
+        var flags = Fingerprint.Flags(
+            Commit.BlocksWrites, Full, ControlPlaneDown, Role.Serves, Role.IsFenced, Commit.Advances, Slowed, HasRefusedRebuild);
+        print.Add(atS, flags + (256 * (Primary + (8 * (Wal.Pins + (64 * (PacingNodes + (32 * StaleNodes))))))));
+        print.Add(atS == NowS ? HeadEntries : double.NaN, Commit.Lsn);
+        print.Add(Wal.FloorLsn, TermCount + (128 * (Epoch + (128 * (Full ? FullHolder + 1 : 0)))));
         print.Add(OfferedPerS, UnpacedPerS);
         print.Add(VolumeAtS, VolumeAtS < double.PositiveInfinity ? VolumeRank : 0);
         print.Add(PrimaryAtS, PrimaryAtS < double.PositiveInfinity ? PrimaryRank : 0);
-        print.Add(Branchless.Max(LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
+        print.Add(Branchless.Max(Role.LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
         print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, 0);
-        print.Add((PinnedNodes >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, NextSyncS);
-        print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), Fingerprint.Flags(AbsentAreNeeded, EpochIsNew, IsEstablishing));
+        print.Add((Wal.Pins >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, NextSyncS);
+        var waits = Fingerprint.Flags(AbsentAreNeeded, Role.EpochIsNew, Role.IsEstablishing);
+        print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), waits);
         for (var node = 0; node <= ReplicaCount; node++)
         {
             print.Add(DueTimes[node].AtS, DueTimes[node].AtS < double.PositiveInfinity ? DueTimes[node].Rank : 0);
@@ -66,8 +68,7 @@ public partial struct TrialState
     }
 
     /// <summary>The time that the primary's next timer counts from, other than the end of its lease.</summary>
-    private readonly double TimerStartS(double atS) =>
-        LostSinceS < double.PositiveInfinity ? Branchless.Max(AskFromS, atS) : PrimaryRuns ? 0 : HeardSinceS;
+    private readonly double TimerStartS(double atS) => Role.IsLost ? Branchless.Max(Role.AskFromS, atS) : Role.Runs ? 0 : Role.HeardSinceS;
 
     private readonly void AddNode(ref Fingerprint target, in Replica node, double atS)
     {
@@ -76,7 +77,7 @@ public partial struct TrialState
         var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank);
         print.Add(node.BaseLsn, flags + (32 * ((int)node.State + (16 * ((int)node.Stage + (8 * (int)node.Hindered))))));
         var noticesLater = Parameters.RestartNoticeS > 0 && node.Is(Hindrances.ProcessDown);
-        var hasPosition = isPrimary ? !PrimaryRuns : !node.Live || node.Pinned;
+        var hasPosition = isPrimary ? !Role.Runs : !node.Live || node.Pinned;
         print.Add(noticesLater ? node.ProcessDownSinceS : 0, hasPosition ? node.Position.Value : 0);
         if (isPrimary && Outcome.Promotions == 0)
         {

@@ -29,10 +29,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private readonly bool Serves
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !TScope.AllRules || _s.Serves;
+        get => !TScope.AllRules || _s.Role.Serves;
     }
 
-    private readonly bool HoldsLease => !TScope.AllRules || _s.LostSinceS == double.PositiveInfinity;
+    private readonly bool HoldsLease => !TScope.AllRules || !_s.Role.IsLost;
 
     private readonly bool IsLaterTerm
     {
@@ -49,13 +49,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private readonly bool Committing
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !CommitsCanRest || _s.Committing;
+        get => !CommitsCanRest || _s.Commit.Advances;
     }
 
     private readonly bool Blocked
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => CommitsCanRest && _s.Blocked;
+        get => CommitsCanRest && _s.Commit.BlocksWrites;
     }
 
     /// <summary>A version with reservations revokes one before the device is full.</summary>

@@ -84,8 +84,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.DirtyNodes = 0;
         _s.VolumeDirty = _s.CommitDirty = false;
         _s.TracksOnlyFirstReplica = TScope.OneFaultyReplica;
-        _s.HeadMotion = new Motion { RatePerS = _s.Parameters.WriteRatePerS };
-        _s.Head.Begin(_s.Parameters.WriteRatePerS);
         BeginPrimary();
         if (TScope.AllRules)
         {
@@ -106,9 +104,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.ControlPlaneDown = false;
         _s.ControlPlaneSinceS = double.NegativeInfinity;
         _s.ClientsPerS = _s.OfferedPerS = _s.UnpacedPerS = _s.Parameters.WriteRatePerS;
-        _s.Blocked = false;
-        _s.Committing = true;
-        _s.CommittedLsn = double.NegativeInfinity;
+        _s.Commit.Begin();
         _s.HighestCatchupPerS = _s.Parameters.CatchupRatePerS;
         if (TScope.AllRules)
         {
@@ -118,11 +114,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.AlwaysKept = Reserves
             ? Branchless.Min(_s.KeepEntries, _s.CapacityEntries)
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
-        _s.TailFloor = -_s.AlwaysKept;
-        _s.PeakEntries = _s.AlwaysKept;
-        _s.PinnedEntryS = 0;
-        _s.PinnedUntilS = 0;
-        _s.PinnedNodes = _s.PacingNodes = 0;
+        _s.Wal.Begin(ref _s);
+        _s.PacingNodes = 0;
         _s.Full = _s.Slowed = false;
         if (Rules.WatchesForNeed)
         {
@@ -240,7 +233,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Settle()
     {
-        if (TScope.AllRules && Rules.EstablishesEpochs && _s.IsEstablishing)
+        if (TScope.AllRules && Rules.EstablishesEpochs && _s.Role.IsEstablishing)
         {
             Establish();
         }

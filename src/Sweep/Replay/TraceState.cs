@@ -24,7 +24,7 @@ public sealed record TraceState(
         }
 
         var primary = new TracePrimary(state.PrimaryNode, state.PrimaryTerm, state.PrimaryEpoch, state.IsServing, state.IsFenced);
-        return new(state.NowS, primary with { WaitsForReplicas = state.IsEstablishing },
+        return new(state.NowS, primary with { WaitsForReplicas = state.Role.IsEstablishing },
             state.HeadEntries, state.TailEntries, state.WindowEntries, state.WatchedCommittedLsn,
             state.IsCommitting, state.OfferedRatePerS, state.AdmittedPerS, state.IsBlocked, state.IsFull, nodes);
     }
@@ -56,7 +56,7 @@ public sealed record TraceNode(
     {
         ref readonly var replica = ref state.ReplicaOf(node);
         StalePrimaryView? stale = state.IsStalePrimary(node) ? state.StalePrimaryOf(node) : null;
-        var isAtHead = replica.IsLive || (node == state.PrimaryNode && state.PrimaryRuns);
+        var isAtHead = replica.IsLive || (node == state.PrimaryNode && state.Role.Runs);
         var (position, ratePerS) = isAtHead ? (state.HeadEntries, state.AdmittedPerS)
             : stale is { } own ? (own.HeadEntries, own.RatePerS)
             : (replica.PositionAt(state.NowS), replica.PositionRatePerS);

@@ -14,19 +14,20 @@ public class InvariantTests
     {
         ["time went back"] = (ref TrialState state) => state.NowS = -1,
         ["the head went back"] = (ref TrialState state) => state.HeadEntries = -1,
-        ["the commit went back"] = (ref TrialState state) => state.CommittedLsn = -1e9,
-        ["more is committed than written"] = (ref TrialState state) => state.CommittedLsn = state.HeadEntries + 1,
+        ["the commit went back"] = (ref TrialState state) => state.Commit.StartAt(-1e9),
+        ["more is committed than written"] = (ref TrialState state) => state.Commit.StartAt(state.HeadEntries + 1),
         ["writes go on while blocked"] = (ref TrialState state) =>
-            (state.Blocked, state.HeadEntries, state.HeadMotion.RatePerS) = (true, state.HeadEntries + 1e6, state.OfferedPerS),
-        ["more is admitted than offered"] = (ref TrialState state) =>
-            (state.Blocked, state.HeadMotion.RatePerS) = (false, 2 * state.OfferedPerS),
-        ["the tail passed the head"] = (ref TrialState state) => state.TailFloor = state.HeadEntries + 1,
-        ["more WAL is kept than the device holds"] = (ref TrialState state) =>
-            (state.Replicas[1].Position, state.TailFloor) = (Motion.Still(-1e12, 0), -1e12),
-        ["a pinned entry was dropped"] = (ref TrialState state) => state.TailFloor = state.Replicas[1].Position.At(state.NowS) + 1,
-        ["uncommitted WAL was dropped"] = (ref TrialState state) =>
-            (state.TailFloor, state.Replicas[1].Position.Value) = (state.CommittedLsn + 1, state.CommittedLsn + 1),
-        ["the counts of replicas do not agree with the replicas"] = (ref TrialState state) => state.PinnedNodes = 0,
+        {
+            state.Commit.Set(advances: false);
+            state.Commit.Block();
+            (state.HeadEntries, state.HeadMotion.RatePerS) = (state.HeadEntries + 1e6, state.OfferedPerS);
+        },
+        ["more is admitted than offered"] = (ref TrialState state) => Admit(ref state, 2 * state.OfferedPerS),
+        ["the tail passed the head"] = (ref TrialState state) => state.Wal.BeginAfter(state.HeadEntries + 1),
+        ["more WAL is kept than the device holds"] = (ref TrialState state) => KeepOnlyAfter(ref state, -1e12),
+        ["a pinned entry was dropped"] = (ref TrialState state) => state.Wal.BeginAfter(state.Replicas[1].Position.At(state.NowS) + 1),
+        ["uncommitted WAL was dropped"] = (ref TrialState state) => KeepOnlyAfter(ref state, state.Commit.Lsn + 1),
+        ["the counts of replicas do not agree with the replicas"] = (ref TrialState state) => state.Replicas[1].Pinned = false,
         ["something is due in the past"] = (ref TrialState state) => state.DueTimes[1].AtS = state.NowS - 1,
         ["a stream goes to a node that is not there"] = (ref TrialState state) => state.Replicas[2].Set(Hindrances.LinkDown, on: true),
         ["a replica is ahead of the head"] = (ref TrialState state) => state.Replicas[1].Position = Motion.Still(state.HeadEntries + 1, 0),
@@ -42,7 +43,10 @@ public class InvariantTests
         ["a primary serves without its disk"] = (ref TrialState state) => state.Replicas[0].Blank = true,
         ["entries go to a node without a valid disk"] = (ref TrialState state) => state.Replicas[1].DiskValid = false,
         ["writes go on without a primary that serves"] = (ref TrialState state) =>
-            (state.Serves, state.Blocked, state.HeadMotion.RatePerS) = (false, false, state.OfferedPerS),
+        {
+            state.Role.Pause(state.NowS);
+            Admit(ref state, state.OfferedPerS);
+        },
         ["the primary is taken for one that was replaced"] = (ref TrialState state) => state.StaleNodes = 1,
         ["a broken stream will never be noticed"] = (ref TrialState state) =>
             BreakSecond(ref state, acknowledgedLsn: 0, dueAtS: double.PositiveInfinity),
@@ -132,6 +136,18 @@ public class InvariantTests
         var state = new TrialState();
         watcher.Run(ProtocolVersion.V2, new Scenario(in parameters, timeline), ref state);
         Assert.True(watcher.IsBroken);
+    }
+
+    private static void Admit(ref TrialState state, double ratePerS)
+    {
+        state.Commit.Set(state.Commit.Advances, hasRoom: true);
+        state.HeadMotion.RatePerS = ratePerS;
+    }
+
+    private static void KeepOnlyAfter(ref TrialState state, double lsn)
+    {
+        state.Replicas[1].Position = Motion.Still(lsn, state.NowS);
+        state.Wal.BeginAfter(lsn);
     }
 
     private static void BreakSecond(ref TrialState state, double acknowledgedLsn, double dueAtS)

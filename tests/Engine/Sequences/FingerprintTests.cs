@@ -9,7 +9,7 @@ public sealed class FingerprintTests
     private static readonly string[] _leftOut =
     [
         // Measures, and the causes that only they name.
-        "PinnedUntilS", "NobodyEligible", "UnservedSinceS", "PeakEntries", "PinnedEntryS", "CausesSeen", "FirstReplica", "Best",
+        "_meter", "FoundNobody", "_unservedSinceS", "CausesSeen", "FirstReplica", "Best",
         "FirstStreamEndedS", "FirstIsOver", "FirstCaughtUp", "FirstRebuilt", "FirstHasRebuildCause", "FirstRebuildCause", "HoldSinceS",
         "WatchedCommitted", "HighestCatchupPerS", "HighestRebuildBytesPerS", "StaleSinceS", "StaleRetries", "StreamEndedS",
         "ReachableAgainS", "GapWhenReachable", "AdmittedWhenReachable", "CatchupWhenReachable", "PayloadMarkWhenReachable",
@@ -33,6 +33,9 @@ public sealed class FingerprintTests
 
     [Theory]
     [InlineData(typeof(TrialState))]
+    [InlineData(typeof(KeptWal))]
+    [InlineData(typeof(CommitPoint))]
+    [InlineData(typeof(PrimaryRole))]
     [InlineData(typeof(Replica))]
     [InlineData(typeof(Term))]
     public void Every_field_is_in_the_fingerprint_or_has_a_reason_not_to_be(Type type)

@@ -123,8 +123,8 @@ public class DiskLossTests
                 Assert.True(double.IsFinite(outcome.LostEntries) && double.IsFinite(outcome.LeakedEntries), $"scenario {index}, {version}");
                 if (version == ProtocolVersion.V2 && scenario.Parameters.Durability != Durability.BestEffort)
                 {
-                    Assert.True(outcome.LeakedEntries == 0 && (!state.Serves || outcome.LostEntries == 0), $"scenario {index}");
-                    served += state.Serves && outcome.Promotions > 0 ? 1 : 0;
+                    Assert.True(outcome.LeakedEntries == 0 && (!state.Role.Serves || outcome.LostEntries == 0), $"scenario {index}");
+                    served += state.Role.Serves && outcome.Promotions > 0 ? 1 : 0;
                     lost += outcome.LostEntries > 0 ? 1 : 0;
                 }
             }

@@ -17,17 +17,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>Lets the primary of a new term serve, or makes it wait for replicas to join its epoch.</summary>
     private void ServeOrWait(bool newEpoch)
     {
-        _s.EpochIsNew |= Rules.EstablishesEpochs && newEpoch && _s.PromisedCopies > 1;
-        if (!_s.EpochIsNew)
+        if (_s.Role.TryWaitForReplicas(Rules.EstablishesEpochs && newEpoch && _s.PromisedCopies > 1, _s.NowS))
+        {
+            TakeClients();
+        }
+        else
         {
             ServeTerm();
-            return;
         }
-
-        _s.UnservedSinceS = Serves ? _s.NowS : _s.UnservedSinceS;
-        _s.Serves = false;
-        _s.IsEstablishing = true;
-        TakeClients();
     }
 
     /// <summary>Ends the wait once enough replicas are live, unless the primary is fenced.</summary>
@@ -40,9 +37,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             joined += ReplicaAt(node).Live ? 1 : 0;
         }
 
-        if (joined >= _s.PromisedCopies - 1 && !_s.Fenced)
+        if (joined >= _s.PromisedCopies - 1 && !_s.Role.IsFenced)
         {
-            _s.EpochIsNew = _s.IsEstablishing = false;
+            _s.Role.Establish();
             ServeTerm();
             Touch(AllReplicas | (1 << Primary));
         }

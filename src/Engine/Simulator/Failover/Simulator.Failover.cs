@@ -46,8 +46,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (chosen < 0)
         {
-            _s.NobodyEligible = true;
-            _s.AskFromS = double.PositiveInfinity;
+            _s.Role.FindNobody();
             Note(Primary, Cause.NoEligibleCandidate);
         }
         else if (_s.TermCount < Term.Most)
@@ -94,7 +93,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         var old = Primary;
-        var lostSinceS = _s.LostSinceS;
+        var lostSinceS = _s.Role.LostSinceS;
         var followers = FollowersOfStalePrimary(promoted);
         CutOffEverybody();
         StartContents();
@@ -104,8 +103,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         ref var primary = ref ReplicaAt(promoted);
         TakeOver(promoted, ref primary);
         BeginTerm(startLsn, newEpoch: true);
-        var keptFromLsn = Committing ? startLsn - _s.AlwaysKept : Branchless.Min(startLsn - _s.AlwaysKept, _s.CommittedLsn);
-        _s.TailFloor = Branchless.Min(startLsn, Branchless.Max(keptFromLsn, primary.BaseLsn));
+        var keptFromLsn = Committing ? startLsn - _s.AlwaysKept : Branchless.Min(startLsn - _s.AlwaysKept, _s.Commit.Lsn);
+        _s.Wal.BeginAfter(Branchless.Min(startLsn, Branchless.Max(keptFromLsn, primary.BaseLsn)));
         if (_s.FirstStreamEndedS >= lostSinceS)
         {
             MeasureReplacedInstead();
@@ -124,7 +123,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>Ends every stream and session as if the old primary's links broke, and drops all pins.</summary>
     private void CutOffEverybody()
     {
-        AddUpPins();
         LoseReach();
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
@@ -160,10 +158,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Primary = node;
         _s.FirstNode = 0;
         DueOf(node).AtS = double.PositiveInfinity;
-        _s.LostSinceS = double.PositiveInfinity;
-        _s.HeardSinceS = _s.NowS;
-        _s.AskFromS = double.NegativeInfinity;
-        _s.Fenced = false;
+        _s.Role.RenewLease(_s.NowS);
         _s.Outcome.Promotions++;
     }
 
@@ -185,17 +180,17 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         ref var primary = ref ReplicaAt(Primary);
         var startLsn = primary.Position.Value;
-        AddUpPins();
         StartContents();
-        AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
-        _s.TailFloor = Branchless.Min(TailEntries, startLsn);
+        AcknowledgeContent(Primary, _s.TermCount - 1, _s.Commit.Lsn);
+        _s.Wal.BeginAfter(Branchless.Min(TailEntries, startLsn));
         var isEmpty = Rules.ResumesEmpty && primary.Blank;
         if (isEmpty)
         {
             // The WAL and the pins were on that disk.
             CutOffEverybody();
             DropLostLog(Primary);
-            (primary.Blank, _s.TailFloor) = (false, startLsn);
+            primary.Blank = false;
+            _s.Wal.BeginAfter(startLsn);
         }
 
         BeginTerm(startLsn, Rules.StartsEpochOnRestart || isEmpty);
@@ -212,8 +207,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         _s.Epoch += newEpoch ? 1 : 0;
         ReplicaAt(Primary).Epoch = _s.Epoch;
-        _s.CommittedLsn = Branchless.Min(_s.CommittedLsn, startLsn);
-        _s.Terms[_s.TermCount] = Term.Begin(startLsn, _s.Epoch, _s.CommittedLsn);
+        _s.Commit.BeginTerm(startLsn);
+        _s.Terms[_s.TermCount] = Term.Begin(startLsn, _s.Epoch, _s.Commit.Lsn);
         if (_s.Contents[Primary].Count == 0)
         {
             // Nothing on the disk was valid. The missing entries are marked by the new term.
@@ -231,13 +226,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         FollowBest(_s.NowS);
         _s.Best.MeetNewHead(startLsn);
-        AddUpPins();
-        _s.HeadEntries = startLsn;
-        _s.HeadMotion = Motion.Still(startLsn, _s.NowS);
-        _s.Head.BeginStill(startLsn, _s.NowS);
-        _s.Blocked = _s.Full = false;
+        _s.Wal.RestartHead<TScope>(ref _s, startLsn);
+        _s.Full = false;
         ServeOrWait(newEpoch);
-        _s.Committing = _s.Parameters.Durability == Durability.BestEffort;
+        _s.Commit.Set(advances: _s.Parameters.Durability == Durability.BestEffort);
         KeepUncommitted();
         Admit();
         _s.ContactMatters = true;

@@ -19,7 +19,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             ref var replica = ref ReplicaAt(node);
             _s.Contents[node].Clear();
-            if (replica.DiskValid && (!IsPrimary(node) || !_s.PrimaryRuns))
+            if (replica.DiskValid && (!IsPrimary(node) || !_s.Role.Runs))
             {
                 _s.Contents[node].Add(term: 0, Math.Floor(replica.Position.Value));
             }
@@ -29,7 +29,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>Brings the primary's log up to date.</summary>
     private void ExtendPrimary()
     {
-        if (_s.PrimaryRuns)
+        if (_s.Role.Runs)
         {
             _s.Contents[Primary].Add(_s.TermCount - 1, Math.Floor(_s.HeadEntries));
         }
@@ -131,10 +131,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         if (replica.Position.Value > lsn)
         {
-            // Setting a pin back does not bring back WAL.
-            AddUpPins();
-            _s.TailFloor = TailEntries;
-            replica.Position = Motion.Still(lsn, _s.NowS);
+            _s.Wal.Truncate<TScope>(in _s, ref replica, lsn);
             _s.VolumeDirty = true;
         }
 
@@ -212,7 +209,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (Serves && hollow.Entries > 0)
         {
             _s.Outcome.LostEntries += Math.Floor(_s.Parameters.ExtentFraction * new Stretch(
-                hollow.AfterLsn, Branchless.Min(hollow.LastLsn, _s.CommittedLsn)).Entries);
+                hollow.AfterLsn, Branchless.Min(hollow.LastLsn, _s.Commit.Lsn)).Entries);
         }
     }
 
@@ -230,7 +227,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         ExtendPrimary();
-        AcknowledgeContent(Primary, _s.TermCount - 1, _s.CommittedLsn);
+        AcknowledgeContent(Primary, _s.TermCount - 1, _s.Commit.Lsn);
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);

@@ -10,9 +10,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         _s.Primary = 0;
         _s.FirstNode = 1;
-        _s.Serves = true;
-        _s.Fenced = _s.IsEstablishing = _s.EpochIsNew = _s.NobodyEligible = _s.ContactMatters = false;
-        _s.PrimaryAtS = _s.LostSinceS = double.PositiveInfinity;
+        _s.Role.Begin();
+        _s.ContactMatters = false;
+        _s.PrimaryAtS = double.PositiveInfinity;
         _s.TermCount = 1;
         _s.Epoch = 0;
         _s.StaleNodes = 0;
@@ -21,7 +21,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.BaseNewer = _s.HasRefusedRebuild = false;
         if (TScope.AllRules)
         {
-            (_s.HeardSinceS, _s.HeartbeatLsn) = (double.NegativeInfinity, Rules.ReadsHeartbeats ? 0 : double.NaN);
+            _s.HeartbeatLsn = Rules.ReadsHeartbeats ? 0 : double.NaN;
         }
 
         ReplicaAt(0).BeginAsPrimary();
@@ -34,7 +34,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         switch (kind)
         {
             case EventKind.Fence:
-                _s.Fenced = true;
+                _s.Role.Fence();
                 CeaseServing();
                 break;
             case EventKind.Resume:
@@ -51,25 +51,25 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         var atS = double.PositiveInfinity;
         var rank = 0;
-        if (_s.LostSinceS < double.PositiveInfinity)
+        if (_s.Role.IsLost)
         {
-            var expiresS = _s.LostSinceS + _s.Parameters.LeaseTimeoutS;
-            if (Rules.Fencing == FencingRule.AtLeaseExpiry && _s.PrimaryRuns && !_s.Fenced)
+            var expiresS = _s.Role.LostSinceS + _s.Parameters.LeaseTimeoutS;
+            if (Rules.Fencing == FencingRule.AtLeaseExpiry && _s.Role.Runs && !_s.Role.IsFenced)
             {
                 // A primary can restart after its lease has run out.
                 Consider(Branchless.Max(expiresS, _s.NowS), EventOrder.TimerRank(EventKind.Fence, Primary), ref atS, ref rank);
             }
 
-            if (_s.AskFromS < double.PositiveInfinity)
+            if (_s.Role.AskFromS < double.PositiveInfinity)
             {
-                Consider(FirstCycleS(Branchless.Max(expiresS, _s.AskFromS)), EventOrder.TimerRank(EventKind.Failover, Primary),
+                Consider(FirstCycleS(Branchless.Max(expiresS, _s.Role.AskFromS)), EventOrder.TimerRank(EventKind.Failover, Primary),
                     ref atS, ref rank);
             }
         }
-        else if (!_s.PrimaryRuns && !_s.ControlPlaneDown)
+        else if (!_s.Role.Runs && !_s.ControlPlaneDown)
         {
             Consider(
-                Branchless.Max(_s.HeardSinceS + _s.Parameters.RegistrationDelayS, _s.ControlPlaneSinceS),
+                Branchless.Max(_s.Role.HeardSinceS + _s.Parameters.RegistrationDelayS, _s.ControlPlaneSinceS),
                 EventOrder.TimerRank(EventKind.Resume, Primary), ref atS, ref rank);
         }
 
@@ -97,7 +97,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             case FaultKind.LinkUp:
                 primary.Set(Hindrances.LinkDown, on: false);
                 UpdateLease(in primary);
-                if (_s.PrimaryRuns)
+                if (_s.Role.Runs)
                 {
                     RegainReach();
                 }
@@ -134,13 +134,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             ExtendPrimary();
         }
 
-        if (_s.PrimaryRuns)
+        if (_s.Role.Runs)
         {
-            primary.Position = Motion.Still(Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)), _s.NowS);
+            _s.Wal.Place<TScope>(in _s, ref primary, Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)));
         }
 
         CeaseServing();
-        _s.Fenced = _s.IsEstablishing = false;
+        _s.Role.Crash();
         LoseReach();
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
@@ -200,8 +200,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             NoteCommit();
         }
 
-        _s.Serves = _s.Committing = false;
-        _s.UnservedSinceS = _s.NowS;
+        _s.Role.Pause(_s.NowS);
+        _s.Commit.Set(advances: false);
         KeepUncommitted();
         TakeClients();
     }
@@ -213,10 +213,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return;
         }
 
-        _s.Serves = true;
-        _s.Committing = _s.Parameters.Durability == Durability.BestEffort;
-        _s.Blocked &= !Committing;
-        _s.Outcome.UnavailableS += _s.NowS - _s.UnservedSinceS;
+        _s.Outcome.UnavailableS += _s.Role.Serve(_s.NowS);
+        _s.Commit.Set(advances: _s.Parameters.Durability == Durability.BestEffort);
         _s.CommitDirty = true;
         KeepUncommitted();
         TakeClients();
@@ -262,9 +260,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>After a node's fault: updates the lease, informs a replaced primary, and lets a failover ask for reports again.</summary>
     private void UpdateContact(int node, ref Replica replica)
     {
-        if (_s.LostSinceS < double.PositiveInfinity && _s.AskFromS == double.PositiveInfinity)
+        if (_s.Role.TryAskAgain(_s.NowS))
         {
-            _s.AskFromS = _s.NowS;
             Touch(1 << Primary);
         }
 
@@ -280,24 +277,21 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
     private void UpdateLease(in Replica primary)
     {
-        var isLost = _s.LostSinceS < double.PositiveInfinity;
+        var isLost = _s.Role.IsLost;
         if (isLost != (primary.Heard && !primary.Blank))
         {
             return;
         }
 
-        _s.AskFromS = double.NegativeInfinity;
         if (!isLost)
         {
-            _s.LostSinceS = _s.NowS;
+            _s.Role.LoseContact(_s.NowS);
             _s.ContactMatters = true;
             return;
         }
 
-        _s.LostSinceS = double.PositiveInfinity;
-        _s.HeardSinceS = _s.NowS;
-        var resumesWrites = _s.Fenced && !_s.IsEstablishing;
-        _s.Fenced = false;
+        var resumesWrites = _s.Role.IsFenced && !_s.Role.IsEstablishing;
+        _s.Role.RenewLease(_s.NowS);
         if (resumesWrites)
         {
             // Writes resume before the replicas are measured.

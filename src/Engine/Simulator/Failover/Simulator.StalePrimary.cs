@@ -36,8 +36,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (Serves || !old.Is(Hindrances.ProcessDown))
         {
             // If it has restarted but not resumed, it has only what was durable at its crash.
-            var lastLsn = _s.PrimaryRuns ? Math.Floor(_s.HeadEntries) : old.Position.Value;
-            old.Position = Motion.Still(lastLsn, _s.NowS);
+            var lastLsn = _s.Role.Runs ? Math.Floor(_s.HeadEntries) : old.Position.Value;
+            _s.Wal.Place<TScope>(in _s, ref old, lastLsn);
             _s.Contents[node].Add(_s.TermCount - 1, lastLsn);
         }
 
@@ -45,7 +45,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         old.Epoch = _s.Epoch;
         if (!Serves)
         {
-            AcknowledgeContent(node, _s.TermCount - 1, _s.CommittedLsn);
+            AcknowledgeContent(node, _s.TermCount - 1, _s.Commit.Lsn);
             return;
         }
 
@@ -54,7 +54,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         stale.Fraction = _s.Parameters.StaleClientShare * (1 - _s.StaleFraction);
         stale.Head = new Motion { Value = _s.HeadEntries, SinceS = _s.NowS, RatePerS = _s.ClientsPerS * stale.Fraction };
         stale.LimitLsn = double.PositiveInfinity;
-        stale.CommittedLsn = _s.CommittedLsn;
+        stale.CommittedLsn = _s.Commit.Lsn;
         stale.Followers = followers;
         stale.Acknowledges = true;
         _s.StaleNodes |= Only(node);
@@ -175,7 +175,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         content.Truncate(lastLsn);
         content.Add(stale.Term, lastLsn);
         AcknowledgeContent(node, stale.Term, committedLsn);
-        replica.Position = Motion.Still(lastLsn, _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, lastLsn);
         replica.PossiblyCommittedLsn = lastLsn;
         _s.StaleNodes &= ~Only(node);
         Touch(Only(node));

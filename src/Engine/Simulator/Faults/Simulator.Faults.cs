@@ -240,7 +240,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             case SessionStage.None when isCrash && _s.NowS < replica.BrokenAtS + _s.Parameters.FsyncS:
                 // The link went down, and the replica crashed before its last entries were durable. Its pin moves back if the device has
                 // room.
-                AddUpPins();
                 var sentS = Branchless.Min(SentByS(in replica, receivedByS), SentByS(in replica, replica.BrokenAtS));
                 var position = Branchless.Min(replica.Position.Value, Math.Floor(HeadAt(sentS)));
                 if (_s.HeadEntries - position > _s.CapacityEntries)
@@ -248,9 +247,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                     Unpin(node, ref replica);
                 }
 
-                replica.Position = Motion.Still(position, _s.NowS);
+                _s.Wal.TakeBack<TScope>(in _s, ref replica, position);
                 replica.MissesFromLsn = Branchless.Min(replica.MissesFromLsn, position);
-                _s.TailFloor = replica.Pinned ? Branchless.Min(_s.TailFloor, replica.Position.Value) : _s.TailFloor;
                 if (IsLaterTerm)
                 {
                     _s.Contents[node].Truncate(Branchless.Max(position, _s.Contents[node].HeldLsn));
@@ -293,7 +291,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         Unpin(node, ref replica);
-        replica.Position = Motion.Still(position, _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, position);
         replica.BrokenAtS = linkBrokenAtS;
         replica.StreamEndedS = _s.NowS;
         replica.MissesFromLsn = position;

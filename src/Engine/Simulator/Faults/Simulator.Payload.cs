@@ -79,7 +79,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         if (AlwaysRequired > 0)
         {
-            _s.CommittedLsn = Math.Floor(AcknowledgedBy(AlwaysRequired, onlyInSync: false));
+            _s.Commit.StartAt(Math.Floor(AcknowledgedBy(AlwaysRequired, onlyInSync: false)));
             UpdateCommitting();
         }
     }
@@ -89,7 +89,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var node = fault.Node;
         var needsRebuild = fault.Kind == FaultKind.StartsNeedingRebuild;
         SetLive(node, ref replica, live: false);
-        replica.Position = Motion.Still(needsRebuild ? Math.Floor(-_s.SnapshotLagEntries) : -fault.Value, _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, needsRebuild ? Math.Floor(-_s.SnapshotLagEntries) : -fault.Value);
         replica.AcknowledgedLsn = replica.Position.Value;
         replica.StreamEndedS = _s.NowS;
         replica.MissesFromLsn = needsRebuild ? double.NegativeInfinity : replica.Position.Value;

@@ -21,155 +21,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
     }
 
-    /// <summary>
-    /// Integrates the WAL pinned beyond the window, and tracks the peak. Must be called before a pin, its motion or the head changes. Until
-    /// then each lag is linear, so their maximum can be integrated exactly.
-    /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void AddUpPins()
-    {
-        if (_s.PinnedNodes != 0 && _s.NowS > _s.PinnedUntilS)
-        {
-            AddUpPinsOver(_s.NowS - _s.PinnedUntilS);
-        }
-
-        _s.PinnedUntilS = _s.NowS;
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void AddUpPinsOver(double lengthS)
-    {
-        var pinned = _s.PinnedNodes;
-        if (IsCommitPinned && _s.HeadEntries - ReplicaAt(Replicas.Commit).Position.Value <= _s.AlwaysKept)
-        {
-            // Commits seldom stall long enough for their pin to keep extra WAL.
-            pinned = PinnedReplicas;
-        }
-
-        if (RestOf(pinned) == 0)
-        {
-            if (pinned != 0)
-            {
-                AddUpPin(in ReplicaAt(FirstOf(pinned)), lengthS);
-            }
-        }
-        else if (!AddUpFurthest(pinned, lengthS))
-        {
-            WalkPins(lengthS);
-        }
-    }
-
-    /// <summary>Integrates the pin that is furthest behind throughout; false if the pins cross.</summary>
-    private bool AddUpFurthest(int pinned, double lengthS)
-    {
-        var (excess, excessAfter) = (0.0, 0.0);
-        for (; pinned != 0; pinned = RestOf(pinned))
-        {
-            var (other, growsPerS) = ExcessOf(in ReplicaAt(FirstOf(pinned)));
-            var otherAfter = other + (growsPerS * lengthS);
-            if (other >= excess && otherAfter >= excessAfter)
-            {
-                (excess, excessAfter) = (other, otherAfter);
-            }
-            else if (other > excess || otherAfter > excessAfter)
-            {
-                return false;
-            }
-        }
-
-        AddExcess(excess, excessAfter, lengthS);
-        return true;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void AddUpPin(in Replica replica, double lengthS)
-    {
-        var (excess, growsPerS) = ExcessOf(in replica);
-        var excessAfter = excess + (growsPerS * lengthS);
-
-        // Only the time above 0 counts: after the zero crossing, before it, or all of it. A pin that stays below 0 adds nothing.
-        var untilZeroS = -(excess / growsPerS);
-        var positiveS = Branchless.IfLess(excess, 0, lengthS - untilZeroS, Branchless.IfLess(excessAfter, 0, untilZeroS, lengthS));
-        (excess, excessAfter) = (Branchless.Max(excess, 0), Branchless.Max(excessAfter, 0));
-        AddExcess(excess, excessAfter, Branchless.IfLess(0, excess + excessAfter, positiveS, 0));
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void AddExcess(double excess, double excessAfter, double lengthS)
-    {
-        _s.PinnedEntryS += (excess + excessAfter) * lengthS * 0.5;
-        _s.PeakEntries = Branchless.Max(_s.PeakEntries, _s.AlwaysKept + Branchless.Max(excess, excessAfter));
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void WalkPins(double lengthS)
-    {
-        var atS = 0.0;
-        while (atS < lengthS)
-        {
-            var (excess, growsPerS) = HighestExcess(atS);
-            var untilS = NextHigherS(atS, lengthS, excess, growsPerS);
-            AddExcess(excess, excess + (growsPerS * (untilS - atS)), untilS - atS);
-            atS = untilS;
-        }
-    }
-
-    /// <summary>The most that a pin keeps beyond the window after <paramref name="inS"/>, at least 0, and how fast that grows.</summary>
-    private (double Excess, double GrowsPerS) HighestExcess(double inS)
-    {
-        var highest = 0.0;
-        var growsPerS = 0.0;
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
-        {
-            ref var replica = ref ReplicaAt(FirstOf(pinned));
-            var (excess, rate) = ExcessOf(in replica, inS);
-            if (excess > highest || (excess == highest && rate > growsPerS))
-            {
-                (highest, growsPerS) = (excess, rate);
-            }
-        }
-
-        return (highest, growsPerS);
-    }
-
-    private double NextHigherS(double atS, double untilS, double excess, double growsPerS)
-    {
-        if (growsPerS < 0 && excess + (growsPerS * (untilS - atS)) < 0)
-        {
-            // The excess falls to 0.
-            untilS = Earlier(atS, untilS, excess / -growsPerS);
-        }
-
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
-        {
-            ref var replica = ref ReplicaAt(FirstOf(pinned));
-            var (other, otherPerS) = ExcessOf(in replica, atS);
-            if (otherPerS > growsPerS && other + (otherPerS * (untilS - atS)) > excess + (growsPerS * (untilS - atS)))
-            {
-                untilS = Earlier(atS, untilS, (excess - other) / (otherPerS - growsPerS));
-            }
-        }
-
-        return untilS;
-    }
-
-    // Skips a step too small to change the time, so that the walk always advances.
-    private static double Earlier(double atS, double untilS, double inS) => atS + inS > atS ? Branchless.Min(untilS, atS + inS) : untilS;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private (double Excess, double GrowsPerS) ExcessOf(in Replica replica, double inS)
-    {
-        var (excess, growsPerS) = ExcessOf(in replica);
-        return (excess + (growsPerS * inS), growsPerS);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private (double Excess, double GrowsPerS) ExcessOf(in Replica replica)
-    {
-        var lag = _s.HeadMotion.At(_s.PinnedUntilS) - replica.Position.At(_s.PinnedUntilS);
-        return (lag - _s.AlwaysKept, HeadRatePerS - replica.Position.RatePerS);
-    }
-
     /// <summary>For how much of a commit stall fewer nodes than promised have all acknowledged entries.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private double ExposedSeconds(double lengthS)
@@ -207,7 +58,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             return double.PositiveInfinity;
         }
 
-        var behind = _s.CommittedLsn - WholePosition(node, in replica);
+        var behind = _s.Commit.Lsn - WholePosition(node, in replica);
         return behind <= 0 ? 0 : replica.Position.RatePerS > 0 ? behind / replica.Position.RatePerS : double.PositiveInfinity;
     }
 
@@ -231,23 +82,23 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             }
         }
 
-        AddUpPins();
+        var (peakEntries, pinnedEntryS) = _s.Wal.Totals<TScope>(in _s);
         if (IsLaterTerm || PrimaryCopies == 0)
         {
             JudgeSafety();
         }
 
-        _s.Outcome.UnavailableS += Serves ? 0 : _s.NowS - _s.UnservedSinceS;
+        _s.Outcome.UnavailableS += Serves ? 0 : _s.Role.UnservedForS(_s.NowS);
         ref var outcome = ref _s.Outcome;
         FollowBest(_s.Parameters.HorizonS);
         outcome.EndS = _s.NowS;
         outcome.BestRecoveryS = _s.Best.DurationS + _s.RoundTripS;
-        outcome.WalPeakBytes = _s.PeakEntries * _s.Parameters.EntryBytes;
-        outcome.WalPinnedByteS = (_s.PinnedEntryS + WindowEntryS()) * _s.Parameters.EntryBytes;
+        outcome.WalPeakBytes = peakEntries * _s.Parameters.EntryBytes;
+        outcome.WalPinnedByteS = (pinnedEntryS + WindowEntryS()) * _s.Parameters.EntryBytes;
         outcome.NeedlessRebuild = _s.FirstRebuilt && _s.NeedlessIfRebuilt;
         outcome.Path = FirstPath();
         outcome.Reason = FirstReason();
-        var isDeclared = outcome.Ended is Ending.Completed or Ending.Failed || (outcome.Ended == Ending.Unavailable && _s.NobodyEligible);
+        var isDeclared = outcome.Ended is Ending.Completed or Ending.Failed || (outcome.Ended == Ending.Unavailable && _s.Role.FoundNobody);
         outcome.Explicit = isDeclared && Causes.AllExplicit(_s.CausesSeen) && outcome.LostEntries == 0 && outcome.LeakedEntries == 0;
     }
 
@@ -272,7 +123,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Cause FirstReason()
     {
-        if (!Serves && _s.NobodyEligible && !_s.FirstIsOver && _s.Outcome.Ended != Ending.EventBudget
+        if (!Serves && _s.Role.FoundNobody && !_s.FirstIsOver && _s.Outcome.Ended != Ending.EventBudget
             && (_s.FirstReplica < 0 || _s.Replicas[_s.FirstReplica].State != ReplicaState.Failed))
         {
             return Cause.NoEligibleCandidate;

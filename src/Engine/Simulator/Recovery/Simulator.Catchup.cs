@@ -122,8 +122,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         Pace(node, ref replica, 0);
         if (stage is SessionStage.Chase or SessionStage.Round)
         {
-            AddUpPins();
-            replica.Position = Motion.Still(replica.Position.At(_s.NowS), _s.NowS);
+            _s.Wal.Move<TScope>(in _s, ref replica, replica.Position.At(_s.NowS));
             _s.Outcome.TransferredBytes += (replica.Position.Value - replica.SessionStart) * _s.Parameters.EntryBytes;
             _s.Replaying--;
             _s.VolumeDirty = true;
@@ -186,7 +185,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (replica.Stage == SessionStage.Chase)
         {
             var target = _s.HeadEntries - BarrierEntriesOf(in replica);
-            SetPosition(ref replica, Branchless.Max(target, replica.Position.At(_s.NowS)));
+            KeptWal.Arrive(ref replica, Branchless.Max(target, replica.Position.At(_s.NowS)), _s.NowS);
             BeginFinalBarrier(node, ref replica);
             return;
         }
@@ -206,7 +205,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         double endS;
         do
         {
-            SetPosition(ref replica, position);
+            KeptWal.Arrive(ref replica, position, _s.NowS);
             replica.Rounds++;
             var shrank = head - position < replica.RoundEntries;
             replica.FruitlessRounds = shrank ? 0 : replica.FruitlessRounds + 1;
@@ -234,13 +233,6 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         replica.Target = target;
         replica.RoundEntries = target - position;
         return target;
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void SetPosition(ref Replica replica, double position)
-    {
-        replica.Position.Value = position;
-        replica.Position.SinceS = _s.NowS;
     }
 
     /// <summary>The remainder that the live stream carries at a rate of the head.</summary>
@@ -312,8 +304,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         EndStage(node, ref replica);
-        AddUpPins();
-        replica.Position = Motion.Still(Math.Floor(replica.Position.Value), _s.NowS);
+        _s.Wal.Move<TScope>(in _s, ref replica, Math.Floor(replica.Position.Value));
         CloseHollow(ref replica);
         FollowPrimary(node, replica.Position.Value);
         replica.SessionEndedS = _s.NowS;

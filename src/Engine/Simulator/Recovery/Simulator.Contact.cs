@@ -98,7 +98,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private bool Probes
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => !TScope.AllRules || _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS || (Rules.EstablishesEpochs && _s.IsEstablishing);
+        get => !TScope.AllRules || _s.OfferedPerS >= _s.Parameters.ProbeFromRatePerS || (Rules.EstablishesEpochs && _s.Role.IsEstablishing);
     }
 
     /// <summary>The next probe, registration, address refresh or rebuild order for a replica without a session.</summary>

@@ -59,7 +59,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ShareReplay()
     {
-        AddUpPins();
+        if (TScope.AllRules && _s.Replaying == 0)
+        {
+            // Nothing moves, but released rows were measured here, and so were rounded here.
+            _ = _s.Wal.Totals<TScope>(in _s);
+        }
+
         var rate = ShareOf(_s.Parameters.CatchupRatePerS, Rules.RecoversInTurn ? 1 : _s.Replaying);
         var turn = Rules.RecoversInTurn ? FirstInTurn() : -1;
         for (var node = FirstNode; node <= LastNode; node++)
@@ -67,7 +72,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             ref var replica = ref ReplicaAt(node);
             if (IsReplaying(in replica))
             {
-                replica.Position.ChangeRate(_s.NowS, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
+                _s.Wal.ChangeRate<TScope>(in _s, ref replica, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
                 if (TimesStalls)
                 {
                     TimeStalls(ref replica);

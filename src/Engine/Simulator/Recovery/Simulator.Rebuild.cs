@@ -139,7 +139,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         Enter(node, ref replica, ReplicaState.Rebuilding, Cause.RebuildOrdered);
         replica.RefusedAtS = double.NaN;
-        replica.Position = Motion.Still(Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries), _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries));
         replica.SessionStart = replica.Position.Value;
         replica.HollowSinceLsn = double.PositiveInfinity;
         replica.CopiesNewerBase = _s.BaseNewer;
@@ -231,7 +231,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (StreamsBesideCopy)
         {
-            SetPosition(ref replica, Branchless.Max(replica.Position.Value, _s.HeadEntries - BarrierEntriesOf(in replica)));
+            KeptWal.Arrive(ref replica, Branchless.Max(replica.Position.Value, _s.HeadEntries - BarrierEntriesOf(in replica)), _s.NowS);
             BeginFinalBarrier(node, ref replica);
             return;
         }
@@ -275,7 +275,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         EndStage(node, ref replica);
         Unpin(node, ref replica);
-        replica.Position = Motion.Still(replica.SessionStart, _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, replica.SessionStart);
         InvalidateDisk(node, ref replica);
     }
 }

@@ -10,21 +10,18 @@ public partial struct TrialState
     public readonly int PrimaryTerm => TermCount - 1;
 
     /// <summary>Whether the primary has fenced itself because its lease ran out.</summary>
-    public readonly bool IsFenced => Fenced;
-
-    /// <summary>Whether the primary has begun its term and has not crashed since. It may still be fenced, or wait for replicas.</summary>
-    internal readonly bool PrimaryRuns => Serves || Fenced || IsEstablishing;
+    public readonly bool IsFenced => Role.IsFenced;
 
     /// <summary>The head at the primary's last heartbeat before a time, which must not be before now (docs/model.md §23).</summary>
     internal readonly double HeartbeatLsnAt(double timeS)
     {
-        if (!Serves || LostSinceS < double.PositiveInfinity || ControlPlaneDown)
+        if (!Role.Serves || Role.IsLost || ControlPlaneDown)
         {
             return HeartbeatLsn;
         }
 
         var tickS = Periodic.LastBefore(Parameters.ControlPhaseS, Parameters.HeartbeatIntervalS, timeS);
-        return Math.Floor(HeadAt(Branchless.Max(tickS, Branchless.Max(HeardSinceS, ControlPlaneSinceS))));
+        return Math.Floor(HeadAt(Branchless.Max(tickS, Branchless.Max(Role.HeardSinceS, ControlPlaneSinceS))));
     }
 
     /// <summary>Whether a node goes on writing as primary although it has been replaced. False if there is no such node.</summary>
@@ -72,7 +69,7 @@ public partial struct TrialState
 
         if (node == Primary)
         {
-            content.Add(PrimaryTerm, PrimaryRuns ? Math.Floor(HeadEntries) : TermCount > 1 ? content.LastLsn : replica.Position.Value);
+            content.Add(PrimaryTerm, Role.Runs ? Math.Floor(HeadEntries) : TermCount > 1 ? content.LastLsn : replica.Position.Value);
             return content;
         }
 

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
@@ -27,16 +26,16 @@ public partial struct TrialState
     internal bool CommitDirty;
 
     // Hot fields come early: instructions that address the first 128 bytes are shorter. HeadMotion is a copy of the last motion in Head.
-    internal bool Blocked;
     internal bool Full;
     internal Motion HeadMotion;
     internal double OfferedPerS;
     internal double AlwaysKept;
-    internal double PinnedUntilS;
     internal double VolumeAtS;
 
-    // For whom WAL is kept: bit i is replica i, and the last one the commit (Replicas.Commit).
-    internal int PinnedNodes;
+    // These three own their fields, and keep their own invariants.
+    internal KeptWal Wal;
+    internal CommitPoint Commit;
+    internal PrimaryRole Role;
 
     internal int NextFault;
     internal double NextFaultS;
@@ -44,7 +43,7 @@ public partial struct TrialState
     internal bool ControlPlaneDown;
     internal double ControlPlaneSinceS;
 
-    // The primary, its lease and its term. Nodes keep their numbers when another becomes primary, so ties and traces
+    // The primary and its term. Nodes keep their numbers when another becomes primary, so ties and traces
     // need no translation. In StaleNodes, bit i says that node i is a stale primary.
     internal int Primary;
 
@@ -60,18 +59,6 @@ public partial struct TrialState
     // The primary's next event. It replaces the volume's if it is earlier.
     internal double PrimaryAtS;
     internal int PrimaryRank;
-    internal bool Serves;
-    internal bool Fenced;
-
-    // Whether too few replicas have joined the epoch for it to serve, and whether the primary runs and waits for them.
-    internal bool EpochIsNew;
-    internal bool IsEstablishing;
-
-    internal bool NobodyEligible;
-    internal double UnservedSinceS;
-    internal double LostSinceS;
-    internal double HeardSinceS;
-    internal double AskFromS;
     internal double ClientsPerS;
     internal int TermCount;
     internal int Epoch;
@@ -83,14 +70,7 @@ public partial struct TrialState
     internal bool BaseNewer;
     internal bool HasRefusedRebuild;
 
-    // The commit.
-    internal bool Committing;
-    internal double CommittedLsn;
-
-    // The WAL.
-    internal double TailFloor;
-    internal double PeakEntries;
-    internal double PinnedEntryS;
+    // The WAL device, and the next event of the volume.
     internal bool Slowed;
     internal int FullHolder;
     internal double NextSyncS;
@@ -196,28 +176,13 @@ public partial struct TrialState
     }
 
     /// <summary>The tail now: entries after this position are kept.</summary>
-    public readonly double TailEntries => TailIn<FullScope>();
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    internal readonly double TailIn<TScope>()
-        where TScope : struct, IScope
-    {
-        var tail = HeadEntries - AlwaysKept;
-        for (var pinned = PinnedNodes; pinned != 0; pinned = TScope.OneFaultyReplica ? 0 : pinned & (pinned - 1))
-        {
-            ref readonly var replica =
-                ref TScope.OneFaultyReplica ? ref Replicas[1] : ref Replicas[BitOperations.TrailingZeroCount(pinned)];
-            tail = Branchless.Min(tail, replica.Position.At(NowS));
-        }
-
-        return Branchless.Max(tail, TailFloor);
-    }
+    public readonly double TailEntries => Wal.TailIn<FullScope>(in this);
 
     /// <summary>The committed LSN after the present event; kept up to date only with an observer.</summary>
     public readonly double WatchedCommittedLsn => WatchedCommitted;
 
     /// <summary>Whether commits go on; otherwise the committed LSN stands still.</summary>
-    public readonly bool IsCommitting => Committing;
+    public readonly bool IsCommitting => Commit.Advances;
 
     /// <summary>How many entries behind the head are always kept.</summary>
     public readonly double WindowEntries => AlwaysKept;
@@ -229,7 +194,7 @@ public partial struct TrialState
     public readonly double AdmittedPerS => HeadMotion.RatePerS;
 
     /// <summary>Whether writes wait because the durability mode cannot be met.</summary>
-    public readonly bool IsBlocked => Blocked;
+    public readonly bool IsBlocked => Commit.BlocksWrites;
 
     /// <summary>Whether writes are throttled because the WAL device is full.</summary>
     public readonly bool IsFull => Full;
@@ -241,7 +206,7 @@ public partial struct TrialState
     public readonly int PrimaryNode => Primary;
 
     /// <summary>Whether the primary takes writes.</summary>
-    public readonly bool IsServing => Serves;
+    public readonly bool IsServing => Role.Serves;
 
     /// <summary>The epoch of the primary; 0 at the start.</summary>
     public readonly int PrimaryEpoch => Epoch;

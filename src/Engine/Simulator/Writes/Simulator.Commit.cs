@@ -50,15 +50,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         // If the commit has moved, the head has room again, even though commits are stalled.
-        _s.Blocked = Blocked && !committing && _s.HeadEntries >= _s.CommittedLsn + _s.UncommittedEntries;
-        _s.Committing = committing;
+        _s.Commit.Set(committing, hasRoom: _s.HeadEntries < _s.Commit.Lsn + _s.UncommittedEntries);
         KeepUncommitted();
     }
 
     private bool IsCommitPinned
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => CommitsCanRest && (_s.PinnedNodes >> Replicas.Commit & 1) != 0;
+        get => CommitsCanRest && (_s.Wal.Pins >> Replicas.Commit & 1) != 0;
     }
 
     /// <summary>While commits are stalled, pins the uncommitted WAL, which no other node may have.</summary>
@@ -74,23 +73,19 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void PinCommit()
     {
         // Most trials never need the pin, because the window reaches further back.
-        var isNeeded = !Committing && Branchless.Max(_s.HeadEntries - _s.CommittedLsn, _s.UncommittedEntries) > _s.AlwaysKept;
+        var isNeeded = !Committing && Branchless.Max(_s.HeadEntries - _s.Commit.Lsn, _s.UncommittedEntries) > _s.AlwaysKept;
         if (!isNeeded && !IsCommitPinned)
         {
             return;
         }
 
-        ref var commit = ref ReplicaAt(Replicas.Commit);
         var position = UncommittedFromLsn();
-        if (isNeeded && IsCommitPinned && commit.Position.Value == position)
+        if (isNeeded && IsCommitPinned && ReplicaAt(Replicas.Commit).Position.Value == position)
         {
             return;
         }
 
-        AddUpPins();
-        _s.TailFloor = Branchless.Min(TailEntries, position);
-        commit.Position = Motion.Still(position, _s.NowS);
-        _s.PinnedNodes = isNeeded ? _s.PinnedNodes | (1 << Replicas.Commit) : _s.PinnedNodes & ~(1 << Replicas.Commit);
+        _s.Wal.PinCommit<TScope>(ref _s, position, isNeeded);
 
         // A replay without a pin of its own may depend on this one.
         _s.VolumeDirty = true;
@@ -102,13 +97,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// primary has nothing older than its base.
     /// </summary>
     private double UncommittedFromLsn() =>
-        Branchless.Max(Branchless.Max(_s.CommittedLsn, _s.HeadEntries - _s.CapacityEntries), ReplicaAt(Primary).BaseLsn);
+        Branchless.Max(Branchless.Max(_s.Commit.Lsn, _s.HeadEntries - _s.CapacityEntries), ReplicaAt(Primary).BaseLsn);
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void NoteCommit() => _s.CommittedLsn = Branchless.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired()));
+    private void NoteCommit() => _s.Commit.Raise(Math.Floor(AcknowledgedByRequired()));
 
     /// <summary>Computed on demand, since the committed LSN is not tracked while commits advance.</summary>
-    private double CommittedNow() => Committing ? Branchless.Max(_s.CommittedLsn, Math.Floor(AcknowledgedByRequired())) : _s.CommittedLsn;
+    private double CommittedNow() => Committing ? Branchless.Max(_s.Commit.Lsn, Math.Floor(AcknowledgedByRequired())) : _s.Commit.Lsn;
 
     /// <summary>The position that the required replicas have acknowledged; −∞ if there are too few.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -163,9 +158,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         FollowBest(_s.NowS);
-        AddUpPins();
-        _s.Head.Add(_s.NowS, _s.HeadEntries, rate);
-        _s.HeadMotion = new Motion { Value = _s.HeadEntries, SinceS = _s.NowS, RatePerS = rate };
+        _s.Wal.ChangeHeadRate<TScope>(ref _s, rate);
         _s.VolumeDirty = true;
         Touch(AllReplicas);
         for (var node = FirstNode; node <= LastNode; node++)
@@ -196,8 +189,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.VolumeDirty = true;
         if (kind == EventKind.HeadBlocked)
         {
-            _s.HeadEntries = Branchless.Max(_s.HeadEntries, _s.CommittedLsn + _s.UncommittedEntries);
-            _s.Blocked = true;
+            _s.HeadEntries = Branchless.Max(_s.HeadEntries, _s.Commit.Lsn + _s.UncommittedEntries);
+            _s.Commit.Block();
         }
         else if (kind == EventKind.WalSlow)
         {
@@ -223,7 +216,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.VolumeAtS = double.PositiveInfinity;
         if (!Committing && !Blocked)
         {
-            _s.VolumeAtS = CrossingS(_s.CommittedLsn + _s.UncommittedEntries - _s.HeadEntries, HeadRatePerS);
+            _s.VolumeAtS = CrossingS(_s.Commit.Lsn + _s.UncommittedEntries - _s.HeadEntries, HeadRatePerS);
             _s.VolumeRank = EventOrder.VolumeRank(EventKind.HeadBlocked);
         }
 

@@ -15,7 +15,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void PinSynced(int node, ref Replica replica)
     {
         Unpin(node, ref replica);
-        replica.Position = Motion.Still(Math.Floor(HeadAt(SentByS(in replica, _s.NowS - _s.Parameters.FsyncS))), _s.NowS);
+        _s.Wal.Place<TScope>(in _s, ref replica, Math.Floor(HeadAt(SentByS(in replica, _s.NowS - _s.Parameters.FsyncS))));
         Pin(node, ref replica);
     }
 

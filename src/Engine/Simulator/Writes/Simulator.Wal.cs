@@ -30,9 +30,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => TScope.AllRules && !Reserves && _s.Parameters.RebuildTail == RebuildTail.Rolling;
     }
 
-    private readonly double TailEntries => _s.TailIn<TScope>();
+    private readonly double TailEntries => _s.Wal.TailIn<TScope>(in _s);
 
-    private int PinnedReplicas => _s.PinnedNodes & ~(1 << Replicas.Commit);
+    private int PinnedReplicas => _s.Wal.Pins & ~(1 << Replicas.Commit);
 
     /// <summary>Keeps WAL from the replica's position on, which must already be set.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -42,10 +42,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         Touch(Only(node));
         if (!replica.Pinned)
         {
-            AddUpPins();
-            _s.TailFloor = Branchless.Min(TailEntries, replica.Position.Value);
-            replica.Pinned = true;
-            _s.PinnedNodes |= Only(node);
+            _s.Wal.Pin<TScope>(in _s, AsConstant(node), ref replica);
         }
     }
 
@@ -56,12 +53,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (replica.Pinned)
         {
             // Replays without a pin of their own may depend on this one.
-            AddUpPins();
             _s.VolumeDirty = true;
             Touch(PinsWal || RollsRebuildTail || (!Reserves && AnyReplaysUnpinned()) ? AllReplicas : 0);
-            _s.TailFloor = TailEntries;
-            replica.Pinned = false;
-            _s.PinnedNodes &= ~Only(node);
+            _s.Wal.Unpin<TScope>(in _s, AsConstant(node), ref replica);
             _s.FullHolder = _s.FullHolder == node ? -1 : _s.FullHolder;
         }
     }
@@ -197,7 +191,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var fromS = _s.NowS;
         var untilS = double.PositiveInfinity;
         Overtakes(_s.HeadEntries - _s.AlwaysKept - position, HeadRatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
-        for (var pinned = _s.PinnedNodes; pinned != 0; pinned = RestOf(pinned))
+        for (var pinned = _s.Wal.Pins; pinned != 0; pinned = RestOf(pinned))
         {
             ref var other = ref ReplicaAt(FirstOf(pinned));
             Overtakes(other.Position.At(_s.NowS) - position, other.Position.RatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
@@ -294,9 +288,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             }
         }
 
-        AddUpPins();
-        holder.Position.Value = met;
-        holder.Position.SinceS = _s.NowS;
+        _s.Wal.Move<TScope>(in _s, ref holder, met, holder.Position.RatePerS);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
