@@ -62,7 +62,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    // The caller has a call for each scope. Inlining them all would use up the JIT's budget, and leave small getters as calls.
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunTrial(in Scenario scenario)
     {
         _s.Begin(in scenario.Parameters);
@@ -132,8 +133,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Outcome.BacklogEntries = _s.Outcome.RecoveryS = _s.Outcome.HoldS = _s.Outcome.WorstRecoveryS = double.NaN;
     }
 
-    // Not inlined, because this loop uses nearly all of the JIT's inlining budget. Inlining one more large method into it, such as
-    // ApplyFault, makes the JIT call the small ones instead, and a trial takes 13 to 30 % longer.
+    // Not inlined, because this loop uses much of the JIT's inlining budget. Once that is used up, the JIT calls even the smallest
+    // methods, and a trial takes up to 30 % longer. To see that, set DOTNET_JitDisasm=RunToEnd and look for calls of getters.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void RunToEnd(ReadOnlySpan<Fault> timeline)
     {
@@ -275,18 +276,24 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private Due ScheduleNodes()
     {
         var first = Due.Never;
-        if (TScope.AllRules)
+
+        // Constant node numbers give the compiler constant addresses. It drops a branch on typeof before it inlines anything, but
+        // one on a property of the scope only afterwards, when the dead copies of Schedule have used up its budget.
+        if (typeof(TScope) == typeof(OneFaultyReplicaScope))
+        {
+            first = ScheduleIfTouched(1);
+        }
+        else if (typeof(TScope) == typeof(TwoReplicasScope))
+        {
+            first = Due.Earlier(ScheduleIfTouched(1), ScheduleIfTouched(2));
+        }
+        else
         {
             // From node 0, not FirstNode: scheduling the primary sets its own events.
             for (var node = 0; node <= LastNode; node++)
             {
                 first = Due.Earlier(first, ScheduleIfTouched(node));
             }
-        }
-        else
-        {
-            // Constant node numbers give the compiler constant addresses.
-            first = TScope.OneFaultyReplica ? ScheduleIfTouched(1) : Due.Earlier(ScheduleIfTouched(1), ScheduleIfTouched(2));
         }
 
         _s.DirtyNodes = 0;

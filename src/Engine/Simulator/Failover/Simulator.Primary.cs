@@ -136,7 +136,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (_s.Role.Runs)
         {
-            _s.Wal.Place<TScope>(in _s, ref primary, Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)));
+            KeptWal.Place(ref primary, Math.Floor(HeadAt(_s.NowS - _s.Parameters.FsyncS)), _s.NowS);
         }
 
         CeaseServing();

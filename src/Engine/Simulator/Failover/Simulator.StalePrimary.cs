@@ -37,7 +37,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             // If it has restarted but not resumed, it has only what was durable at its crash.
             var lastLsn = _s.Role.Runs ? Math.Floor(_s.HeadEntries) : old.Position.Value;
-            _s.Wal.Place<TScope>(in _s, ref old, lastLsn);
+            KeptWal.Place(ref old, lastLsn, _s.NowS);
             _s.Contents[node].Add(_s.TermCount - 1, lastLsn);
         }
 
@@ -175,7 +175,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         content.Truncate(lastLsn);
         content.Add(stale.Term, lastLsn);
         AcknowledgeContent(node, stale.Term, committedLsn);
-        _s.Wal.Place<TScope>(in _s, ref replica, lastLsn);
+        KeptWal.Place(ref replica, lastLsn, _s.NowS);
         replica.PossiblyCommittedLsn = lastLsn;
         _s.StaleNodes &= ~Only(node);
         Touch(Only(node));

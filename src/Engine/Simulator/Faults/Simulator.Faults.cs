@@ -291,7 +291,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         Unpin(node, ref replica);
-        _s.Wal.Place<TScope>(in _s, ref replica, position);
+        KeptWal.Place(ref replica, position, _s.NowS);
         replica.BrokenAtS = linkBrokenAtS;
         replica.StreamEndedS = _s.NowS;
         replica.MissesFromLsn = position;

@@ -89,7 +89,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var node = fault.Node;
         var needsRebuild = fault.Kind == FaultKind.StartsNeedingRebuild;
         SetLive(node, ref replica, live: false);
-        _s.Wal.Place<TScope>(in _s, ref replica, needsRebuild ? Math.Floor(-_s.SnapshotLagEntries) : -fault.Value);
+        KeptWal.Place(ref replica, needsRebuild ? Math.Floor(-_s.SnapshotLagEntries) : -fault.Value, _s.NowS);
         replica.AcknowledgedLsn = replica.Position.Value;
         replica.StreamEndedS = _s.NowS;
         replica.MissesFromLsn = needsRebuild ? double.NegativeInfinity : replica.Position.Value;

@@ -157,7 +157,8 @@ internal struct PinMeter
     private static double Earlier(double atS, double untilS, double inS) => atS + inS > atS ? Branchless.Min(untilS, atS + inS) : untilS;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static ref readonly Replica FirstOf(in TrialState trial, int pins) => ref trial.Replicas[BitOperations.TrailingZeroCount(pins)];
+    private static ref readonly Replica FirstOf(in TrialState trial, int pins) =>
+        ref Unsafe.Add(ref Unsafe.As<Replicas, Replica>(ref Unsafe.AsRef(in trial.Replicas)), (uint)BitOperations.TrailingZeroCount(pins));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private readonly (double Excess, double GrowsPerS) ExcessOf(in TrialState trial, in Replica replica)

@@ -59,12 +59,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void ShareReplay()
     {
-        if (TScope.AllRules && _s.Replaying == 0)
-        {
-            // Nothing moves, but released rows were measured here, and so were rounded here.
-            _ = _s.Wal.Totals<TScope>(in _s);
-        }
-
+        var rates = _s.Wal.RatesNow<TScope>(in _s);
         var rate = ShareOf(_s.Parameters.CatchupRatePerS, Rules.RecoversInTurn ? 1 : _s.Replaying);
         var turn = Rules.RecoversInTurn ? FirstInTurn() : -1;
         for (var node = FirstNode; node <= LastNode; node++)
@@ -72,7 +67,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             ref var replica = ref ReplicaAt(node);
             if (IsReplaying(in replica))
             {
-                _s.Wal.ChangeRate<TScope>(in _s, ref replica, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
+                rates.Change(ref replica, turn < 0 || turn == node ? AppliedPerS(in replica, rate) : 0);
                 if (TimesStalls)
                 {
                     TimeStalls(ref replica);

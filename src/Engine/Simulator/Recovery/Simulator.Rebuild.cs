@@ -139,7 +139,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         Enter(node, ref replica, ReplicaState.Rebuilding, Cause.RebuildOrdered);
         replica.RefusedAtS = double.NaN;
-        _s.Wal.Place<TScope>(in _s, ref replica, Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries));
+        KeptWal.Place(ref replica, Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries), _s.NowS);
         replica.SessionStart = replica.Position.Value;
         replica.HollowSinceLsn = double.PositiveInfinity;
         replica.CopiesNewerBase = _s.BaseNewer;
@@ -275,7 +275,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         EndStage(node, ref replica);
         Unpin(node, ref replica);
-        _s.Wal.Place<TScope>(in _s, ref replica, replica.SessionStart);
+        KeptWal.Place(ref replica, replica.SessionStart, _s.NowS);
         InvalidateDisk(node, ref replica);
     }
 }

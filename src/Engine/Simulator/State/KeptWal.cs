@@ -10,10 +10,10 @@ namespace WalSweep.Engine;
 /// </summary>
 internal struct KeptWal
 {
-    private PinMeter _meter;
-
     /// <summary>For whom WAL is kept: bit i is replica i, and the last one the commit (<see cref="Replicas.Commit"/>).</summary>
     public int Pins { get; private set; }
+
+    private PinMeter _meter;
 
     /// <summary>WAL up to here is gone, whatever the pins are. It keeps the tail from going back when a pin begins.</summary>
     public double FloorLsn { get; private set; }
@@ -49,7 +49,7 @@ internal struct KeptWal
     public void Pin<TScope>(in TrialState trial, int node, ref Replica replica)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         FloorLsn = Branchless.Min(TailIn<TScope>(in trial), replica.Position.Value);
         replica.Pinned = true;
         Pins |= 1 << node;
@@ -59,7 +59,7 @@ internal struct KeptWal
     public void Unpin<TScope>(in TrialState trial, int node, ref Replica replica)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         FloorLsn = TailIn<TScope>(in trial);
         replica.Pinned = false;
         Pins &= ~(1 << node);
@@ -70,7 +70,7 @@ internal struct KeptWal
     public void PinCommit<TScope>(ref TrialState trial, double lsn, bool isPinned)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         FloorLsn = Branchless.Min(TailIn<TScope>(in trial), lsn);
         trial.Replicas[Replicas.Commit].Position = Motion.Still(lsn, trial.NowS);
         Pins = isPinned ? Pins | (1 << Replicas.Commit) : Pins & ~(1 << Replicas.Commit);
@@ -83,7 +83,7 @@ internal struct KeptWal
     public void ChangeHeadRate<TScope>(ref TrialState trial, double ratePerS)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         trial.Head.Add(trial.NowS, trial.HeadEntries, ratePerS);
         trial.HeadMotion = new Motion { Value = trial.HeadEntries, SinceS = trial.NowS, RatePerS = ratePerS };
     }
@@ -92,40 +92,32 @@ internal struct KeptWal
     public void RestartHead<TScope>(ref TrialState trial, double lsn)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         trial.HeadEntries = lsn;
         trial.HeadMotion = Motion.Still(lsn, trial.NowS);
         trial.Head.BeginStill(lsn, trial.NowS);
     }
 
-    /// <summary>Sets the position of a node that does not replay.</summary>
+    /// <summary>Sets the position of a node that has no pin, and so keeps nothing.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Place<TScope>(in TrialState trial, ref Replica replica, double lsn)
-        where TScope : struct, IScope
-    {
-        if (replica.Pinned)
-        {
-            Measure<TScope>(in trial);
-        }
-
-        replica.Position = Motion.Still(lsn, trial.NowS);
-    }
+    public static void Place(ref Replica replica, double lsn, double atS) => replica.Position = Motion.Still(lsn, atS);
 
     /// <summary>Moves a replay to an LSN, and lets it go on at a rate.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Move<TScope>(in TrialState trial, ref Replica replica, double lsn, double ratePerS = 0)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         replica.Position = new Motion { Value = lsn, SinceS = trial.NowS, RatePerS = ratePerS };
     }
 
+    /// <summary>Lets the caller change the rates of several replays now.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void ChangeRate<TScope>(in TrialState trial, ref Replica replica, double ratePerS)
+    public Rates RatesNow<TScope>(in TrialState trial)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
-        replica.Position.ChangeRate(trial.NowS, ratePerS);
+        _meter.Advance<TScope>(in trial, Pins);
+        return new(trial.NowS);
     }
 
     /// <summary>A replay has reached its target. Its line stays the same but for rounding, so nothing needs measuring.</summary>
@@ -157,11 +149,14 @@ internal struct KeptWal
     public (double PeakEntries, double PinnedEntryS) Totals<TScope>(in TrialState trial)
         where TScope : struct, IScope
     {
-        Measure<TScope>(in trial);
+        _meter.Advance<TScope>(in trial, Pins);
         return (_meter.PeakEntries, _meter.EntryS);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Measure<TScope>(in TrialState trial)
-        where TScope : struct, IScope => _meter.Advance<TScope>(in trial, Pins);
+    /// <summary>A moment up to which the pins are measured.</summary>
+    public readonly struct Rates(double nowS)
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Change(ref Replica replica, double ratePerS) => replica.Position.ChangeRate(nowS, ratePerS);
+    }
 }

@@ -31,14 +31,14 @@ public partial struct TrialState
     internal double OfferedPerS;
     internal double AlwaysKept;
     internal double VolumeAtS;
+    internal double NextFaultS;
 
     // These three own their fields, and keep their own invariants.
-    internal KeptWal Wal;
     internal CommitPoint Commit;
+    internal KeptWal Wal;
     internal PrimaryRole Role;
 
     internal int NextFault;
-    internal double NextFaultS;
     internal DueTimes DueTimes;
     internal bool ControlPlaneDown;
     internal double ControlPlaneSinceS;

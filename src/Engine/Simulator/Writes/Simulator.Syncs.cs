@@ -15,7 +15,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void PinSynced(int node, ref Replica replica)
     {
         Unpin(node, ref replica);
-        _s.Wal.Place<TScope>(in _s, ref replica, Math.Floor(HeadAt(SentByS(in replica, _s.NowS - _s.Parameters.FsyncS))));
+        KeptWal.Place(ref replica, Math.Floor(HeadAt(SentByS(in replica, _s.NowS - _s.Parameters.FsyncS))), _s.NowS);
         Pin(node, ref replica);
     }
 
