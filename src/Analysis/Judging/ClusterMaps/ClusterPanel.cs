@@ -11,11 +11,7 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
 {
     private const int _across = 32;
 
-    private readonly Lazy<Fate[]> _sample = new(() =>
-    [
-        .. Enumerable.Range(0, _across * _across).Select(cell =>
-            PointKind.FateOf(Outlines.KindAt(((cell % _across) + 0.5) / _across, ((cell / _across) + 0.5) / _across))),
-    ]);
+    private readonly Lazy<Fate[]> _sample = new(() => SampleOf(Outlines));
 
     /// <summary>The outcomes on an even grid, for comparing areas.</summary>
     internal IReadOnlyList<Fate> Sample => _sample.Value;
@@ -76,5 +72,17 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
             reader.ReadEach(_ => Ruled(new(reader.ReadString(), reader.ReadString()), Line())), reader.ReadInt32()));
         return reader.ReadEach(_ => reader.ReadEach(_ =>
             distinct[reader.ReadInt32()] with { Version = ProtocolVersion.Find(reader.ReadString(), versions)! }));
+    }
+
+    private static Fate[] SampleOf(Outlines outlines)
+    {
+        double[] places = [.. Enumerable.Range(0, _across).Select(cell => (cell + 0.5) / _across)];
+        var kinds = new int[_across * _across];
+        for (var row = 0; row < _across; row++)
+        {
+            outlines.FindKinds(places, places[row], kinds.AsSpan(row * _across, _across));
+        }
+
+        return Array.ConvertAll(kinds, PointKind.FateOf);
     }
 }

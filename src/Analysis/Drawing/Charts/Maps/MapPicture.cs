@@ -66,6 +66,9 @@ internal sealed class MapPicture
     /// <summary>The frame, the edges and the labels so far.</summary>
     private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
 
+    /// <summary>The obstacle nearest to the last place. It is tried first, because it usually rules out the next place too.</summary>
+    private int _nearest;
+
     /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
     internal MapPicture(
         Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null)
@@ -185,12 +188,14 @@ internal sealed class MapPicture
         {
             var spine = line.Spine;
             var around = BoxPx.Spanned(spine.From, spine.To, MapLabel.RadiusPx);
-            for (var at = 0; at < _obstacles.Count && room >= leastPx; at++)
+            for (var (tried, at) = (0, _nearest); tried < _obstacles.Count && room >= leastPx; tried++, at++)
             {
+                at = at == _obstacles.Count ? 0 : at;
                 var (from, to, radiusPx) = _obstacles[at];
-                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around))
+                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around)
+                    && Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx is var gapPx && gapPx < room)
                 {
-                    room = Math.Min(room, Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx);
+                    (room, _nearest) = (gapPx, at);
                 }
             }
         }

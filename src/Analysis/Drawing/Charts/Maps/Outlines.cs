@@ -27,20 +27,34 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
     /// <summary>The kind that is drawn at a point; −1 outside the square.</summary>
     internal int KindAt(double x, double y)
     {
-        // A ray to the right crosses the outlines of the point's own kind an odd number of times.
-        var odd = 0;
+        Span<int> kind = [0];
+        FindKinds([x], y, kind);
+        return kind[0];
+    }
+
+    /// <summary>The same for several points at one height, in about the time of one.</summary>
+    internal void FindKinds(ReadOnlySpan<double> xs, double y, Span<int> kinds)
+    {
+        // A ray to the right crosses the outlines of the point's own kind an odd number of times. Each kind has a bit for that.
+        kinds.Clear();
         foreach (var (kind, points) in Regions)
         {
             var from = points[^1];
             foreach (var to in points)
             {
-                var crosses = (from.Y > y) != (to.Y > y) && x < from.X + ((y - from.Y) * (to.X - from.X) / (to.Y - from.Y));
-                odd ^= crosses ? 1 << kind : 0;
+                for (var at = 0; (from.Y > y) != (to.Y > y) && at < xs.Length; at++)
+                {
+                    kinds[at] ^= xs[at] < from.X + ((y - from.Y) * (to.X - from.X) / (to.Y - from.Y)) ? 1 << kind : 0;
+                }
+
                 from = to;
             }
         }
 
-        return odd == 0 ? -1 : int.TrailingZeroCount(odd);
+        foreach (ref var odd in kinds)
+        {
+            odd = odd == 0 ? -1 : int.TrailingZeroCount(odd);
+        }
     }
 
     /// <summary>Whether both have the same regions, with edges that are less than a pixel of a drawn map apart.</summary>
