@@ -83,7 +83,7 @@ internal static class BoundarySection
     /// <summary>Says so if the charts have scenarios of their own, and how to run these.</summary>
     private static ReportSection WithOwnScenarios(ReportSection section, SweepFindings findings)
     {
-        if (findings.Charted is not { ChangedKeys: { } keys, Config: var own })
+        if (findings.Charted is not { ChangedKeys: { } keys, Config: var own, LeftOut: var leftOut })
         {
             return section;
         }
@@ -95,7 +95,8 @@ internal static class BoundarySection
             Paragraphs =
             [
                 $"The charts have {NumberText.Counted(own.Count, "scenario")} of their own{changes}. "
-                + "The rest of the report leaves these out.",
+                + "The rest of the report leaves these out."
+                + (leftOut == 0 ? "" : $" Their trials take many events, so the charts lack another {NumberText.Count(leftOut)}."),
             ],
             Configs = file is null ? [] : [file],
             Commands = file is null ? [] : [new("Run the charts' scenarios as a sweep", $"walsweep run {findings.UsualPathOf(file)}")],

@@ -98,7 +98,8 @@ internal static class BuildSection
     private static string FirstStepPrice(SweepFindings findings, ThreeRules rules) =>
         $"{(findings.Summary.TellsSafety ? "In these scenarios" : "If the primary fails too")}, writes stop for "
         + $"{NumberText.Duration(rules.After.WithoutWrites.Value)} on average with the rules, and for "
-        + $"{NumberText.Duration(rules.Before.WithoutWrites.Value)} without.";
+        + $"{NumberText.Duration(rules.Before.WithoutWrites.Value)} without."
+        + (rules.HasSmallSample ? $" Trials are long, so only {NumberText.Counted(rules.After.Scenarios, "scenario")} ran." : "");
 
     internal static string Definition(Variant variant)
     {

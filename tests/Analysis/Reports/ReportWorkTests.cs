@@ -79,6 +79,19 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
+    public void The_boundary_charts_count_what_their_budget_leaves_out()
+    {
+        var path = ConfigFiles.Write(_folder, """
+            { "name": "x", "count": 1000, "boundary_charts": { "count": 1000, "parameters": { "write_rate": "2k/s" } } }
+            """);
+        var config = ConfigReader.Load(path);
+        Assert.Equal(0, ChartedScenarios.OfOwnScenarios(config, new(), default)!.LeftOut);
+        var cut = ChartedScenarios.OfOwnScenarios(config, new(), default, events: 5_000)!;
+        Assert.InRange(cut.Config.Count, 50, 500);
+        Assert.Equal(1000, cut.Config.Count + cut.LeftOut);
+    }
+
+    [Fact]
     public void Nested_work_keeps_to_its_threads()
     {
         var (busy, most) = (0, 0);

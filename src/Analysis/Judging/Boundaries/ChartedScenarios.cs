@@ -13,6 +13,9 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
     /// <summary>The parameters in which they differ from the sweep's own; null if they are its own.</summary>
     internal IReadOnlyList<string>? ChangedKeys { get; private init; }
 
+    /// <summary>How many more the config asks for than the budget allows.</summary>
+    internal long LeftOut { get; private init; }
+
     /// <summary>Null if an earlier release counted the sweep.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static ChartedScenarios? Of(SweepConfig sweep, SweepAccumulator counts, SavedTrials saved, CancellationToken stop)
@@ -21,7 +24,8 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
     }
 
     /// <summary>Null unless the config sets scenarios aside. Hidden versions are not simulated, so their counts mean nothing.</summary>
-    internal static ChartedScenarios? OfOwnScenarios(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+    internal static ChartedScenarios? OfOwnScenarios(
+        SweepConfig sweep, SavedTrials saved, CancellationToken stop, long events = WorkBudget.EventsOnRequest)
     {
         // The charts show all versions, so they need a program that can simulate them all.
         if (sweep.BoundaryCharts is not var (most, changes) || sweep.Protocols.Any(version => version.Record is not null))
@@ -29,7 +33,8 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
             return null;
         }
 
-        var config = sweep.Sample("-boundaries", "Where are V2's boundaries?", most, changes);
+        var wanted = sweep.Sample("-boundaries", "Where are V2's boundaries?", most, changes);
+        var config = wanted.EndingAt(WorkBudget.ScenariosOf(wanted, (int)most, stop, events));
         static void Add((BoundaryCounts Counts, BatchPlaces Places) thread, TrialBatch batch)
         {
             thread.Places.Find(batch);
@@ -43,6 +48,10 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
         saved.Of(
             "the charts of boundaries", config, $"{config.Count} {config.Shown.Count}", Simulate,
             reader => reader.ReadEach(_ => reader.ReadAll<byte>())).ForEach(ofThread => counts.AddSaved(ofThread));
-        return new(config, counts) { ChangedKeys = [.. changes.Keys.Select(parameter => parameter.Key).Order(StringComparer.Ordinal)] };
+        return new(config, counts)
+        {
+            ChangedKeys = [.. changes.Keys.Select(parameter => parameter.Key).Order(StringComparer.Ordinal)],
+            LeftOut = wanted.Count - config.Count,
+        };
     }
 }

@@ -8,11 +8,14 @@ internal static class WorkBudget
     /// <summary>About five seconds of CPU time.</summary>
     internal const long Events = 100_000_000;
 
+    /// <summary>For a sample whose size the config sets: about two minutes. That is enough for ten million usual scenarios.</summary>
+    internal const long EventsOnRequest = 25 * Events;
+
     private const int _probes = 16;
 
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
-    internal static int ScenariosOf(SweepConfig config, int most, CancellationToken stop = default)
+    internal static int ScenariosOf(SweepConfig config, int most, CancellationToken stop = default, long events = Events)
     {
         var wanted = (int)Math.Min(config.Count, most);
         if (wanted <= _probes)
@@ -27,6 +30,6 @@ internal static class WorkBudget
             simulator.Simulate(probed++, 1, stop);
         }
 
-        return (int)Math.Clamp(Events * probed / Math.Max(1, simulator.Events), 1, wanted);
+        return (int)Math.Clamp(events * probed / Math.Max(1, simulator.Events), 1, wanted);
     }
 }

@@ -32,6 +32,9 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
     /// <summary>V1.5 with all three.</summary>
     public static Design Design { get; } = With(Rules);
 
+    /// <summary>Whether the budget left room for fewer scenarios than usual.</summary>
+    public bool HasSmallSample { get; private init; }
+
     /// <summary>The first of the three promises of safety that V1.5 breaks even with all three rules; null if none.</summary>
     public Promise? StillBroken => Enum.GetValues<Promise>()
         .Where(promise => promise != Promise.NotRecovered && (Check.Shortest[(int)promise] is not null || After.CountOf(promise) > 0))
@@ -78,7 +81,8 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
         }
 
         var harms = partial.Versions.Zip(designs[1..], (found, design) => HarmOf(found, new(() => SampleOf(design, _searchedScenarios))));
-        return new(samples[0], samples[1], whole.Versions[0], [.. harms]);
+        var isSmall = affordable < Math.Min(scenarios, config.Count);
+        return new(samples[0], samples[1], whole.Versions[0], [.. harms]) { HasSmallSample = isSmall };
     }
 
     private static Design With(IEnumerable<(Rule, Behaviour)> some) =>
