@@ -120,6 +120,20 @@ internal sealed class Verdict
         return explained;
     }
 
+    /// <summary>The verdict with one rival for both its gain and its price, if that rival loses in the deciding measure too.</summary>
+    internal Verdict AgainstOneRival()
+    {
+        if ((Gains, Prices) is not ([var gain, ..], [var price, ..]) || GainsOf(Choice, price.Rival) is not [var its, ..] gains
+            || its.Measure != gain.Measure || its.Weight < gain.Weight)
+        {
+            return this;
+        }
+
+        var simpler = (Verdict)MemberwiseClone();
+        (simpler.Rival, simpler.Gains) = (price.Rival, gains);
+        return simpler;
+    }
+
     /// <summary>What one alternative does better than some rivals: the heaviest difference of each topic, heaviest first.</summary>
     internal List<Contrast> GainsOf(Alternative one, params IEnumerable<Alternative> rivals) =>
         Heaviest(rivals.SelectMany(rival => Differences(one, rival)).Where(found => found.IsGain));

@@ -68,7 +68,7 @@ internal static class SettingAdvice
         var verdict = new Verdict(
             [.. byValue.Keys.OrderBy(one => byValue[one].Values[at])], (one, rival) => byValue[one].Against(byValue[rival], study.Modes),
             cheapestFirst: isSize, setting.Definition.Default is ConstantSpec usual ? Named(usual.Value) : null);
-        verdict = isSize ? verdict.ExplainingSize() : verdict;
+        verdict = (isSize ? verdict.ExplainingSize() : verdict).AgainstOneRival();
         var values = VerdictText.Either(verdict.Equal.Select(one => one.Label));
         var (advice, reason) = ($"set the {setting.Name} to {values}", VerdictText.OfValues(verdict));
         return verdict.Kind switch
