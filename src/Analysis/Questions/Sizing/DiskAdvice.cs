@@ -60,6 +60,7 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
         };
         var fit = decision?.Action switch
         {
+            SizeAction.NoSize when standbyBytes > RoomBytes => $" The new standby needs even more{Lacks(standbyBytes.Value)}",
             null or SizeAction.NoSize => today is not null && advice.Kept(today) > RoomBytes ? $" {TooLarge(today)}" : "",
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",
             _ when standbyBytes is not null => $" The size for the new standby fits{Besides}.",

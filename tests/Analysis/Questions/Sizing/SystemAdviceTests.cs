@@ -95,6 +95,7 @@ public sealed class SystemAdviceTests : IDisposable
     /// <summary>PostgreSQL needs 20128MB or 7568MB, and 1GB more. Galera's file grows by 62M, or not at all.</summary>
     [Theory]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 20GB", false, "add at least 2.18 GB")]
+    [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 2GB", false, "add at least 20.2 GB")]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --volume 1TB --disk 23GB", true, "The size for the new standby fits")]
     [InlineData("postgres --write-rate 2MB/s --outage 1h --disk 8GB", false, "max_wal_size: add at least 1.01 GB")]
     [InlineData("galera --write-rate 2MB/s --outage 1h --retention 8G --disk 2GB", true, "The advised size fits")]
