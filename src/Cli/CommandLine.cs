@@ -146,7 +146,8 @@ public static class CommandLine
         var help = root.Options.OfType<HelpOption>().Single();
         help.Description = "Shows this help.";
         help.Action = new CommandHelp((HelpAction)help.Action!, streams);
-        root.Options.OfType<VersionOption>().Single().Description = "Shows the version of the program.";
+        var version = root.Options.OfType<VersionOption>().Single();
+        (version.Description, version.Action) = ("Shows the version of the program.", new ProgramVersion(streams));
         return root;
     }
 }

@@ -7,6 +7,16 @@ namespace WalSweep.Tests.Cli;
 public sealed class CommandLineTests
 {
     [Fact]
+    public void The_version_stands_alone_for_scripts_and_a_message_names_the_last_release()
+    {
+        var (output, errors) = TestCli.Expect(ExitCode.Done, "--version");
+        Assert.Equal($"{HostFacts.ProgramVersion}\n", output);
+        MessageAssert.Names(errors, $"newer than Release {ProgramVersion.LastRelease}.");
+        Assert.Contains($"| Release {ProgramVersion.LastRelease} |", Golden.Read("docs/results.md"), StringComparison.Ordinal);
+        Assert.DoesNotContain($"| Release {ProgramVersion.LastRelease + 1} |", Golden.Read("docs/results.md"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_run_announces_the_sweep_before_it_writes_results()
     {
         using var folder = new TemporaryFolder();
