@@ -1,0 +1,48 @@
+using System.Text.RegularExpressions;
+using WalSweep.Tests.Cli;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Repository;
+
+/// <summary>Follows the guide from an empty folder, as a new user would.</summary>
+public sealed partial class GuideTests
+{
+    [Fact]
+    [Heavy]
+    public void Every_command_of_the_guide_prints_the_lines_that_the_guide_shows()
+    {
+        using var folder = new TemporaryFolder();
+        var pages = Directory.GetFiles(Golden.PathOf("docs/guide"), "*.md").Order(StringComparer.Ordinal);
+        var guide = string.Concat(pages.Select(File.ReadAllText)).ReplaceLineEndings("\n");
+        foreach (var file in SavedFile().Matches(guide).AsEnumerable())
+        {
+            File.WriteAllText(folder[file.Groups["name"].Value], file.Groups["text"].Value);
+        }
+
+        var commands = Command().Matches(guide);
+        Assert.Equal(Regex.Count(guide, @"(?m)^\$ "), commands.Count);
+        Assert.NotEmpty(commands);
+        Assert.All(commands, command =>
+        {
+            using var run = Walsweep.StartInFolder(folder[""], command.Groups["arguments"].Value.Split(' '));
+
+            // The guide asks for the status of a sweep that is unfinished.
+            var isStatus = command.Value.StartsWith("$ walsweep status", StringComparison.Ordinal);
+            Assert.Equal(isStatus ? ExitCode.Incomplete : ExitCode.Done, run.WaitForExit());
+            var printed = Plain($"{run.Output}\n{run.Errors}");
+            foreach (var part in command.Groups["shown"].Value.Split('\n', '…').Select(Plain))
+            {
+                Assert.True(printed.Contains(part, StringComparison.Ordinal), $"\"{part}\" is missing in:\n{run.Output}{run.Errors}");
+            }
+        });
+    }
+
+    /// <summary>Tables are padded to the width of the terminal, and Windows has its own slashes.</summary>
+    private static string Plain(string text) => Regex.Replace(text, @"\s+", " ").Replace('\\', '/').Trim();
+
+    [GeneratedRegex(@"[Ss]ave this as `(?<name>[^`]+)`[^`]*```\w+\n(?<text>[^`]*)```")]
+    private static partial Regex SavedFile();
+
+    [GeneratedRegex(@"(?m)^\$ walsweep (?<arguments>.*)\n(?<shown>(?:(?!\$ |```).*\n)*)")]
+    private static partial Regex Command();
+}
