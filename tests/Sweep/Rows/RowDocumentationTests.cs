@@ -13,7 +13,7 @@ public sealed class RowDocumentationTests
     public void The_columns_page_matches_the_declared_columns() => DerivedTable.Check(
         Page,
         "## Columns of the rows",
-        ["| column | meaning |", "|---|---|", .. _schema.Columns.Select(Line)]);
+        ["| column | type | meaning |", "|---|---|---|", .. _schema.Columns.Select(Line)]);
 
     /// <summary>The values of <c>protocol</c> are in docs/parameters.md, which <c>ConfigReferenceTests</c> checks.</summary>
     [Fact]
@@ -33,7 +33,7 @@ public sealed class RowDocumentationTests
     [Fact]
     public void Names_end_in_their_unit_and_only_times_and_bytes_are_doubles() => Assert.All(_schema.Columns, CheckUnitAndType);
 
-    /// <summary>The pages state units and types as a rule, instead of listing them for each column.</summary>
+    /// <summary>The pages state units as a rule, instead of listing them for each column.</summary>
     internal static void CheckUnitAndType(RowColumn column)
     {
         string unit = column.Name.Split('_') switch
@@ -46,6 +46,9 @@ public sealed class RowDocumentationTests
         Assert.Equal(unit is "s" or "bytes" or "byte·s", column.Type == ColumnType.Double);
     }
 
+    internal static string TypeOf(RowColumn column) =>
+        column.Type == ColumnType.Enumeration ? "STRING" : column.Type.ToString().ToUpperInvariant();
+
     private static string Line(RowColumn column) =>
-        $"| `{column.Name}` | {column.Meaning}{(column.NullMeans is null ? "" : $" NULL if {column.NullMeans}.")} |";
+        $"| `{column.Name}` | {TypeOf(column)} | {column.Meaning}{(column.NullMeans is null ? "" : $" NULL if {column.NullMeans}.")} |";
 }

@@ -22,7 +22,7 @@ public sealed class CellDocumentationTests
             string heading = $"### `cells/MAP{suffix}.parquet`";
             var shared = table.Columns.Where(column => described.Contains(Line(column, map.Map))).ToList();
             string[] lines = [.. table.Columns.Select(column => Line(column, map.Map)).Where(described.Add)];
-            DerivedTable.Check(Page, heading, ["| column | meaning |", "|---|---|", .. lines]);
+            DerivedTable.Check(Page, heading, ["| column | type | meaning |", "|---|---|---|", .. lines]);
             string introduction = Golden.Read(Page).Split(heading)[1].Split("\n|")[0];
             Assert.Equal(shared.Select(column => column.Name), introduction.Split('`').Where((_, index) => index % 2 == 1));
             Assert.All(table.Columns.Where(column => !IsEdge(column, map.Map)), RowDocumentationTests.CheckUnitAndType);
@@ -46,8 +46,9 @@ public sealed class CellDocumentationTests
     private static string Line(RowColumn column, SweepMap map)
     {
         string[] outcomes = [.. Fates.All.Select(Fates.Column)];
+        string type = RowDocumentationTests.TypeOf(column);
         return outcomes.Contains(column.Name)
-            ? $"| `{string.Join("`, `", outcomes)}` | Trials with this [outcome](glossary.md#outcomes). |"
-            : $"| `{(IsEdge(column, map) ? column.Name.Split('_')[0] + "_AXIS" : column.Name)}` | {column.Meaning} |";
+            ? $"| `{string.Join("`, `", outcomes)}` | {type} | Trials with this [outcome](glossary.md#outcomes). |"
+            : $"| `{(IsEdge(column, map) ? column.Name.Split('_')[0] + "_AXIS" : column.Name)}` | {type} | {column.Meaning} |";
     }
 }
