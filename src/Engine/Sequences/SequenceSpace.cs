@@ -1,6 +1,6 @@
 namespace WalSweep.Engine;
 
-/// <summary>The sequences of faults that can be tried on one cluster under one version (docs/check.md).</summary>
+/// <summary>The sequences of faults that can be tried on one cluster under one version, at the <see cref="StepTimes"/>.</summary>
 internal sealed class SequenceSpace
 {
     public const int MostSteps = 12;

@@ -114,7 +114,7 @@ public class LossWeatherTests
         }
     }
 
-    /// <summary>A literal implementation of docs/config-format.md: one draw at a time, a list, and a stable sort.</summary>
+    /// <summary>A literal implementation of the weather in docs/parameters.md: one draw at a time, a list, and a stable sort.</summary>
     private static Fault[] Expected(long scenario, out double totalS)
     {
         const double startS = 2;

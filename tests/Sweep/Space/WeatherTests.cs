@@ -160,7 +160,7 @@ public class WeatherTests
         }
     }
 
-    /// <summary>A literal implementation of docs/config-format.md: one draw at a time, a list, and a stable sort.</summary>
+    /// <summary>A literal implementation of the weather in docs/parameters.md: one draw at a time, a list, and a stable sort.</summary>
     private static Fault[] Expected(long scenario, out double totalS)
     {
         var replicas = (int)Distribution.Choice([2, 4]).Sample(U(scenario, 1));

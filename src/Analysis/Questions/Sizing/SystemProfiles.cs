@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>The real servers that <c>size</c> knows. docs/sizing.md has the source of each fact.</summary>
+/// <summary>The real servers that <c>size</c> knows. docs/sizing.md links their documentation.</summary>
 internal static class SystemProfiles
 {
     private const double _kiB = 1024;
