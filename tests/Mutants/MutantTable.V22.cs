@@ -7,7 +7,7 @@ internal static partial class MutantTable
 
     private static Mutant[] V22() =>
     [
-        new("v2_2-paces-from-80-percent", V22File, "OutrunningShare = 0.9;", "OutrunningShare = 0.8;"),
+        new("v2_2-paces-from-80-percent", V22File, "writesPerS > OutrunningShare", "writesPerS > 0.8"),
         new("v2_2-paces-at-90-percent", V22File, "writesPerS > OutrunningShare", "writesPerS >= OutrunningShare"),
         new("v2_2-paces-to-a-quarter", V22File, "_pacedShare = 0.5;", "_pacedShare = 0.25;"),
         new("v2_2-paces-at-3-s-of-work", V22File, "view.RemainderEntries < _nearlyDoneS", "view.RemainderEntries <= _nearlyDoneS"),

@@ -33,7 +33,7 @@ public partial class EngineSourceTests
 
     /// <summary>A position or a head that moved elsewhere would falsify the WAL that was measured.</summary>
     [Fact]
-    public void Only_the_owner_of_the_WAL_moves_the_head_or_a_position()
+    public void Only_the_owner_of_the_WAL_sets_the_motion_of_the_head_or_of_a_node()
     {
         var files = Directory.EnumerateFiles(Golden.PathOf("src/Engine/Simulator"), "*.cs", SearchOption.AllDirectories);
         Assert.Equal(["KeptWal.cs"], files.Where(file => Movement().IsMatch(File.ReadAllText(file))).Select(Path.GetFileName));

@@ -18,14 +18,14 @@ public class InvariantTests
         ["more is committed than written"] = (ref TrialState state) => state.Commit.StartAt(state.HeadEntries + 1),
         ["writes go on while blocked"] = (ref TrialState state) =>
         {
-            state.Commit.Set(advances: false);
+            state.Commit.SetAdvancing(false);
             state.Commit.Block();
             (state.HeadEntries, state.HeadMotion.RatePerS) = (state.HeadEntries + 1e6, state.OfferedPerS);
         },
         ["more is admitted than offered"] = (ref TrialState state) => Admit(ref state, 2 * state.OfferedPerS),
-        ["the tail passed the head"] = (ref TrialState state) => state.Wal.BeginAfter(state.HeadEntries + 1),
+        ["the tail passed the head"] = (ref TrialState state) => state.Wal.KeepOnlyAfter(state.HeadEntries + 1),
         ["more WAL is kept than the device holds"] = (ref TrialState state) => KeepOnlyAfter(ref state, -1e12),
-        ["a pinned entry was dropped"] = (ref TrialState state) => state.Wal.BeginAfter(state.Replicas[1].Position.At(state.NowS) + 1),
+        ["a pinned entry was dropped"] = (ref TrialState state) => state.Wal.KeepOnlyAfter(state.Replicas[1].Position.At(state.NowS) + 1),
         ["uncommitted WAL was dropped"] = (ref TrialState state) => KeepOnlyAfter(ref state, state.Commit.Lsn + 1),
         ["the counts of replicas do not agree with the replicas"] = (ref TrialState state) => state.Replicas[1].Pinned = false,
         ["something is due in the past"] = (ref TrialState state) => state.DueTimes[1].AtS = state.NowS - 1,
@@ -140,14 +140,14 @@ public class InvariantTests
 
     private static void Admit(ref TrialState state, double ratePerS)
     {
-        state.Commit.Set(state.Commit.Advances, hasRoom: true);
+        state.Commit.SetAdvancing(state.Commit.Advances, hasRoom: true);
         state.HeadMotion.RatePerS = ratePerS;
     }
 
     private static void KeepOnlyAfter(ref TrialState state, double lsn)
     {
         state.Replicas[1].Position = Motion.Still(lsn, state.NowS);
-        state.Wal.BeginAfter(lsn);
+        state.Wal.KeepOnlyAfter(lsn);
     }
 
     private static void BreakSecond(ref TrialState state, double acknowledgedLsn, double dueAtS)

@@ -46,7 +46,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (chosen < 0)
         {
-            _s.Role.FindNobody();
+            _s.Role.NoteNoCandidate();
             Note(Primary, Cause.NoEligibleCandidate);
         }
         else if (_s.TermCount < Term.Most)
@@ -104,7 +104,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         TakeOver(promoted, ref primary);
         BeginTerm(startLsn, newEpoch: true);
         var keptFromLsn = Committing ? startLsn - _s.AlwaysKept : Branchless.Min(startLsn - _s.AlwaysKept, _s.Commit.Lsn);
-        _s.Wal.BeginAfter(Branchless.Min(startLsn, Branchless.Max(keptFromLsn, primary.BaseLsn)));
+        _s.Wal.KeepOnlyAfter(Branchless.Min(startLsn, Branchless.Max(keptFromLsn, primary.BaseLsn)));
         if (_s.FirstStreamEndedS >= lostSinceS)
         {
             MeasureReplacedInstead();
@@ -182,7 +182,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var startLsn = primary.Position.Value;
         StartContents();
         AcknowledgeContent(Primary, _s.TermCount - 1, _s.Commit.Lsn);
-        _s.Wal.BeginAfter(Branchless.Min(TailEntries, startLsn));
+        _s.Wal.KeepOnlyAfter(Branchless.Min(TailEntries, startLsn));
         var isEmpty = Rules.ResumesEmpty && primary.Blank;
         if (isEmpty)
         {
@@ -190,7 +190,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             CutOffEverybody();
             DropLostLog(Primary);
             primary.Blank = false;
-            _s.Wal.BeginAfter(startLsn);
+            _s.Wal.KeepOnlyAfter(startLsn);
         }
 
         BeginTerm(startLsn, Rules.StartsEpochOnRestart || isEmpty);
@@ -229,7 +229,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Wal.RestartHead<TScope>(ref _s, startLsn);
         _s.Full = false;
         ServeOrWait(newEpoch);
-        _s.Commit.Set(advances: _s.Parameters.Durability == Durability.BestEffort);
+        _s.Commit.SetAdvancing(_s.Parameters.Durability == Durability.BestEffort);
         KeepUncommitted();
         Admit();
         _s.ContactMatters = true;

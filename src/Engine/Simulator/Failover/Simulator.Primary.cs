@@ -201,7 +201,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         _s.Role.Pause(_s.NowS);
-        _s.Commit.Set(advances: false);
+        _s.Commit.SetAdvancing(false);
         KeepUncommitted();
         TakeClients();
     }
@@ -214,7 +214,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         _s.Outcome.UnavailableS += _s.Role.Serve(_s.NowS);
-        _s.Commit.Set(advances: _s.Parameters.Durability == Durability.BestEffort);
+        _s.Commit.SetAdvancing(_s.Parameters.Durability == Durability.BestEffort);
         _s.CommitDirty = true;
         KeepUncommitted();
         TakeClients();

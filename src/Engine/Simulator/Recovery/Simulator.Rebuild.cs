@@ -231,7 +231,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (StreamsBesideCopy)
         {
-            KeptWal.Arrive(ref replica, Branchless.Max(replica.Position.Value, _s.HeadEntries - BarrierEntriesOf(in replica)), _s.NowS);
+            KeptWal.Place(ref replica, Branchless.Max(replica.Position.Value, _s.HeadEntries - BarrierEntriesOf(in replica)), _s.NowS);
             BeginFinalBarrier(node, ref replica);
             return;
         }

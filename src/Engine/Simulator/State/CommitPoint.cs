@@ -28,7 +28,8 @@ internal struct CommitPoint
 
     /// <summary>Lets commits advance or stall. Blocked writes go on if they advance, or if the head has room again.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Set(bool advances, bool hasRoom = false) => (Advances, BlocksWrites) = (advances, BlocksWrites && !advances && !hasRoom);
+    public void SetAdvancing(bool advances, bool hasRoom = false) =>
+        (Advances, BlocksWrites) = (advances, BlocksWrites && !advances && !hasRoom);
 
     /// <summary>The head has run as far ahead of a stalled commit as it may.</summary>
     public void Block() => BlocksWrites = !Advances;

@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 /// <summary>
 /// Which WAL the primary keeps (docs/model.md §6): the pins, the tail that follows from them, and how much they have kept so far.
 /// <para>That amount is an integral over lines, so it must be brought up to date before a pin or the head changes its line. Therefore only
-/// this type moves the head or a node's position. <c>EngineSourceTests</c> checks that no other file does.</para>
+/// this type sets the motion of the head or of a node. <c>EngineSourceTests</c> looks for other files that do.</para>
 /// </summary>
 internal struct KeptWal
 {
@@ -15,7 +15,7 @@ internal struct KeptWal
 
     private PinMeter _meter;
 
-    /// <summary>WAL up to here is gone, whatever the pins are. It keeps the tail from going back when a pin begins.</summary>
+    /// <summary>The tail is never before this. Only a new pin, a crash or a new term lowers it.</summary>
     public double FloorLsn { get; private set; }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -77,7 +77,7 @@ internal struct KeptWal
     }
 
     /// <summary>A new term begins with the WAL after an LSN.</summary>
-    public void BeginAfter(double lsn) => FloorLsn = lsn;
+    public void KeepOnlyAfter(double lsn) => FloorLsn = lsn;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void ChangeHeadRate<TScope>(ref TrialState trial, double ratePerS)
@@ -153,7 +153,7 @@ internal struct KeptWal
         return (_meter.PeakEntries, _meter.EntryS);
     }
 
-    /// <summary>A moment up to which the pins are measured.</summary>
+    /// <summary>Changes the rates of replays, once the pins are measured.</summary>
     public readonly struct Rates(double nowS)
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

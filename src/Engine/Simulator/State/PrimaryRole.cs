@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// Whether the primary serves, and its lease with the control plane (docs/model.md §12 and §23). Every pause in serving is timed, and a
-/// fence lasts only until the control plane hears a primary again.
+/// Whether the primary serves, and its lease with the control plane (docs/model.md §12 and §23). Every pause in serving is timed. A
+/// fence ends with a crash, or when the control plane hears a primary again.
 /// </summary>
 internal struct PrimaryRole
 {
@@ -58,6 +58,7 @@ internal struct PrimaryRole
 
     public void Pause(double nowS) => (_unservedSinceS, Serves) = (Serves ? nowS : _unservedSinceS, false);
 
+    /// <summary>The lease has run out. The caller must also <see cref="Pause"/> it, as for a crash.</summary>
     public void Fence() => IsFenced = true;
 
     /// <summary>The process has ended. An epoch that was not established stays so.</summary>
@@ -68,7 +69,7 @@ internal struct PrimaryRole
     /// <summary>The control plane hears the primary again, or has promoted another node.</summary>
     public void RenewLease(double nowS) => (LostSinceS, HeardSinceS, IsFenced) = (double.PositiveInfinity, nowS, false);
 
-    public void FindNobody() => (FoundNobody, AskFromS) = (true, double.PositiveInfinity);
+    public void NoteNoCandidate() => (FoundNobody, AskFromS) = (true, double.PositiveInfinity);
 
     /// <summary>After a node's fault, a failover that found nobody is worth another try.</summary>
     /// <returns>Whether one was waiting for that.</returns>

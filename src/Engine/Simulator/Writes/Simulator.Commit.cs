@@ -50,7 +50,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         }
 
         // If the commit has moved, the head has room again, even though commits are stalled.
-        _s.Commit.Set(committing, hasRoom: _s.HeadEntries < _s.Commit.Lsn + _s.UncommittedEntries);
+        _s.Commit.SetAdvancing(committing, hasRoom: _s.HeadEntries < _s.Commit.Lsn + _s.UncommittedEntries);
         KeepUncommitted();
     }
 
