@@ -58,10 +58,11 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             LogStore.Segments => $"With an unlimited slot, an absent standby fills {Space} in {time}.",
             _ => $"If nothing limits the WAL, an absent replica fills {Space} in {time}.",
         };
+        var tooLarge = today is not null && advice.Kept(today) > RoomBytes ? $" {TooLarge(today)}" : "";
         var fit = decision?.Action switch
         {
-            SizeAction.NoSize when standbyBytes > RoomBytes => $" The new standby needs even more{Lacks(standbyBytes.Value)}",
-            null or SizeAction.NoSize => today is not null && advice.Kept(today) > RoomBytes ? $" {TooLarge(today)}" : "",
+            SizeAction.NoSize when standbyBytes > RoomBytes => $"{tooLarge} A new standby needs even more{Lacks(standbyBytes.Value)}",
+            null or SizeAction.NoSize => tooLarge,
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",
             _ when standbyBytes is not null => $" The size for the new standby fits{Besides}.",
             SizeAction.Keep => $" Today's size fits{Besides}.",

@@ -1,8 +1,8 @@
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>
-/// Bisects for the least retention with which a scenario needs no rebuild. More retention never prevents a catch-up, so the result is
-/// unique. For a version that reserves WAL from the break on, it finds the least WAL device instead.
+/// Bisects for the least retention with which a scenario needs no rebuild. With one replica out, more retention never prevents a
+/// catch-up, so the result is unique. For a version that reserves WAL from the break on, it finds the least WAL device instead.
 /// </summary>
 /// <remarks>The first trial keeps everything and shows roughly what was needed, so bisection usually ends at once.</remarks>
 /// <param name="version">The version.</param>
