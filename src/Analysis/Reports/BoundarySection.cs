@@ -96,7 +96,7 @@ internal static class BoundarySection
             [
                 $"The charts have {NumberText.Counted(own.Count, "scenario")} of their own{changes}. "
                 + "The rest of the report leaves these out."
-                + (leftOut == 0 ? "" : $" Their trials take many events, so the charts lack another {NumberText.Count(leftOut)}."),
+                + (leftOut == 0 ? "" : $" Their trials are long, so {NumberText.Count(leftOut)} more were not run."),
             ],
             Configs = file is null ? [] : [file],
             Commands = file is null ? [] : [new("Run the charts' scenarios as a sweep", $"walsweep run {findings.UsualPathOf(file)}")],

@@ -61,7 +61,7 @@ internal sealed class HeadStart
         Func<object?>[] simulations =
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
-            () => SafetyTest.Of(config, stop, Saved), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop),
+            () => SafetyTest.Of(config, stop, Saved), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
         ];
         return InParallel.Begin(() => Array.ConvertAll(simulations, simulate => simulate()).Length);
     }

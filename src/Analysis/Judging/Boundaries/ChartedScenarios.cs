@@ -20,12 +20,12 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static ChartedScenarios? Of(SweepConfig sweep, SweepAccumulator counts, SavedTrials saved, CancellationToken stop)
     {
-        return OfOwnScenarios(sweep, saved, stop) ?? (counts.Find<BoundaryCounts>() is { } own ? new(sweep, own) : null);
+        return OfOwnScenarios(sweep, saved, stop: stop) ?? (counts.Find<BoundaryCounts>() is { } own ? new(sweep, own) : null);
     }
 
     /// <summary>Null unless the config sets scenarios aside. Hidden versions are not simulated, so their counts mean nothing.</summary>
     internal static ChartedScenarios? OfOwnScenarios(
-        SweepConfig sweep, SavedTrials saved, CancellationToken stop, long events = WorkBudget.EventsOnRequest)
+        SweepConfig sweep, SavedTrials saved, long events = WorkBudget.EventsOnRequest, CancellationToken stop = default)
     {
         // The charts show all versions, so they need a program that can simulate them all.
         if (sweep.BoundaryCharts is not var (most, changes) || sweep.Protocols.Any(version => version.Record is not null))
@@ -34,7 +34,7 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
         }
 
         var wanted = sweep.Sample("-boundaries", "Where are V2's boundaries?", most, changes);
-        var config = wanted.EndingAt(WorkBudget.ScenariosOf(wanted, (int)most, stop, events));
+        var config = wanted.EndingAt(WorkBudget.ScenariosOf(wanted, (int)most, events, stop));
         static void Add((BoundaryCounts Counts, BatchPlaces Places) thread, TrialBatch batch)
         {
             thread.Places.Find(batch);

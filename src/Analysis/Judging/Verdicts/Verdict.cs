@@ -63,7 +63,7 @@ internal sealed class Verdict
     /// <summary>The choice, and all that are as good.</summary>
     internal List<Alternative> Equal { get; }
 
-    /// <summary>The other side of a trade-off, or else the best that the choice beats; null if it beats none.</summary>
+    /// <summary>The one that the gains are measured against, such as the other side of a trade-off; null if there is none.</summary>
     internal Alternative? Rival { get; private set; }
 
     /// <summary>What the choice does better than <see cref="Rival"/>, by topic. The first decides.</summary>
@@ -120,7 +120,10 @@ internal sealed class Verdict
         return explained;
     }
 
-    /// <summary>The verdict with one rival for both its gain and its price, if that rival loses in the deciding measure too.</summary>
+    /// <summary>
+    /// The verdict with the rival of its price as the rival of its gain too, if that one loses as much in the deciding measure. Two rivals
+    /// in one sentence are hard to follow.
+    /// </summary>
     internal Verdict AgainstOneRival()
     {
         if ((Gains, Prices) is not ([var gain, ..], [var price, ..]) || GainsOf(Choice, price.Rival) is not [var its, ..] gains

@@ -134,7 +134,7 @@ internal sealed class SafetyTest
             }
         }
 
-        var scenarios = WorkBudget.ScenariosOf(config, MostScenarios, stop);
+        var scenarios = WorkBudget.ScenariosOf(config, MostScenarios, stop: stop);
         var threads = ExtraSweep.Count(config.EndingAt(scenarios), Create, Add, stop);
         for (var index = 0; index < threads[0].Length; index++)
         {

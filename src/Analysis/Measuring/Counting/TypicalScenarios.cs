@@ -38,7 +38,7 @@ internal sealed class TypicalScenarios
         var wanted = (int)Math.Min(Most, config.Count);
         void Find(BinaryWriter writer)
         {
-            var scenarios = WorkBudget.ScenariosOf(config, Most, stop);
+            var scenarios = WorkBudget.ScenariosOf(config, Most, stop: stop);
             var typical = ofRun?._noted >= wanted ? ofRun : Simulate(config, counts, scenarios, stop);
             writer.Write(scenarios < wanted ? scenarios : Most);
             foreach (var map in counts.Maps)

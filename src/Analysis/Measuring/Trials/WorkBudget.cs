@@ -15,7 +15,7 @@ internal static class WorkBudget
 
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
-    internal static int ScenariosOf(SweepConfig config, int most, CancellationToken stop = default, long events = Events)
+    internal static int ScenariosOf(SweepConfig config, int most, long events = Events, CancellationToken stop = default)
     {
         var wanted = (int)Math.Min(config.Count, most);
         if (wanted <= _probes)

@@ -67,7 +67,7 @@ internal sealed record ThreeRules(DesignSample Before, DesignSample After, Versi
         var whole = ShallowCheck.Search(config, plan with { Versions = [variants[0]] }, options, saved);
         var partial = ShallowCheck.Search(config, plan with { Versions = variants[1..], EndsAt = SafetyJudge.KeepsWrites }, options, saved);
         var affordable =
-            WorkBudget.ScenariosOf(DesignSample.SafetyConfigOf(config, Design), SafetyTest.MostScenarios, options.CancellationToken);
+            WorkBudget.ScenariosOf(DesignSample.SafetyConfigOf(config, Design), SafetyTest.MostScenarios, stop: options.CancellationToken);
         DesignSample SampleOf(Design design, int most) => (saved ?? new()).Of(
             "the three rules", config, $"{design.AsVariant().Rules} {Math.Min(affordable, most)}",
             writer => new DesignSample(config, design, first: 0, Math.Min(affordable, most), options.CancellationToken).Write(writer),
