@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Cli;
 public sealed class AnalyzeVerbTests
 {
     [Fact]
+    [Heavy]
     public void Analyze_prints_the_same_tables_in_every_format_and_from_the_rows()
     {
         using var folder = new TemporaryFolder();

@@ -11,6 +11,7 @@ public sealed class KillTests(ITestOutputHelper log)
     private const int ShortestPartMs = 40;
 
     [PosixFact]
+    [Heavy]
     public void A_sweep_killed_once_resumes_to_the_same_bytes() => KillAndResume(kills: 1);
 
     [PosixFact]

@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Slides;
 public sealed class ReviewTests
 {
     [Fact]
+    [Heavy]
     public void The_slides_tell_why_V2_is_safer_where_catch_up_ends_what_to_build_and_its_price()
     {
         var pdf = ReviewOf("quickstart", 3000);

@@ -19,6 +19,7 @@ public sealed class ReportWorkTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Heavy]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
         TestCli.Expect(
@@ -85,8 +86,8 @@ public sealed class ReportWorkTests : IDisposable
             { "name": "x", "count": 1000, "boundary_charts": { "count": 1000, "parameters": { "write_rate": "2k/s" } } }
             """);
         var config = ConfigReader.Load(path);
-        Assert.Equal(0, ChartedScenarios.OfOwnScenarios(config, new(), default)!.LeftOut);
-        var cut = ChartedScenarios.OfOwnScenarios(config, new(), default, events: 5_000)!;
+        Assert.Equal(0, ChartedScenarios.OfOwnScenarios(config, new())!.LeftOut);
+        var cut = ChartedScenarios.OfOwnScenarios(config, new(), events: 5_000)!;
         Assert.InRange(cut.Config.Count, 50, 500);
         Assert.Equal(1000, cut.Config.Count + cut.LeftOut);
     }

@@ -48,6 +48,7 @@ public sealed class SequenceSearchTests
     }
 
     [Fact]
+    [Heavy]
     public void A_few_random_clusters_and_protocols_give_the_counts_of_plain_enumeration() => CompareRandomSpaces(0, 16);
 
     [Fact]

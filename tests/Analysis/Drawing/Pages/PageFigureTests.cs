@@ -33,6 +33,7 @@ public sealed partial class PageFigureTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Heavy]
     public void Every_figure_has_a_unique_title_for_screen_readers()
     {
         string[] files = [.. Directory.GetFiles(_report, "*.svg").Where(path => !path.EndsWith("-narrow.svg", StringComparison.Ordinal))];
@@ -45,6 +46,7 @@ public sealed partial class PageFigureTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void The_example_scenario_of_a_cell_lies_in_it_and_has_its_most_frequent_outcome()
     {
         var config = SweepFolder.ReadLocked(new ResultsLayout(_folder["out"]))!;
@@ -84,6 +86,7 @@ public sealed partial class PageFigureTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void The_diff_command_of_a_cell_runs_and_shows_where_the_versions_diverge()
     {
         var grids = Grids();

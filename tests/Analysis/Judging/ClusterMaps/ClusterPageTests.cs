@@ -20,6 +20,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Heavy]
     public void Report_redraws_it_for_other_axes_and_leaves_the_sweep_alone()
     {
         var locked = File.ReadAllBytes(_folder["config.lock.json"]);

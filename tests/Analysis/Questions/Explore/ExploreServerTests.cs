@@ -103,6 +103,7 @@ public sealed class ExploreServerTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("quickstart", "", "outage", "write_rate")]
     [InlineData("quickstart", "x=write_rate&y=outage", "write_rate", "outage")]
     [InlineData("retention", "", "outage", "retention_bytes")]

@@ -58,6 +58,7 @@ public sealed class PlantedFlawTests
     }
 
     [Fact]
+    [Heavy]
     public void A_default_that_the_config_does_not_vary_is_named_only_in_the_file()
     {
         var config = ConfigReader.Parse("""{ "name": "x", "count": 1 }"""u8, "x.json", "");

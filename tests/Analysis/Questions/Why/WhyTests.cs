@@ -164,6 +164,7 @@ public sealed class WhyTests
 
     /// <summary>Two replicas share the catch-up rate, so V2 copies both, and no quorum is left for minutes.</summary>
     [Fact]
+    [Heavy]
     public void Why_finds_that_brief_outages_of_two_replicas_block_writes() => Assert.Matches(
         @"Replica 1 [a-z ]+ for \d.s[;,][^;(]*replica 2 [a-z ]+ for \d.s \([^)]*\)\. "
             + @"V2 blocks writes for [\d.]+.(min|h|d): (writes come as|the rounds)",
