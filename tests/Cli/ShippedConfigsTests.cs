@@ -78,7 +78,7 @@ public sealed class ShippedConfigsTests
     public void Other_JSON_is_not_copied_and_an_option_is_not_taken_for_a_folder()
     {
         using var folder = new TemporaryFolder();
-        File.WriteAllText(folder["other.json"], """{ "a": 1 }""");
+        File.WriteAllText(folder["other.json"], """{ "name": "left-pad", "version": "1.0.0" }""");
         var (_, errors) = TestCli.Expect(ExitCode.Usage, "configs", folder["other.json"], "--out", folder["copy"]);
         MessageAssert.Names(errors, "not a config");
         MessageAssert.Names(TestCli.Expect(ExitCode.Usage, "server", "--csv", "--out", "s").Errors, "--csv", "--out");

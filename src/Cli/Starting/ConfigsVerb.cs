@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using static WalSweep.Cli.CommandSyntax;
@@ -18,6 +19,9 @@ internal sealed class ConfigsVerb : Verb
         (ShippedConfigs.Incidents, "Incidents from public reports", "compare"),
         (ShippedConfigs.WeakSpots, "Weak spots of V2 and its successors", "compare"),
     ];
+
+    /// <summary>Every config and scenario has one of these. Many other JSON files have a name or a schema.</summary>
+    private static readonly string[] _tellingKeys = ["count", "protocols", "parameters", "weather", "timeline"];
 
     public override string Name => "configs";
 
@@ -89,9 +93,11 @@ internal sealed class ConfigsVerb : Verb
         }
 
         string? schema = ShippedConfig.TextOf(path, ConfigKeys.Schema);
-        if (schema is null && ShippedConfig.TextOf(path, ConfigKeys.Name) is null)
+        var json = LocatedJson.Read(LocatedJson.ReadFile(path), path);
+        if (Array.TrueForAll(_tellingKeys, key => json.Find(key) is null))
         {
-            throw new UsageException($"{path} is not a config: it has no \"name\".\nTo list the shipped ones: {CommandText.Of("configs")}");
+            throw new UsageException($"{path} is not a config: it has none of the keys {DisplayText.Listed(_tellingKeys)}.\n"
+                + $"To list the shipped ones: {CommandText.Of("configs")}");
         }
 
         if (schema is not null && Path.Combine(Path.GetDirectoryName(path)!, schema) is var source && File.Exists(source))
