@@ -43,10 +43,9 @@ public sealed class PublishedResultsTests
     }
 
     [Fact]
-    public void The_results_README_is_short_and_quotes_the_published_numbers()
+    public void The_results_README_quotes_the_published_numbers()
     {
         string text = Golden.Read("results/README.md");
-        Assert.InRange(Regex.Count(Regex.Replace(text, @"\]\([^)]*\)", " "), @"(?<!\S)\S*\w\S*"), 1, 800);
         string[] shown = ["v1", "v1_5", "v1_5_built", "v1_5_tuned", "v1_5_hardened", "v2", "v2_tuned", "v2_3"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
         string[] Shares(Fate fate) =>

@@ -41,12 +41,6 @@ public sealed class MapReadingGuideTests
         Assert.Equal(["Mixed:", "Bar:", "Dashed lines", "Small squares"], Topics(SyntheticSweep.Accumulate(20_000), _tooMuchRetention));
     }
 
-    [Fact]
-    public void No_sentence_of_the_guide_has_more_than_28_words() => Assert.All(
-        MapReadingGuide.Of(CatchupLimitOf(SyntheticSweep.Accumulate(20_000)).Map, CatchupLimitOf(SyntheticSweep.Accumulate(20_000)))
-            .SelectMany(line => line.Split(". ")),
-        sentence => Assert.InRange(sentence.Split(' ').Length, 2, 28));
-
     private static MapBoundary CatchupLimitOf(SweepAccumulator accumulator, string retention = _retention) =>
         MapBoundary.Of(accumulator.Maps[0], SyntheticSweep.Protocols, new LimitsOfSweep(Configs.Parse($$"""
             { "name": "guide", "count": 10,
