@@ -5,7 +5,11 @@ using WalSweep.Engine;
 using WalSweep.Sweep.Config;
 
 // Times our trials beside trials of as many events in cimba and SimSharp. Those two only keep a queue, without any model.
-// The three take turns, and the median of each is printed. See docs/performance.md.
+// The three take turns, and the median of each is printed. See docs/performance.md. It needs cimba, a C23 compiler and a SimSharp.dll:
+//
+//     cc -O3 -std=gnu2x -DNDEBUG benchmarks/Peers/cimba_trial.c -lcimba -o results/cimba_trial
+//     taskset -c 1 dotnet run -c Release --project benchmarks/Peers -p:SimSharp=/path/to/SimSharp.dll -- \
+//       configs/quickstart.json results/cimba_trial
 const int WarmUpTurns = 40;
 const int Turns = 41;
 

@@ -132,7 +132,7 @@ public static class Causes
     internal static bool CanRefuse(Cause cause) => cause is (> Cause.Recovered and <= LastReason) or Cause.CopyingFaster;
 
     /// <summary>
-    /// The accidents: history or time ran out, a stale address was retried, or a replica was excluded without a look at
+    /// The accidents, such as history that was lost unnoticed, a stale address, or a replica that was excluded without a look at
     /// its gap. With every other cause, a rule was evaluated on current facts, before what it depends on was lost.
     /// </summary>
     /// <remarks>

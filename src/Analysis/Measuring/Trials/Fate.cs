@@ -15,7 +15,7 @@ public enum Fate : byte
     RebuiltByDecision = 1,
 
     /// <summary>
-    /// Completed by a rebuild that no rule chose: WAL or time ran out, or a replica was excluded without checking its backlog.
+    /// Completed by a rebuild that no rule chose: WAL was lost unnoticed, or a replica was excluded without checking its backlog.
     /// </summary>
     RebuiltByAccident = 2,
 

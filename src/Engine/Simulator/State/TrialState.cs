@@ -20,7 +20,8 @@ public partial struct TrialState
     /// <summary>The head's position now.</summary>
     public double HeadEntries { get; internal set; }
 
-    // What must be updated after the present event. In DirtyNodes, bit i is node i.
+    // What must be updated after the present event. In DirtyNodes, bit i is node i. These have no owner, because any rule can move a
+    // deadline. Only the event loop clears them. Setting one needlessly rounds due times anew, and so changes released rows.
     internal int DirtyNodes;
     internal bool VolumeDirty;
     internal bool CommitDirty;

@@ -27,7 +27,7 @@ public class HookDecisionsTests
             """
             # What the hooks decide
 
-            The versions of the protocol differ in five decisions, called hooks (`src/Engine/Protocols/Hooks/IProtocol.cs`). The tables put
+            A version answers five main hooks, and some smaller ones (`src/Engine/Protocols/Hooks/IProtocol.cs`). The tables put
             the same situations to the hooks of V1 to V2.3, and show their answers side by side.
 
             Hook 5 chooses a new primary from what the remaining nodes report. Node 0 is the lost primary, and its epoch
