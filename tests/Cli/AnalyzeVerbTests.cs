@@ -37,6 +37,7 @@ public sealed class AnalyzeVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void The_table_option_lists_the_tables_or_prints_only_the_named_one()
     {
         using var folder = new TemporaryFolder();

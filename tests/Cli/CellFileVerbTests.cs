@@ -44,6 +44,7 @@ public sealed class CellFileVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void Cell_files_of_an_unfinished_sweep_are_marked_incomplete()
     {
         using var folder = new TemporaryFolder();
@@ -55,6 +56,7 @@ public sealed class CellFileVerbTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("cells", ExitCode.Usage, ExitCode.Usage)]
     [InlineData("cells/outage-write-rate.parquet", ExitCode.Incomplete, ExitCode.Usage)]
     public void A_path_that_blocks_the_cell_files_is_named(string inTheWay, int runExitCode, int reportExitCode)

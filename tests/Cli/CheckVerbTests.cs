@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Cli;
 public sealed class CheckVerbTests
 {
     [Fact]
+    [Heavy]
     public void Any_thread_count_gives_the_same_answer()
     {
         string[] answers =
@@ -94,6 +95,7 @@ public sealed class CheckVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void An_interrupted_search_reports_the_length_that_it_finished()
     {
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));

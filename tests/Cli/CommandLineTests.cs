@@ -17,6 +17,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
+    [Heavy]
     public void A_run_announces_the_sweep_before_it_writes_results()
     {
         using var folder = new TemporaryFolder();
@@ -63,6 +64,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
+    [Heavy]
     public void A_run_prints_its_table_and_draws_its_map_and_a_rerun_simulates_nothing()
     {
         using var folder = new TemporaryFolder();
@@ -172,6 +174,7 @@ public sealed class CommandLineTests
     public void A_lone_surrogate_is_escaped() => Assert.Equal("half \\ud800 of", TerminalText.Plain("half \ud800 of"));
 
     [Fact]
+    [Heavy]
     public void A_failing_standard_error_does_not_change_the_result()
     {
         using var folder = new TemporaryFolder();

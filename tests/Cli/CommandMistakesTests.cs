@@ -86,6 +86,7 @@ public sealed class CommandMistakesTests
     }
 
     [Fact]
+    [Heavy]
     public void A_mistyped_path_gets_a_suggestion()
     {
         using var folder = new TemporaryFolder();

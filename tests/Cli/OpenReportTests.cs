@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Cli;
 public sealed class OpenReportTests
 {
     [Fact]
+    [Heavy]
     public void The_open_option_opens_the_report_after_it_is_written()
     {
         using var folder = new TemporaryFolder();

@@ -55,6 +55,7 @@ public sealed class PngPicturesTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_picture_that_cannot_be_written_is_named_and_the_report_is_still_written()
     {
         Directory.CreateDirectory(Path.Combine(Report, "slide-regions.png"));

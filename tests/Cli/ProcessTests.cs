@@ -86,6 +86,7 @@ public sealed class ProcessTests
 
     /// <summary>A file size limit makes writes fail like a full disk, and needs no privileges.</summary>
     [PosixFact]
+    [Heavy]
     public void A_failed_write_stops_the_run_and_it_can_be_resumed()
     {
         using var folder = new TemporaryFolder();

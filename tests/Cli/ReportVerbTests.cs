@@ -51,6 +51,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void The_verbose_option_lists_every_file_written()
     {
         using var folder = new TemporaryFolder();

@@ -69,6 +69,7 @@ public sealed class TimedRunTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_kill_of_a_later_timed_run_loses_nothing_of_the_earlier_one()
     {
         string[] run = ["run", ConfigFiles.Stormy(_folder, _endless, """{ "every": 100 }"""), "--out", _folder["out"], "--no-report"];

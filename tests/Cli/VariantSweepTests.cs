@@ -153,6 +153,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Theory]
+    [Heavy]
     [InlineData("\"v1_5\", \"v2\", ")]
     [InlineData("\"v1\", ")]
     [InlineData("")]

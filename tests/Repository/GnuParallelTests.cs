@@ -12,6 +12,7 @@ public sealed class GnuParallelFactAttribute : FactAttribute
 public sealed class GnuParallelTests
 {
     [GnuParallelFact]
+    [Heavy]
     public void Each_shard_gets_its_arguments_and_finds_dotnet()
     {
         using var folder = new TemporaryFolder();

@@ -58,6 +58,7 @@ public sealed class RecoveryLimitSharesTests
     }
 
     [Fact]
+    [Heavy]
     public void A_sweep_in_which_no_scenario_has_a_limit_does_not_mention_it()
     {
         var config = Configs.Parse("""{ "name": "x", "count": 200, "durability": "sync_all" }""");

@@ -45,6 +45,7 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_map_whose_trials_are_long_is_left_out_and_the_report_says_so()
     {
         Run($"\"count\": 1, {_slowSyncs}");

@@ -55,6 +55,7 @@ public sealed class ReproduceSectionTests
     }
 
     [Fact]
+    [Heavy]
     public void A_figure_of_an_unfinished_sweep_says_how_many_scenarios_it_covers()
     {
         using var folder = new TemporaryFolder();

@@ -15,6 +15,7 @@ public sealed class SafetyTestTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Heavy]
     [InlineData("\"sync_quorum\"")]
     [InlineData("""{ "choice": ["best_effort", "sync_all", "sync_quorum"] }""")]
     public void Its_figures_equal_a_recount_from_the_rows_of_its_own_sweep(string durability)
@@ -94,6 +95,7 @@ public sealed class SafetyTestTests : IDisposable
         Assert.Contains("none in 2,000", Run("""  "parameters": { "horizon": "1min" }""").Output, StringComparison.Ordinal);
 
     [Theory]
+    [Heavy]
     [InlineData("""  "parameters": { "event_budget": 20 }""")]
     [InlineData("""  "protocols": ["v1_5", { "name": "x", "of": "v2", "parameters": { "horizon": "3700s", "event_budget": 20 } }]""")]
     public void Limits_that_would_cut_its_trials_short_are_lifted(string limits)
@@ -109,6 +111,7 @@ public sealed class SafetyTestTests : IDisposable
         "Run more scenarios: V2 may be safer than V1.5", "none seen vs 0.", "If it is not", "build V1.5: it", "recovers faster");
 
     [Fact]
+    [Heavy]
     public void Its_own_sweep_opens_with_what_the_versions_lose()
     {
         Run($"\"weather\": {{ {_bothFail} }}");

@@ -25,6 +25,7 @@ public sealed class SupersededTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_shipped_sweep_leaves_them_off_the_first_screen_but_keeps_their_tables()
     {
         var (_, table, errors) = TestCli.RunAt(200, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"]);
@@ -37,6 +38,7 @@ public sealed class SupersededTests : IDisposable
     }
 
     [Theory]
+    [Heavy]
     [InlineData("--set", "superseded=show")]
     [InlineData("--protocols", "v2,v2_2,v2_3")]
     public void They_are_shown_to_a_reader_who_asks(string option, string value)

@@ -15,6 +15,7 @@ public class ConfigLockTests
     });
 
     [Fact]
+    [Heavy]
     public void Reading_a_lock_gives_the_same_sweep()
     {
         const int seed = 31;

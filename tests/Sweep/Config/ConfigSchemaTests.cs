@@ -40,6 +40,7 @@ public class ConfigSchemaTests
     }
 
     [Fact]
+    [Heavy]
     public void The_schema_accepts_every_config_that_the_reader_accepts()
     {
         const int seed = 5;

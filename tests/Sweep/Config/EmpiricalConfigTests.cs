@@ -183,6 +183,7 @@ public sealed class EmpiricalConfigTests : IDisposable
 
     /// <summary>A fleet has hundreds of thousands of outages a year.</summary>
     [Fact]
+    [Heavy]
     public void A_lock_holds_more_values_than_a_config_may_have()
     {
         const int count = 300_000;

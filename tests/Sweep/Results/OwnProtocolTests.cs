@@ -73,6 +73,7 @@ public sealed class OwnProtocolTests
     }
 
     [Fact]
+    [Heavy]
     public void Only_the_program_that_defines_a_protocol_can_test_its_safety()
     {
         using var folder = new TemporaryFolder();

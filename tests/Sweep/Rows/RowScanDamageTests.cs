@@ -17,6 +17,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
     ];
 
     [Theory]
+    [Heavy]
     [InlineData("earlier/quickstart.release-5")]
     [InlineData("failover")]
     public void A_damaged_part_is_read_correctly_or_rejected(string name)

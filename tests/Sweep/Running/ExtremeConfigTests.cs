@@ -12,6 +12,7 @@ namespace WalSweep.Tests.Sweep.Running;
 public sealed class ExtremeConfigTests(ITestOutputHelper output)
 {
     [Fact]
+    [Heavy]
     public void A_config_with_extreme_values_is_refused_or_finishes()
     {
         var asked = (Environment.GetEnvironmentVariable("WALSWEEP_EXTREMES") ?? "300").Split('@').Select(int.Parse).ToList();

@@ -9,6 +9,7 @@ public class ScenarioSourceTests
     private static readonly long[] _goldenScenarios = [0, 1, 2, 3, 4, 1_000_000_007, 999_999_999_999];
 
     [Fact]
+    [Heavy]
     public void Every_accepted_random_config_draws_valid_scenarios()
     {
         const int seed = 7_041;

@@ -32,6 +32,7 @@ public sealed class SettingClaimTests(ITestOutputHelper output)
         """;
 
     [Fact]
+    [Heavy]
     public void A_small_sweep_makes_no_claim_that_a_large_one_refutes()
     {
         var (byOverlap, byOverlapFailed, claims, failed, undecided) = Repeat(AboutAsGood);

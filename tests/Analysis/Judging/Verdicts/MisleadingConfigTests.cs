@@ -4,10 +4,10 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Verdicts;
 
 /// <summary>What commands say first, where that is easy to get wrong.</summary>
+[Heavy]
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [Heavy]
     [InlineData("small_volume", "less often than V1", "For V2, keep 256 MiB – 512 MiB", "shorter p99 recovery time than with")]
     [InlineData("retention", "For V2.2, keep 64 MiB – 128 MiB", "more does not clearly help")]
     [InlineData("bigvol_rare", "build V2.2", "faster than V1.5", "but leaves more replicas unrecovered")]
@@ -99,7 +99,6 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void More_scenarios_do_not_reverse_a_verdict() => Assert.All((string[])["1k", "10k", "100k"], count =>
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("hardware"), "--count", count);
@@ -134,7 +133,6 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void An_event_budget_that_could_change_the_answer_comes_first()
     {
         using var sweep = new JudgedSweep("overnight", "--count", "300", "--set", "parameters.sync_interval=100ms");

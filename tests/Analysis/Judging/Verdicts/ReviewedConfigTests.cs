@@ -67,6 +67,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Heavy]
     public void A_report_and_the_run_of_its_safety_test_agree()
     {
         using var report = new JudgedSweep(_mixed);
@@ -123,6 +124,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Heavy]
     public void Every_listed_version_has_a_column_and_a_number_against_every_other()
     {
         using var sweep = new JudgedSweep(_tuned);

@@ -115,6 +115,7 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    [Heavy]
     public void The_edges_move_with_a_slider_and_the_command_keeps_the_axes()
     {
         var explorer = Of("overnight").Explorer;
@@ -145,6 +146,7 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    [Heavy]
     public void A_sample_is_the_same_when_another_tab_interrupts_it()
     {
         var explorer = Of("quickstart").Explorer;
@@ -193,6 +195,7 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    [Heavy]
     public void The_scenario_summary_mentions_further_outages()
     {
         Assert.EndsWith("the first of 3 outages.", Sentence("quickstart", "scenario=0&outages=3"), StringComparison.Ordinal);

@@ -35,6 +35,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void Remembered_sequences_spare_all_whole_searches_but_one()
     {
         var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
@@ -56,6 +57,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void Every_smallest_set_is_named()
     {
         var twin = Only("truncation")[0] with { Name = "twin" };
@@ -143,6 +145,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void A_target_that_is_not_safe_is_named_with_its_flaw_and_the_most_that_its_rules_give()
     {
         var question = new RulesQuestion(_overnight, ProtocolVersion.V15, ProtocolVersion.V2) { Scenarios = 300, Faults = 3 };

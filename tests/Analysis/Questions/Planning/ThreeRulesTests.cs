@@ -26,6 +26,7 @@ public sealed class ThreeRulesTests
         BuildSection.FirstStep(Of(Durability.SyncQuorum, new ConfigChange("--set", "parameters.rebuild_tail", "rolling"))!));
 
     [Fact]
+    [Heavy]
     public void Trials_that_were_cut_short_are_no_evidence_that_the_rules_are_enough()
     {
         var rules = Of(Durability.SyncQuorum, new("--set", "parameters.sync_interval", "10ms"), new("--count", "count", "100"))!;

@@ -178,6 +178,7 @@ public sealed class SystemAdviceTests : IDisposable
         Assert.Equal(expectedS, (double)Json($"--disk {free} --writes", History(spike: 20))["disk"]!["fills_in_s"]!, 0.5);
 
     [Fact]
+    [Heavy]
     public void A_spike_barely_changes_the_guessed_catchup_rate()
     {
         const string Options = "--system redis --outage 10min --writes";

@@ -15,6 +15,7 @@ public sealed class WhyTests
         """;
 
     [Fact]
+    [Heavy]
     public void A_planted_flaw_is_found_with_its_rule_and_a_small_example()
     {
         var config = Config("""
@@ -72,6 +73,7 @@ public sealed class WhyTests
     }
 
     [Fact]
+    [Heavy]
     public void Lost_data_is_traced_to_a_lost_disk_and_every_fault_in_an_example_ends()
     {
         var spot = WeakSpot.Find(ConfigReader.Load(Golden.PathOf("configs/disks.json")), ProtocolVersion.V2, "loses_data");
