@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Sweep.Results;
 
 /// <summary>
-/// Folders of Releases 3 to 5 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
+/// Folders of Releases 3 to 6 open, resume, extend and merge, and keep their counts format (tests/Sweep/Results/Released). The commands
 /// name the shipped configs that wrote them, so they must keep working when those configs change.
 /// </summary>
 public sealed class LaterReleaseTests
@@ -12,16 +12,17 @@ public sealed class LaterReleaseTests
     public static TheoryData<int, string> Finished => new()
     {
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
-        { 5, "overnight" }, { 5, "disks" }, { 5, "failover" },
+        { 5, "overnight" }, { 5, "disks" }, { 5, "failover" }, { 6, "overnight" }, { 6, "failover" },
     };
 
     /// <summary>The counts are those that the releases reported.</summary>
     [Theory]
     [InlineData("overnight", "v2,100,64,35,0,1,99,6,0,0,0,0,99,8.1875,6343.70545561875,", 3, 4)]
-    [InlineData("overnight", "v2,100,68,31,0,1,99,4,0,0,0,0,99,2.265625,4368.6723951883405,", 5)]
-    [InlineData("overnight", "v1_5_tuned,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 5)]
+    [InlineData("overnight", "v2,100,68,31,0,1,99,4,0,0,0,0,99,2.265625,4368.6723951883405,", 5, 6)]
+    [InlineData("overnight", "v1_5_tuned,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 5, 6)]
+    [InlineData("overnight", "v1_5_hardened,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 6)]
     [InlineData("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,", 3, 4, 5)]
-    [InlineData("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", 3, 4, 5)]
+    [InlineData("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", 3, 4, 5, 6)]
     [Heavy]
     public void The_report_on_a_released_folder_keeps_its_original_counts(string name, string line, params int[] releases)
     {
@@ -45,11 +46,13 @@ public sealed class LaterReleaseTests
         Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_variant_in_a_released_folder_replays_to_its_stored_row()
+    [Theory]
+    [InlineData(5, "v1_5_tuned")]
+    [InlineData(6, "v1_5_hardened")]
+    public void A_variant_in_a_released_folder_replays_to_its_stored_row(int release, string variant)
     {
-        using var folder = CopyOf(5, "overnight");
-        string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", "v1_5_tuned");
+        using var folder = CopyOf(release, "overnight");
+        string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", variant);
         Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
     }
 
@@ -73,7 +76,8 @@ public sealed class LaterReleaseTests
         var layout = new ResultsLayout(folder.Path);
         var before = FolderAudit.FindIdentity(layout)!;
         string lockText = File.ReadAllText(layout.ConfigLockPath);
-        Assert.StartsWith(release == 3 ? "counts 10," : "counts 11,", before.TallyFormat, StringComparison.Ordinal);
+        int counts = release switch { 3 => 10, 4 or 5 => 11, _ => 12 };
+        Assert.StartsWith($"counts {counts},", before.TallyFormat, StringComparison.Ordinal);
         Succeed("run", name, "--count", "150", "--out", folder.Path, "--no-report");
         Assert.Contains("\nv2,150,", Succeed("analyze", folder.Path, "--format", "csv"), StringComparison.Ordinal);
         Assert.Equal(before, FolderAudit.FindIdentity(layout));
