@@ -28,6 +28,19 @@ public sealed class EarlierConfigTests : IDisposable
 
     public void Dispose() => _clone.Dispose();
 
+    /// <summary>The shipped sweeps are frozen since Release 6, so only Releases 2 to 5 have earlier texts.</summary>
+    [Fact]
+    public void A_shipped_sweep_never_changes()
+    {
+        string[] listed = File.ReadAllLines(Golden.PathOf($"configs/{EarlierConfig.Folder}/{EarlierConfig.DigestsFile}"));
+        foreach (string name in ShippedConfigs.Names(ShippedConfigs.Sweeps))
+        {
+            string today = EarlierConfig.LineOf(name, ConfigReader.Load(Golden.PathOf($"configs/{name}.json")));
+            Assert.True((EarlierConfig.LatestLine(name, listed) ?? today) == today, $"{name} has changed. Give the new sweep a new name.");
+            Assert.All(EarlierConfig.FilesOf(name, Golden.PathOf("configs")), path => Assert.Matches(@"\.release-[2-5]\.json$", path));
+        }
+    }
+
     /// <summary>
     /// Lines are only ever added to the list, so updating it does not silence this test. The list lets <c>run</c> tell an update from a
     /// user's edit, so delete a line only if no release had that version.
@@ -45,10 +58,9 @@ public sealed class EarlierConfigTests : IDisposable
         string[] kept = [.. earlier, .. names.Select(Today)];
         Assert.All(listed, line => Assert.True(
             kept.Contains(line),
-            $"No config gives \"{line}\" any more, so its sweeps could not be resumed. "
-                + $"Keep the earlier text as configs/{EarlierConfig.Folder}/NAME.release-N.json."));
+            $"No config gives \"{line}\" any more, so its sweeps could not be resumed."));
 
-        var added = names.Where(name => EarlierConfig.LatestLine(name, listed) != Today(name)).Select(Today);
+        var added = names.Where(name => EarlierConfig.LatestLine(name, listed) is null).Select(Today);
         Golden.Check(Digests, string.Concat(listed.Concat(added).Select(line => $"{line}\n")));
     }
 
@@ -158,7 +170,7 @@ public sealed class EarlierConfigTests : IDisposable
 
     [PosixFact]
     [Heavy]
-    public void Without_out_the_sweep_is_finished_first_and_set_aside_by_the_next_run()
+    public void Without_out_a_finished_sweep_is_extended_with_the_config_that_began_it()
     {
         string RunInClone(params string[] options)
         {
@@ -169,17 +181,13 @@ public sealed class EarlierConfigTests : IDisposable
 
         Succeed();
         var whole = TemporaryFolder.HashesOf(Results.Root);
-        LosePart();
+        Directory.Delete(Results.Root, recursive: true);
+        Succeed("--count", "30");
         Update();
-        Assert.StartsWith($"results/night {Notice}", RunInClone("--no-report"), StringComparison.Ordinal);
-
-        // A requeued shard must not move the folder.
+        MessageAssert.Names(RunInClone("--for", "8h", "--no-report"), $"results/night {Notice}", "30 scenarios done already");
         Assert.StartsWith($"results/night {Notice}", RunInClone("--shard", "0/2"), StringComparison.Ordinal);
-        Assert.Matches(
-            @"It is now results/night-1.\nTo extend it: walsweep run results/night-1/config.lock.json --out results/night-1 --count \d+\n"
-                + "Sweep night: 40 scenarios under V2, V2.1",
-            RunInClone("--no-report"));
-        Assert.Equal(whole, TemporaryFolder.HashesOf(_clone["results/night-1"]));
+        Assert.Equal([Results.Root], Directory.GetDirectories(_clone["results"]));
+        Assert.Equal(whole, TemporaryFolder.HashesOf(Results.Root));
     }
 
     private void Ship(string text)

@@ -70,10 +70,10 @@ internal sealed class ConfigArguments(Argument<string> path)
 
     /// <summary>
     /// Also chooses the results folder, and warns of clusters that can never recover. A folder that an earlier version of a shipped
-    /// config began keeps that version, unless its sweep is finished and <paramref name="canStartOver"/>.
+    /// config began keeps that version.
     /// </summary>
     /// <inheritdoc cref="Load"/>
-    public SweepToRun LoadToRun(ParseResult call, string? folder, bool canStartOver, Streams streams)
+    public SweepToRun LoadToRun(ParseResult call, string? folder, Streams streams)
     {
         var (today, notice) = new StoredValues(folder).Load(stored => Read(call, stored));
         string root = RunVerb.FolderFor(today.Name, folder);
@@ -85,15 +85,8 @@ internal sealed class ConfigArguments(Argument<string> path)
         }
         else if (EarlierConfig.Find(PathIn(call), ChangesIn(call), today, new ResultsLayout(root)) is { } earlier)
         {
-            if (canStartOver && earlier.IsFinished())
-            {
-                sweep = sweep with { StartsOver = true };
-            }
-            else
-            {
-                streams.Say(earlier.Notice);
-                sweep = new SweepToRun(earlier.Config, root, Origin: root);
-            }
+            streams.Say(earlier.Notice);
+            sweep = new SweepToRun(earlier.Config, root, Origin: root);
         }
 
         streams.Warn(sweep.Config.Warnings);
@@ -184,8 +177,4 @@ internal sealed class ConfigArguments(Argument<string> path)
 /// <param name="Config">The sweep.</param>
 /// <param name="Root">Its results folder.</param>
 /// <param name="Origin">The path from which to replay a failed trial: the config, or the folder if the sweep differs from it.</param>
-internal sealed record SweepToRun(SweepConfig Config, string Root, string Origin)
-{
-    /// <summary>Whether the folder has a finished sweep of an earlier version of the config, which is to be set aside.</summary>
-    public bool StartsOver { get; init; }
-}
+internal sealed record SweepToRun(SweepConfig Config, string Root, string Origin);

@@ -42,11 +42,12 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         throw new UsageException(PathSuggestion.WithResults($"{layout.Root} is not a results folder: {reason}", layout.Root));
     }
 
-    /// <summary>The command that resumes a sweep from its stored config.</summary>
-    public static string ResumeCommandOf(ResultsLayout layout) => CommandText.Of("run", layout.ConfigLockPath, "--out", layout.Root);
+    /// <summary>The command that resumes a sweep from its stored config, with the time limit of its last run.</summary>
+    public static string ResumeCommandOf(ResultsLayout layout) =>
+        TimeLimitNote.Find(layout) is { } limit ? RunCommand(layout, "--for", TimeLimitNote.TextOf(limit)) : RunCommand(layout);
 
     public static string CommandWithCount(ResultsLayout layout, long count) =>
-        FormattableString.Invariant($"{ResumeCommandOf(layout)} --count {count}");
+        RunCommand(layout, "--count", FormattableString.Invariant($"{count}"));
 
     /// <summary>How to declare a stopped sweep finished; nothing if no part is, or the last one is.</summary>
     public static IEnumerable<string> FinishHint(ResultsLayout layout, PartPlan plan) =>
@@ -99,6 +100,9 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         DamagedResultsException => RunAgainHint("Remove that file", "run the sweep"),
         _ => null,
     };
+
+    private static string RunCommand(ResultsLayout layout, params string[] options) =>
+        CommandText.Of(["run", layout.ConfigLockPath, "--out", layout.Root, .. options]);
 
     private static StoredSweep Look(
         ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, Streams streams, CancellationToken stop)

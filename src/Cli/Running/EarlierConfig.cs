@@ -22,20 +22,6 @@ internal sealed record EarlierConfig(string Name, SweepConfig Config, ResultsLay
         $"{Layout.Root} was started with an earlier version of the {Name} config, and keeps that version.\n"
         + "To run the new config instead, choose another folder with --out.";
 
-    /// <summary>Whether only the report can be missing. A sweep in shards is not finished until it is merged.</summary>
-    public bool IsFinished()
-    {
-        try
-        {
-            return File.Exists(Layout.ConfigLockPath) && File.Exists(Layout.ManifestPath) && StoredSweep.Find(Layout).Audit.IsComplete;
-        }
-        catch (ResultsFolderException)
-        {
-            // The run finds this damage too, and says how to fix it.
-            return false;
-        }
-    }
-
     /// <summary>Null if the folder fits today's config, or if no earlier version explains why it does not.</summary>
     /// <param name="path">The config's file.</param>
     /// <param name="changes">The command's overrides.</param>

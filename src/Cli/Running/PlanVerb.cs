@@ -25,7 +25,7 @@ internal sealed class PlanVerb : Verb
         var command = new Command(Name, "Estimates the time and disk space a run still needs. Takes a few seconds.") { folder, threads };
         config.AddTo(command);
         command.SetAction(result => Plan(
-            config.LoadToRun(result, result.GetValue(folder), canStartOver: result.GetValue(folder) is null, streams),
+            config.LoadToRun(result, result.GetValue(folder), streams),
             SweepArguments.OrAllProcessors(result.GetValue(threads)), streams));
         return command;
     }

@@ -5,7 +5,6 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 
@@ -56,8 +55,7 @@ internal sealed class RunVerb : Verb
         command.SetAction(result =>
         {
             ResultsJson.WarmUp();
-            bool canStartOver = result.GetValue(folder) is null && result.GetValue(shard) is null;
-            var sweep = config.LoadToRun(result, result.GetValue(folder), canStartOver, streams);
+            var sweep = config.LoadToRun(result, result.GetValue(folder), streams);
             CommandFiles.Current.RequireNoInputIn(new(sweep.Root));
             if (result.GetValue(shard) is { } share)
             {
@@ -77,7 +75,7 @@ internal sealed class RunVerb : Verb
                 new ReportRequest(!result.GetValue(noReport), !result.GetValue(noSlides), result.GetValue(png), result.GetValue(verbose)),
                 result.GetValue(open),
                 result.GetValue(duration));
-            return Run(sweep, canStartOver, request, streams);
+            return Run(sweep, canStartOver: result.GetValue(folder) is null, request, streams);
         });
         return command;
     }
@@ -127,9 +125,7 @@ internal sealed class RunVerb : Verb
             MostSingleReceipts = request.Duration is null ? PartPlan.ManyParts : int.MaxValue,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request, streams));
-        var (runner, audit) = sweep.StartsOver ? start.StartOver(streams, canBeExtended: true)
-            : canStartOver ? start.OpenOrSetAside(streams)
-            : start.Open();
+        var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
         using var folder = runner.Folder;
         request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
@@ -218,13 +214,7 @@ internal sealed class RunVerb : Verb
     private static Option<TimeSpan?> DurationOption() => CommandSyntax.ParsedOption(
         "--for", "TIME",
         "Simulates for this long, such as 8h, and ends the sweep with the count that it reached. Run it again to add more.",
-        "a time of up to 30d, such as 20s, 30min or 8h", ParseDuration);
-
-    /// <summary>Requires a unit. A bare 8 would be seconds, but is more likely meant as hours.</summary>
-    private static TimeSpan? ParseDuration(string text) =>
-        text.Any(char.IsLetter) && Units.TryParse(text, UnitKind.Duration, out double seconds) && seconds is > 0 and <= 30 * Units.Day
-            ? TimeSpan.FromSeconds(seconds)
-            : null;
+        "a time of up to 30d, such as 20s, 30min or 8h", TimeLimitNote.Parse);
 
     /// <summary>Prints the header before any slow work.</summary>
     private static void Announce(SweepFolder folder, RunRequest request, Streams streams)

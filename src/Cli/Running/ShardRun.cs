@@ -33,7 +33,7 @@ internal static class ShardRun
         }
 
         streams.Say($"Shard {options.Shard} of the sweep {config.Name} in {root}: {NumberText.Counted(audit.MissingPartCount, "part")} to "
-            + $"make, {NumberText.Count(audit.Finished.Count)} done already");
+            + $"make, {NumberText.Count(audit.Whole.Count())} done already");
         if (!audit.IsComplete)
         {
             RunVerb.Simulate(runner, audit, streams, stop);

@@ -51,7 +51,7 @@ internal sealed class StatusVerb : Verb
         long scenarios = audit.FinishedScenarios;
         string protocols = string.Join(", ", config.Protocols);
         string size = $"{NumberText.Counted(config.Count, "scenario")} × {protocols}";
-        string parts = $"{NumberText.Count(audit.Finished.Count)} of {NumberText.Counted(audit.Plan.PartCount, "part")}";
+        string parts = $"{NumberText.Count(audit.Whole.Count())} of {NumberText.Counted(audit.Plan.PartCount, "part")}";
         var runs = RunBeacon.Find(layout);
         streams.GiveFacts(
         [

@@ -15,7 +15,7 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
     /// <summary>The caller must dispose of the runner's folder.</summary>
     public (SweepRunner Runner, FolderAudit Audit) Open()
     {
-        var folder = SweepFolder.OpenToRun(root, config, mayEndEarly: options.Duration is not null);
+        var folder = SweepFolder.OpenToRun(root, config, options.Duration);
         try
         {
             if (!_isAnnounced)
@@ -50,27 +50,10 @@ internal sealed class SweepStart(SweepConfig config, string root, RunOptions opt
         }
         catch (OtherSweepException refusal) when (refusal.IsOtherVersion || IsLeftByEarlierVersion(refusal))
         {
-            return StartOver(streams);
+            RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
+            streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {SweepFolder.SetAside(root)}.");
+            return Open();
         }
-    }
-
-    /// <summary>Renames the folder and opens a new one in its place.</summary>
-    /// <inheritdoc cref="Open()"/>
-    public (SweepRunner Runner, FolderAudit Audit) StartOver(Streams streams, bool canBeExtended = false)
-    {
-        RequireRoom(FolderAudit.OfNothing(new PartPlan(config.Count, config.RowsEvery)));
-        var aside = new ResultsLayout(SweepFolder.SetAside(root));
-        if (canBeExtended && SweepFolder.ReadLocked(aside) is { ModelVersion: Simulation.ModelVersion } earlier)
-        {
-            streams.Say($"{root} has a finished sweep of an earlier version of this config. It is now {aside.Root}.");
-            streams.Say($"To extend it: {StoredSweep.CommandWithCount(aside, Math.Min(2 * earlier.Count, SweepConfig.MaxCount))}");
-        }
-        else
-        {
-            streams.Say($"{root} is from an earlier version of walsweep and cannot be extended. It is now {aside.Root}.");
-        }
-
-        return Open();
     }
 
     /// <summary>A resumable unfinished sweep stays in place, since the user probably wants to finish it.</summary>

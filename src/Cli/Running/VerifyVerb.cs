@@ -85,7 +85,7 @@ internal sealed class VerifyVerb : Verb
             + "with their checksums");
         int disputed = 0;
         foreach (var receipt in again.Where(receipt =>
-            PartSimulator.DigestOf(sweep.Config, audit.Plan[receipt.Part], layout.Root, stop) != receipt.Sha256))
+            PartSimulator.DigestOf(sweep.Config, receipt.Range, layout.Root, stop) != receipt.Sha256))
         {
             streams.Say($"{layout.RowsPath(receipt.Part)} differs from a new simulation");
             disputed++;

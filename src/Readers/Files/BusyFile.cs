@@ -12,6 +12,9 @@ internal static class BusyFile
     /// <summary>The pauses double, so they add up to about a second.</summary>
     private const int _longestPauseMs = 512;
 
+    /// <summary>Called after each rename or deletion. With it, a test sees every state that a kill could leave.</summary>
+    public static AsyncLocal<Action?> AfterChange { get; } = new();
+
     /// <summary>Repeats an action while its file is busy. Returns the last refusal, or null on success.</summary>
     public static Exception? Retry(Action action)
     {
@@ -44,6 +47,8 @@ internal static class BusyFile
                 ? new BusyFileException(refusal)
                 : refusal;
         }
+
+        AfterChange.Value?.Invoke();
     }
 
     /// <inheritdoc cref="Change"/>

@@ -16,8 +16,14 @@ public sealed class FolderAudit
     /// <summary>All parts of the sweep.</summary>
     public PartPlan Plan { get; }
 
-    /// <summary>The receipts of the finished parts, in order, without their tallies.</summary>
+    /// <summary>
+    /// The receipts of the finished parts, in order, without their tallies. The short last part of an earlier, smaller count is among
+    /// them. It is <see cref="Missing"/> too, until the whole part replaces it.
+    /// </summary>
     public IReadOnlyList<PartReceipt> Finished => _finished;
+
+    /// <summary>The finished parts that need no more scenarios.</summary>
+    internal IEnumerable<PartReceipt> Whole => _finished.Where(receipt => receipt.Scenarios == Plan[receipt.Part].ScenarioCount);
 
     /// <summary>One message per damaged part. Such parts count as missing.</summary>
     public IReadOnlyList<string> Damage => _damage;
@@ -26,21 +32,22 @@ public sealed class FolderAudit
     public bool IsComplete => MissingPartCount == 0;
 
     /// <summary>Number of parts that are missing.</summary>
-    public int MissingPartCount => _parts.End.Value - _parts.Start.Value - _finished.Count;
+    public int MissingPartCount => _parts.End.Value - _parts.Start.Value - Whole.Count();
 
     /// <summary>Scenarios of the finished parts.</summary>
     public long FinishedScenarios => _finished.Sum(receipt => receipt.Scenarios);
 
     /// <summary>Scenarios of the missing parts.</summary>
-    internal long MissingScenarios =>
-        IsComplete ? 0 : Plan[_parts.End.Value - 1].EndScenario - Plan[_parts.Start.Value].FirstScenario - FinishedScenarios;
+    internal long MissingScenarios => IsComplete
+        ? 0
+        : Plan[_parts.End.Value - 1].EndScenario - Plan[_parts.Start.Value].FirstScenario - Whole.Sum(receipt => receipt.Scenarios);
 
     /// <summary>Rows of the finished parts.</summary>
     public long FinishedRows => _finished.Sum(receipt => receipt.Rows);
 
     /// <summary>The missing parts, in order.</summary>
     public IEnumerable<Part> Missing =>
-        Enumerable.Range(_parts.Start.Value, _parts.End.Value - _parts.Start.Value).Except(_finished.Select(receipt => receipt.Part))
+        Enumerable.Range(_parts.Start.Value, _parts.End.Value - _parts.Start.Value).Except(Whole.Select(receipt => receipt.Part))
             .Select(index => Plan[index]);
 
     /// <summary>The audit of a folder that does not exist.</summary>
@@ -142,7 +149,8 @@ public sealed class FolderAudit
     {
         int bundle = ReceiptBundle.Of(parts[0]);
         string path = layout.BundlePath(bundle);
-        if (ReceiptFile.ReadBundle(layout, bundle, withTally) is { } bundled)
+        var bundled = ReceiptFile.ReadBundle(layout, bundle, withTally);
+        if (bundled is not null && !Array.Exists(parts, part => AwaitsLongerRows(layout, part, bundled)))
         {
             return [(path, bundled)];
         }
@@ -150,22 +158,30 @@ public sealed class FolderAudit
         var single = parts.Where(part => Path.Exists(layout.ReceiptPath(part)))
             .Select(part => (layout.ReceiptPath(part), ReceiptFile.Read(layout, part, withTally))).ToList();
         bool isWhole = single.Count == parts.Length && single.TrueForAll(receipt => receipt.Item2 is not null);
-        return isWhole || !Path.Exists(path) ? single
+        return isWhole || bundled is not null || !Path.Exists(path) ? single
             : ReceiptFile.ReadBundle(layout, bundle, withTally) is { } newer ? [(path, newer)]
             : [.. single, (path, null)];
     }
+
+    /// <summary>A merge copies a bundle before the rows that replace a short part. Until then, the single receipts count.</summary>
+    private static bool AwaitsLongerRows(ResultsLayout layout, int part, ReceiptFile bundle) =>
+        File.Exists(layout.ReceiptPath(part))
+        && ReceiptFile.Read(layout, part, withTally: false)?.Parts[0] is { } single
+        && single.Scenarios < bundle.Parts[part - bundle.First].Scenarios
+        && single.Bytes == LengthOf(new FileInfo(layout.RowsPath(part)));
 
     /// <summary>Whether a part matches its receipt. Records any damage.</summary>
     private bool IsFinished(
         int index, PartReceipt receipt, string path, ResultsLayout layout, SortedDictionary<int, FileInfo> files, int protocolCount)
     {
         // A bundle also has parts of other shards, and parts whose rows were lost.
-        if (!files.TryGetValue(index, out var file) || IsCutShort(receipt, Plan[index]))
+        if (!files.TryGetValue(index, out var file))
         {
             return false;
         }
 
-        string? damage = Contradiction(receipt, Plan[index], Plan.StoredScenariosOf(Plan[index]) * protocolCount) is { } contradiction
+        var part = IsCutShort(receipt, Plan[index]) ? receipt.Range : Plan[index];
+        string? damage = Contradiction(receipt, part, Plan.StoredScenariosOf(part) * protocolCount) is { } contradiction
                 ? $"{path} {contradiction}"
             : LengthOf(file) is var bytes && bytes != receipt.Bytes
                 ? string.Create(CultureInfo.InvariantCulture, $"{layout.RowsPath(index)} has {bytes} bytes instead of {receipt.Bytes}")
@@ -214,14 +230,14 @@ public sealed class FolderAudit
             TallyFormat = stored.TallyFormat.Split(',')[0] == sweep.TallyFormat.Split(',')[0] ? stored.TallyFormat : sweep.TallyFormat,
         };
 
-    /// <summary>A part cut short by an earlier, smaller count is missing, not damaged.</summary>
+    /// <summary>Whether an earlier, smaller count ended within this part.</summary>
     private static bool IsCutShort(PartReceipt receipt, Part part) =>
         receipt.Part == part.Index && receipt.FirstScenario == part.FirstScenario && receipt.Scenarios > 0
         && receipt.Scenarios < part.ScenarioCount;
 
     /// <summary>How a receipt contradicts the part or the config; null if it does not.</summary>
     private static string? Contradiction(PartReceipt receipt, Part part, long rows) =>
-        new Part(receipt.Part, receipt.FirstScenario, receipt.Scenarios) != part ? "is the receipt of other scenarios"
+        receipt.Range != part ? "is the receipt of other scenarios"
         : receipt.Rows != rows ? string.Create(CultureInfo.InvariantCulture, $"states {receipt.Rows} rows instead of {rows}")
         : !FieldRules.IsSha256(receipt.Sha256) ? "states no SHA-256"
         : null;

@@ -37,7 +37,7 @@ public sealed record Manifest
         return new Manifest
         {
             Sweep = sweep,
-            Complete = parts.Count == plan.PartCount,
+            Complete = parts.Count == plan.PartCount && parts.Sum(part => part.Scenarios) >= plan.Count,
             Count = plan.Count,
             Scenarios = parts.Sum(part => part.Scenarios),
             Rows = parts.Sum(part => part.Rows),

@@ -9,7 +9,7 @@ internal static class PartMerger
 {
     private const int _pieceBytes = 1 << 20;
 
-    /// <summary>Copies every part that is missing, and compares the checksums of the others.</summary>
+    /// <summary>Copies every part that is missing or shorter here, and compares the checksums of the others.</summary>
     /// <returns>The number of parts that were copied.</returns>
     /// <exception cref="OtherSweepException">The source contains another sweep.</exception>
     /// <exception cref="DamagedResultsException">A part differs from its other copy or its receipt.</exception>
@@ -26,36 +26,33 @@ internal static class PartMerger
         var (here, there) = (Audit(folder.Layout), Audit(other));
         RequireSameLength(here, there, from);
         var present = here.Finished.ToDictionary(receipt => receipt.Part);
-        if (there.Finished.FirstOrDefault(receipt =>
-            present.TryGetValue(receipt.Part, out var own) && own.Sha256 != receipt.Sha256) is { } different)
+        bool Differs(PartReceipt receipt) =>
+            present.TryGetValue(receipt.Part, out var own) && own.Scenarios == receipt.Scenarios && own.Sha256 != receipt.Sha256;
+        if (there.Finished.FirstOrDefault(Differs) is { } different)
         {
             var difference =
                 new InvalidDataException($"{folder.Layout.RowsPath(different.Part)} has different bytes for the same scenarios");
             throw new DamagedResultsException(other.RowsPath(different.Part), difference) { IsDisagreement = true };
         }
 
-        var missing = there.Finished.Where(receipt => !present.ContainsKey(receipt.Part)).ToList();
+        var missing = there.Finished.Where(part => part.Scenarios > (present.GetValueOrDefault(part.Part)?.Scenarios ?? 0)).ToList();
         foreach (var parts in missing.GroupBy(receipt => ReceiptBundle.Of(receipt.Part)))
         {
-            // A bundle also describes parts whose rows its folder has lost, and these have not been compared yet.
-            var bundle = ReceiptFile.ReadBundle(other, parts.Key, withTally: false);
-            Require(bundle, other, ReceiptBundle.PartsOf(parts.Key).Where(present.ContainsKey).Select(part => present[part]));
-            Require(ReceiptFile.ReadBundle(folder.Layout, parts.Key, withTally: false), folder.Layout, parts);
-            foreach (var receipt in parts)
+            var whole = parts.Where(part => part.Range == there.Plan[part.Part]).ToList();
+            var ownBundle = ReceiptFile.ReadBundle(folder.Layout, parts.Key, withTally: false);
+            Require(ownBundle, folder.Layout, whole);
+            if (whole.Count == parts.Count() && ReceiptFile.ReadBundle(other, parts.Key, withTally: false) is { } bundle)
             {
-                Copy(receipt, other, folder.Layout, withReceipt: bundle is null, stop);
+                CopyBundle(bundle, whole, present, other, folder.Layout, stop);
+                continue;
             }
 
-            // Copying the bundle makes all its parts count as finished, so first delete any unverified rows.
-            if (bundle is not null)
+            // A bundle has already counted all scenarios of its parts, so it has no place for a short one.
+            foreach (var receipt in ownBundle is null ? [.. parts] : whole)
             {
-                foreach (string path in ReceiptBundle.PartsOf(parts.Key).Except(present.Keys).Except(parts.Select(receipt => receipt.Part))
-                    .Select(folder.Layout.RowsPath))
-                {
-                    StorageException.Guard(path, () => BusyFile.Delete(path));
-                }
-
-                CopyFile(other.BundlePath(parts.Key), folder.Layout.BundlePath(parts.Key));
+                using var rows = AtomicFile.CreateShared(folder.Layout.RowsPath(receipt.Part));
+                CopyRows(receipt, other, folder.Layout, rows, stop);
+                PartSwitch.Publish(folder.Layout, receipt.Part, rows, Read(PartSwitch.ReceiptPath(other, receipt.Part)));
             }
         }
 
@@ -85,7 +82,8 @@ internal static class PartMerger
     private static void RequireSameLength(FolderAudit here, FolderAudit there, string from)
     {
         var (wanted, found) = (here.Plan[0].ScenarioCount, there.Plan[0].ScenarioCount);
-        if (here.Finished.Count > 0 && there.Finished.Count > 0 && found != wanted)
+        bool IsBound(FolderAudit audit) => audit.Finished.Any(receipt => receipt.EndScenario >= Math.Min(wanted, found));
+        if (found != wanted && IsBound(here) && IsBound(there))
         {
             throw new OtherSweepException(
                 from, [string.Create(CultureInfo.InvariantCulture, $"parts had {found} scenarios and now have {wanted}")]);
@@ -100,11 +98,41 @@ internal static class PartMerger
         }
     }
 
-    /// <summary>Uses the same order as a run: write the rows, write the receipt, rename the rows.</summary>
-    private static void Copy(PartReceipt receipt, ResultsLayout from, ResultsLayout to, bool withReceipt, CancellationToken stop)
+    /// <summary>A bundle is the receipt of all its parts. It is copied after new rows, but before rows that replace others.</summary>
+    private static void CopyBundle(ReceiptFile bundle, List<PartReceipt> missing, Dictionary<int, PartReceipt> present,
+        ResultsLayout from, ResultsLayout to, CancellationToken stop)
+    {
+        void Copy(PartReceipt receipt)
+        {
+            using var rows = AtomicFile.CreateShared(to.RowsPath(receipt.Part));
+            CopyRows(receipt, from, to, rows, stop);
+            rows.Publish();
+        }
+
+        // A bundle also describes parts whose rows its folder has lost, and these have not been compared yet.
+        int number = ReceiptBundle.Of(bundle.First);
+        var own = ReceiptBundle.PartsOf(number).ToLookup(present.ContainsKey);
+        Require(bundle, from, own[true].Select(part => present[part]).Where(part => part.Scenarios == missing[0].Scenarios));
+
+        // Rows without a receipt are unverified, and the bundle would make them count.
+        foreach (int part in own[false])
+        {
+            Delete(to.RowsPath(part));
+        }
+
+        missing.FindAll(receipt => !present.ContainsKey(receipt.Part)).ForEach(Copy);
+        AtomicFile.WriteShared(to.BundlePath(number), Read(from.BundlePath(number)));
+        foreach (var longer in missing.Where(receipt => present.ContainsKey(receipt.Part)))
+        {
+            Copy(longer);
+            Delete(to.ReceiptPath(longer.Part));
+        }
+    }
+
+    /// <summary>Fills and flushes the copy, and checks it against the receipt.</summary>
+    private static void CopyRows(PartReceipt receipt, ResultsLayout from, ResultsLayout to, AtomicFile copy, CancellationToken stop)
     {
         var (source, target) = (from.RowsPath(receipt.Part), to.RowsPath(receipt.Part));
-        using var copy = AtomicFile.CreateShared(target);
         StorageException.Guard(source, () =>
         {
             using var rows = SharedFile.OpenRead(source);
@@ -123,14 +151,9 @@ internal static class PartMerger
             }
         });
         copy.Flush();
-        if (withReceipt)
-        {
-            CopyFile(from.ReceiptPath(receipt.Part), to.ReceiptPath(receipt.Part));
-        }
-
-        copy.Publish();
     }
 
-    private static void CopyFile(string from, string to) =>
-        AtomicFile.WriteShared(to, StorageException.Guard(from, () => SharedFile.ReadAllBytes(from)));
+    private static byte[] Read(string path) => StorageException.Guard(path, () => SharedFile.ReadAllBytes(path));
+
+    private static void Delete(string path) => StorageException.Guard(path, () => BusyFile.Delete(path));
 }

@@ -35,6 +35,8 @@ public sealed record PartReceipt
     public required byte[] Tally { get; init; }
 
     internal long EndScenario => FirstScenario + Scenarios;
+
+    internal Part Range => new(Part, FirstScenario, Scenarios);
 }
 
 /// <summary>Everything that a sweep's rows and counts depend on. Parts with another identity are rejected.</summary>

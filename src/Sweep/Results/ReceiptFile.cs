@@ -55,7 +55,7 @@ internal sealed record ReceiptFile(int First, IReadOnlyList<PartReceipt> Parts, 
 
     /// <summary>Null if missing or damaged. The tally is nearly all of the file, so skip it when possible.</summary>
     public static ReceiptFile? Read(ResultsLayout layout, int part, bool withTally) =>
-        Read(layout.ReceiptPath(part), withTally, ResultsJson.Default.PartReceipt) is { } receipt
+        Read(PartSwitch.ReceiptPath(layout, part), withTally, ResultsJson.Default.PartReceipt) is { } receipt
             ? new(part, [receipt with { Tally = [] }], receipt.Tally) : null;
 
     /// <summary>Null if missing or damaged.</summary>

@@ -44,6 +44,9 @@ public sealed record ResultsLayout(string Root)
     /// <summary>What the last report simulated itself. It only saves time, and can be deleted.</summary>
     internal string SavedTrialsPath => Path.Combine(RunsFolder, ".report.cache");
 
+    /// <inheritdoc cref="TimeLimitNote"/>
+    internal string TimeLimitPath => Path.Combine(RunsFolder, ".time-limit");
+
     /// <summary>Every folder that contains files.</summary>
     public IReadOnlyList<string> Folders => [Root, RowsFolder, ReceiptsFolder, CellsFolder, ReportFolder, RunsFolder];
 

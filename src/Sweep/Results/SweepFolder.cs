@@ -11,14 +11,11 @@ public sealed class SweepFolder : IDisposable
 
     private readonly FolderLock _lock;
     private readonly bool _isNew;
-    private readonly PartPlan? _planBefore;
     private readonly byte[] _configText;
     private bool _isReady;
 
-    private SweepFolder(
-        ResultsLayout layout, SweepConfig config, byte[] configText, PartPlan plan, PartPlan? planBefore, FolderLock taken, bool isNew) =>
-        (Layout, Config, _configText, Plan, _planBefore, _lock, _isNew) =
-            (layout, config, configText, plan, planBefore, taken, isNew);
+    private SweepFolder(ResultsLayout layout, SweepConfig config, byte[] configText, PartPlan plan, FolderLock taken, bool isNew) =>
+        (Layout, Config, _configText, Plan, _lock, _isNew) = (layout, config, configText, plan, taken, isNew);
 
     /// <summary>The names of its files and folders.</summary>
     public ResultsLayout Layout { get; }
@@ -34,6 +31,8 @@ public sealed class SweepFolder : IDisposable
 
     /// <summary>Whether other processes may be writing parts too.</summary>
     internal bool IsShared { get; private init; }
+
+    private TimeSpan? TimeLimit { get; init; }
 
     /// <summary>
     /// Opens or creates a folder, and removes leftover temporary files. The config may differ from a stored one only in name, title,
@@ -71,14 +70,14 @@ public sealed class SweepFolder : IDisposable
         Open(root, config, scenariosPerFullPart, FolderLock.Take, isShared: false);
 
     /// <summary>
-    /// The same for <c>run</c>, which may lower the count as long as no stored row is dropped. If the run may end early, its parts are
+    /// The same for <c>run</c>, which may lower the count as long as no stored row is dropped. With a time limit, its parts are
     /// those of a small sweep.
     /// </summary>
-    internal static SweepFolder OpenToRun(string root, SweepConfig config, bool mayEndEarly) =>
-        Open(root, config, PartPlan.ScenariosPerFullPart, FolderLock.Take, isShared: false, mayShrink: true, mayEndEarly);
+    internal static SweepFolder OpenToRun(string root, SweepConfig config, TimeSpan? timeLimit) =>
+        Open(root, config, PartPlan.ScenariosPerFullPart, FolderLock.Take, isShared: false, mayShrink: true, timeLimit);
 
     private static SweepFolder Open(string root, SweepConfig config, int scenariosPerFullPart, Func<ResultsLayout, FolderLock> take,
-        bool isShared, bool mayShrink = false, bool mayEndEarly = false) => GuardUse(root, () =>
+        bool isShared, bool mayShrink = false, TimeSpan? timeLimit = null) => GuardUse(root, () =>
     {
         var layout = new ResultsLayout(root);
         layout.RequireFolders();
@@ -95,17 +94,16 @@ public sealed class SweepFolder : IDisposable
             long finished = mayShrink && planBefore is not null ? FolderAudit.FinishedCount(layout, planBefore) : 0;
             CheckConfig(layout, before, config, mayShrink ? finished : null);
             FolderAudit.RequireThisModel(layout);
-            var plan = FolderAudit.InFolder(layout, mayEndEarly ? PlanOf(config).Unstretched() : PlanOf(config));
+            var plan = FolderAudit.InFolder(layout, timeLimit is null ? PlanOf(config) : PlanOf(config).Unstretched());
 
             // The config may come from an older folder and carry its model version.
             var today = config.SimulatedBy(Simulation.ModelVersion).CountedAs(FolderAudit.FindIdentity(layout)?.TallyFormat);
             var text = ConfigLock.WriteLike(today, before ?? config);
-
-            // A timed run is often interrupted, so a short last part stays until the longer one replaces it.
-            return new SweepFolder(layout, today, text, plan, mayEndEarly ? null : planBefore, taken, isNew && !isShared)
+            return new SweepFolder(layout, today, text, plan, taken, isNew && !isShared)
             {
                 IsShared = isShared,
                 FinishedCountBefore = finished,
+                TimeLimit = mayShrink ? timeLimit : TimeLimitNote.Find(layout),
             };
         }
         catch
@@ -226,12 +224,10 @@ public sealed class SweepFolder : IDisposable
             AtomicFile.RemoveTemporaries(folder);
         }
 
-        // Another shard may already have written the longer part. A shorter part's receipt is ignored anyway.
-        if (!IsShared && _planBefore is not null && _planBefore.Count < Config.Count)
-        {
-            RemoveCutPart(Layout, _planBefore, Plan);
-        }
+        PartSwitch.Recover(Layout, IsShared);
 
+        // Before the config, which gives a timed run a count that nobody means to reach.
+        TimeLimitNote.Set(Layout, TimeLimit);
         AtomicFile.WriteIfOther(Layout.ConfigLockPath, _configText);
         return true;
     }
@@ -331,23 +327,5 @@ public sealed class SweepFolder : IDisposable
         }
 
         return changes;
-    }
-
-    /// <summary>
-    /// Removes a short last part that grows under the new count. This happens before the new count is written, so the old file is never
-    /// mistaken for the new part.
-    /// </summary>
-    private static void RemoveCutPart(ResultsLayout layout, PartPlan before, PartPlan after)
-    {
-        var last = before[before.PartCount - 1];
-        if (last.Index < after.PartCount && after[last.Index] != last)
-        {
-            foreach (string path in (string[])[layout.RowsPath(last.Index), layout.ReceiptPath(last.Index)])
-            {
-                StorageException.Guard(path, () => BusyFile.Delete(path));
-            }
-
-            FolderFlush.Flush(layout.RowsFolder);
-        }
     }
 }

@@ -10,10 +10,7 @@ internal sealed record PartTarget(SweepFolder Folder, SweepIdentity Identity, Re
     public ResultsLayout Layout => Folder.Layout;
 }
 
-/// <summary>
-/// Simulates parts in turn, and publishes each in the background: rows under a temporary name, then the receipt, then the rename. So a
-/// named part is always complete and has a receipt. Without a target, nothing is written.
-/// </summary>
+/// <summary>Simulates parts in turn, and publishes each in the background. Without a target, nothing is written.</summary>
 internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
 {
     private readonly HashingStream _hashing = new();
@@ -105,8 +102,7 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
             file.Flush(isReadSoon: false);
             target.Folder.RequireOwnConfig();
 
-            // An unfinished part's receipt can be overwritten: its rows are lost or damaged, or their writer was killed before the
-            // rename.
+            // Any other part may be replaced: it is short, its rows are lost or damaged, or its writer was killed.
             if (FolderAudit.FindFinished(target.Layout, part, receipt.Rows) is { } faster)
             {
                 RequireSame(receipt, faster, target.Layout);
@@ -114,9 +110,8 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
             else
             {
                 RequireSameInBundle(receipt, target.Layout);
-                string path = target.Layout.ReceiptPath(part.Index);
-                AtomicFile.WriteShared(path, JsonSerializer.SerializeToUtf8Bytes(receipt, ResultsJson.Default.PartReceipt));
-                file.Publish();
+                byte[] text = JsonSerializer.SerializeToUtf8Bytes(receipt, ResultsJson.Default.PartReceipt);
+                PartSwitch.Publish(target.Layout, part.Index, file, text);
                 RequireOwnReceipt(receipt, target.Layout);
             }
         }

@@ -27,7 +27,7 @@ internal sealed class ReceiptBundler
         _missing = Enumerable.Range(0, count)
             .Where(bundle => bundle * ReceiptBundle.PartCount >= own.Start.Value && (bundle + 1) * ReceiptBundle.PartCount <= own.End.Value)
             .ToDictionary(bundle => bundle, _ => ReceiptBundle.PartCount);
-        foreach (var receipt in audit.Finished)
+        foreach (var receipt in audit.Whole)
         {
             Count(receipt.Part);
         }

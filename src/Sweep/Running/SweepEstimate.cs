@@ -69,7 +69,7 @@ public sealed record SweepEstimate
         double bytesPerPart = _bytesPerPart + (2 * sample.Tally.Length);
         return new SweepEstimate
         {
-            Scenarios = config.Count - audit.FinishedScenarios,
+            Scenarios = config.Count - audit.Whole.Sum(receipt => receipt.Scenarios),
             Rows = rows,
             Parts = audit.MissingPartCount,
             Bytes = _bytesMargin * ((rows * ((double)sample.Bytes / sample.Rows)) + (audit.MissingPartCount * bytesPerPart)),
@@ -129,7 +129,7 @@ public sealed record SweepEstimate
 
     /// <summary>A scenario has rows if its number is a multiple of <see cref="SweepConfig.RowsEvery"/>.</summary>
     private static long MissingRows(SweepConfig config, FolderAudit audit) =>
-        ((config.Count + config.RowsEvery - 1) / config.RowsEvery * config.Protocols.Count) - audit.FinishedRows;
+        ((config.Count + config.RowsEvery - 1) / config.RowsEvery * config.Protocols.Count) - audit.Whole.Sum(receipt => receipt.Rows);
 
     /// <summary>Simulates the sweep's first scenarios and discards their rows.</summary>
     private static PartContent Simulate(PartSimulator simulator, long scenarios)

@@ -60,6 +60,7 @@ public sealed class SweepRunner
             CutPart = cutPart,
         };
         long missing = audit.MissingScenarios - reused;
+        long done = audit.Whole.Sum(receipt => receipt.Scenarios) + reused;
         workers.Start();
         using var beacon = new RunBeacon(Folder.Layout, () => (Now().ScenariosPerS, Now().SecondsFor(missing - workers.ScenariosDone)));
         do
@@ -91,14 +92,13 @@ public sealed class SweepRunner
         };
         if (!Folder.IsShared)
         {
-            WriteManifest(
-                audit.Plan, [.. audit.Finished, .. published.Where(part => part.Scenarios == audit.Plan[part.Part].ScenarioCount)]);
+            WriteManifest(audit.Plan, [.. published.UnionBy(audit.Finished, receipt => receipt.Part)]);
         }
 
         record.Write(Folder.Layout);
         return record;
 
-        RunProgress Now() => new(Folder.Config.Count, audit.FinishedScenarios + reused, workers.ScenariosDone, clock.Elapsed.TotalSeconds)
+        RunProgress Now() => new(Folder.Config.Count, done, workers.ScenariosDone, clock.Elapsed.TotalSeconds)
         {
             Duration = Options.Duration,
         };

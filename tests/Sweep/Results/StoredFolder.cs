@@ -11,14 +11,17 @@ internal static class StoredFolder
 
     public static string PathOf(string name) => Golden.PathOf(Path.Combine("tests", "Sweep", "Results", "Released", name));
 
-    public static void Copy(string name, string to)
+    public static void Copy(string name, string to) => CopyFiles(PathOf(name), to);
+
+    /// <summary>Copies any results folder, even during a run. Temporary files are left out.</summary>
+    public static void CopyFiles(string from, string to)
     {
-        string from = PathOf(name);
-        foreach (string file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
+        foreach (string file in Directory.GetFiles(from, "*", SearchOption.AllDirectories)
+            .Where(path => Path.GetExtension(path) != AtomicFile.TemporarySuffix))
         {
             string copy = Path.Combine(to, Path.GetRelativePath(from, file));
             Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(file, copy);
+            File.WriteAllBytes(copy, Path.GetExtension(file) == ".lock" ? [] : File.ReadAllBytes(file));
         }
     }
 

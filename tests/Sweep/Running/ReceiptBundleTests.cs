@@ -63,15 +63,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
 
         public string Root => _folder["whole"];
 
-        public void CopyTo(string root)
-        {
-            foreach (string path in Directory.EnumerateFiles(Root, "*", SearchOption.AllDirectories))
-            {
-                string copy = Path.Combine(root, Path.GetRelativePath(Root, path));
-                Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-                File.Copy(path, copy);
-            }
-        }
+        public void CopyTo(string root) => Results.StoredFolder.CopyFiles(Root, root);
 
         public void Dispose() => _folder.Dispose();
     }

@@ -49,9 +49,9 @@ internal static class SmallSweep
         return runner.Run(runner.Audit(), new Silence(), CancellationToken.None);
     }
 
-    public static FolderAudit Audit(string root, SweepConfig config, Action<PartReceipt>? visit = null)
+    public static FolderAudit Audit(string root, SweepConfig config, Action<PartReceipt>? visit = null, int partLength = ScenariosPerPart)
     {
-        using var folder = SweepFolder.OpenUnchanged(root, config, ScenariosPerPart);
+        using var folder = SweepFolder.OpenUnchanged(root, config, partLength);
         return new SweepRunner(folder, Options(1, config)).Audit(visit);
     }
 
