@@ -1,8 +1,13 @@
+using System.Runtime;
 using WalSweep.Cli;
 using WalSweep.Sweep.Results;
 
 // Numbers are written and read the same way everywhere.
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+
+// No background collections. Turning them off with ConcurrentGarbageCollection would crash .NET 10 under a small heap limit:
+// it then leaves the last page of its table of heap regions inaccessible, and a small heap soon uses those regions.
+GCSettings.LatencyMode = GCLatencyMode.Batch;
 FileSizeLimit.LetWritesFail();
 return CommandLine.Run(args, Streams.OfProcess());

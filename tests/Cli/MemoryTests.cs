@@ -61,6 +61,20 @@ public sealed class MemoryTests(ITestOutputHelper log)
         Assert.Contains("fewer --threads", starved.Errors, StringComparison.Ordinal);
     }
 
+    /// <summary>With background collections turned off in its config, .NET crashes in most of these runs.</summary>
+    [PosixFact]
+    [Heavy]
+    public void A_heap_that_is_too_small_ends_with_a_message()
+    {
+        using var folder = new TemporaryFolder();
+        for (int attempt = 0; attempt < 4; attempt++)
+        {
+            var (exitCode, _, errors) = RunWithHeapLimit(_limitMiB, ["run", "quickstart", "--out", folder[$"{attempt}"]]);
+            Assert.Equal(ExitCode.Incomplete, exitCode);
+            Assert.Contains("Out of memory", errors, StringComparison.Ordinal);
+        }
+    }
+
     /// <summary>Runs with a heap limit. The peak covers the whole process, and is 0 if the system does not report it.</summary>
     private static (int ExitCode, long PeakBytes, string Errors) RunWithHeapLimit(long limitMiB, string[] call, int processors = 2)
     {
