@@ -91,7 +91,7 @@ public static class CommandLine
         {
             OtherSweepException => ExitCode.OtherSweep,
             ConfigException or ResultsFolderException or UsageException or OutputException => ExitCode.Usage,
-            StorageException { IsOutOfSpace: true } when verb is ReportVerb => ExitCode.Incomplete,
+            StorageException { IsOutOfSpace: true } => ExitCode.Incomplete,
             StorageException => verb?.StorageFailureCode ?? ExitCode.Usage,
             ParquetFormatException or DamagedResultsException => ExitCode.Unequal,
             OperationCanceledException => ExitCode.Interrupted,

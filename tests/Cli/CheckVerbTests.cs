@@ -33,7 +33,8 @@ public sealed class CheckVerbTests
         string[] names = ["tuned-came_back", "tuned-lost", "v2-lost", "v2-no_primary", "v2-not_recovered"];
         Assert.Equal(
             names.SelectMany(name => (string[])[$"{name}.json", $"{name}.svg"]),
-            Directory.GetFiles(folder["found"]).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+            Directory.GetFiles(folder["found"]).Where(path => Path.GetFileName(path) != AnswerFolder.ListName)
+                .Select(Path.GetFileName).Order(StringComparer.Ordinal));
         var compared = TestCli.Expect(ExitCode.Done, "compare", folder["found"]).Output;
         Assert.Contains("All 6 expectations hold", compared, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, "replay", folder["found/tuned-lost.json"], "--protocol", "tuned");

@@ -66,10 +66,12 @@ internal static class OutputFile
         }
     }
 
-    public static void WriteText(string path, Action<TextWriter> write, Streams streams)
+    public static void WriteText(string path, Action<TextWriter> write, Streams streams) => Write(path, BytesOf(write), streams);
+
+    public static byte[] BytesOf(Action<TextWriter> write)
     {
         using var text = new StringWriter();
         write(text);
-        Write(path, Encoding.UTF8.GetBytes(text.ToString()), streams);
+        return Encoding.UTF8.GetBytes(text.ToString());
     }
 }

@@ -5,7 +5,6 @@ using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
-using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using static WalSweep.Cli.CommandSyntax;
 
@@ -94,11 +93,7 @@ internal sealed class CheckVerb : Verb
             throw new UsageException($"--out: the name {longest.Name} is too long for the name of a scenario file. Shorten it.");
         }
 
-        OutputFile.RequireAll(folder, FilesOf(plan));
-        if (folder is not null)
-        {
-            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
-        }
+        AnswerFolder.Require(folder, FilesOf(plan));
     }
 
     private static CheckResult Search(CheckPlan plan, int threads, Streams streams)
@@ -139,16 +134,16 @@ internal sealed class CheckVerb : Verb
             return;
         }
 
-        var (written, replay) = (new HashSet<string>(), "");
+        var (files, written, replay) = (new AnswerFolder(folder, streams), new HashSet<string>(), "");
         foreach (var found in result.Counterexamples)
         {
             var place = PlaceOf(result.Plan, found.Space.Parameters.Durability, found.Version, found.Promise);
             var (file, picture, json) = (place + _endings[0], place + _endings[1], found.ToJson());
-            OutputFile.Write(Path.Combine(folder, file), json, streams);
+            files.Write(file, json);
             var scenario = ScenarioReader.Parse(json, file);
             var (source, version) = (ScriptReplay.Of(scenario), scenario.Versions.First(found.Version.Equals));
             var figure = TimelineFigure.Of(source, source.Record(version), source.Row(version));
-            OutputFile.Write(Path.Combine(folder, picture), SvgWriter.ToBytes(figure), streams);
+            files.Write(picture, SvgWriter.ToBytes(figure));
             written.UnionWith([file, picture]);
             replay = CommandText.Of("replay", Path.Combine(folder, file), "--protocol", found.Version.Name);
         }

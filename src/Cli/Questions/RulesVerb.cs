@@ -5,7 +5,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Planning;
 using WalSweep.Slides;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Scenarios;
 using static WalSweep.Cli.CommandSyntax;
 
@@ -44,7 +43,7 @@ internal sealed class RulesVerb : Verb
         command.SetAction(call =>
         {
             var question = QuestionOf(config.Load(call, streams), call.GetValue(from), call.GetValue(to));
-            RequireFolder(call.GetValue(folder));
+            AnswerFolder.Require(call.GetValue(folder), _svg, _png, _table, _design, _leftOut);
             var answer = Answer(
                 question with { Faults = call.GetValue(faults) ?? question.Faults },
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
@@ -75,15 +74,6 @@ internal sealed class RulesVerb : Verb
             : question;
     }
 
-    private static void RequireFolder(string? folder)
-    {
-        OutputFile.RequireAll(folder, _svg, _png, _table, _design, _leftOut);
-        if (folder is not null)
-        {
-            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
-        }
-    }
-
     private static RulesAnswer Answer(RulesQuestion question, int threads, Streams streams) => Interruption.Run(stop =>
     {
         using var awake = new Awake();
@@ -110,11 +100,11 @@ internal sealed class RulesVerb : Verb
             return;
         }
 
-        var (svg, png) = (SvgWriter.ToBytes(new RouteFigure(answer)), Path.Combine(folder, _png));
-        OutputFile.Write(Path.Combine(folder, _design), RulesFiles.DesignConfig(answer), streams);
-        OutputFile.Write(Path.Combine(folder, _leftOut), RulesFiles.LeftOutConfig(answer), streams);
-        OutputFile.WriteText(Path.Combine(folder, _table), RouteColumn.Table(answer).WriteCsv, streams);
-        OutputFile.Write(Path.Combine(folder, _svg), svg, streams);
-        OutputFile.Write(png, PngPictures.Draw(png, () => FigurePicture.Of(svg)), streams);
+        var (files, svg) = (new AnswerFolder(folder, streams), SvgWriter.ToBytes(new RouteFigure(answer)));
+        files.Write(_design, RulesFiles.DesignConfig(answer));
+        files.Write(_leftOut, RulesFiles.LeftOutConfig(answer));
+        files.Write(_table, OutputFile.BytesOf(RouteColumn.Table(answer).WriteCsv));
+        files.Write(_svg, svg);
+        files.Write(_png, PngPictures.Draw(Path.Combine(folder, _png), () => FigurePicture.Of(svg)));
     }
 }

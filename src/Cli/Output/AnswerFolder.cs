@@ -1,0 +1,65 @@
+using System.Security.Cryptography;
+using WalSweep.Readers.Files;
+using WalSweep.Sweep.Results;
+
+namespace WalSweep.Cli;
+
+/// <summary>
+/// Writes files with fixed names into a user's folder. It replaces only what walsweep wrote and nobody has edited since, and renames
+/// anything else. A list of checksums in the folder tells the two apart.
+/// </summary>
+internal sealed class AnswerFolder(string folder, Streams streams)
+{
+    public const string ListName = ".walsweep-files";
+
+    private const int _largestListBytes = 1 << 20;
+
+    private string ListPath => Path.Combine(folder, ListName);
+
+    private List<string> Lines => field ??= ReadList();
+
+    /// <summary>Checks the folder and creates it, before the work starts. Ignores a null folder.</summary>
+    /// <inheritdoc cref="OutputFile.Require"/>
+    public static void Require(string? folder, params IEnumerable<string> names)
+    {
+        if (folder is not null)
+        {
+            OutputFile.RequireAll(folder, names.Append(ListName));
+            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
+        }
+    }
+
+    /// <exception cref="StorageException">It cannot be written.</exception>
+    public void Write(string name, byte[] content)
+    {
+        var (path, line) = (Path.Combine(folder, name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
+        string? found = File.Exists(path) ? LineOf(StorageException.Guard(path, () => SharedFile.Sha256Of(path)), name) : null;
+        bool isForeign = found is not null && found != line && !Lines.Contains(found);
+
+        // Both the old and the new content are listed, so the file is recognised whenever a kill comes.
+        Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(LineOf("", name), StringComparison.Ordinal)));
+        Lines.Add(line);
+        AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
+        if (!isForeign || SkippedFiles.Try(() => SetAside(path)))
+        {
+            OutputFile.Write(path, content, streams);
+        }
+    }
+
+    private static string LineOf(string sha256, string name) => $"{sha256}  {name.Replace(Path.DirectorySeparatorChar, '/')}";
+
+    private List<string> ReadList()
+    {
+        byte[] text = StorageException.Guard(ListPath, () => File.Exists(ListPath) ? BoundedFile.Read(ListPath, _largestListBytes) : []);
+        return [.. Encoding.UTF8.GetString(text).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)];
+    }
+
+    /// <summary>The new name has another ending, so that <c>compare FOLDER</c> does not read the file as a scenario.</summary>
+    private void SetAside(string path)
+    {
+        string aside = Enumerable.Range(1, int.MaxValue).Select(number => FormattableString.Invariant($"{path}.kept-{number}"))
+            .First(free => !Path.Exists(free));
+        StorageException.Guard(path, () => BusyFile.Change(path, () => File.Move(path, aside)));
+        streams.Say($"{path} may be your own work, so it is kept as {aside}");
+    }
+}
