@@ -7,6 +7,9 @@ in_ci() {
   esac
 }
 
+# Says that a check did not run. .ci/run repeats these lines in its summary.
+skipped() { echo "Skipped: $1" | tee -a "${WALSWEEP_SKIPPED:-/dev/null}"; }
+
 # Usage: provide NAME ARGUMENT... In CI, runs apt-get install with the arguments. Elsewhere, or if that fails, it
 # prints the command and returns 1.
 provide() {

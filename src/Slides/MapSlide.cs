@@ -13,18 +13,16 @@ internal static class MapSlide
     private const float _scale = 2.3f, _crowdedScale = 1.9f;
 
     internal static Slide? OfCluster(SweepFindings findings) =>
-        findings.Scenarios == 0 ? null : Of(findings.Extra.ClusterMaps.Value.First);
+        findings.Scenarios > 0 && findings.Extra.ClusterMaps.Value is var maps ? Of(maps.First, maps.IsFlat) : null;
 
-    /// <summary>Null if no map has more than one colour.</summary>
     internal static Slide? OfSweep(SweepFindings findings) =>
-        RegionSection.FirstMap(findings) is { } map
-            && OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp) is { IsFlat: false } row
-            ? Of(row.WithoutFlatMaps().Merged())
+        RegionSection.FirstMap(findings) is { } map && OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp) is var row
+            ? Of(row.WithoutFlatMaps().Merged(), row.IsFlat)
             : null;
 
     internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
 
-    private static Slide? Of(MapRow? row) => row is null ? null : new Slide(row.Title, row.Subtitle, (canvas, box) =>
+    private static Slide? Of(MapRow? row, bool isFlat = false) => row is null ? null : new Slide(row.Title, row.Subtitle, (canvas, box) =>
     {
         var maps = row.AtMost(_mostMaps) with { Title = "", Subtitle = "" };
         var (figure, scale) = Fitted(maps, box, _scale);
@@ -34,7 +32,8 @@ internal static class MapSlide
         canvas.Scale(scale);
         figure.Draw(new SkiaCanvas(canvas, Theme.PageRules(isDark: false) + figure.StyleRules(isDark: false)));
         canvas.Restore();
-    });
+    })
+    { IsBlank = isFlat };
 
     /// <summary>Lays the maps out in one row that fills the box, at this scale or a smaller one.</summary>
     private static (MapRowFigure Figure, float Scale) Fitted(MapRow maps, PixelRect box, float scale)

@@ -53,7 +53,7 @@ internal static class ReportSlides
             [_loss], [_rules], [_promises], [_cluster], [_regions, BoundarySlide.FileOf(BoundaryKind.Retention)],
             BuildSection.IsOfVersions(report.Answer()) ? [_recovery] : [_knobs, _recovery], [_first], [_verdict],
         ];
-        var named = slides.ToDictionary();
+        var named = slides.Where(one => !one.Slide.IsBlank).ToDictionary();
         return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];
     }
 

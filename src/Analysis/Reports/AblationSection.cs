@@ -30,6 +30,7 @@ internal static class AblationSection
             .. PairFigures.Questions(findings, pairs, "ablation-questions", $"What {pairs[0].Second.Label}'s rules change"),
             .. PairFigures.Times(findings, pairs, "ablation-times", $"What {pairs[0].Second.Label}'s rules save in time"),
         ];
+        ReportFigure[] maps = map is null ? [] : [PairFigures.Maps(findings, mapped, map, "ablation-differences") with { IsFolded = true }];
         return section with
         {
             Paragraphs = differences.Length == 0 ? ["No rule makes a clear difference here, so there is nothing to draw."] : [],
@@ -40,13 +41,8 @@ internal static class AblationSection
                     + "matter how a new one is chosen.",
                 "A rebuild by a rule is neither good nor bad: it can replace an accident, or a catch-up.",
             ],
-            Figures =
-            [
-                .. differences,
-                .. map is null || !PairFigures.HasColour(findings, mapped, map)
-                    ? Array.Empty<ReportFigure>()
-                    : [PairFigures.Maps(findings, mapped, map, "ablation-differences") with { IsFolded = true }],
-            ],
+            Figures = [.. differences, .. map is not null && PairFigures.HasColour(findings, mapped, map) ? maps : []],
+            OffPage = maps,
             Tables =
             [
                 PairTables.Questions(findings, pairs, "ablations", "Outcomes with and without each rule"),

@@ -36,13 +36,13 @@ internal static class BoundarySection
         ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
 
-        if (rows.Length == 0)
-        {
-            return section with { Paragraphs = [$"{title}.", .. section.Paragraphs], IsFolded = true };
-        }
-
         // The file has every ratio that was counted, even one that shows no boundary.
         var file = Draw(Id, title, subtitle, [.. verdicts.Select(verdict => new BoundaryRow(verdict))]);
+        if (rows.Length == 0)
+        {
+            return section with { Paragraphs = [$"{title}.", .. section.Paragraphs], OffPage = [file], IsFolded = true };
+        }
+
         section = section with { Figures = [file with { IsFileOnly = true, IsFolded = true }] };
         return section with
         {
@@ -140,7 +140,6 @@ internal static class BoundarySection
     {
         var lines = from boundary in findings.Verdicts.Select(verdict => verdict.Boundary)
                     from version in findings.Config.Protocols.Index()
-                    where findings.Charted!.ChangedKeys is null || findings.Config.Shown.Contains(version.Item)
                     from range in Enumerable.Range(0, BoundaryCounts.RangeCount)
                     let sample = boundary.SampleOf(version.Index, range..(range + 1))
                     where sample.Scenarios > 0

@@ -79,8 +79,11 @@ internal sealed class ClusterSection
     /// <summary>By fault, and then by retention, starting with the cluster's own.</summary>
     internal List<(ClusterMap Map, List<ClusterPanel> Panels)> Views { get; } = [];
 
-    /// <summary>The view that the report opens with; null if no map could be drawn, or if every map has a single colour.</summary>
-    internal MapRow? First => Views.Exists(view => !view.Panels.TrueForAll(panel => panel.IsFlat)) ? RowOf(0) : null;
+    /// <summary>The view that the report opens with; null if no map could be drawn.</summary>
+    internal MapRow? First => Views.Count > 0 ? RowOf(0) : null;
+
+    /// <summary>Whether every map has a single colour.</summary>
+    internal bool IsFlat => Views.TrueForAll(view => view.Panels.TrueForAll(panel => panel.IsFlat));
 
     /// <summary>The views, with the opening one first.</summary>
     private List<(ClusterMap Map, List<ClusterPanel> Panels)> Ordered { get; } = [];
@@ -88,19 +91,18 @@ internal sealed class ClusterSection
     internal static ReportSection Build(SweepFindings findings)
     {
         var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "Where does catch-up end?"));
-        if (maps.Views.Count == 0)
+        if (maps.First is not { } first)
         {
             return section with { Paragraphs = maps._obstacle is { } why ? [$"There is no map: {why}."] : [.. maps.Shortfalls()] };
         }
 
-        if (maps.First is not { } first)
+        static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
+        if (maps.IsFlat)
         {
-            var flat = maps.RowOf(0);
-            var sentences = string.Join(' ', flat.FlatSentences.Prepend(flat.Subtitle).Append("The map would have no edges."));
-            return section with { Paragraphs = [sentences, .. maps.Shortfalls()], Tables = [maps.Table()] };
+            var sentences = string.Join(' ', first.FlatSentences.Prepend(first.Subtitle).Append("The map would have no edges."));
+            return section with { Paragraphs = [sentences, .. maps.Shortfalls()], OffPage = [FigureOf(first)], Tables = [maps.Table()] };
         }
 
-        static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
         var others = Enumerable.Range(1, maps.Ordered.Count - 1).Select(index => FigureOf(maps.RowOf(index)));
         var faults = new FigureSwitch(
             "Fault", [.. maps.Ordered.Select(view => (view.Map.Fault.Label, (double)MapFault.All.ToList().IndexOf(view.Map.Fault)))]);

@@ -29,11 +29,11 @@ internal static class MapFigures
         static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
         var first = FigureOf(RowOf(name, ShareScale.CaughtUp));
         yield return first;
-        if (versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered)) is > 0 and var most
-            && RowOf($"{name}-not-recovered", ShareScale.NotRecovered) is var failures && (!failures.IsFlat || most >= 0.01))
+        if (versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered)) is > 0 and var most)
         {
             // Below 1 %, the map is almost blank.
             var isMinor = most < 0.01 || map.Map.Name == MapPlan.Plane;
+            var failures = RowOf($"{name}-not-recovered", ShareScale.NotRecovered);
             yield return FigureOf(failures.WithoutFlatMaps()) with { NotesFrom = first.Wide, IsFolded = isMinor, IsFileOnly = isMinor };
         }
 

@@ -54,8 +54,8 @@ internal static class OverviewMaps
         (!version.IsBuiltIn, !version.IsVariant, version.ComparedWith is not null || ProtocolVersion.Generations.Contains(version)))!;
 
     /// <summary>
-    /// The main version's map over outage and write rate for a few retentions. Null unless all three vary, if all maps would have
-    /// the same single colour, and for folders of earlier releases.
+    /// The main version's map over outage and write rate for a few retentions. Null unless all three vary, and for folders of earlier
+    /// releases.
     /// </summary>
     internal static MapRow? ByRetention(SweepFindings findings)
     {
@@ -82,9 +82,7 @@ internal static class OverviewMaps
         var title = $"{findings.Config.Protocols[main].Label} catches up in {panels[0].Detail} with a retention of {panels[0].Heading}, "
             + $"and in {panels[^1].Detail} with {panels[^1].Heading}";
         var row = RowOf(findings, "regions-by-retention", title, shares[0], scale, panels);
-        return row.IsFlat && row.Legend.Count() == 1
-            ? null
-            : row with { Scale = $"{scale.Label} under {findings.Config.Protocols[main].Label}" };
+        return row with { Scale = $"{scale.Label} under {findings.Config.Protocols[main].Label}" };
     }
 
     private static MapRow RowOf(SweepFindings findings, string name, string title, MapShares any, ShareScale scale, List<MapPanel> maps) =>

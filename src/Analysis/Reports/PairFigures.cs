@@ -72,7 +72,7 @@ internal static class PairFigures
             new ChangeCounts((first, second) => map.PairAt(pair.Index, cell.X, cell.Y, first, second)) is var changes
                 && McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance));
 
-    /// <summary>A pair with a hidden version is only in the tables.</summary>
+    /// <summary>The page has no figure of a pair with a hidden version.</summary>
     internal static bool IsShown(SweepFindings findings, ComparedPair pair) =>
         findings.Config.Shown.Contains(pair.First) && findings.Config.Shown.Contains(pair.Second);
 

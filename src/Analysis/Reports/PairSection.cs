@@ -27,20 +27,10 @@ internal static class PairSection
             };
         }
 
-        // Each figure is about one version, starting with V2 if the sweep has it.
-        List<List<ComparedPair>> groups =
-        [
-            .. pairs.GroupBy(pair => pair.Second).Select(group => group.Where(pair => PairFigures.IsShown(findings, pair))
-                .OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList()),
-        ];
-        var maps = Maps(findings);
-        List<ReportFigure> figures =
-        [
-            .. groups.Take(1).Where(group => group.Count > 0).SelectMany(group => FiguresOf(findings, group, maps)),
-            .. groups.Skip(1).Where(group => group.Count > 0).SelectMany(group => OtherFiguresOf(findings, group, maps, pairs[0].Second)),
-        ];
-
-        return new ReportSection("pairs", groups.Count == 1 ? $"What {pairs[0].Second.Label} changes" : "What each version changes")
+        var main = pairs[0].Second;
+        var figures = Figures(findings, pairs.Where(pair => PairFigures.IsShown(findings, pair)), main, hasFaintMaps: false);
+        var heading = pairs.All(pair => pair.Second == main) ? $"What {main.Label} changes" : "What each version changes";
+        return new ReportSection("pairs", heading)
         {
             Paragraphs = figures.TrueForAll(figure => figure.IsFileOnly)
                 ? ["No clear difference between the versions: there is nothing to draw."]
@@ -57,6 +47,7 @@ internal static class PairSection
                 .. ControlPlaneShare.Explained(findings),
             ],
             Figures = figures,
+            OffPage = Figures(findings, pairs, main, hasFaintMaps: true),
             Tables =
             [
                 .. PairTables.Timing(pairs, "pair-timing"),
@@ -68,16 +59,27 @@ internal static class PairSection
         };
     }
 
+    /// <summary>Each figure is about one version. A faint map has changes that are real, but too small for a colour.</summary>
+    private static List<ReportFigure> Figures(
+        SweepFindings findings, IEnumerable<ComparedPair> compared, ProtocolVersion main, bool hasFaintMaps)
+    {
+        var (all, figures) = (Maps(findings), new List<ReportFigure>());
+        foreach (var group in compared.GroupBy(pair => pair.Second))
+        {
+            var pairs = group.OrderBy(pair => findings.Counts.Pairs[pair.Index].First).ToList();
+            var maps = all.Where(map => PairFigures.HasColour(findings, pairs, map.Counts))
+                .Union(all.Where(map => hasFaintMaps && PairFigures.HasSignificantChange(pairs, map.Counts)));
+            figures.AddRange(group.Key == main ? FiguresOf(findings, pairs, maps) : OtherFiguresOf(findings, pairs, maps, main));
+        }
+
+        return figures;
+    }
+
     /// <summary>The figures of the section's main version.</summary>
     private static IEnumerable<ReportFigure> FiguresOf(
         SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
     [
-        .. MapsOfChanges(findings, pairs, maps).Select((figure, index) => figure with { IsFolded = index > 0 }),
-
-        // Changes that are real but too small for a colour stay off the page. Programs written for Release 1 expect their files.
-        .. from map in maps
-           where !PairFigures.HasColour(findings, pairs, map.Counts) && PairFigures.HasSignificantChange(pairs, map.Counts)
-           select PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = true, IsFileOnly = true },
+        .. maps.Select((map, index) => PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = index > 0 }),
         .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
     ];
 
@@ -93,19 +95,12 @@ internal static class PairSection
         var isFileOnly = version.IsVariant && MapFigures.HasManyVariants(findings);
         return
         [
-            .. MapsOfChanges(findings, pairs, maps.Select(map => (map.Counts, $"differences-{suffix}"))).Take(1)
+            .. maps.Take(1).Select(map => PairFigures.Maps(findings, pairs, map.Counts, $"differences-{suffix}"))
                 .Select(figure => figure with { IsFolded = !isSuccessor || isFileOnly, IsFileOnly = isFileOnly }),
             .. PairFigures.Times(findings, pairs, $"pair-times-{suffix}", TimeTitle(pairs))
                 .Select(figure => figure with { IsFolded = true, IsFileOnly = isFileOnly }),
         ];
     }
-
-    /// <summary>The maps that have a colour.</summary>
-    private static IEnumerable<ReportFigure> MapsOfChanges(
-        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
-        from map in maps
-        where PairFigures.HasColour(findings, pairs, map.Counts)
-        select PairFigures.Maps(findings, pairs, map.Counts, map.Name);
 
     private static string TimeTitle(List<ComparedPair> pairs) => $"What {pairs[0].Second.Label} saves and costs in time";
 

@@ -22,11 +22,12 @@ internal static class PlaneSection
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, [plane]) };
-        return MapFigures.OnlyOutcome(findings) is { } sentence ? section with { Paragraphs = [sentence] } : section with
+        ReportFigure[] figures = [.. MapFigures.OverviewAndDetailed(findings, plane, "plane")];
+        return MapFigures.OnlyOutcome(findings) is { } sentence ? section with { Paragraphs = [sentence], OffPage = figures } : section with
         {
             Guide =
                 ["Divide your own backlog by the retention, and your write rate by the catch-up rate, to find your volume on this map."],
-            Figures = [.. MapFigures.OverviewAndDetailed(findings, plane, "plane")],
+            Figures = figures,
         };
     }
 }

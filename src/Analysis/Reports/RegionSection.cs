@@ -12,7 +12,7 @@ internal static class RegionSection
 {
     internal const string Id = "regions";
 
-    /// <summary>With more versions than this, only the first map is drawn.</summary>
+    /// <summary>With more versions than this, the page has only the first map.</summary>
     private const int _fewVersions = 4;
 
     private static readonly (string Map, string Name)[] _figures =
@@ -40,14 +40,20 @@ internal static class RegionSection
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, maps.Select(map => map.Counts)) };
+        var byRetention = OverviewMaps.ByRetention(findings);
+        ReportFigure[] ofFirstMap = [.. MapFigures.OverviewAndDetailed(findings, maps[0].Counts, maps[0].Name)];
+        ReportFigure[] ofOtherMaps = [.. maps.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name))];
+        ReportFigure[] ofRetentions =
+            byRetention is null ? [] : [ReportFigure.Of(shape => new MapRowFigure(byRetention, shape)) with { IsFolded = true }];
+        section = section with { OffPage = [.. ofFirstMap, .. ofRetentions, .. ofOtherMaps] };
         if (MapFigures.OnlyOutcome(findings) is { } sentence)
         {
             return section with { Paragraphs = [sentence] };
         }
 
         var first = findings.CatchupLimitOf(maps[0].Counts);
-        var byRetention = OverviewMaps.ByRetention(findings);
-        var drawn = MapFigures.VersionsShown(findings).Count <= _fewVersions ? maps : maps.Take(1);
+        var isOneColour = byRetention is { IsFlat: true } && byRetention.Legend.Count() == 1;
+        var drawn = MapFigures.VersionsShown(findings).Count <= _fewVersions ? maps : maps[..1];
         return section with
         {
             Guide =
@@ -59,13 +65,7 @@ internal static class RegionSection
                    select $"{findings.Config.Protocols[index].Label} is not on the map over {RegionWords.Axes(map.Counts.Kinds)}, "
                        + "because its own values lie beyond the axes.",
             ],
-            Figures =
-            [
-                .. MapFigures.OverviewAndDetailed(findings, maps[0].Counts, maps[0].Name),
-                .. byRetention is null ? []
-                    : new[] { ReportFigure.Of(shape => new MapRowFigure(byRetention, shape)) with { IsFolded = true } },
-                .. drawn.Skip(1).Select(map => MapFigures.Detailed(findings, map.Counts, map.Name)),
-            ],
+            Figures = [.. ofFirstMap, .. isOneColour ? [] : ofRetentions, .. ofOtherMaps.Take(drawn.Count - 1)],
         };
     }
 

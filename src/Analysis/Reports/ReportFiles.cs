@@ -32,7 +32,7 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
     public static ReportFiles Write(string folder, ReportPage page, CancellationToken stop = default)
     {
         ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
-        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.Figures)];
+        ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.FigureFiles)];
         IFigure[] shapes = [.. figures.SelectMany(figure => figure.Shapes)];
         ReportConfig[] configs = [.. page.Sections.SelectMany(section => section.Configs)];
         string[] names =

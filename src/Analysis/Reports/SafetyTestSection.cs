@@ -45,8 +45,7 @@ internal static class SafetyTestSection
                     .Where(one => one.CutShort > 0).Select(one =>
                         $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),
                 .. findings.Config.Protocols.Where(version => !test.Covers(version)).Select(version =>
-                    $"{version.Label} is {_notTested}, because "
-                    + (version.Record is null ? "the config hides it." : "only the program that defines it can simulate it.")),
+                    $"{version.Label} is {_notTested}, because only the program that defines it can simulate it."),
             ],
             Guide =
             [
@@ -167,7 +166,7 @@ internal static class SafetyTestSection
         yield return new("Repeat the test as a sweep of its own", $"walsweep run {path}");
         (string Harm, Func<SafetyCounts, Occurrences> Of)[] harms =
             [("loses acknowledged writes", counts => counts.Losses), ("brings discarded writes back", counts => counts.Leaks)];
-        foreach (var (version, (harm, of)) in file.Sweep.Protocols.SelectMany(version => harms.Select(harm => (version, harm))))
+        foreach (var (version, (harm, of)) in file.Sweep.Shown.SelectMany(version => harms.Select(harm => (version, harm))))
         {
             var examples = test.Config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)
                 .Select(mode => of(test.CountsOf(version, mode)).First);

@@ -34,7 +34,14 @@ public sealed class SupersededTests : IDisposable
         Assert.Contains("Build V2.3", table + errors, StringComparison.Ordinal);
         MessageAssert.Names(File.ReadAllText(_folder["out/report/summary.csv"]), "\nv2_1,", "\nv2_2,", "\nv2_3,");
         MessageAssert.Names(File.ReadAllText(_folder["out/report/pair-times.csv"]), "v2_1,", "v2_2,");
-        Assert.All(Directory.GetFiles(_folder["out/report"], "*.svg"), path => Assert.DoesNotMatch(@"V2\.[12]", File.ReadAllText(path)));
+        MessageAssert.Names(File.ReadAllText(_folder["out/report/safety-test.csv"]), ",v2_1,", ",v2_2,");
+        var page = File.ReadAllText(_folder["out/report/index.html"]);
+        var linked = Directory.GetFiles(_folder["out/report"], "*.svg")
+            .Where(path => page.Contains($"\"{Path.GetFileName(path)}\"", StringComparison.Ordinal));
+        Assert.All(linked, path => Assert.DoesNotMatch(@"V2\.[12]", File.ReadAllText(path)));
+        Assert.Equal(
+            File.ReadAllText(_folder["out/report/pair-times-v2-2.svg"]),
+            TestCli.Expect(ExitCode.Done, "report", _folder["out"], "--figure", "pair-times-v2-2").Output);
     }
 
     [Theory]

@@ -9,7 +9,12 @@ internal sealed class EarlierRelease(string path) : AssemblyLoadContext
 {
     private const int _width = 120;
 
+    private static readonly Lazy<EarlierRelease> _named = new(() => new(EarlierReleaseFactAttribute.Program!));
+
     private readonly AssemblyDependencyResolver _libraries = new(Path.GetFullPath(path));
+
+    /// <summary>The release that <c>WALSWEEP_EARLIER</c> names. Tests share it, so that it is compiled once.</summary>
+    public static EarlierRelease Named => _named.Value;
 
     public Reply Answer(string[] arguments)
     {
@@ -23,4 +28,7 @@ internal sealed class EarlierRelease(string path) : AssemblyLoadContext
 
     protected override Assembly? Load(AssemblyName name) =>
         _libraries.ResolveAssemblyToPath(name) is { } file ? LoadFromAssemblyPath(file) : null;
+
+    protected override nint LoadUnmanagedDll(string name) =>
+        _libraries.ResolveUnmanagedDllToPath(name) is { } file ? LoadUnmanagedDllFromPath(file) : 0;
 }

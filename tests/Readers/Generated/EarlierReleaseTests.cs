@@ -17,7 +17,7 @@ public sealed class EarlierReleaseTests(ITestOutputHelper output)
     public void What_an_earlier_release_answered_rightly_keeps_its_answer()
     {
         var (count, firstSeed) = (GeneratedExportTests.Count, GeneratedExportTests.FirstSeed);
-        var release = new EarlierRelease(EarlierReleaseFactAttribute.Program!);
+        var release = EarlierRelease.Named;
         var answers = new (bool Earlier, bool Today)[count];
         Parallel.For(0, count, new() { MaxDegreeOfParallelism = Environment.ProcessorCount }, at =>
         {

@@ -24,6 +24,13 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>Pictures.</summary>
     public IReadOnlyList<ReportFigure> Figures { get; init; } = [];
 
+    /// <summary>Figures that are blank, or are about hidden versions. The page omits them, but scripts expect their files.</summary>
+    internal IReadOnlyList<ReportFigure> OffPage { get; init; } = [];
+
+    /// <summary>The figures that get a file. If a name occurs both on and off the page, the page's figure wins.</summary>
+    internal IEnumerable<ReportFigure> FigureFiles =>
+        Figures.Concat(OffPage.ExceptBy(Figures.Select(figure => figure.Wide.Name), figure => figure.Wide.Name));
+
     /// <summary>Tables.</summary>
     public IReadOnlyList<ReportTable> Tables { get; init; } = [];
 

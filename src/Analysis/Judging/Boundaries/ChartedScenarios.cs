@@ -23,7 +23,7 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
         return OfOwnScenarios(sweep, saved, stop: stop) ?? (counts.Find<BoundaryCounts>() is { } own ? new(sweep, own) : null);
     }
 
-    /// <summary>Null unless the config sets scenarios aside. Hidden versions are not simulated, so their counts mean nothing.</summary>
+    /// <summary>Null unless the config sets scenarios aside.</summary>
     internal static ChartedScenarios? OfOwnScenarios(
         SweepConfig sweep, SavedTrials saved, long events = WorkBudget.EventsOnRequest, CancellationToken stop = default)
     {
@@ -46,7 +46,7 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
             thread => writer.WriteAll<byte>(thread.Counts.Save()));
         var counts = new BoundaryCounts(config);
         saved.Of(
-            "the charts of boundaries", config, $"{config.Count} {config.Shown.Count}", Simulate,
+            "the charts of boundaries", config, $"{config.Count}", Simulate,
             reader => reader.ReadEach(_ => reader.ReadAll<byte>())).ForEach(ofThread => counts.AddSaved(ofThread));
         return new(config, counts)
         {

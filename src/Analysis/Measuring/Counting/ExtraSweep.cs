@@ -10,7 +10,7 @@ internal static class ExtraSweep
     /// <summary>Each thread needs a few megabytes, and the work usually takes a few seconds at most.</summary>
     private const int _mostThreads = 8;
 
-    /// <summary>Counts all scenarios under the shown versions. <paramref name="add"/> gets the counts of one thread.</summary>
+    /// <summary>Counts all scenarios. <paramref name="add"/> gets the counts of one thread.</summary>
     /// <returns>The counts of each thread. Which scenarios a thread counted differs from run to run.</returns>
     /// <exception cref="TrialFailedException">A trial failed. If several do, it is always the same one that is reported.</exception>
     internal static List<TCounts> Count<TCounts>(
@@ -21,7 +21,7 @@ internal static class ExtraSweep
         var (next, options) = (-1, new ParallelOptions { CancellationToken = stop });
         InParallel.For(Math.Min(Math.Min(InParallel.Threads, _mostThreads), failures.Length), options, _ =>
         {
-            var (simulator, counts) = (new BatchSimulator(config, source) { Runs = config.Shown.Contains }, create());
+            var (simulator, counts) = (new BatchSimulator(config, source), create());
             for (int index; (index = Interlocked.Increment(ref next)) < failures.Length;)
             {
                 long first = (long)index * BatchSimulator.Capacity;

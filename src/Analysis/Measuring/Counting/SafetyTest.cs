@@ -35,7 +35,7 @@ internal sealed class SafetyTest
 
     private SafetyTest(SweepConfig config) => Config = config;
 
-    /// <summary>The test as a sweep of its own. It lacks hidden versions, and those that only another program can simulate.</summary>
+    /// <summary>The test as a sweep of its own. It lacks the versions that only another program can simulate.</summary>
     internal SweepConfig Config { get; }
 
     /// <summary>Why the test could not run, as the end of a sentence; null if it ran.</summary>
@@ -52,8 +52,7 @@ internal sealed class SafetyTest
             return null;
         }
 
-        var shown = sweep.With(sweep.Shown);
-        var (config, obstacle) = (ConfigOf(shown), ObstacleOf(shown));
+        var (config, obstacle) = (ConfigOf(sweep), ObstacleOf(sweep));
         try
         {
             return obstacle is not null ? new(config) { Obstacle = obstacle } : (saved ?? new()).Of(
