@@ -1,13 +1,18 @@
 
 // What the page does when somebody points at a map or turns a switch. Without it everything but these two is there.
+/** @typedef {{label: string, isChoice: boolean, edges: string[]}} GridAxis */
+/** @typedef {{label: string, before: string, after: string, typed: boolean, joins: boolean, otherwise: string}} Field */
+/** @typedef {{name: string, none: string, x: GridAxis, y: GridAxis, fields: Field[], cells: (string | 0)[], texts: string[]}} Grid */
 "use strict";
 (() => {
   const svgNames = "http://www.w3.org/2000/svg";
-  const tip = document.getElementById("tip");
-  const said = document.getElementById("said");
-  let shown = null; // the cell that is told of: {rect, column, row}
+  const tip = /** @type {HTMLElement} */ (document.getElementById("tip"));
+  const said = /** @type {HTMLElement} */ (document.getElementById("said"));
+  /** @type {{rect: Element, column: number, row: number} | null} */
+  let shown = null;
   let isPinned = false;
 
+  /** @param {string} name @param {string} text @param {string} [styleClass] */
   function element(name, text, styleClass) {
     const made = document.createElement(name);
     made.textContent = text;
@@ -18,27 +23,33 @@
   }
 
   // A value as CellNotesWriter packs it.
+  /** @param {string} value @param {string[]} texts */
   function unpack(value, texts) {
-    const [, grouped, count, text] = /^(G?)([^.]*)\.?(.*)$/.exec(value);
+    const [, grouped, count, text] = /^(G?)([^.]*)\.?(.*)$/.exec(value) ?? [];
     const number = count ? parseInt(count, 36).toLocaleString("en-US", { useGrouping: grouped !== "" }) : "";
     return number + (text ? texts[parseInt(text, 36)] : "");
   }
 
   // The lines of a cell: the map's name, where the cell lies, and its values by field.
+  /** @param {Grid} grid @param {number} column @param {number} row */
   function linesOf(grid, column, row) {
+    /** @param {GridAxis} axis @param {number} cell */
     const range = (axis, cell) => `${axis.label} ${axis.isChoice ? axis.edges[cell] : `${axis.edges[cell]} – ${axis.edges[cell + 1]}`}`;
     const packed = grid.cells[row * (grid.x.edges.length - 1) + column];
     const values = packed === 0 ? null : packed.split(",").map(value => unpack(value, grid.texts));
+    /** @param {Field} field @param {string} value */
     const told = (field, value) =>
       value ? { ...field, value: field.before + value + field.after } : { ...field, value: field.otherwise, typed: false };
     const fields = values ? grid.fields.map((field, i) => told(field, values[i])).filter(field => field.value !== "") : [];
     // An axis of a single cell is there for the map's sake and tells nothing.
-    const where = [[grid.x, column], [grid.y, row]].filter(([axis]) => axis.edges.length > 2).map(([axis, cell]) => range(axis, cell));
+    const where = [grid.x, grid.y].flatMap((axis, which) => axis.edges.length > 2 ? range(axis, [column, row][which]) : []);
     return { name: grid.name, where, fields, none: values ? "" : grid.none };
   }
 
   // The heading, the place, and the fields, of which some share a line. A line wraps only between its parts.
+  /** @param {ReturnType<typeof linesOf>} lines */
   function fill(lines) {
+    /** @param {...Node} parts */
     const line = (...parts) => {
       const made = element("p", "");
       made.append(...parts);
@@ -62,6 +73,7 @@
     tip.replaceChildren(...card, ...lines.none ? [line(element("span", lines.none))] : []);
   }
 
+  /** @param {Element} rect @param {Grid} grid @param {number} column @param {number} row */
   function boxOf(rect, grid, column, row) {
     const all = rect.getBoundingClientRect();
     const width = all.width / (grid.x.edges.length - 1);
@@ -70,6 +82,7 @@
   }
 
   // Beside the cell where there is room, else below or above it; never beyond the window, so that the page does not grow.
+  /** @param {ReturnType<typeof boxOf>} cell */
   function place(cell) {
     const gap = 12;
     const room = document.documentElement.clientWidth;
@@ -89,22 +102,25 @@
     tip.style.top = `${y + window.scrollY}px`;
   }
 
+  /** @param {Element} rect @param {Grid} grid @param {number} column @param {number} row */
   function markCell(rect, grid, column, row) {
     document.querySelectorAll(".cursor").forEach(mark => mark.remove());
+    /** @param {string} name */
     const number = name => Number(rect.getAttribute(name));
     const width = number("width") / (grid.x.edges.length - 1);
     const height = number("height") / (grid.y.edges.length - 1);
     for (const styleClass of ["cursor around", "cursor"]) {
       const mark = document.createElementNS(svgNames, "rect");
       mark.setAttribute("class", styleClass);
-      mark.setAttribute("x", number("x") + column * width);
-      mark.setAttribute("y", number("y") + number("height") - (row + 1) * height);
-      mark.setAttribute("width", width);
-      mark.setAttribute("height", height);
+      mark.setAttribute("x", `${number("x") + column * width}`);
+      mark.setAttribute("y", `${number("y") + number("height") - (row + 1) * height}`);
+      mark.setAttribute("width", `${width}`);
+      mark.setAttribute("height", `${height}`);
       rect.before(mark);
     }
   }
 
+  /** @param {Element} rect @param {Grid} grid @param {number} column @param {number} row */
   function show(rect, grid, column, row) {
     if (shown && !tip.hidden && shown.rect === rect && shown.column === column && shown.row === row) {
       return;
@@ -116,6 +132,7 @@
     place(boxOf(rect, grid, column, row));
   }
 
+  /** @param {boolean} on */
   function pin(on) {
     isPinned = on;
     tip.classList.toggle("pinned", on);
@@ -127,23 +144,28 @@
     document.querySelectorAll(".cursor").forEach(mark => mark.remove());
   }
 
+  /** @param {Grid} grid @param {number} column @param {number} row */
   function say(grid, column, row) {
     const lines = linesOf(grid, column, row);
     said.textContent = [lines.name, ...lines.where, lines.none, ...lines.fields.map(field => `${field.label} ${field.value}`)]
       .filter(text => text).join(", ");
   }
 
+  /** @param {Element} rect @param {Grid} grid @param {MouseEvent} event */
   function cellAt(rect, grid, event) {
     const all = rect.getBoundingClientRect();
+    /** @param {number} value @param {number} count */
     const clamp = (value, count) => Math.max(0, Math.min(count - 1, Math.floor(value * count)));
     return [clamp((event.clientX - all.left) / all.width, grid.x.edges.length - 1),
       clamp((all.bottom - event.clientY) / all.height, grid.y.edges.length - 1)];
   }
 
+  /** @param {SVGElement} rect @param {Grid} grid */
   function follow(rect, grid) {
     const columns = grid.x.edges.length - 1;
     const rows = grid.y.edges.length - 1;
     let [column, row] = [columns >> 1, rows >> 1];
+    /** @type {Record<string, () => number[]>} */
     const steps = {
       ArrowLeft: () => [column - 1, row], ArrowRight: () => [column + 1, row],
       ArrowUp: () => [column, row + 1], ArrowDown: () => [column, row - 1],
@@ -171,7 +193,7 @@
     rect.addEventListener("click", event => {
       const before = shown;
       [column, row] = cellAt(rect, grid, event);
-      const again = isPinned && before.rect === rect && before.column === column && before.row === row;
+      const again = isPinned && before?.rect === rect && before.column === column && before.row === row;
       show(rect, grid, column, row);
       pin(!again);
     });
@@ -202,8 +224,10 @@
   }
 
   // Panels of the versions that are shown close ranks, and what stands below them moves up.
+  /** @param {SVGElement} svg */
   function closeRanks(svg) {
-    const place = panel => ["x", "y"].map(name => Number(panel.querySelector(".grid").getAttribute(name)));
+    /** @param {Element} panel */
+    const place = panel => ["x", "y"].map(name => Number(panel.querySelector(".grid")?.getAttribute(name)));
     const panels = [...svg.querySelectorAll(".panel[data-versions]")].filter(panel => panel.querySelector(".grid"));
     if (panels.length === 0) {
       return;
@@ -219,62 +243,71 @@
     const rows = Math.ceil(panels.length / perRow);
     const step = rows > 1 ? places[perRow][1] - places[0][1] : 0;
     const saved = (rows - Math.ceil(left.length / perRow)) * step;
-    svg.dataset.height ??= svg.getAttribute("height");
+    svg.dataset.height ??= `${svg.getAttribute("height")}`;
     const height = Number(svg.dataset.height) - saved;
     svg.querySelectorAll(".legend").forEach(legend => legend.setAttribute("transform", `translate(0 ${-saved})`));
     svg.setAttribute("viewBox", `0 0 ${svg.getAttribute("width")} ${height}`);
-    svg.setAttribute("height", height);
+    svg.setAttribute("height", `${height}`);
   }
 
+  /** @param {HTMLInputElement[]} boxes */
   function showVersions(boxes) {
     const on = new Set(boxes.filter(box => box.checked).map(box => box.value));
     // One at least stays, or there would be nothing to see.
     boxes.forEach(box => { box.disabled = on.size === 1 && box.checked; });
     document.querySelectorAll("[data-versions]").forEach(part =>
-      part.classList.toggle("off", !part.dataset.versions.split(" ").every(version => on.has(version))));
-    document.querySelectorAll("svg.ws").forEach(closeRanks);
+      part.classList.toggle("off", !part.getAttribute("data-versions")?.split(" ").every(version => on.has(version))));
+    /** @type {NodeListOf<SVGElement>} */ (document.querySelectorAll("svg.ws")).forEach(closeRanks);
     hide();
   }
 
   // The dark style has its condition as an attribute; a switch overrules it. Paper stays light.
+  /** @param {HTMLStyleElement} dark @param {string} system @param {string} choice */
   function switchTheme(dark, system, choice) {
-    dark.media = { auto: system, light: "not all", dark: "screen" }[choice];
+    dark.media = { light: "not all", dark: "screen" }[choice] ?? system;
   }
 
   document.querySelectorAll("figure").forEach(figure => {
     const owner = document.getElementById(figure.dataset.notes ?? "")?.closest("figure") ?? figure;
+    /** @type {{grids: Omit<Grid, "texts">[], texts: string[]}} */
     const data = JSON.parse(owner.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
     const grids = data.grids.map(grid => ({ ...grid, texts: data.texts }));
     if (grids.length > 0) {
       // The figure that owns the texts may show more versions.
+      /** @param {Element} rect */
       const inOwner = rect => owner === figure ? rect
-        : owner.querySelector(`.panel[data-versions="${rect.closest(".panel").dataset.versions}"] .grid`);
-      figure.querySelectorAll(".grid").forEach(rect => follow(rect, grids[Number(inOwner(rect).dataset.grid)]));
+        : owner.querySelector(`.panel[data-versions="${rect.closest(".panel")?.getAttribute("data-versions")}"] .grid`);
+      const rects = /** @type {NodeListOf<SVGElement>} */ (figure.querySelectorAll(".grid"));
+      rects.forEach(rect => follow(rect, grids[Number(inOwner(rect)?.getAttribute("data-grid"))]));
       // A picture has no parts that could be reached; a group has.
       figure.querySelectorAll("svg").forEach(svg => svg.setAttribute("role", "group"));
     }
   });
 
-  const boxes = [...document.querySelectorAll("input[name=version]")];
+  /** @param {string} name */
+  const inputs = name => [...document.querySelectorAll("input")].filter(input => input.name === name);
+  const boxes = inputs("version");
   boxes.forEach(box => box.addEventListener("change", () => showVersions(boxes)));
-  const dark = document.getElementById("dark");
+  const dark = /** @type {HTMLStyleElement} */ (document.getElementById("dark"));
   const system = dark.media;
-  document.querySelectorAll("input[name=theme]")
-    .forEach(choice => choice.addEventListener("change", () => switchTheme(dark, system, choice.value)));
+  inputs("theme").forEach(choice => choice.addEventListener("change", () => switchTheme(dark, system, choice.value)));
   document.addEventListener("keydown", event => {
     if (event.key === "Escape") {
       hide();
     }
   });
   document.addEventListener("pointerdown", event => {
-    if (!tip.contains(event.target) && !event.target.closest(".grid")) {
+    const target = /** @type {Element} */ (event.target);
+    if (!tip.contains(target) && !target.closest(".grid")) {
       hide();
     }
   });
   // A link to a folded section opens it.
+  /** @param {string} address */
   const unfold = address => document.getElementById(address.slice(1))?.querySelector(":scope>details.section")?.setAttribute("open", "");
-  document.querySelectorAll("nav a").forEach(link => link.addEventListener("click", () => unfold(link.hash)));
+  const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("nav a"));
+  links.forEach(link => link.addEventListener("click", () => unfold(link.hash)));
   unfold(location.hash);
-  document.querySelector(".controls").hidden = false;
+  document.querySelector(".controls")?.removeAttribute("hidden");
   document.documentElement.classList.add("live");
 })();

@@ -1,23 +1,54 @@
 // The address holds the state: changed parameters, the view, the axes and the mark. Text is only ever set as text.
 import { nearest, paint, picture, plotOf, pointedAt, themed } from "./maps.js";
+/** @import { Control, ControlParts, Frame, Numbers, Setup, Values } from "./types" */
 
-const $ = id => document.getElementById(id), main = document.querySelector("main");
+/** @param {string} id */
+const $ = id => /** @type {HTMLElement} */ (document.getElementById(id));
+/** @param {string} id */
+const menu = id => /** @type {HTMLSelectElement} */ ($(id));
+/** @param {string} id */
+const parentOf = id => /** @type {HTMLElement} */ ($(id).parentNode);
+const main = /** @type {HTMLElement} */ (document.querySelector("main"));
+/** @template {keyof HTMLElementTagNameMap} Tag @param {Tag} tag @param {Record<string, string | null>} [properties] */
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 // Setting the same text again would cost a new layout.
+/** @param {Element} element @param {string} text */
 const setText = (element, text) => { if (element.textContent !== text) element.textContent = text; };
-const copyOf = template => $(template).content.firstElementChild.cloneNode(true);
+/** @param {string} id */
+const templateOf = id => /** @type {HTMLTemplateElement} */ ($(id)).content;
+/** @param {string} id */
+const copyOf = id => /** @type {Element} */ (templateOf(id).children[0].cloneNode(true));
+
+/** @type {Setup} */
 const setup = await (await fetch("setup")).json();
 const controls = new Map(setup.controls.map(control => [control.key, control])), step = 4 + setup.versions.length;
-const dots = new Uint8Array(setup.most * step), canvases = [], fileName = `${setup.name}-explored`;
-let state, was, settled, frame, shown, isBusy, isDragging, wake, abandon, lastChange = {};
-const tab = Math.floor(Math.random() * 2 ** 31), patienceMs = 300;
+const dots = new Uint8Array(setup.most * step), fileName = `${setup.name}-explored`;
+const tab = Math.floor(Math.random() * 2 ** 31), patienceMs = 300, noChange = { at: -Infinity };
+/** @type {HTMLCanvasElement[]} */ const canvases = [];
+/** @type {URLSearchParams} */ let state;
+/** @type {Numbers | null | undefined} */ let was;
+/** @type {Numbers | undefined} */ let settled;
+/** @type {Frame | undefined} */ let frame;
+/** @type {URLSearchParams | undefined} */ let shown;
+/** @type {((value?: unknown) => void) | undefined} */ let wake;
+/** @type {() => void} */ let abandon;
+/** @type {{gesture?: string, at: number}} */ let lastChange = noChange;
+let isBusy = false, isDragging = false;
 
+/** @param {URLSearchParams} query @param {...string} keys */
 const without = (query, ...keys) => new URLSearchParams([...query].filter(([key]) => !keys.includes(key)));
-const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...Object.entries(more)])}`;
+/** @param {Values} values */
+const asText = values => Object.entries(values).map(([key, value]) => [key, `${value}`]);
+/** @param {string} name @param {URLSearchParams} query @param {Values} more */
+const link = (name, query, more) => `${name}?${new URLSearchParams([...query, ...asText(more)])}`;
 const noMark = { scenario: "", px: "", py: "" };
-const configOf = query => without(query, "view", ...Object.keys(noMark)), changesOf = query => without(configOf(query), "x", "y");
+/** @param {URLSearchParams} query */
+const configOf = query => without(query, "view", ...Object.keys(noMark));
+/** @param {URLSearchParams} query */
+const changesOf = query => without(configOf(query), "x", "y");
 
-/** Changes the state. One drag, or one run of key presses, is one step for Back and for "was". */
+/** Changes the state. One drag, or one run of key presses, is one step for Back and for "was".
+ * @param {Values} values @param {string} [gesture] */
 function change(values, gesture) {
   const isNew = !gesture || gesture !== lastChange.gesture || (!isDragging && performance.now() - lastChange.at > 600);
   if (isNew) {
@@ -25,7 +56,7 @@ function change(values, gesture) {
     if (Object.keys(values).some(key => controls.has(key))) was = settled;
   }
   lastChange = { gesture, at: performance.now() };
-  for (const [key, value] of Object.entries(values)) value === "" ? state.delete(key) : state.set(key, value);
+  for (const [key, value] of asText(values)) value === "" ? state.delete(key) : state.set(key, value);
   // Browsers limit how often the address may change.
   if (isNew || !isDragging) remember();
   update();
@@ -34,7 +65,7 @@ function change(values, gesture) {
 const remember = () => history.replaceState(was, "", `#${state}`);
 
 function restore() {
-  [state, was, lastChange] = [new URLSearchParams(location.hash.slice(1)), history.state, {}];
+  [state, was, lastChange] = [new URLSearchParams(location.hash.slice(1)), history.state, noChange];
   update();
 }
 
@@ -46,15 +77,16 @@ async function update() {
     setTimeout(abandon, patienceMs);
     return wake?.();
   }
-  main.ariaBusy = isBusy = true;
-  for (let asked, isRefused, isDone; asked !== `${state}` || !isDone;) {
+  [isBusy, main.ariaBusy] = [true, "true"];
+  for (let asked, isRefused = false, isDone = false; asked !== `${state}` || !isDone;) {
     // After a refusal, the last possible picture is filled instead. At first, that is the unchanged config's.
     [isRefused, asked] = [isRefused && asked === `${state}`, `${state}`];
     try {
-      await fetchFrame(isRefused ? shown ?? new URLSearchParams() : new URLSearchParams(asked));
-      isDone = frame.count === setup.most;
-      if (!isRefused) say(frame.warnings.join("\n"));
-    } catch (failure) {
+      const { count, warnings } = await fetchFrame(isRefused ? shown ?? new URLSearchParams() : new URLSearchParams(asked));
+      isDone = count === setup.most;
+      if (!isRefused) say(warnings.join("\n"));
+    } catch (thrown) {
+      const failure = /** @type {Error} */ (thrown);
       isDone = false;
       if (failure.name === "AbortError") continue;
       const instead = frame ? "the last values that were possible" : !isRefused && "the unchanged config";
@@ -66,55 +98,59 @@ async function update() {
     const restMs = isDragging && !isDone && asked === `${state}` ? lastChange.at + 120 - performance.now() : 0;
     if (restMs > 0) await new Promise(done => setTimeout(wake = done, restMs));
   }
-  main.ariaBusy = isBusy = false;
-  if (shown) showTimelines();
+  [isBusy, main.ariaBusy] = [false, "false"];
+  if (shown) showTimelines(shown);
 }
 
+/** @param {URLSearchParams} query */
 async function fetchFrame(query) {
-  const from = shown && `${configOf(query)}` === `${configOf(shown)}` ? frame.count : 0;
+  const from = frame && shown && `${configOf(query)}` === `${configOf(shown)}` ? frame.count : 0;
   const request = new AbortController();
   abandon = () => request.abort();
   const response = await fetch(link("frame", query, { from, count: setup.most, tab, ...plotOf(canvases[0]) }), { signal: request.signal });
   if (!response.ok) throw new Error(await response.text());
   const bytes = new Uint8Array(await response.arrayBuffer()), end = bytes.indexOf(10);
-  [frame, shown] = [JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), query];
+  [frame, shown] = [/** @type {Frame} */ (JSON.parse(new TextDecoder().decode(bytes.subarray(0, end)))), query];
   dots.set(bytes.subarray(end + 1), from * step);
   // Only a full picture's numbers become "was". Those of a few scenarios would show changes that are chance.
   if (frame.count === setup.most) settled = frame.numbers;
-  showFrame();
+  showFrame(frame, shown);
+  return frame;
 }
 
+/** @param {string} text @param {boolean} [isRefusal] */
 function say(text, isRefusal) {
   Object.assign($("message"), { textContent: text, hidden: !text });
-  for (const field of $("controls").querySelectorAll("[type=text]")) {
-    field.ariaInvalid = !!isRefusal && state.has(field.name) && state.get(field.name) !== shown?.get(field.name);
+  for (const field of /** @type {NodeListOf<HTMLInputElement>} */ ($("controls").querySelectorAll("[type=text]"))) {
+    field.ariaInvalid = `${!!isRefusal && state.has(field.name) && state.get(field.name) !== shown?.get(field.name)}`;
   }
 }
 
-function showFrame() {
+/** @param {Frame} frame @param {URLSearchParams} shown */
+function showFrame(frame, shown) {
   repaint();
-  canvases.forEach(({ nextElementSibling: list }, version) => {
-    const rows = frame.numbers[version];
+  canvases.forEach((canvas, version) => {
+    const list = /** @type {Element} */ (canvas.nextElementSibling), rows = frame.numbers[version];
     if (list.children.length !== rows.length) list.replaceChildren(...rows.map(() => copyOf("number")));
     rows.forEach(([name, text], row) => {
       const before = was?.[version]?.[row]?.[1], texts = [name, text, before ? `(was ${before})` : ""];
       list.children[row].querySelectorAll("dt, b, span").forEach((part, index) => setText(part, texts[index]));
     });
   });
-  for (const axis of ["x", "y"]) {
-    if ($(axis).dataset.axes !== `${frame.axes}`) $(axis).replaceChildren(...frame.axes.map(([key, name]) => new Option(name, key)));
-    $(axis).dataset.axes = frame.axes;
-    if ($(axis).value !== frame[axis]) $(axis).value = frame[axis];
+  for (const axis of /** @type {const} */ (["x", "y"])) {
+    if (menu(axis).dataset.axes !== `${frame.axes}`) menu(axis).replaceChildren(...frame.axes.map(([key, name]) => new Option(name, key)));
+    menu(axis).dataset.axes = `${frame.axes}`;
+    if (menu(axis).value !== frame[axis]) menu(axis).value = frame[axis];
   }
   setText($("lost"), frame.lost);
-  $("view").value = shown.get("view") ?? setup.views[0][0];
+  menu("view").value = shown.get("view") ?? setup.views[0][0];
   setText($("caption"), frame.maps.caption);
   $("count").textContent = `The numbers are for ${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"} of the sweep.`;
-  for (const id of ["run", "replay", "sentence"]) setText($(id), frame[id] ?? "");
-  $("sentence").hidden = $("replay").parentNode.hidden = $("timelines").hidden = !frame.sentence;
+  for (const id of /** @type {const} */ (["run", "replay", "sentence"])) setText($(id), frame[id] ?? "");
+  $("sentence").hidden = parentOf("replay").hidden = $("timelines").hidden = !frame.sentence;
   Object.assign($("save-config"), { href: link("config", configOf(shown), { count: frame.count }), download: `${fileName}.json` });
   showControls();
-  main.dataset.shown = shown;
+  main.dataset.shown = `${shown}`;
 }
 
 function repaint() {
@@ -127,12 +163,12 @@ function repaint() {
   }));
 }
 
-/** Timelines cost more than maps, so they wait until nothing moves, and come one at a time. */
-async function showTimelines() {
-  const asked = shown;
+/** Timelines cost more than maps, so they wait until nothing moves, and come one at a time.
+ * @param {URLSearchParams} asked */
+async function showTimelines(asked) {
   await new Promise(done => setTimeout(done, 150));
   for (const [index, { name, label }] of setup.versions.entries()) {
-    if (isBusy || shown !== asked || !frame.sentence) return;
+    if (isBusy || shown !== asked || !frame?.sentence) return;
     const src = link("timeline", asked, { protocol: name }), earlier = $("timelines").children[index];
     if (earlier?.getAttribute("src") === src) continue;
     const image = make("img", { src, alt: `Timeline of the marked scenario under ${label}` });
@@ -141,10 +177,12 @@ async function showTimelines() {
   }
 }
 
+/** @param {string} key */
 function addControl(key) {
-  const control = controls.get(key), box = control.box = copyOf("control"), [label, field, choice, slider, note, reset] = box.children;
+  const control = /** @type {Control} */ (controls.get(key)), box = copyOf("control");
+  const [label, field, choice, slider, note, reset] = /** @type {ControlParts} */ ([...box.children]);
   const input = control.words ? choice : field;
-  Object.assign(control, { input, slider, note });
+  control.elements = { box, input, slider, note };
   Object.assign(label, { textContent: control.name, htmlFor: key, title: `${key}: ${control.meaning}` });
   Object.assign(input, { id: key, name: key, onchange: () => change({ [key]: input.value.trim() }) });
   Object.assign(reset, { ariaLabel: `Reset ${control.name}`, onclick: () => { change({ [key]: "" }); input.focus(); } });
@@ -153,35 +191,39 @@ function addControl(key) {
     [field, slider].forEach(part => part.remove());
   } else {
     Object.assign(slider, { max: control.steps.length - 1, ariaLabel: control.name });
-    slider.oninput = () => change({ [key]: control.steps[slider.value][1] }, key);
-    slider.onpointerdown = () => { [isDragging, lastChange] = [true, {}]; };
+    slider.oninput = () => change({ [key]: control.steps[Number(slider.value)][1] }, key);
+    slider.onpointerdown = () => { [isDragging, lastChange] = [true, noChange]; };
     choice.remove();
   }
   $("controls").append(box);
-  [...$("add").options].find(option => option.value === key).remove();
+  [...menu("add").options].find(option => option.value === key)?.remove();
 }
 
 function showControls() {
   for (const [key, control] of controls) {
-    if (!control.box && state.has(key)) addControl(key);
-    if (!control.box) continue;
+    if (!control.elements && state.has(key)) addControl(key);
+    if (!control.elements) continue;
+    const { box, input, slider, note } = control.elements;
     const value = state.get(key), text = value ?? control.fixed ?? "";
-    control.box.className = `control ${value !== null ? "changed" : control.fixed ? "" : "varies"}`;
-    setText(control.note, value !== null ? `instead of ${control.own}` : control.fixed ? "" : control.own);
+    box.className = `control ${value !== null ? "changed" : control.fixed ? "" : "varies"}`;
+    setText(note, value !== null ? `instead of ${control.own}` : control.fixed ? "" : control.own);
     // Somebody may be typing in the field.
-    if (control.text !== text || text && !control.input.value && document.activeElement !== control.input) control.input.value = text;
+    if (control.text !== text || text && !input.value && document.activeElement !== input) input.value = text;
     control.text = text;
     if (control.words) continue;
     const number = value === null ? control.middle : control.steps.find(([, name]) => name === value)?.[0] ?? frame?.values[key];
-    const position = `${Math.max(0, control.steps.findLastIndex(([at]) => at <= number))}`;
-    if (number !== undefined && control.slider.value !== position) control.slider.value = position;
-    control.slider.ariaValueText = text || `varies: ${control.own}`;
+    if (number !== undefined) {
+      const position = `${Math.max(0, control.steps.findLastIndex(([at]) => at <= number))}`;
+      if (slider.value !== position) slider.value = position;
+    }
+    slider.ariaValueText = text || `varies: ${control.own}`;
   }
-  $("reset").disabled = changesOf(state).size === 0;
+  $("reset").toggleAttribute("disabled", changesOf(state).size === 0);
 }
 
+/** @param {{label: string}} version */
 function addMap({ label }) {
-  const map = copyOf("map"), [heading, canvas] = map.children;
+  const map = copyOf("map"), [heading, canvas] = /** @type {[Element, HTMLCanvasElement]} */ ([...map.children]);
   heading.textContent = label;
   canvas.ariaLabel = `Map of ${label}. Arrow keys mark a scenario, and Escape clears the mark.`;
   canvas.onclick = event => mark(pointedAt(canvas, event));
@@ -190,14 +232,15 @@ function addMap({ label }) {
     if (event.key === "Escape" && frame?.sentence) change(noMark);
     if (!move || event.altKey || event.metaKey) return;
     event.preventDefault();
-    const place = state.has("px") ? [state.get("px") / 1000, state.get("py") / 1000] : frame?.marked ?? [.5, .5];
+    const place = state.has("px") ? [Number(state.get("px")) / 1000, Number(state.get("py")) / 1000] : frame?.marked ?? [.5, .5];
     mark(place.map((at, axis) => at + .04 * move[axis]), "scenario");
   };
   canvases.push(canvas);
   $("maps").append(map);
 }
 
-/** Marks a point of the cluster's map, in thousandths of its axes, or else the nearest scenario. */
+/** Marks a point of the cluster's map, in thousandths of its axes, or else the nearest scenario.
+ * @param {number[]} place @param {string} [gesture] */
 function mark(place, gesture) {
   if (!frame) return;
   const [px, py] = place.map(at => Math.round(1000 * Math.max(0, Math.min(1, at))));
@@ -206,33 +249,38 @@ function mark(place, gesture) {
 }
 
 document.title = $("title").textContent = setup.title;
-$("add").append(...setup.controls.map(({ key, name }) => new Option(name, key)).sort((one, other) => one.text.localeCompare(other.text)));
+menu("add").append(...setup.controls.map(({ key, name }) => new Option(name, key))
+  .sort((one, other) => one.text.localeCompare(other.text)));
 setup.first.forEach(addControl);
 setup.versions.forEach(addMap);
-$("view").append(...setup.views.map(([name, label]) => new Option(label, name)));
-$("view").onchange = () => change({ view: $("view").value, scenario: "" });
+menu("view").append(...setup.views.map(([name, label]) => new Option(label, name)));
+menu("view").onchange = () => change({ view: menu("view").value, scenario: "" });
 $("add-it").onclick = () => {
-  const key = $("add").value;
-  if (!key) return $("add").focus();
+  const key = menu("add").value;
+  if (!key) return menu("add").focus();
   addControl(key);
   showControls();
-  controls.get(key).input.focus();
+  controls.get(key)?.elements?.input.focus();
 };
 $("reset").onclick = () => change(Object.fromEntries([...changesOf(state).keys()].map(key => [key, ""])));
-for (const [axis, other] of [["x", "y"], ["y", "x"]]) {
+for (const [axis, other] of /** @type {const} */ ([["x", "y"], ["y", "x"]])) {
   // Choosing the other axis's parameter swaps the two.
-  $(axis).onchange = () => change({ [axis]: $(axis).value, [other]: frame[$(axis).value === frame[other] ? axis : other] });
+  menu(axis).onchange = () => {
+    if (frame) change({ [axis]: menu(axis).value, [other]: frame[menu(axis).value === frame[other] ? axis : other] });
+  };
 }
 $("save-png").onclick = () =>
-  make("a", { href: picture($("picture"), setup.title, [$("terms").parentNode.innerText, $("run").textContent]),
+  make("a", { href: picture($("picture"), setup.title, [parentOf("terms").innerText, $("run").textContent]),
     download: `${fileName}.png` }).click();
-for (const button of document.querySelectorAll("[data-copy]")) {
-  button.onclick = () => navigator.clipboard.writeText($(button.dataset.copy).textContent).then(() => { button.textContent = "Copied"; });
+for (const button of document.querySelectorAll("button")) {
+  const source = button.dataset.copy;
+  if (!source) continue;
+  button.onclick = () => navigator.clipboard.writeText($(source).textContent).then(() => { button.textContent = "Copied"; });
   button.onblur = () => { button.textContent = "Copy"; };
 }
 onpointerup = onpointercancel = () => {
   if (isDragging) remember();
-  [isDragging, lastChange] = [false, {}];
+  [isDragging, lastChange] = [false, noChange];
 };
 onpopstate = restore;
 onpagehide = () => fetch(`leave?tab=${tab}`, { keepalive: true });

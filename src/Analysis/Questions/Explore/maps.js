@@ -2,8 +2,9 @@
 /** @typedef {{name: string, ticks: [number, number, string][]}} Axis */
 /** @typedef {{text: string, kind: number, isOfEdge: boolean, place: number[]}} Label */
 /** @typedef {{regions: [number, string][], edges: string, labels: Label[]}} Panel */
-/** @typedef {{fill: string[], ink: string[]}} Look */
-/** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[]}} Maps A string says why a version has no map. */
+/** @typedef {{label: string | null, fill: string[], ink: string[]}} Look */
+/** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[], caption: string}} Maps
+ * A string says why a version has no map. */
 /** @typedef {{width: number, height: number}} Size */
 const outside = 65535, margin = { left: 48, top: 6, right: 6, bottom: 36 };
 
@@ -38,7 +39,7 @@ export function nearest(dots, step, [x, y]) {
   return best;
 }
 
-/** @param {HTMLCanvasElement[]} canvases @param {Maps} maps @param {number[] | undefined} marked */
+/** @param {HTMLCanvasElement[]} canvases @param {Maps} maps @param {number[] | null} [marked] */
 export function paint(canvases, maps, marked) {
   const plot = plotOf(canvases[0]), scale = devicePixelRatio, muted = colour("muted");
   const fonts = { axis: font(11), edge: font(12, "italic"), area: font(12, "600") };
