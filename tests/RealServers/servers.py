@@ -113,7 +113,7 @@ class Pair(contextlib.ExitStack):
         return self
 
     def spawn(self, name, command, stop_signal, **options):
-        log = self.enter_context(open(f"{self.folder}/{name}.log", "w"))
+        log = self.enter_context(open(f"{self.folder}/{name}.log", "w"))  # noqa: SIM115 (this ExitStack closes it)
         process = subprocess.Popen(command, stdout=log, stderr=log, cwd=self.folder, **options)
         self.callback(process.wait)
         self.callback(process.send_signal, stop_signal)
@@ -133,7 +133,7 @@ class Pair(contextlib.ExitStack):
 
 class Postgres(Pair):
     name, counter, setting = "postgres", "lsn", "wal_keep_size"
-    _backup_options = []
+    _backup_options = ()
 
     def __init__(self, folder, segment_mb):
         super().__init__(folder)
@@ -161,7 +161,7 @@ class Postgres(Pair):
         wait_for("the standby", lambda: self.query("select 1 from pg_stat_replication where state = 'streaming'"))
 
     def query(self, sql, port=None):
-        return subprocess.run([*self._psql(port or self.primary), "-Atc", sql], capture_output=True, text=True).stdout.strip()
+        return subprocess.run([*self._psql(port or self.primary), "-Atc", sql], capture_output=True, text=True, check=False).stdout.strip()
 
     def aim(self, command):
         return command.replace("psql", " ".join(self._psql(self.primary)))
@@ -217,7 +217,7 @@ class PostgresWithSlot(Postgres):
     """Only the slot keeps WAL for the standby: wal_keep_size stays 0."""
 
     setting, retention = "max_slot_wal_keep_size", "-1"
-    _backup_options = ["--create-slot", "--slot", "standby"]
+    _backup_options = ("--create-slot", "--slot", "standby")
 
     def failures(self):
         return super().failures() + int(self.query("select count(*) from pg_replication_slots where wal_status = 'lost'"))
@@ -306,4 +306,5 @@ class Redis(Pair):
 
     @staticmethod
     def _ask(port, *words):
-        return subprocess.run(["redis-cli", "-h", LOOPBACK, "-p", str(port), *words], capture_output=True, text=True).stdout.strip()
+        command = ["redis-cli", "-h", LOOPBACK, "-p", str(port), *words]
+        return subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip()

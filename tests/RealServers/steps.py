@@ -45,7 +45,7 @@ def say(pair, text):
 
 def measuring_line(pair):
     """The line that `size` prints when it has no rate. A minute that no setting of the server shortens becomes a few seconds."""
-    hint = subprocess.run(["walsweep", "size", "--system", pair.name], capture_output=True, text=True).stderr
+    hint = subprocess.run(["walsweep", "size", "--system", pair.name], capture_output=True, text=True, check=False).stderr
     line = hint.split("peak load:", 1)[1].strip()
     return line if "checkpoint_timeout" in line else re.sub(r"\b60\b", str(MEASURED_S), line)
 

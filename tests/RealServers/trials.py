@@ -103,11 +103,10 @@ def run_lane(make_pair, work):
     with tempfile.TemporaryDirectory(prefix="walsweep-") as folder:
         try:
             with make_pair(folder) as pair:
-                for result in work(pair):
-                    results.append(result)
+                results.extend(work(pair))  # Keeps what was yielded before an error.
         except InterruptedError:
             results.append("interrupted")
-        except Exception:
+        except Exception:  # noqa: BLE001 (the traceback is returned)
             logs = [f"{log.name}:\n{log.read_text(errors='replace')[-1500:]}" for log in pathlib.Path(folder).glob("*.log")]
             results.append("\n".join([traceback.format_exc(), *logs]))
     return results
