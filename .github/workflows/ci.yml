@@ -19,13 +19,13 @@ env:
 
 jobs:
   linux:
-    name: All checks
+    name: Checks on Linux
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The package version includes the number of commits, and .ci/lint and .ci/earlier need old ones.
+          fetch-depth: 0 # The package version includes the number of commits, and .ci/earlier needs old ones.
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
@@ -36,6 +36,7 @@ jobs:
       # .ci/run would get these with micromamba, which the runner does not have.
       - name: Install Ruff and the notebook's packages
         run: python3 -m pip install -r .ci/requirements.txt duckdb matplotlib
+      # It lists in the job's summary what it skipped. Here that includes Slurm, ARM64 and Windows.
       - run: .ci/run
 
   regression:

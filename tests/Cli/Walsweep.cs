@@ -25,7 +25,9 @@ internal sealed class Walsweep : IDisposable
         _process.BeginErrorReadLine();
     }
 
-    private static string Program => Path.Combine(AppContext.BaseDirectory, "walsweep.dll");
+    /// <summary>.ci/run names the precompiled tool here, which starts several times as fast.</summary>
+    private static string Program =>
+        Environment.GetEnvironmentVariable("WALSWEEP_PROGRAM") ?? Path.Combine(AppContext.BaseDirectory, "walsweep.dll");
 
     public int Id => _process.Id;
 

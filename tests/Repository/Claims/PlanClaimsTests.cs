@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Repository.Claims;
 public sealed class PlanClaimsTests
 {
     private const string _file = "tests/Repository/Claims/plans.txt";
-    private const int _mixes = 200, _mixesOfHeavyTier = 20;
+    private const int _mixes = 200;
 
     /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
     private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
@@ -18,14 +18,13 @@ public sealed class PlanClaimsTests
         ("The one after it is a faster control plane", plan => plan[2] == "a faster control plane"),
     ];
 
-    /// <summary>All mixes take a quarter of an hour of CPU time, so only the long tier makes every plan again.</summary>
+    /// <summary>This takes many minutes, so .ci/heavy runs it only when a file that it depends on has changed.</summary>
     [Fact]
     [Heavy]
     public void The_recorded_plans_are_those_of_today()
     {
-        var count = LongTier.IsOn ? _mixes : _mixesOfHeavyTier;
-        var plans = InParallel.Map([.. Enumerable.Range(0, count)], PlanOf);
-        Golden.Check(_file, string.Concat(plans.Concat(Recorded().Skip(count)).Select(line => $"{line}\n")));
+        var plans = InParallel.Map([.. Enumerable.Range(0, _mixes)], PlanOf);
+        Golden.Check(_file, string.Concat(plans.Select(line => $"{line}\n")));
     }
 
     [Fact]
