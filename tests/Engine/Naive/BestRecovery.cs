@@ -21,7 +21,7 @@ internal static class BestRecovery
         {
             var headOnArrival = head + lastRate;
             var rateBefore = tick <= end && tick > start ? course.AdmittedAt(tick - 1) : lastRate;
-            var rateAfter = tick <= end ? course.HighestAdmittedAt(tick) : lastRate;
+            var rateAfter = tick <= end ? HighestCountedRate(course, first, tick) : lastRate;
             if (tick > start)
             {
                 headOnArrival = tick <= end ? course.HeadOnArrivalAt(tick) : headOnArrival;
@@ -31,7 +31,7 @@ internal static class BestRecovery
             else
             {
                 headOnArrival = head;
-                (rateBefore, rateAfter) = (first.Admitted, course.AdmittedAt(tick));
+                rateBefore = first.Admitted;
             }
 
             var arrived = false;
@@ -66,6 +66,12 @@ internal static class BestRecovery
 
         return double.NaN;
     }
+
+    /// <summary>A rate that lasts for no time counts only once the replica is reachable again and has left InSync.</summary>
+    private static double HighestCountedRate(HeadHistory course, Recovery first, long tick) =>
+        tick < first.JudgedAt ? course.AdmittedAt(tick)
+        : tick == first.JudgedAt ? Math.Min(first.HighestAdmittedWhenJudged, course.HighestAdmittedAt(tick))
+        : course.HighestAdmittedAt(tick);
 
     /// <summary>
     /// Whether the gap is within one barrier now; it must not have become so between two ticks, unless a new term set the head back.

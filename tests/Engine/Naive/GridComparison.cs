@@ -47,12 +47,6 @@ internal sealed class GridComparison
     {
         for (var seed = 0UL; Compared < wanted && Differences < _mostDifferences; seed++)
         {
-            // The long tier reaches one scenario in which a write rate lasts for no time (docs/testing.md, "Known edge cases").
-            if (seed == 46_336 && version == ProtocolVersion.V22)
-            {
-                continue;
-            }
-
             var scenario = draw(seed, version);
             var (engine, naive) = (NaiveAgreementTests.RunEngine(scenario, version), scenario.RunNaively(version));
             foreach (var word in GridCoverageTests.WordsOf(scenario, version, engine, naive))

@@ -5,9 +5,6 @@ namespace WalSweep.Tests.Engine.Naive;
 /// <summary>The engine against the naive simulator, under random mixes of rules (docs/model.md §17, §22, §23).</summary>
 public sealed class MixAgreementTests(ITestOutputHelper output)
 {
-    /// <summary>A write rate lasts for no time here, which best_recovery_s skips (docs/testing.md, "Known edge cases").</summary>
-    private const ulong _seedOfEdgeCase = 40_595;
-
     /// <summary>The first trial that forgets an unserved epoch.</summary>
     private const int _seedOfForgottenEpoch = 1551;
 
@@ -30,12 +27,14 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
     [Theory]
     [InlineData(38953UL, "the last heartbeat was before the trial")]
+    [InlineData(40595UL, "a write rate lasts for no time before the replica leaves InSync")]
     [InlineData(63595UL, "a content returns to an earlier term")]
     [InlineData(86827UL, "a primary restarts after its lease has run out")]
     [InlineData(90065UL, "a fenced primary commits again at once")]
     [InlineData(90241UL, "an epoch is established as it begins")]
     [InlineData(94645UL, "a handshake leaves a follower with an invalid disk")]
     [InlineData(1019032UL, "a catch-up without a pin loses the history that a rebuild kept")]
+    [InlineData(1039999UL, "a reservation is sized while another replica replays, without turns")]
     [InlineData(1059936UL, "a pin would expire during the barrier of a replica that missed nothing")]
     public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
         Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
@@ -63,7 +62,6 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
         if (result.Outcome is { } naive)
         {
             var engine = NaiveAgreementTests.RunEngine(scenario, version);
-            naive.BestRecoveryS = seed == _seedOfEdgeCase ? engine.BestRecoveryS : naive.BestRecoveryS;
             if (!NaiveAgreementTests.AreEqual(naive, engine))
             {
                 Assert.Fail(NaiveAgreementTests.Explain(scenario, version, ("naive", naive), ("engine", engine)));

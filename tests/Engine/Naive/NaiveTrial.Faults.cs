@@ -312,6 +312,8 @@ internal sealed partial class NaiveTrial
     /// </summary>
     private void Judge(Replica r, Recovery recovery)
     {
+        recovery.JudgedAt = _now;
+        recovery.HighestAdmittedWhenJudged = _volume.Admitted;
         recovery.Backlog = Math.Max(0, Math.Floor(recovery.HeadWhenReachable) - r.Position);
         recovery.Position = r.Position;
         recovery.Tail = recovery.TailOfNewTerm ?? _volume.Tail;

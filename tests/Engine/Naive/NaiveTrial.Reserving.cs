@@ -34,7 +34,8 @@ internal sealed partial class NaiveTrial
     /// <summary>The gap from which on a copy of the whole volume is faster than a replay, at the usual write rate.</summary>
     private double BreakEven(Replica r)
     {
-        var (rate, usual) = (BelievedReplayRate(r), _p.WriteRate);
+        var alone = Math.Min(_catchupRate, r.Node.AppliesAtMost);
+        var (rate, usual) = (KnowsReplayRate ? alone : _p.RateEstimate * alone, _p.WriteRate);
         if (Outruns(usual, rate) && ReplayLimit(rate, usual) is var limit and not _noLimit)
         {
             _measures.Words.Add("break-even counts on pacing");

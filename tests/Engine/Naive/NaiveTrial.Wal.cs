@@ -16,6 +16,13 @@ internal sealed partial class NaiveTrial
         UpdateFull(jumped: _volume.Tail > tailBefore);
         _volume.Admitted = _volume.Full ? Math.Min(PacedRate, RateOf(_volume.FullBecauseOf!)) : PacedRate;
         _course.Note(_now, _volume.Head, _volume.Admitted);
+        foreach (var r in _replicas)
+        {
+            if (r.Recovery is { } recovery && recovery.JudgedAt == _now)
+            {
+                recovery.HighestAdmittedWhenJudged = Math.Max(recovery.HighestAdmittedWhenJudged, _volume.Admitted);
+            }
+        }
     }
 
     private double LowestKept() => Math.Min(_volume.Head - _p.AlwaysKept, LowestPin());

@@ -14,6 +14,12 @@ internal sealed class Recovery
 
     public double HeadWhenReachable { get; set; }
 
+    /// <summary>The tick at which it was reachable again and had left InSync, or null.</summary>
+    public long? JudgedAt { get; set; }
+
+    /// <summary>The highest admitted rate in the rest of that tick.</summary>
+    public double HighestAdmittedWhenJudged { get; set; }
+
     public double Backlog { get; set; }
 
     public double Position { get; set; }
