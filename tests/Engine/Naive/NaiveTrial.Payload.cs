@@ -51,6 +51,18 @@ internal sealed partial class NaiveTrial
         r.HollowBegins = null;
     }
 
+    /// <summary>Whether some logs have every acknowledged entry, and each of them is hollow below the last commit.</summary>
+    private bool AreCompleteLogsHollow()
+    {
+        var complete = Array.FindAll(
+            _nodes, node => node.Content is not null && !IsBlankPrimary(node) && _safety.Lost([node.Content], serves: false) == 0);
+        return complete.Length > 0 && complete.All(node => HollowFrom(node) < Math.Floor(_volume.Committed));
+    }
+
+    /// <summary>Where the node's hollow stretch begins, including that of its present session; +∞ if it has none.</summary>
+    private double HollowFrom(Node node) =>
+        node != _primary && ReplicaOf(node).HollowBegins is { } from ? Math.Min(node.HollowFrom, from) : node.HollowFrom;
+
     /// <summary>Whether the payloads of everything it holds are there.</summary>
     private static bool IsWhole(Replica r) => !r.Node.HasHollowStretch && r is not { Replenishing: true, HollowBegins: not null };
 }

@@ -71,6 +71,10 @@ internal sealed partial class NaiveTrial
     /// <summary>Labels for events that have no cause, for the coverage test.</summary>
     public IReadOnlySet<string> Words => _measures.Words;
 
+    public bool HadTwoPrimaries { get; private set; }
+
+    public bool LostPayloads { get; private set; }
+
     public Outcome Run()
     {
         if (_timeline.Count == 0)
@@ -162,6 +166,7 @@ internal sealed partial class NaiveTrial
     /// <summary>After every event and at the start: what follows from the new state without an event of its own.</summary>
     private void Settle()
     {
+        HadTwoPrimaries |= Serves && !CurrentTerm.HasServed && _stalePrimaries.Count > 0;
         CurrentTerm.HasServed |= Serves;
         SendHeartbeatAtOnce();
         ShareOutClients();
@@ -201,6 +206,7 @@ internal sealed partial class NaiveTrial
         }
 
         Acknowledge(CurrentTerm, _volume.Committed);
+        LostPayloads = !Serves && AreCompleteLogsHollow();
         var fastest = _timeline.Where(fault => fault.Kind == FaultKind.CatchupRate)
             .Select(fault => _grid.PerTick(fault.Value, "a catch-up rate")).Append(_p.CatchupRate).Max();
         var fastestCopy = _timeline.Where(fault => fault.Kind == FaultKind.RebuildRate)
