@@ -27,7 +27,6 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
     [Theory]
     [InlineData(38953UL, "the last heartbeat was before the trial")]
-    [InlineData(40595UL, "a write rate lasts for no time before the replica leaves InSync")]
     [InlineData(63595UL, "a content returns to an earlier term")]
     [InlineData(86827UL, "a primary restarts after its lease has run out")]
     [InlineData(90065UL, "a fenced primary commits again at once")]
@@ -36,8 +35,19 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [InlineData(1019032UL, "a catch-up without a pin loses the history that a rebuild kept")]
     [InlineData(1039999UL, "a reservation is sized while another replica replays, without turns")]
     [InlineData(1059936UL, "a pin would expire during the barrier of a replica that missed nothing")]
+    [InlineData(2019600UL, "a term begins at the same offered rate while a refused replica waits")]
     public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
         Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
+
+    [Fact]
+    public void Both_simulators_skip_a_rate_that_lasts_for_no_time_before_the_replica_leaves_sync()
+    {
+        var version = ProtocolVersion.V22;
+        var scenario = GridScenarios.Draw(46_336, version);
+
+        Assert.Equal(11, scenario.RunNaively(version).Outcome?.BestRecoveryS);
+        Assert.Equal(11, NaiveAgreementTests.RunEngine(scenario, version).BestRecoveryS);
+    }
 
     private void RequireAgreement(int[] seeds, int leastCount, params string[] rare)
     {

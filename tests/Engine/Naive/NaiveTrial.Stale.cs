@@ -7,6 +7,8 @@ internal sealed partial class NaiveTrial
 
     private double PrimarysFraction => 1 - _stalePrimaries.OrderBy(stale => stale.Node.Number).Sum(stale => stale.Fraction);
 
+    private double OfferedNow => Serves ? _clientRate * PrimarysFraction : 0;
+
     private StalePrimary? StalePrimaryOf(Node node) => _stalePrimaries.Find(stale => stale.Node == node);
 
     private void BecomeStale(List<Node> followers)
@@ -19,7 +21,7 @@ internal sealed partial class NaiveTrial
     private void ShareOutClients()
     {
         var before = _volume.Offered;
-        _volume.Offered = Serves ? _clientRate * PrimarysFraction : 0;
+        _volume.Offered = OfferedNow;
         if (_volume.Offered != before)
         {
             AskAgainForRefusedOrders();

@@ -165,7 +165,8 @@ internal sealed partial class NaiveTrial
 
         if (r.State is ReplicaState.NeedsRebuild or ReplicaState.Degraded)
         {
-            r.NotBefore = Math.Max(r.NotBefore, _now + _p.OrderDelay);
+            var staysRefused = r.LastOrderRefused && r.AskAgainAt == Grid.Never && OfferedNow == _volume.Offered;
+            r.NotBefore = staysRefused ? r.NotBefore : Math.Max(r.NotBefore, _now + _p.OrderDelay);
         }
         else if (r.State == ReplicaState.Lagging && r.Known && IsReachable(r))
         {
