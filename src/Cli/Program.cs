@@ -6,7 +6,7 @@ using WalSweep.Sweep.Results;
 CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 
-// No background collections. Turning them off with ConcurrentGarbageCollection would crash .NET 10 under a small heap limit:
+// Disable background GC here, not in the project file. That setting crashes .NET 10 under a small heap limit, because
 // it then leaves the last page of its table of heap regions inaccessible, and a small heap soon uses those regions.
 GCSettings.LatencyMode = GCLatencyMode.Batch;
 FileSizeLimit.LetWritesFail();

@@ -103,7 +103,7 @@ public sealed class SweepFolder : IDisposable
             {
                 IsShared = isShared,
                 FinishedCountBefore = finished,
-                TimeLimit = mayShrink ? timeLimit : TimeLimitNote.Find(layout),
+                TimeLimit = mayShrink || config.Count != before?.Count ? timeLimit : TimeLimitNote.Find(layout),
             };
         }
         catch
@@ -226,7 +226,7 @@ public sealed class SweepFolder : IDisposable
 
         PartSwitch.Recover(Layout, IsShared);
 
-        // Before the config, which gives a timed run a count that nobody means to reach.
+        // Write this first: without it, nothing shows that a timed run's count is only an upper limit.
         TimeLimitNote.Set(Layout, TimeLimit);
         AtomicFile.WriteIfOther(Layout.ConfigLockPath, _configText);
         return true;
