@@ -82,7 +82,7 @@ def measure(trial):
         return "interrupted"
 
     def work(cluster):
-        trial.measured = Client(cluster).replay(trial.timeline, settle_s=max(15, setup.lease_s))
+        trial.measured = Client(cluster).replay(trial.timeline, settle_s=max(15, setup.failover_s))
         if not all(trial.agreement().values()):
             kept = tempfile.mkdtemp(prefix="walsweep-logs-")
             for log in cluster.folder.glob("*.log"):

@@ -16,8 +16,8 @@ from wire import PostgresConnection
 
 TTL_S, LOOP_WAIT_S = 20, 2
 
-# A primary that cannot reach etcd stops after this long. The model's stops when its lease ends, so this is as late as is safe.
-RETRY_TIMEOUT_S = 16
+# A primary that cannot reach etcd stops after this long. Patroni requires loop_wait + 2 × retry_timeout ≤ ttl.
+RETRY_TIMEOUT_S = (TTL_S - LOOP_WAIT_S) // 2
 
 
 def url(port):

@@ -8,10 +8,7 @@ from setups import walsweep
 
 KINDS = ("link", "crash", "isolation", "link,crash", "isolation,crash", "link,disk", "crash,disk")
 REPAIRS = {"crash": "restart_same_address", "disk_loss": "restart_same_address", "link_down": "link_up", "isolation_start": "isolation_end"}
-FIRST_S, MOST_LEASES, MOST_DRAWS = 5, 9, 150
-
-# A prediction must not change if the lease and the lag limit are off by these factors.
-TIMERS = ((1, 1), (0.7, 1), (1.35, 1), (1, 0.7), (1, 1.4))
+FIRST_S, MOST_FAILOVERS, MOST_DRAWS = 5, 9, 150
 
 # The model's set-ups, and the rule lag_and_epoch, were mended against trials with these steps. They would flatter the score.
 FITTED = {
@@ -29,7 +26,8 @@ def shortest_sequences():
     """Of V1, V1.5, V2 and V2.3 under all modes, without their times. Every node here restarts at its old address."""
     found = set()
     for kinds in KINDS:
-        for result in json.loads(walsweep("check", "--faults", "3", "--kinds", kinds, "--durability", "all", "--json"))["results"]:
+        options = ["--faults", "3", "--random", "0", "--kinds", kinds, "--durability", "all", "--json"]
+        for result in json.loads(walsweep("check", *options))["results"]:
             for shortest in (promise["shortest"] for promise in result["promises"].values() if "shortest" in promise):
                 steps = shortest["timeline"][:shortest["faults"]]
                 found.add(tuple((step["fault"].replace("new_address", "same_address"), step["node"]) for step in steps))
@@ -42,15 +40,21 @@ def reordered(steps, draw):
     return [queues[node].pop(0) for _, node in draw.sample(steps, len(steps))]
 
 
-def timed(steps, lease_s, draw):
-    """Adds the repairs, in any order. Each step comes either well within a lease of the one before it, or well after."""
+def stale_standby(draw):
+    """A standby drops out, and returns only after the other nodes have failed."""
+    (stale, other), away = draw.sample((1, 2), 2), draw.choice(("link_down", "crash"))
+    return [(away, stale), (draw.choice(("link_down", "crash")), other), ("crash", 0), (REPAIRS[away], stale)]
+
+
+def timed(steps, setup, draw):
+    """Adds the repairs, in any order. Each step comes either well within a lease of the one before it, or well after a failover."""
     repairs = []
     for step in steps:
         repairs = [one for one in repairs if one != step] + ([(REPAIRS[step[0]], step[1])] if step[0] in REPAIRS else [])
     timeline, time_s = [], FIRST_S
     for fault, node in (*steps, *draw.sample(repairs, len(repairs))):
         timeline.append((time_s, fault, node))
-        time_s += draw.choice((lease_s // 5, 2 * lease_s))
+        time_s += draw.choice((setup.lease_s // 5, 2 * setup.failover_s))
     return timeline
 
 
@@ -59,19 +63,28 @@ def shape_of(timeline):
 
 
 def choose(name, setup, count, seed):
-    """Half of the timelines break a promise in the model, if there are that many. All of them hit the first primary."""
+    """The lag limit decides a third of its set-up's timelines. Of all others, up to half break a promise in the model."""
     draw = random.Random(f"{name} {seed}")
     pool = [steps for steps in shortest_sequences() if any(node == 0 for _, node in steps)]
-    breaking, keeping, tried = [], [], set()
-    while min(len(breaking), len(keeping)) < count / 2 and len(tried) < MOST_DRAWS:
-        steps = draw.choice(pool)
-        timeline = timed(draw.choice((steps, reordered(steps, draw))), setup.lease_s, draw)
-        if (name, shape_of(timeline)) in FITTED or tuple(timeline) in tried or timeline[-1][0] > MOST_LEASES * setup.lease_s:
+    by_lag, breaking, keeping, tried = [], [], [], set()
+    wanted_by_lag = count // 3 if name == "lag_limit" else 0
+    count -= wanted_by_lag
+
+    # A prediction must not change if the lease and the lag limit are off by these factors.
+    timers = ((1, 1), (0.7, 1), (1.35 * setup.failover_s / setup.lease_s, 1), (1, 0.7), (1, 1.4))
+    while (len(by_lag) < wanted_by_lag or min(len(breaking), len(keeping)) < count / 2) and len(tried) < MOST_DRAWS:
+        steps, seeks_lag = draw.choice(pool), len(by_lag) < wanted_by_lag
+        timeline = timed(stale_standby(draw) if seeks_lag else draw.choice((steps, reordered(steps, draw))), setup, draw)
+        if (name, shape_of(timeline)) in FITTED or tuple(timeline) in tried or timeline[-1][0] > MOST_FAILOVERS * setup.failover_s:
             continue
         tried.add(tuple(timeline))
-        seen, *nearby = setup.predict(timeline, timers=TIMERS)
-        if all((other.primaries, setup.loses_writes(other)) == (seen.primaries, setup.loses_writes(seen)) for other in nearby):
+        without_limit, seen, *nearby = setup.predict(timeline, timers=((1, 1000), *timers))
+        if any((other.primaries, setup.loses_writes(other)) != (seen.primaries, setup.loses_writes(seen)) for other in nearby):
+            continue
+        if not seeks_lag:
             is_broken = setup.loses_writes(seen) or seen.came_back or not seen.serves_again
             (breaking if is_broken else keeping).append((timeline, seen))
+        elif without_limit.primaries != seen.primaries:
+            by_lag.append((timeline, seen))
     breaking = breaking[:count // 2]
-    return breaking + keeping[:count - len(breaking)]
+    return by_lag + breaking + keeping[:count - len(breaking)]

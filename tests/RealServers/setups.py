@@ -52,6 +52,7 @@ class Setup:
     label: str
     start: object
     lease_s: int
+    failover_s: int
     heartbeat_s: int
     rules: dict
     durability: str = "best_effort"
@@ -90,7 +91,8 @@ def under_patroni(label, settings, promotion, **model):
 
     # The model has one timer for the demotion and the failover. The demotion decides how much is lost.
     lease_s = patroni.RETRY_TIMEOUT_S + patroni.LOOP_WAIT_S // 2
-    return Setup(label, functools.partial(patroni.Patroni, settings=settings), lease_s, patroni.LOOP_WAIT_S, rules, **model)
+    start = functools.partial(patroni.Patroni, settings=settings)
+    return Setup(label, start, lease_s, patroni.TTL_S, patroni.LOOP_WAIT_S, rules, **model)
 
 
 SETUPS = {
@@ -106,5 +108,6 @@ SETUPS = {
 
     # Sentinel's timer starts with the first ping that is not answered, and it pings once a second.
     "sentinel": Setup(
-        "Redis Sentinel", sentinel.Sentinel, sentinel.DOWN_AFTER_S + 1, 1, {"promotion": "v1", "epoch_on_restart": "even_empty"}),
+        "Redis Sentinel", sentinel.Sentinel, sentinel.DOWN_AFTER_S + 1, sentinel.DOWN_AFTER_S + 1, 1,
+        {"promotion": "v1", "epoch_on_restart": "even_empty"}),
 }
