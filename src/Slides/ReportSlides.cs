@@ -13,16 +13,16 @@ internal static class ReportSlides
     private const string _recovery = "slide-recovery.png", _knobs = "slide-knobs.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
-    private const string _rules = "rules", _promises = "promises", _first = "first", _verdict = "verdict";
+    private const string _promises = "promises", _verdict = "verdict";
 
     private static readonly (string Name, Func<SweepReport, Slide?> Of)[] _all =
     [
-        (_loss, StorySlides.Loss), (_rules, StorySlides.Rules), (_promises, StorySlides.Promises),
+        (_loss, StorySlides.Loss), (_promises, StorySlides.Promises),
         (_cluster, report => MapSlide.OfCluster(report.Findings())),
         .. Enum.GetValues<BoundaryKind>().Select(kind => (BoundarySlide.FileOf(kind), BoundarySlideOf(kind))),
         (_regions, report => MapSlide.OfSweep(report.Findings())), (_recovery, report => RecoverySlide.Of(report.Findings())),
         (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
-        (_first, StorySlides.BuildFirst), (_verdict, StorySlides.Verdict),
+        (_verdict, StorySlides.Verdict),
     ];
 
     /// <summary>The slides that this sweep has, each with a name.</summary>
@@ -45,13 +45,13 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>Eight places in the order of the story. Each takes the first of its slides that the sweep has.</summary>
+    /// <summary>The places in the order of the story. Each takes the first of its slides that the sweep has.</summary>
     private static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
     {
         string[][] places =
         [
-            [_loss], [_rules], [_promises], [_cluster], [_regions, BoundarySlide.FileOf(BoundaryKind.Retention)],
-            BuildSection.IsOfVersions(report.Answer()) ? [_recovery] : [_knobs, _recovery], [_first], [_verdict],
+            [_loss], [_promises], [_cluster], [_regions, BoundarySlide.FileOf(BoundaryKind.Retention)],
+            BuildSection.IsOfVersions(report.Answer()) ? [_recovery] : [_knobs, _recovery], [_verdict],
         ];
         var named = slides.Where(one => !one.Slide.IsBlank).ToDictionary();
         return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];

@@ -16,7 +16,7 @@ public sealed class CheckVerbTests
         Assert.Equal(answers[0], answers[1]);
         var v2 = JsonNode.Parse(answers[0])!["results"]![2]!;
         Assert.Equal(
-            ["lost broken", "came_back holds", "no_primary broken", "not_recovered broken"],
+            ["lost broken", "came_back holds", "no_primary broken", "not_recovered broken", "two_primaries holds"],
             v2["promises"]!.AsObject().Select(promise => $"{promise.Key} {promise.Value!["result"]}"));
         Assert.Equal(2, (int)v2["promises"]!["no_primary"]!["shortest"]!["faults"]!);
     }
@@ -30,16 +30,17 @@ public sealed class CheckVerbTests
               { "name": "tuned", "of": "v1_5", "parameters": { "retention_bytes": { "of": "volume_bytes", "times": 0.1 } } }] }
             """);
         TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "3", "--out", folder["found"]);
-        string[] names = ["tuned-came_back", "tuned-lost", "v2-lost", "v2-no_primary", "v2-not_recovered"];
+        string[] names = ["tuned-came_back", "tuned-lost", "tuned-two_primaries", "v2-lost", "v2-no_primary", "v2-not_recovered"];
         Assert.Equal(
             names.SelectMany(name => (string[])[$"{name}.json", $"{name}.svg"]),
             Directory.GetFiles(folder["found"]).Where(path => Path.GetFileName(path) != AnswerFolder.ListName)
                 .Select(Path.GetFileName).Order(StringComparer.Ordinal));
         var compared = TestCli.Expect(ExitCode.Done, "compare", folder["found"]).Output;
-        Assert.Contains("All 6 expectations hold", compared, StringComparison.Ordinal);
+        Assert.Contains("All 7 expectations hold", compared, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, "replay", folder["found/tuned-lost.json"], "--protocol", "tuned");
 
-        var errors = TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "2", "--out", folder["found"]).Errors;
+        var (_, errors) =
+            TestCli.Expect(ExitCode.Done, "check", folder["my.json"], "--faults", "2", "--random", "0", "--out", folder["found"]);
         Assert.Contains("belong to an earlier answer: tuned-lost.json", errors, StringComparison.Ordinal);
     }
 
@@ -49,20 +50,20 @@ public sealed class CheckVerbTests
         using var folder = new TemporaryFolder();
         var (output, _) = TestCli.Expect(
             ExitCode.Done, "check", "--faults", "2", "--protocols", "v2_3", "--durability", "sync_all,best_effort", "--out", folder["out"]);
-        Assert.StartsWith("Under best_effort, in up to 2 steps, V2.3 breaks a promise.", output, StringComparison.Ordinal);
+        Assert.StartsWith("Under best_effort, V2.3 breaks a promise.", output, StringComparison.Ordinal);
         Assert.Single(output.ReplaceLineEndings(" ").Split("the mode itself allows losses")[1..]);
         Assert.True(File.Exists(folder["out/best_effort/v2_3-lost.json"]) && File.Exists(folder["out/sync_all/v2_3-no_primary.json"]));
     }
 
     [Theory]
     [InlineData(ExitCode.Unequal, "V2.3 breaks a promise")]
-    [InlineData(ExitCode.Done, "V2.3 keeps all four promises", "--lost-disks", "0")]
+    [InlineData(ExitCode.Done, "V2.3 keeps all five promises", "--lost-disks", "0")]
     [InlineData(ExitCode.Done, "A step starts or ends a fault: a cut link, a crash.", "--kinds", "link,crash")]
     [InlineData(ExitCode.Unequal, "ran out of events", "--kinds", "link", "--set", "parameters.event_budget=12")]
     [InlineData(ExitCode.Unequal, "reached the horizon", "--kinds", "link", "--set", "parameters.horizon=5min")]
     public void Strict_fails_unless_every_promise_holds(int exitCode, string expected, params string[] more)
     {
-        string[] arguments = ["check", "--faults", "2", "--protocols", "v2_3", .. more];
+        string[] arguments = ["check", "--faults", "2", "--random", "0", "--protocols", "v2_3", .. more];
         Assert.Contains(expected, TestCli.Expect(exitCode, [.. arguments, "--strict"]).Output, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, arguments);
     }
@@ -73,6 +74,8 @@ public sealed class CheckVerbTests
     [InlineData("one of link, crash, isolation, control, disk", "--kinds", "links")]
     [InlineData("one of best_effort, sync_quorum, sync_all", "--durability", "sync")]
     [InlineData("leaves no fault to try", "--kinds", "disk", "--lost-disks", "0")]
+    [InlineData("extent_fraction above 0", "--kinds", "payload")]
+    [InlineData("such as 200k or 10M", "--random", "1.5")]
     [InlineData("the weather has no effect", "--set", "weather.outage=1s")]
     [InlineData("is a scripted scenario", "flapping")]
     public void Mistakes_are_named(string expected, params string[] arguments) =>
@@ -103,7 +106,7 @@ public sealed class CheckVerbTests
         using var stop = new CancellationTokenSource();
         var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
         var interrupted = new CheckSearch(plan, options) { Announce = _ => stop.Cancel() }.Run();
-        var shorter = new CheckSearch(plan with { Faults = 3 }, new() { MaxDegreeOfParallelism = 2 }).Run();
+        var shorter = new CheckSearch(plan with { Faults = 3, Random = 0 }, new() { MaxDegreeOfParallelism = 2 }).Run();
         Assert.Equal(3, interrupted.Faults);
         Assert.Equal(CheckText.Lines(shorter, 120), CheckText.Lines(interrupted, 120));
         Assert.Contains("\"interrupted\": true", CheckJson.Text(interrupted), StringComparison.Ordinal);

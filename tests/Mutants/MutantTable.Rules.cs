@@ -11,9 +11,10 @@ internal static partial class MutantTable
         new("lag-limit-promotes-rebuilding-nodes", "Promotions.cs", "isBetter && report.HasValidDisk &&", "isBetter &&"),
         new("lag-limit-has-no-limit", "Promotions.cs", "report.DurableLsn + view.LagLimitEntries >= view.HeartbeatLsn", "true"),
         new("heartbeats-without-control-plane", "TrialState.Terms.cs", "Role.IsLost || ControlPlaneDown", "Role.IsLost"),
-        new("established-forgets-epochs-under-best-effort", "Promotions.cs", "view.Durability == Durability.BestEffort ? view.Epoch : 0",
+        new("established-forgets-epochs-under-best-effort", "ProtocolV2.cs", "view.Durability == Durability.BestEffort ? view.Epoch : 0",
             "0"),
         new("established-serves-one-replica-early", "Simulator.Epochs.cs", "_s.PromisedCopies - 1 &&", "_s.PromisedCopies - 2 &&"),
         new("established-serves-while-fenced", "Simulator.Epochs.cs", " && !_s.Role.IsFenced)", ")"),
+        new("later-term-forgets-two-primaries", "Simulator.Epochs.cs", "_s.HadTwoPrimaries |=", "_s.HadTwoPrimaries ="),
     ];
 }

@@ -6,7 +6,8 @@ internal static partial class MutantTable
     /// <summary>All of them, hooks first.</summary>
     public static IReadOnlyList<Mutant> All =>
     [
-        .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(), .. Rules(),
+        .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(),
+        .. Rules().Select(mutant => mutant with { Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests"] }),
     ];
 
     private static Mutant[] Hooks() =>

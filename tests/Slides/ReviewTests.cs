@@ -14,13 +14,11 @@ public sealed class ReviewTests
         string[][] expected =
         [
             ["In 3 steps, V1.5 loses", "only copy", "V2 loses no acknowledged write"],
-            ["because of three rules", "promotion", "epoch_on_restart", "truncation"],
-            ["all four promises", "broken if a disk dies", "V1.5 hardened is V1.5 with the three rules"],
+            ["every version breaks a promise", "Only one primary", "broken if a disk dies", "V1.5 hardened is V1.5 with"],
             ["outage", "write rate", "missed WAL"],
             ["share caught up"],
             ["still recovering"],
-            ["First build the three rules", "time without writes", "cost no recovery time", "walsweep rules"],
-            ["on these guesses, build V2.3: it recovers", "most WAL kept", "be left without a primary", "can change the winner"],
+            ["on these guesses, build V2.3: it", "most WAL kept", "be left without a primary", "can change the winner"],
         ];
         var pages = PagesOf(pdf);
         Assert.Equal(expected.Length, pages.Count);

@@ -1,13 +1,11 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Planning;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The first part of the story: which version keeps which promise, and which rules make the difference.</summary>
+/// <summary>The first part of the story: which version keeps which promise.</summary>
 internal static class PromiseSection
 {
     internal const string Id = "promises", Question = "Is it safe?";
@@ -15,7 +13,8 @@ internal static class PromiseSection
     internal const string AboutSteps = "A step starts or ends a fault: a cut link, a crash, a lost disk, a node that is cut off from the "
         + "control plane, or an outage of the control plane. After the steps, everything is repaired.";
 
-    private const string _aboutClusters = "Those keep to the sweep's ranges, and vary what it leaves at the default.";
+    private const string _aboutHolds =
+        "\"Holds\" covers only these trials. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
 
     /// <summary>Null without results. The table of promises is left out if the first screen has it.</summary>
     internal static ReportSection? Of(SweepFindings findings, SafetyCase? safety, bool isOnFirstScreen)
@@ -25,22 +24,19 @@ internal static class PromiseSection
             return safety is null ? null : new(Id, Question) { Paragraphs = [$"No sequence of faults was tried: {safety.Obstacle}."] };
         }
 
-        ReportTable?[] tables = [isOnFirstScreen ? null : Table(check), safety.Rules is null ? null : Table(safety.Rules)];
-        string?[] sentences =
-            [Claim(check), InSample(findings, check), safety.Rules is null ? null : Claim(findings, check, safety.Rules)];
+        string?[] sentences = [Claim(check), InSample(findings, check)];
         var sequences =
-            from promise in Enum.GetValues<Promise>()
+            from promise in Promises.InOrder
             from same in check.Result.Versions.GroupBy(one => ShallowCheck.ExampleOf(one, promise)?.Text(), one => one.Version.Label)
             where same.Key is not null
-            select $"How {DisplayText.Listed(same)} can {Harm(promise)}: {same.Key}";
-        var clusters = NumberText.Counted(check.Result.Plan.Clusters.Count, "cluster");
+            select $"How {DisplayText.Listed(same)} can {CheckText.Harm(promise)}: {same.Key}";
         return new(Id, Question)
         {
             Paragraphs = [string.Join(' ', sentences.OfType<string>())],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
-            Tables = [.. tables.OfType<ReportTable>()],
+            Tables = isOnFirstScreen ? [] : [Table(check)],
             Remarks = isOnFirstScreen ? [] : [Scope(check)],
-            Guide = [AboutSteps, $"\"Holds\" covers only these trials, and {clusters}. {_aboutClusters}", .. sequences],
+            Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands = [new("Try every sequence of up to four steps", CheckCommand(findings))],
         };
     }
@@ -53,13 +49,7 @@ internal static class PromiseSection
             return null;
         }
 
-        string?[] claims =
-        [
-            safety.Loss is { } loss ? $"{loss.Title}." : null,
-            safety.Rules is { } rules ? Claim(findings, check, rules) : null,
-            Claim(check),
-        ];
-        return new(Question, [.. claims.OfType<string>()], Table(check), [Scope(check)]);
+        return new(Question, safety.Loss is { } loss ? [$"{loss.Title}.", Claim(check)] : [Claim(check)], Table(check), [Scope(check)]);
     }
 
     internal static string CheckCommand(SweepFindings findings) => $"walsweep check {findings.UsualFolder}/config.lock.json --out found";
@@ -72,36 +62,20 @@ internal static class PromiseSection
         var breaking = versions.Count(check.BreaksAny);
         var answer = versions.Count switch
         {
-            > 1 when keeping.Count == versions.Count => "every version keeps all four promises in these trials",
+            > 1 when keeping.Count == versions.Count => "every version keeps all five promises in these trials",
             _ when keeping.Count > 0 => $"{(breaking > 0 && breaking + keeping.Count == versions.Count ? "only " : "")}"
-                + $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all four promises in these trials",
+                + $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all five promises in these trials",
             1 when breaking == 1 => $"{versions[0].Version.Label} breaks a promise",
             _ when breaking == versions.Count => "every version breaks a promise",
-            _ => "no version is shown to keep all four promises",
+            _ => "no version is shown to keep all five promises",
         };
         return $"Under {Spelling.Of(check.Mode)}, {answer}.";
     }
 
-    /// <summary>What the table of the three rules shows.</summary>
-    internal static string Claim(SweepFindings findings, ShallowCheck check, ThreeRules rules) => rules switch
-    {
-        { StillBroken: Promise.Lost or Promise.CameBack } => "V2 has three rules for safety, but they do not keep V1.5's writes safe here.",
-        _ when rules.Without.Contains(null) => "V2 has three rules for safety. Not all of them proved necessary here.",
-        _ when LossesOf(findings, check) is var (older, newer) && older.Lost > newer.Lost =>
-            "V2 is safer than V1.5 because of three rules, and no two of them are enough.",
-        _ => "V1.5 needs three of V2's rules to keep its writes safe, and no two of them are enough.",
-    };
-
-    /// <summary>The guess that most decides how often V1.5 loses writes; null if the sweep does not make it.</summary>
-    internal static string? RestsOn(SweepFindings findings) =>
-        findings.Config.Specs.Support(WeatherParameters.CorrelatedProbability).Max > 0
-            ? "These shares depend on how often an outage hits several replicas, which the config assumes."
-            : null;
-
     internal static string Scope(ShallowCheck check)
     {
         var (faults, anywhere) = (check.Result.Faults, Math.Min(check.Result.Faults, check.Result.Plan.FaultsOnAnyNode));
-        return $"Tried under {Spelling.Of(check.Mode)}: the random scenarios, and every sequence of "
+        return $"Tried under {Spelling.Of(check.Mode)}: random faults, and every sequence of "
             + (anywhere == 1 ? "1 step" : $"up to {anywhere} steps") + (faults > anywhere ? $", or of {faults} that hit no replica." : ".");
     }
 
@@ -113,13 +87,13 @@ internal static class PromiseSection
             return null;
         }
 
-        var examples = Enum.GetValues<Promise>().Select(one => ShallowCheck.ExampleOf(found, one)).OfType<Counterexample>().ToList();
+        var examples = Promises.InOrder.Select(one => ShallowCheck.ExampleOf(found, one)).OfType<Counterexample>().ToList();
         if (examples.Count == 0)
         {
             return null;
         }
 
-        var harms = examples.GroupBy(one => one.LosesDisk, one => Harm(one.Promise)).OrderBy(same => same.Key)
+        var harms = examples.GroupBy(one => one.LosesDisk, one => CheckText.Harm(one.Promise)).OrderBy(same => same.Key)
             .Select(same => $"can {VerdictText.Either(same)}{(same.Key ? " if a disk dies" : "")}");
         var remedy = examples[0].Promise == Promise.NoPrimary && found.Version.Rules?[Rule.Promotion] == Behaviour.V2
             ? " To keep a primary, try the promotion rule \"established\"."
@@ -144,7 +118,7 @@ internal static class PromiseSection
     /// <summary>Versions that keep and break the same promises share a row. If rows are still too many, they become columns.</summary>
     internal static ReportTable Table(ShallowCheck check)
     {
-        var promises = Enum.GetValues<Promise>();
+        var promises = Promises.InOrder;
         var groups = check.Result.Versions.GroupBy(found => string.Join('|', promises.Select(promise => Cell(check, found, promise).Text)));
 
         // A list of short names reads better if its lines break only between them.
@@ -161,34 +135,6 @@ internal static class PromiseSection
         var table = columns.Of(Id, "The promises that each version keeps", groups);
         return table with { IsOfPageOnly = true, IsTurned = table.Rows.Count > Opening.MostRows };
     }
-
-    internal static ReportTable Table(ThreeRules rules)
-    {
-        static ReportCell Phrase(Rule rule, ProtocolVersion version) => ReportCell.Of(rule.PhraseOf(version.Rules!.Value[rule]));
-        static string Where(Harm harm) => harm.Sample is { } sample
-            ? $"{NumberText.RarePercent(sample.ShareOf(harm.Promise))} of {NumberText.Counted(sample.SafetyScenarios, "scenario")}"
-            : NumberText.Counted(harm.Sequence!.Steps.Length, "step");
-        static ReportCell Outcome(Harm? harm) => harm is null ? ReportCell.Of("no harm was found")
-            : new($"can {Harm(harm.Promise)} in {Where(harm)}", "") { IsBroken = true, Detail = harm.Sequence?.Text() };
-        var columns = new TableColumns<(Rule Rule, Harm? Harm)>
-        {
-            { Words("rule", "rule"), line => ReportCell.Of(line.Rule.Name) },
-            { Words("v1_5", "V1.5"), line => Phrase(line.Rule, ProtocolVersion.V15) },
-            { Words("v2", "V2"), line => Phrase(line.Rule, ProtocolVersion.V2) },
-            { Words("without", "V1.5 with the other two rules"), line => Outcome(line.Harm) },
-        };
-        var lines = ThreeRules.Rules.Select(one => one.Rule).Zip(rules.Without);
-        return columns.Of("three-rules", "The three rules", lines) with { IsOfPageOnly = true };
-    }
-
-    /// <summary>What follows "can".</summary>
-    internal static string Harm(Promise promise) => promise switch
-    {
-        Promise.Lost => "lose acknowledged writes",
-        Promise.CameBack => "bring discarded writes back",
-        Promise.NoPrimary => "be left without a primary",
-        _ => "leave a replica unrecovered",
-    };
 
     /// <summary>Those of V1.5 and V2 in random scenarios; null unless both were tested, and no cut-short trial could hide one.</summary>
     private static ((long Lost, long Trials) Older, (long Lost, long Trials) Newer)? LossesOf(SweepFindings findings, ShallowCheck check)
@@ -212,7 +158,7 @@ internal static class PromiseSection
         var (example, isInSample) = (ShallowCheck.ExampleOf(found, promise), check.BrokenInSample.Contains((found.Version, promise)));
         if (example is null && !isInSample)
         {
-            return ReportCell.Of(found.Counts.Undecided == 0 ? "holds" : "undecided");
+            return ReportCell.Of(found.IsUndecided ? "undecided" : "holds");
         }
 
         var text = !isInSample && example!.LosesDisk ? "broken if a disk dies" : "broken";

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Planning;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -17,9 +16,6 @@ internal sealed record SafetyCase
 
     /// <summary>Null if no version lost a write.</summary>
     internal LossStory? Loss { get; private init; }
-
-    /// <summary>Null unless the sweep compares V1.5 with V2 or a successor under a synchronous mode, and the trials finish.</summary>
-    internal ThreeRules? Rules { get; private init; }
 
     internal static SafetyCase Of(SweepFindings findings)
     {
@@ -47,9 +43,8 @@ internal sealed record SafetyCase
                 loss = LossStory.Of(check.Result, check.LongerLosses(config, options, saved));
             }
 
-            var rules = ComparesV15WithV2(versions) ? ThreeRules.Of(config, mode, options, saved) : null;
             options.CancellationToken.ThrowIfCancellationRequested();
-            return new() { Check = check, Loss = loss, Rules = rules is { IsUndecided: false } ? rules : null };
+            return new() { Check = check, Loss = loss };
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
         {
@@ -59,7 +54,7 @@ internal sealed record SafetyCase
     }
 
     /// <summary>Simulates what <see cref="Of"/> will most likely ask for, before the sweep has counts.</summary>
-    internal static ThreeRules? Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
+    internal static ShallowCheck? Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         List<ProtocolVersion> versions = [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
         if (versions.Exists(RulesOpening.IsAblation))
@@ -68,8 +63,7 @@ internal sealed record SafetyCase
         }
 
         var mode = ModeAmong([.. config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)]);
-        _ = ShallowCheck.Run(config, versions, mode, OptionsOf(stop), saved);
-        return ComparesV15WithV2(versions) ? ThreeRules.Of(config, mode, OptionsOf(stop), saved) : null;
+        return ShallowCheck.Run(config, versions, mode, OptionsOf(stop), saved);
     }
 
     private static Durability ModeAmong(IReadOnlyList<Durability> modes) =>
@@ -77,9 +71,6 @@ internal sealed record SafetyCase
 
     private static ParallelOptions OptionsOf(CancellationToken stop) =>
         new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
-
-    private static bool ComparesV15WithV2(List<ProtocolVersion> versions) => versions.Exists(one => one.Origin == ProtocolVersion.V15)
-        && versions.Exists(one => one.Origin == ProtocolVersion.V2 || ProtocolVersion.Successors.Contains(one.Origin));
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
     private static IEnumerable<(ProtocolVersion, Promise)> BrokenIn(SweepFindings findings, List<ProtocolVersion> versions, Durability mode)

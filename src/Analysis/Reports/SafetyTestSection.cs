@@ -36,6 +36,9 @@ internal static class SafetyTestSection
                 $"No primary fails in this sweep, so the report runs {NumberText.Counted(test.Config.Count, "scenario")} of it again. "
                     + $"In each, the primary {SafetyTest.Failure}. It crashes, loses its disk, is cut off from the control plane, or "
                     + "is cut off from everything, each in a quarter of the scenarios.",
+                .. SafetyTest.Staggers(findings.Config)
+                    ? ["Here, correlated outages start up to a minute apart. A correlated_delay of 0 would hide losses."]
+                    : Array.Empty<string>(),
                 .. test.Config.Count < Math.Min(findings.Config.Count, SafetyTest.MostScenarios)
                     ? ["Its trials take many events, so further scenarios are left out. To run more, repeat the test with --count."]
                     : Array.Empty<string>(),

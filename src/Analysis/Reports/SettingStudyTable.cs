@@ -27,7 +27,9 @@ internal static class SettingStudyTable
         // The means leave out what does not recover. If that differs between values, they can fall while each scenario gets slower.
         var showsDifference = study.Results.Chunk(first.Values.Count)
             .All(run => run.All(result => result.NotRecoveredShare == run[0].NotRecoveredShare));
-        var hasFailover = study.Results.Any(result => result.LossShare > 0 || result.UnavailableS > 0);
+        var hasFailover = study.Results.Any(result => result.ShareOf(Promise.Lost) > 0 || result.UnavailableS > 0);
+        string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.Of(promise)!.Heading : null;
+        static Func<SettingResult, ReportCell> Breaking(Promise promise) => result => TableCells.Percent(result.ShareOf(promise));
         ReportCell Share(SettingResult result, double share) =>
             TableCells.Number(share, result.Values[0] == first.Values[0] ? "" : NumberText.Percent(share));
         return new TableColumns<SettingResult>
@@ -64,8 +66,10 @@ internal static class SettingStudyTable
                 new ReportColumn("clearly_later", "clearly later") { ShownAfter = "slower_s" },
                 result => Share(result, result.HowOftenClearly.Later)
             },
-            { "losses", hasFailover ? $"{Measure.Lost.Heading} ({study.Modes})" : null, result => TableCells.Percent(result.LossShare) },
+            { "losses", hasFailover ? $"{Measure.Lost.Heading} ({study.Modes})" : null, Breaking(Promise.Lost) },
             { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, one => TableCells.Time(one.UnavailableS) },
+            { Measure.Leaked.Name, IfBroken(Promise.CameBack), Breaking(Promise.CameBack) },
+            { Measure.TwoPrimaries.Name, IfBroken(Promise.TwoPrimaries), Breaking(Promise.TwoPrimaries) },
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }
 }

@@ -22,6 +22,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
     private IReadOnlyList<BoundaryVerdict>? _verdicts;
     private List<ComparedPair>? _pairs;
+    private SafetyCase? _safety;
+    private object? _safetyLock;
 
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
 
@@ -49,6 +51,12 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>Null if primaries fail in the sweep itself.</summary>
     internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;
+
+    internal SafetyCase Safety
+    {
+        get => LazyInitializer.EnsureInitialized(ref _safety, ref _safetyLock, () => SafetyCase.Of(this));
+        init => _safety = value;
+    }
 
     /// <summary>Caches <see cref="VersionMeasure.Tested"/>, which a verdict needs for every pair of versions.</summary>
     internal ConcurrentDictionary<ProtocolVersion, SafetyCounts> Tested { get; } = [];

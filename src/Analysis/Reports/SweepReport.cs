@@ -19,8 +19,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
 {
     private SweepFindings? _findings;
     private Opening? _opening;
-    private SafetyCase? _safety;
-    private object? _openingLock, _safetyLock;
+    private object? _openingLock;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
     internal CancellationToken Stop { get; init; }
@@ -61,7 +60,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var isOfVersions = BuildSection.IsOfVersions(opening);
         var hasLossFirst = isOfVersions && safety?.Loss is not null;
         ReportSection?[] story =
-            [PromiseSection.Of(findings, safety, hasLossFirst), isOfVersions ? BuildSection.Of(findings, opening, safety) : null];
+            [PromiseSection.Of(findings, safety, hasLossFirst), isOfVersions ? BuildSection.Of(findings, opening) : null];
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var promises = PromiseSection.PartOf(findings, safety);
@@ -74,7 +73,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Finding = opening.Heading,
             Numbers = opening.Numbers,
             Beside = hasLossFirst ? promises! with { After = [.. promises.After, "To go deeper, run \"walsweep check\"."] } : null,
-            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening, safety) }.OfType<StoryPart>()],
+            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening) }.OfType<StoryPart>()],
             Verdict = opening.Json(),
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };
@@ -98,8 +97,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     }
 
     /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
-    internal SafetyCase? Safety() =>
-        scenarios == 0 ? null : LazyInitializer.EnsureInitialized(ref _safety, ref _safetyLock, () => SafetyCase.Of(Findings()));
+    internal SafetyCase? Safety() => scenarios == 0 ? null : Findings().Safety;
 
     /// <summary>The sections that need no shallow check, in the order of the page.</summary>
     internal IReadOnlyList<ReportSection> Sections() => ReportSections.Build(Findings(), Verdict.NextSection);

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Pairs;
@@ -46,6 +47,7 @@ internal static class VersionMeasure
             new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS));
         return measure switch
         {
+            _ when measure == Measure.TwoPrimariesPossible => new(TwoPrimariesIn(findings.Safety.Check, version), Interval.Unbounded),
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
             _ when measure == Measure.Blocked && !HasFailovers(findings) => Mean(totals.BlockedS),
@@ -59,6 +61,12 @@ internal static class VersionMeasure
     /// <summary>One measure under two versions. It uses their counts as a pair, if the sweep has those.</summary>
     internal static Contrast Compare(SweepFindings findings, Measure measure, ProtocolVersion one, ProtocolVersion rival)
     {
+        if (measure == Measure.TwoPrimariesPossible)
+        {
+            var (own, other) = (Of(findings, measure, one).Value, Of(findings, measure, rival).Value);
+            return double.IsNaN(own + other) ? new(measure, 0, 0, IsSignificant: false) : new(measure, own, other, IsSignificant: true);
+        }
+
         var pair = findings.Pairs.Find(found => (found.First, found.Second) == (one, rival) || (found.First, found.Second) == (rival, one));
         var isSecond = pair?.Second == one;
         if (measure == Measure.Later && findings.Counts.Find<VerdictCounts>() is { } counts)
@@ -106,6 +114,11 @@ internal static class VersionMeasure
     /// <summary>The value for a table, with its interval on hover.</summary>
     internal static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
+        if (measure == Measure.TwoPrimariesPossible)
+        {
+            return new(measure.Text(Of(findings, measure, version).Value), "");
+        }
+
         if (measure.IsOfSafetyTest && Tested(findings, version) is var test
             && (measure.Topic == Topic.Safety || test.CutShort.Count == test.Scenarios))
         {
@@ -136,6 +149,7 @@ internal static class VersionMeasure
         var totals = findings.TotalsOf(version);
         return measure switch
         {
+            _ when measure == Measure.TwoPrimariesPossible => null,
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),
             { Topic: Topic.Safety } when Tested(findings, version) is var test => (HarmOf(measure, test).Count, test.Scenarios),
@@ -144,6 +158,14 @@ internal static class VersionMeasure
             _ => null,
         };
     }
+
+    private static double TwoPrimariesIn(ShallowCheck? check, ProtocolVersion version) =>
+        check?.Result.Versions.FirstOrDefault(found => found.Version == version) switch
+        {
+            { } found when Promises.Has(found.Broken, Promise.TwoPrimaries) => 1,
+            { IsUndecided: false } => 0,
+            _ => double.NaN,
+        };
 
     private static Occurrences HarmOf(Measure measure, SafetyCounts test) => measure == Measure.LostInTest ? test.Losses : test.Leaks;
 

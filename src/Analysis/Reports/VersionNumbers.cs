@@ -41,6 +41,7 @@ internal static class VersionNumbers
             .. findings.Summary.TellsSafety
                 ? [Measured(Measure.Lost), .. risks, .. SafetyRemarks.BestEffortRow(findings), .. IfNamed(Measure.Leaked)]
                 : none,
+            .. IfNamed(Measure.TwoPrimariesPossible),
         ];
         var columns = new TableColumns<ProtocolVersion>
         {

@@ -31,8 +31,7 @@ internal sealed class VersionVerdict
         // Among equals the newest is preferred, but not a version that only shows what one of V2's rules is worth.
         var preferred = Enumerable.Reverse(versions)
             .OrderBy(version => version == ControlPlaneShare.Shared || RulesOpening.IsAblation(version));
-        Verdict = new([.. preferred.Select(AlternativeOf)], (one, rival) => Measure.All
-            .Select(measure => VersionMeasure.Compare(findings, measure, VersionOf(one), VersionOf(rival)))
+        Verdict = new([.. preferred.Select(AlternativeOf)], (one, rival) => Compare(VersionOf(one), VersionOf(rival))
             .Select(contrast => assumesRecovery ? AssumingRecovered(contrast, VersionOf(one), VersionOf(rival)) : contrast));
 
         // The version that runs today is the one that people compare with. Any other should be the hardest to beat.
@@ -126,6 +125,15 @@ internal sealed class VersionVerdict
 
     private static Alternative AlternativeOf(ProtocolVersion version) => new(version.Name, version.Label);
 
+    /// <summary>Two primaries are left out if a measured share already shows the same version to be less safe.</summary>
+    private List<Contrast> Compare(ProtocolVersion one, ProtocolVersion rival)
+    {
+        var all = Measure.OfSweeps.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, one, rival));
+        var ofSafety = all.FindAll(found => found is { Measure.Topic: Topic.Safety, Weight: > Weight.None });
+        var agree = ofSafety.Count > 1 && ofSafety.TrueForAll(found => found.IsGain == ofSafety[0].IsGain);
+        return all.FindAll(found => !agree || found.Measure != Measure.TwoPrimariesPossible);
+    }
+
     /// <summary>The setting that moves a trade-off; null for any other verdict.</summary>
     private ParameterDefinition? FindSetting()
     {
@@ -134,7 +142,7 @@ internal sealed class VersionVerdict
             return null;
         }
 
-        var sides = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1))
+        var sides = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1)).Where(side => side.Measure != Measure.TwoPrimariesPossible)
             .Select(side => (side, side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config));
         return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], _findings.Extra.Stop);
     }

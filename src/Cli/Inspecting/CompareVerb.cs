@@ -129,6 +129,11 @@ internal sealed class CompareVerb : Verb
                     new ReportColumn(column.Name, heading) { HasFailure = cells.Exists(cell => cell.Holds == false) },
                     version => ReportCell.Of(cells[version].Text));
             }
+
+            foreach (var (name, meaning, of) in group.OtherLines)
+            {
+                table.Add(name, $"  {name}: {meaning}", version => ReportCell.Of(of(comparison.Results[version])));
+            }
         }
 
         return table.Of("comparison", "", Enumerable.Range(0, labels.Length));

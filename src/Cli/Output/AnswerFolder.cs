@@ -33,7 +33,7 @@ internal sealed class AnswerFolder(string folder, Streams streams)
     public void Write(string name, byte[] content)
     {
         var (path, line) = (Path.Combine(folder, name), LineOf(Convert.ToHexStringLower(SHA256.HashData(content)), name));
-        string? found = File.Exists(path) ? LineOf(StorageException.Guard(path, () => SharedFile.Sha256Of(path)), name) : null;
+        string? found = LineOfFile(name);
         bool isForeign = found is not null && found != line && !Lines.Contains(found);
 
         // Both the old and the new content are listed, so the file is recognised whenever a kill comes.
@@ -44,6 +44,15 @@ internal sealed class AnswerFolder(string folder, Streams streams)
         {
             OutputFile.Write(path, content, streams);
         }
+    }
+
+    /// <summary>Whether the file is there, just as walsweep wrote it.</summary>
+    public bool IsOurs(string name) => LineOfFile(name) is { } line && Lines.Contains(line);
+
+    private string? LineOfFile(string name)
+    {
+        string path = Path.Combine(folder, name);
+        return File.Exists(path) ? LineOf(StorageException.Guard(path, () => SharedFile.Sha256Of(path)), name) : null;
     }
 
     private static string LineOf(string sha256, string name) => $"{sha256}  {name.Replace(Path.DirectorySeparatorChar, '/')}";

@@ -6,11 +6,12 @@ using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Replay;
 using WalSweep.Sweep.Scenarios;
+using WalSweep.Sweep.Space;
 using static WalSweep.Cli.CommandSyntax;
 
 namespace WalSweep.Cli;
 
-/// <summary><c>check</c>: tries every short sequence of faults, and shows the shortest that breaks each promise.</summary>
+/// <summary><c>check</c>: tries every short sequence of faults and random long ones, and shows what breaks.</summary>
 internal sealed class CheckVerb : Verb
 {
     /// <summary>A search that is expected to take longer says so first.</summary>
@@ -33,19 +34,22 @@ internal sealed class CheckVerb : Verb
         path.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         var config = new ConfigArguments(path) { HasCount = false };
         var faults = SweepArguments.Number("--faults", "n",
-            $"The most steps in a sequence. Each starts or ends a fault. [default: {CheckPlan.DefaultFaults}]",
+            $"Try every sequence of up to N steps. A step starts or ends a fault. [default: {CheckPlan.DefaultFaults}]",
             $"a whole number from 1 to {SequenceSpace.MostSteps}", 1, SequenceSpace.MostSteps);
         var disks = SweepArguments.Number(
             "--lost-disks", "n", $"The most lost disks in a sequence. [default: {CheckPlan.DefaultLostDisks}]",
             $"a whole number from 0 to {SequenceSpace.MostSteps}", 0, SequenceSpace.MostSteps);
         var kinds = ListOption("--kinds", "k,k", "The kinds of fault", "all", [.. CheckJson.KindsIn(StepKinds.All)]);
         var modes = ListOption("--durability", "m,m", "The modes", "the config's, or sync_quorum", Enum.GetValues<Durability>());
-        var folder = SweepArguments.Out("Writes each shortest sequence into this folder, as a scenario file and a picture.");
+        var random = ParsedOption<long>(
+            "--random", "n", "Random sequences to try for each version, such as 10M. [default: a fifth of the search's time]",
+            "a whole number from 0 to 1e12, such as 200k or 10M", ParseCount);
+        var folder = SweepArguments.Out("Writes each example into this folder, as a scenario file and a picture.");
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
         var strict = new Option<bool>("--strict") { Description = "Exits with 4 if a promise is broken or undecided." };
         var threads = SweepArguments.Threads();
-        const string Purpose = "Tries every short sequence of faults, and shows the shortest that breaks each promise.";
-        var command = new Command(Name, Purpose) { faults, disks, kinds, modes, folder, json, strict, threads };
+        const string Purpose = "Tries every short sequence of faults and random long ones, and shows what breaks.";
+        var command = new Command(Name, Purpose) { faults, random, disks, kinds, modes, folder, json, strict, threads };
         config.AddTo(command);
         command.SetAction(call =>
         {
@@ -53,6 +57,7 @@ internal sealed class CheckVerb : Verb
             plan = plan with
             {
                 Faults = call.GetValue(faults) ?? plan.Faults,
+                Random = call.GetValue(random),
                 LostDisks = call.GetValue(disks) ?? plan.LostDisks,
                 Kinds = call.GetValue(kinds) is [_, ..] chosen ? chosen.Aggregate((some, more) => some | more) : plan.Kinds,
                 Modes = call.GetValue(modes) is [_, ..] given ? given : plan.Modes,
@@ -68,6 +73,11 @@ internal sealed class CheckVerb : Verb
 
     public override string? Hint(Exception failure) => failure is ConfigException refusal ? PathSuggestion.ForConfig(refusal) : null;
 
+    private static long? ParseCount(string text) =>
+        Units.TryParse(text, UnitKind.Count, out double count) && count is >= 0 and <= SweepConfig.MaxCount && double.IsInteger(count)
+            ? (long)count
+            : null;
+
     private static SweepConfig Load(ConfigArguments arguments, ParseResult call, Streams streams)
     {
         if (Array.Find(arguments.ChangesIn(call), change => change.Path.Split('.')[0] == ConfigKeys.Weather) is { } weather)
@@ -82,9 +92,11 @@ internal sealed class CheckVerb : Verb
 
     private static void Require(CheckPlan plan, string? folder)
     {
-        if (plan is { Kinds: StepKinds.Disk, LostDisks: 0 })
+        if (plan.TriedKinds == 0)
         {
-            throw new UsageException("--kinds disk with --lost-disks 0 leaves no fault to try.");
+            throw new UsageException(
+                "--kinds leaves no fault to try. \"disk\" needs --lost-disks above 0, and \"payload\" an extent_fraction above 0. "
+                + "\"burst\", \"slow\" and \"payload\" need --random above 0.");
         }
 
         var longest = plan.Versions.FirstOrDefault(version => !FieldRules.IsName(Counterexample.NameOf(version, Promise.NotRecovered)));
@@ -150,14 +162,14 @@ internal sealed class CheckVerb : Verb
 
         var ofAnyMode = FilesOf(result.Plan with { Modes = Enum.GetValues<Durability>() })
             .Concat(FilesOf(result.Plan with { Modes = [default] }));
-        List<string> earlier = [.. ofAnyMode.Except(written).Where(name => File.Exists(Path.Combine(folder, name)))];
+        List<string> earlier = [.. ofAnyMode.Except(written).Where(files.IsOurs)];
         streams.Say(written.Count == 0 ? $"No promise was broken, so {folder} got no files." : $"To follow one event by event: {replay}");
         streams.Say(earlier.Count > 0 ? [$"Note: these files in {folder} belong to an earlier answer: {string.Join(", ", earlier)}"] : []);
     }
 
     private static int ExitCodeOf(CheckResult result, bool isStrict, Streams streams)
     {
-        if (result.Faults < result.Plan.Faults)
+        if (result.IsInterrupted)
         {
             streams.Say($"Interrupted. The result covers every sequence of up to {NumberText.Counted(result.Faults, "step")}.");
             return ExitCode.Interrupted;

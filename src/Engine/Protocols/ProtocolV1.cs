@@ -73,6 +73,7 @@ public readonly struct ProtocolV1 : IProtocol
     static bool IProtocol.ReplaysSmallestGapFirst => false;
     static bool IProtocol.LimitsRebuildReservations => true;
     static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.EstablishesEpochs => false;
     static bool IProtocol.GivesUpReplicas => true;
     static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

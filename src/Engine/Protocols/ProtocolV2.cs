@@ -136,12 +136,33 @@ public readonly struct ProtocolV2 : IProtocol
         return best;
     }
 
+    /// <summary>
+    /// Hook 5 of the rule <c>established</c>: V2's choice, but by the newest epoch among the reports, like the last normal view of
+    /// Viewstamped Replication. It is safe only with <see cref="IProtocol.EstablishesEpochs"/>.
+    /// </summary>
+    /// <remarks>
+    /// A primary serves only after as many replicas have joined its epoch as a write needs. So enough reports include the last epoch that
+    /// served, or a later one. A later one has no writes of its own, and its nodes got their logs from a primary that had them all.
+    /// </remarks>
+    public static int PromoteFromNewestEpoch(ReadOnlySpan<CandidateReport> reports, in PromotionView view)
+    {
+        // Under best_effort a primary serves alone, so an epoch that nobody reports may have served.
+        var newest = view.Durability == Durability.BestEffort ? view.Epoch : 0;
+        foreach (ref readonly var report in reports)
+        {
+            newest = Math.Max(newest, report.Epoch);
+        }
+
+        return PromotionPolicy(reports, view with { Epoch = newest });
+    }
+
     // The defaults, spelled out so that this version can be precompiled.
     static bool IProtocol.WatchesForCopy => false;
     static bool IProtocol.WatchesForNeed => false;
     static bool IProtocol.ReplaysSmallestGapFirst => false;
     static bool IProtocol.LimitsRebuildReservations => true;
     static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.EstablishesEpochs => false;
     static bool IProtocol.GivesUpReplicas => true;
     static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

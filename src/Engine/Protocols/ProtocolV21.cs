@@ -100,6 +100,7 @@ public readonly struct ProtocolV21 : IProtocol
     static bool IProtocol.ReplaysSmallestGapFirst => false;
     static bool IProtocol.LimitsRebuildReservations => true;
     static bool IProtocol.PacesWrites => false;
+    static bool IProtocol.EstablishesEpochs => false;
     static bool IProtocol.GivesUpReplicas => true;
     static double IProtocol.ReserveWhileAway(in AbsenceView view) => double.PositiveInfinity;
 }

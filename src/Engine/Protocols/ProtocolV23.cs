@@ -131,6 +131,7 @@ public readonly struct ProtocolV23 : IProtocol
     static RebuildOrders IProtocol.OrdersRebuilds => ProtocolV2.OrdersRebuilds;
     static bool IProtocol.StartsEpochOnRestart => ProtocolV2.StartsEpochOnRestart;
     static bool IProtocol.TruncatesDivergentTail => ProtocolV2.TruncatesDivergentTail;
+    static bool IProtocol.EstablishesEpochs => false;
     static bool IProtocol.ObeysWhoeverWrites => ProtocolV2.ObeysWhoeverWrites;
     static FencingRule IProtocol.Fencing => ProtocolV2.Fencing;
     static int IProtocol.PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>

@@ -9,7 +9,12 @@ internal enum StepKinds
     Isolation = 4,
     Control = 8,
     Disk = 16,
-    All = Link | Crash | Isolation | Control | Disk,
+
+    // Only random sequences have these three.
+    Burst = 32,
+    Slow = 64,
+    Payload = 128,
+    All = Link | Crash | Isolation | Control | Disk | Burst | Slow | Payload,
 }
 
 /// <summary>What a sequence has broken and not repaired. That decides which steps can follow. In each set, bit i is node i.</summary>
@@ -34,13 +39,21 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
         FaultKind.LinkDown or FaultKind.LinkUp => this with { LinksDown = LinksDown ^ (1 << step.Node) },
         FaultKind.IsolationStart or FaultKind.IsolationEnd => this with { Isolated = Isolated ^ (1 << step.Node) },
         FaultKind.ControlPlaneDown or FaultKind.ControlPlaneUp => this with { ControlPlaneDown = !ControlPlaneDown },
-        _ => this with { Crashed = Crashed ^ (1 << step.Node), LostDisks = LostDisks + (step.Kind == FaultKind.DiskLoss ? 1 : 0) },
+        FaultKind.Crash or FaultKind.DiskLoss or FaultKind.RestartSameAddress or FaultKind.RestartNewAddress =>
+            this with { Crashed = Crashed ^ (1 << step.Node), LostDisks = LostDisks + (step.Kind == FaultKind.DiskLoss ? 1 : 0) },
+
+        // A sequence ends its bursts and slow spells itself.
+        _ => this,
     };
 
     /// <summary>Lists the steps that can come next. Milder ones come first, so that they are preferred in examples.</summary>
-    public Span<Fault> Steps(SequenceSpace space, double atS, int primary, Span<Fault> steps)
+    public Span<Fault> Steps(SequenceSpace space, double atS, int primary, Span<Fault> steps) =>
+        Steps(space, space.Kinds, atS, primary, steps);
+
+    /// <summary>The same for only some of the space's kinds.</summary>
+    public Span<Fault> Steps(SequenceSpace space, StepKinds kinds, double atS, int primary, Span<Fault> steps)
     {
-        var (count, kinds) = (0, space.Kinds);
+        var count = 0;
         var (first, last) = space.SparesReplicas ? (primary, primary) : (0, space.Parameters.Replicas);
         for (var node = first; node <= last && kinds.HasFlag(StepKinds.Link); node++)
         {

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace WalSweep.Engine;
 
-/// <summary>What a protocol should guarantee once every fault is repaired. Each is named after the way in which it is broken.</summary>
+/// <summary>What a protocol should guarantee. Each is named after the way in which it is broken.</summary>
 public enum Promise
 {
     /// <summary>No acknowledged write is lost.</summary>
@@ -16,46 +16,77 @@ public enum Promise
 
     /// <summary>Every replica recovers, if a primary serves.</summary>
     NotRecovered,
+
+    /// <summary>A replaced primary stops serving before its successor starts.</summary>
+    TwoPrimaries,
 }
 
-/// <summary>Judges a finished trial by the promises. In a set of promises, bit n is the promise with the value n.</summary>
+/// <summary>Judges a finished trial, for every command. In a set of promises, bit n is the promise with the value n.</summary>
 internal static class Promises
 {
-    public const int Count = 4, All = (1 << Count) - 1;
+    public const int Count = 5, All = (1 << Count) - 1;
 
-    /// <summary>In place of a set: the trial is undecided, because it ran out of events or terms, or of time.</summary>
+    /// <summary>No write is lost, and none comes back.</summary>
+    public const int OfWrites = (1 << (int)Promise.Lost) | (1 << (int)Promise.CameBack);
+
+    /// <summary>Clients never see wrong data.</summary>
+    public const int OfData = OfWrites | (1 << (int)Promise.TwoPrimaries);
+
+    /// <summary>What a design must keep to be called safe.</summary>
+    public const int OfSafety = OfData | (1 << (int)Promise.NoPrimary);
+
+    /// <summary>Added to a set: the other promises are undecided, because the trial ran out of events or terms, or of time.</summary>
     public const int OutOfEvents = 1 << Count, OutOfTime = 2 << Count;
+
+    /// <summary>The order in which people read them: the gravest first.</summary>
+    public static IReadOnlyList<Promise> InOrder { get; } =
+        [Promise.Lost, Promise.CameBack, Promise.TwoPrimaries, Promise.NoPrimary, Promise.NotRecovered];
+
+    public static IEnumerable<Promise> In(int set) => InOrder.Where(promise => Has(set, promise));
+
+    public static bool Has(int set, Promise promise) => (set & Only(promise)) != 0;
 
     public static int Only(Promise promise) => 1 << (int)promise;
 
-    public static bool IsUndecided(int broken) => broken is OutOfEvents or OutOfTime;
+    public static bool IsUndecided(int broken) => broken > All;
 
-    /// <summary>The promises that a trial broke, or why it is undecided.</summary>
+    /// <summary>The promises that a trial broke. Harm to data counts even if the trial was cut short.</summary>
     public static int BrokenIn(in TrialState state)
     {
         ref readonly var outcome = ref state.Outcome;
+        var harms = (LostEntriesIn(in state) > 0 ? Only(Promise.Lost) : 0)
+            | (outcome.LeakedEntries > 0 ? Only(Promise.CameBack) : 0)
+            | (state.HadTwoPrimaries ? Only(Promise.TwoPrimaries) : 0);
 
         // At the horizon, a trial is stuck for good only if nothing is due after it.
         var isAtHorizon = outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
         if (outcome.Ended == Ending.EventBudget || (isAtHorizon && Math.Min(state.NextFaultS, state.NextEventS) < double.PositiveInfinity))
         {
-            return isAtHorizon ? OutOfTime : OutOfEvents;
+            return harms | (isAtHorizon ? OutOfTime : OutOfEvents);
         }
 
-        return (outcome.LostEntries > 0 ? Only(Promise.Lost) : 0)
-            | (outcome.LeakedEntries > 0 ? Only(Promise.CameBack) : 0)
-            | (outcome.Ended == Ending.Unavailable && AnyNodeHasAllWrites(in state) ? Only(Promise.NoPrimary) : 0)
+        return harms
+            | (outcome.Ended == Ending.Unavailable && FewestMissingPayloads(in state) == 0 ? Only(Promise.NoPrimary) : 0)
             | (outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Failed ? Only(Promise.NotRecovered) : 0);
     }
 
-    private static bool AnyNodeHasAllWrites(in TrialState state)
+    /// <summary>
+    /// The outcome's lost entries, or else the payloads that even the best log lacks. A sweep's rows count missing payloads only on a
+    /// primary that serves, and released rows cannot change.
+    /// </summary>
+    public static double LostEntriesIn(in TrialState state) =>
+        state.Outcome is { LostEntries: 0, Ended: Ending.Unavailable } ? FewestMissingPayloads(in state) ?? 0 : state.Outcome.LostEntries;
+
+    /// <summary>Of the nodes whose log has every acknowledged entry; null if there is none.</summary>
+    private static double? FewestMissingPayloads(in TrialState state)
     {
         if (state.TermCount == 1 && !state.Replicas[state.Primary].Blank)
         {
             // Logs are not recorded in this case, since the first primary still has all that it acknowledged.
-            return true;
+            return 0;
         }
 
+        double? fewest = null;
         for (var node = 0; node <= state.ReplicaCount; node++)
         {
             var missing = 0.0;
@@ -66,11 +97,13 @@ internal static class Promises
 
             if (missing == 0 && state.Contents[node].Count > 0)
             {
-                return true;
+                var hollow = state.Replicas[node].Hollow;
+                var entries = Math.Max(0, Math.Min(hollow.LastLsn, state.Commit.Lsn) - hollow.AfterLsn);
+                fewest = Math.Min(fewest ?? double.PositiveInfinity, Math.Ceiling(state.Parameters.ExtentFraction * entries));
             }
         }
 
-        return false;
+        return fewest;
     }
 }
 
@@ -106,8 +139,8 @@ internal struct SequenceCounts
     public void Add(int broken)
     {
         Sequences++;
-        OutOfEvents += broken == Promises.OutOfEvents ? 1 : 0;
-        OutOfTime += broken == Promises.OutOfTime ? 1 : 0;
+        OutOfEvents += (broken & Promises.OutOfEvents) != 0 ? 1 : 0;
+        OutOfTime += (broken & Promises.OutOfTime) != 0 ? 1 : 0;
         for (var promise = 0; promise < Promises.Count; promise++)
         {
             Broken[promise] += broken >> promise & 1;

@@ -52,8 +52,7 @@ internal sealed class SequenceSearch(SeenStates seenBeforeStep, CancellationToke
         }
         catch (ModelViolationException violation)
         {
-            var steps = _timeline[.._length].Select(step => FormattableString.Invariant($"{step.Kind} {step.Node} at {step.TimeS} s"));
-            throw new ModelViolationException($"{violation.Message}, under {job.Space.Version} after {string.Join(", ", steps)}");
+            throw job.Space.After(_timeline.AsSpan(0, _length), violation);
         }
     }
 

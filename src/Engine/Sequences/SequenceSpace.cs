@@ -52,6 +52,13 @@ internal sealed class SequenceSpace
         return Promises.BrokenIn(in state);
     }
 
+    /// <summary>Adds the sequence to the message of a failure.</summary>
+    public ModelViolationException After(ReadOnlySpan<Fault> sequence, ModelViolationException violation)
+    {
+        var steps = sequence.ToArray().Select(step => FormattableString.Invariant($"{step.Kind} {step.Node} at {step.TimeS} s"));
+        return new($"{violation.Message}, under {Version} after {string.Join(", ", steps)}");
+    }
+
     /// <summary>
     /// 1 s, if a write has been acknowledged by then. Where the primary's disk is slower than the link, the step also needs a write that
     /// the replicas have and that disk lacks. With few writes, that is so only just after one.

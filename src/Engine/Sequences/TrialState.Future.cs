@@ -50,7 +50,7 @@ public partial struct TrialState
         print.Add(Branchless.Max(Role.LostSinceS + Parameters.LeaseTimeoutS, atS), TimerStartS(atS));
         print.Add(ControlPlaneDown ? 0 : ControlPlaneSinceS, 0);
         print.Add((Wal.Pins >> Replicas.Commit & 1) != 0 ? Replicas[Replicas.Commit].Position.Value : 0, NextSyncS);
-        var waits = Fingerprint.Flags(AbsentAreNeeded, Role.EpochIsNew, Role.IsEstablishing);
+        var waits = Fingerprint.Flags(AbsentAreNeeded, Role.EpochIsNew, Role.IsEstablishing, HadTwoPrimaries);
         print.Add(double.IsNaN(HeartbeatLsn) ? 0 : HeartbeatLsnAt(atS), waits);
         for (var node = 0; node <= ReplicaCount; node++)
         {

@@ -13,6 +13,9 @@ public sealed class TrialRow
     /// <summary>The columns.</summary>
     public RowSchema Schema { get; }
 
+    /// <summary>Whether two primaries served at once. No column has this, so only a scripted scenario's row knows it.</summary>
+    internal bool HadTwoPrimaries { get; set; }
+
     /// <summary>A column's value: a number, a name index, or 0 or 1 for a flag. NULL is NaN.</summary>
     /// <exception cref="ArgumentException">The row has no such column.</exception>
     public double this[RowColumn column] => _values[Schema.IndexOf(column)];

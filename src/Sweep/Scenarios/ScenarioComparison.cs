@@ -30,8 +30,17 @@ public sealed class ScenarioComparison
 
     /// <summary>One row per version, in order.</summary>
     /// <exception cref="ScenarioFailedException">The simulator broke an invariant or returned an impossible outcome.</exception>
-    internal static IReadOnlyList<TrialRow> RowsOf(NamedScenario scenario, IReadOnlyList<ProtocolVersion> versions) =>
-        RowsOf(scenario, versions, Simulate);
+    internal static IReadOnlyList<TrialRow> RowsOf(NamedScenario scenario, IReadOnlyList<ProtocolVersion> versions)
+    {
+        var trials = versions.Distinct().ToDictionary(version => version, version => Simulate(scenario, version));
+        var rows = RowsOf(scenario, versions, (_, version) => trials[version].Outcome);
+        foreach (var (row, version) in rows.Zip(versions))
+        {
+            row.HadTwoPrimaries = Promises.Has(trials[version].Broken, Promise.TwoPrimaries);
+        }
+
+        return rows;
+    }
 
     /// <summary>Lets tests replace the simulator.</summary>
     internal static IReadOnlyList<TrialRow> RowsOf(
@@ -63,7 +72,7 @@ public sealed class ScenarioComparison
         return [.. versions.Select((_, index) => TrialRow.Read(reader, index))];
     }
 
-    private static Outcome Simulate(NamedScenario scenario, ProtocolVersion version)
+    private static (Outcome Outcome, int Broken) Simulate(NamedScenario scenario, ProtocolVersion version)
     {
         var parameters = scenario.ParametersOf(version);
         var invariants = new InvariantObserver();
@@ -71,7 +80,8 @@ public sealed class ScenarioComparison
         var state = new TrialState();
         try
         {
-            return Simulation.Run(version.Base, new Scenario(in parameters, [.. scenario.Timeline]), ref state, ref invariants);
+            var outcome = Simulation.Run(version.Base, new Scenario(in parameters, [.. scenario.Timeline]), ref state, ref invariants);
+            return (outcome with { LostEntries = Promises.LostEntriesIn(in state) }, Promises.BrokenIn(in state));
         }
         catch (ModelViolationException violation)
         {

@@ -295,7 +295,8 @@ public sealed partial class OpeningTests
             counts.Add([], 1, Durability.SyncQuorum, outcomesOf(index));
         }
 
-        var opening = Opening.Of(new SweepFindings(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        // The outcomes are made up, so the real versions' sequences of faults must have no say.
+        var opening = Opening.Of(new(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts) { Safety = new() });
         Assert.Equal("Which version should we build?", opening.Question);
         return string.Join('\n', opening.Cautions.Prepend(opening.Heading)).Replace('\u00a0', ' ');
     }

@@ -28,11 +28,11 @@ public sealed class ReportWorkTests : IDisposable
         Assert.Equal((page, 0), PageAgain());
         Assert.Equal(2, PageAgain(new ConfigChange("--at", "map.at.write_rate", "2k/s")).Simulated);
 
-        // Nothing was simulated for the hidden versions.
+        // Release 5 wrote rows for the hidden versions, so the files still have them.
         foreach (var table in (string[])["safety-test", "v2-boundaries"])
         {
             var lines = StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"]));
-            Assert.Equal(["v2_3"], lines.Select(line => line["protocol"]).Intersect(["v2_1", "v2_2", "v2_3"]));
+            Assert.Equal(["v2_1", "v2_2", "v2_3"], lines.Select(line => line["protocol"]).Intersect(["v2_1", "v2_2", "v2_3"]));
         }
 
         // The typical scenarios came from the sweep itself, and are now simulated.

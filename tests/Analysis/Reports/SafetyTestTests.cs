@@ -106,9 +106,19 @@ public sealed class SafetyTestTests : IDisposable
     }
 
     [Fact]
+    public void A_design_without_a_lease_is_not_recommended_although_it_is_faster() => MessageAssert.InOrder(
+        Run(""" "protocols": ["v2", "v1_5_hardened"], "weather": { "outage": { "log_uniform": ["1s", "5min"] } } """).Output,
+        "build V2: it avoids two primaries at once (unlike V1.5 hardened), but recovers");
+
+    [Fact]
     public void A_loss_that_is_too_rare_to_decide_is_named_in_the_answer() => MessageAssert.InOrder(
-        Run("""  "weather": { "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05 }""").Output,
-        "Run more scenarios: V2 may be safer than V1.5", "none seen vs 0.", "If it is not", "build V1.5: it", "recovers faster");
+        Run("""
+            "protocols": [{ "name": "leased", "of": "v1_5", "rules": { "fencing": "v2" } }, "v2"],
+            "weather": {
+              "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05, "correlated_delay": "0.001us"
+            }
+            """).Output,
+        "Run more scenarios: V2 may be safer than leased", "none seen vs 0.", "If it is not", "build leased: it", "recovers faster");
 
     [Fact]
     [Heavy]

@@ -76,6 +76,10 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
             {
                 Assert.Fail(NaiveAgreementTests.Explain(scenario, version, ("naive", naive), ("engine", engine)));
             }
+
+            var (parameters, state) = (scenario.Parameters, new TrialState());
+            Simulation.Run(version, new Scenario(in parameters, [.. scenario.Timeline]), ref state);
+            Assert.True(result.HadTwoPrimaries == state.HadTwoPrimaries, $"seed {seed}: only one simulator had two primaries");
         }
 
         return result;

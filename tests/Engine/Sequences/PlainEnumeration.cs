@@ -62,7 +62,7 @@ internal sealed class PlainEnumeration(SequenceSpace space)
         Simulation.Run(space.Version, new Scenario(in space.Parameters, _timeline.AsSpan(0, length + repairs)), ref _state);
         var broken = Promises.BrokenIn(in _state);
         _counts.Add(broken);
-        Undecided ??= broken is Promises.OutOfEvents or Promises.OutOfTime ? _timeline[..length] : null;
+        Undecided ??= Promises.IsUndecided(broken) ? _timeline[..length] : null;
         for (var promise = 0; promise < Promises.Count; promise++)
         {
             if ((broken >> promise & 1) != 0)

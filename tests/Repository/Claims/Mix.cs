@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Planning;
-
 namespace WalSweep.Tests.Repository.Claims;
 
 /// <summary>The scenarios of overnight with other guesses: every number is multiplied by its own factor between 1/3 and 3.</summary>
@@ -10,14 +8,10 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
     private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
-    private ThreeRules? _threeRules;
 
     public IEnumerable<ParameterDefinition> Changed => changes.Keys;
 
     public bool IsValid => _overnight.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
-
-    /// <summary>What a report finds out about the three rules.</summary>
-    public ThreeRules ThreeRules => _threeRules ??= ThreeRules.Of(Config, Durability.SyncQuorum, new() { MaxDegreeOfParallelism = 1 })!;
 
     public SweepConfig Config => _overnight.Sample("-mix", "", _scenarios, changes);
 

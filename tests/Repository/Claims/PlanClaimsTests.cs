@@ -11,9 +11,9 @@ public sealed class PlanClaimsTests
     /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
     private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
     [
-        ("The three rules are enough, and no fewer others are", plan => plan[0].Split([" or ", " + "], StringSplitOptions.None)
-            .All(rule => rule is "promotion" or "epoch_on_restart" or "truncation")),
-        ("All three are needed", plan => plan[0] == "epoch_on_restart + truncation + promotion"),
+        ("The smallest safe change uses only the four rules", plan => plan[0].Split([" or ", " + "], StringSplitOptions.None)
+            .All(rule => rule is "promotion" or "epoch_on_restart" or "truncation" or "fencing")),
+        ("It needs all four", plan => plan[0] == "epoch_on_restart + truncation + promotion + fencing"),
         ("The next step is to keep more WAL", plan => plan[1] == "keep more WAL"),
         ("The one after it is a faster control plane", plan => plan[2] == "a faster control plane"),
     ];
@@ -47,7 +47,7 @@ public sealed class PlanClaimsTests
             new(Mix.Draw(seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
             new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
         static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
-        var safe = route.Kept == SafetyJudge.Safe ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";
+        var safe = route.Kept == Promises.OfSafety ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";
         var (second, third) = (route.Steps.ElementAtOrDefault(1), route.Steps.ElementAtOrDefault(2));
         return FormattableString.Invariant($"{seed} | {safe} | {Names(second?.Changes)} | {Names(third?.Changes)}");
     }

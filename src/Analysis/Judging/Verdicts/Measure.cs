@@ -47,6 +47,15 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         "leaks", "discarded writes come back", Topic.Safety, "brings discarded writes back less often",
         "brings discarded writes back more often");
 
+    internal static Measure TwoPrimaries { get; } = new(
+        "two_primaries", "two primaries at once", Topic.Safety, "lets a replaced primary serve less often",
+        "lets a replaced primary serve more often");
+
+    /// <summary>1 or 0. A sweep does not count two primaries, so a report asks its sequences of faults.</summary>
+    internal static Measure TwoPrimariesPossible { get; } = new(
+        "two_primaries_possible", "can have two primaries at once", Topic.Safety, "avoids two primaries at once",
+        "can have two primaries at once");
+
     internal static Measure LostInTest { get; } =
         Lost with { Name = "test_losses", Heading = Lost.Heading + _ifPrimaryFails, Condition = _ifPrimaryFails };
 
@@ -102,9 +111,11 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [
-        Lost, Leaked, LostInTest, LeakedInTest, NotRecovered, Median, Mean, Later, Tail, Blocked, WithoutWrites, WithoutWritesInTest,
-        CaughtUp, WalKept,
+        Lost, Leaked, LostInTest, LeakedInTest, TwoPrimaries, TwoPrimariesPossible, NotRecovered, Median, Mean, Later, Tail, Blocked,
+        WithoutWrites, WithoutWritesInTest, CaughtUp, WalKept,
     ];
+
+    internal static List<Measure> OfSweeps { get; } = All.FindAll(measure => measure != TwoPrimaries);
 
     /// <summary>What to write before a time or a size; null for a share.</summary>
     internal string? Statistic { get; private init; }
@@ -121,11 +132,26 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal bool IsRecoveryTime => Topic == Topic.Time && this != CaughtUp;
 
+    /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>
+    internal static Measure? Of(Promise promise, bool isInSafetyTest = false) => promise switch
+    {
+        Promise.Lost => isInSafetyTest ? LostInTest : Lost,
+        Promise.CameBack => isInSafetyTest ? LeakedInTest : Leaked,
+        Promise.TwoPrimaries => TwoPrimaries,
+        Promise.NotRecovered => NotRecovered,
+        _ => null,
+    };
+
     /// <summary>A value as people see it.</summary>
     internal double Shown(double value) => this == CaughtUp ? 1 - value : value;
 
     internal string Text(double value)
     {
+        if (this == TwoPrimariesPossible)
+        {
+            return double.IsNaN(value) ? "undecided" : value > 0 ? "yes" : "no";
+        }
+
         if (Topic == Topic.Wal)
         {
             return NumberText.Bytes(value);

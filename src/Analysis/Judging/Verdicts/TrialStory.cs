@@ -41,6 +41,7 @@ internal static class TrialStory
             .Select(one => $"{one.Who} lost {one.Amount}");
         var leaks = Having(RowColumns.LeakedEntries, 1, count => NumberText.Counted((long)count, "discarded write"))
             .Select(one => $"{one.Who} brought back {one.Amount}");
+        var doubled = trials.Where(trial => trial.Row.HadTwoPrimaries).Select(trial => trial.Label).ToList();
         var ways = from trial in trials
                    group trial by (Way: WayOf(trial.Row), Why: WhyOf(trial.Row, absent)) into same
                    let who = DisplayText.Listed(same.Select(trial => trial.Label))
@@ -49,7 +50,8 @@ internal static class TrialStory
             Having(column, _leastBlockedS, NumberText.Duration).Select(one => $"for {one.Amount} under {one.Who}");
         return
         [
-            .. Sentence(mode is { } known ? $"Under {Spelling.Of(known)}, " : "", losses.Concat(leaks)), .. ways,
+            .. Sentence(mode is { } known ? $"Under {Spelling.Of(known)}, " : "", losses.Concat(leaks)),
+            .. Sentence("Two primaries served at once under ", doubled.Count > 0 ? [DisplayText.Listed(doubled)] : []), .. ways,
             .. Sentence("There was no primary ", Stops(RowColumns.UnavailableS)),
             .. Sentence("Writes were blocked ", Stops(RowColumns.BlockedS)),
         ];
@@ -61,6 +63,11 @@ internal static class TrialStory
         if (row[RowColumns.LostEntries] > 0)
         {
             return "writes lost";
+        }
+
+        if (row.HadTwoPrimaries)
+        {
+            return "two primaries";
         }
 
         return WayOf(row) == _failedOver ? _failedOver : Fates.Label(Fates.Of(row));

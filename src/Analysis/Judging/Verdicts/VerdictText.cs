@@ -81,7 +81,9 @@ internal static class VerdictText
             return $"{verb}{than} in {measure.Text(share)} of the scenarios ({reverse} in {measure.Text(other)})";
         }
 
-        return $"{verb}{than}{measure.Condition} ({Values(one)})";
+        return measure == Measure.TwoPrimariesPossible
+            ? $"{verb}{(than.Length == 0 ? "" : $" (unlike {one.Rival.Label})")}"
+            : $"{verb}{than}{measure.Condition} ({Values(one)})";
     }
 
     private static string Under(Contrast one) => one.Modes.Length == 0 ? "" : $" under {one.Modes}";

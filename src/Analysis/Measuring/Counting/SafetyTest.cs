@@ -23,8 +23,7 @@ internal sealed class SafetyTest
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()
     {
         [WeatherParameters.PrimaryLosses] = new ConstantSpec(1),
-        [WeatherParameters.PrimaryLossDelay] =
-            new FamilySpec(DistributionFamily.All.First(family => family.Name == "uniform"), [0, 120], whole: false),
+        [WeatherParameters.PrimaryLossDelay] = UpTo(120),
         [WeatherParameters.PrimaryLoss] = new ConstantSpec(600),
         [WeatherParameters.IsolationProbability] = new ConstantSpec(0.5),
         [WeatherParameters.PartitionProbability] = new ConstantSpec(0.5),
@@ -75,6 +74,11 @@ internal sealed class SafetyTest
             changes[budget] = budget.Default;
         }
 
+        if (Staggers(sweep))
+        {
+            changes[WeatherParameters.CorrelatedDelay] = UpTo(60);
+        }
+
         if (BreachOf(ConfigOf(sweep, changes))?.Concerned[0] == RecoveryParameters.Horizon)
         {
             changes[RecoveryParameters.Horizon] = AutoSpec.Instance;
@@ -82,6 +86,14 @@ internal sealed class SafetyTest
 
         return ConfigOf(sweep, changes);
     }
+
+    /// <summary>
+    /// Whether the test spreads over a minute the outages that the sweep starts in the same instant. Replicas that drop out together have
+    /// equal logs, so no version could promote the wrong one.
+    /// </summary>
+    internal static bool Staggers(SweepConfig sweep) =>
+        sweep.Specs.Support(WeatherParameters.CorrelatedProbability).Max > 0 && sweep.Specs.Support(VolumeParameters.Replicas).Max > 1
+        && sweep.Specs.Support(WeatherParameters.CorrelatedDelay).Max == 0;
 
     /// <summary>Why a sweep's test cannot run, as the end of a sentence; null if it can, or if the sweep needs none.</summary>
     internal static string? ObstacleOf(SweepConfig sweep) => ConfigOf(sweep) switch
@@ -116,6 +128,9 @@ internal sealed class SafetyTest
         return sweep.With([.. sweep.Protocols.Select(Changed)])
             .Sample("-safety", "What is lost if the primary fails too?", MostScenarios, changes);
     }
+
+    private static FamilySpec UpTo(double most) =>
+        new(DistributionFamily.All.First(family => family.Name == "uniform"), [0, most], whole: false);
 
     private static RuleBreach? BreachOf(SweepConfig config) =>
         config.Protocols.Select(config.Specs.For).Prepend(config.Specs).Distinct()

@@ -12,10 +12,10 @@ internal static class CheckJson
     private static JsonObject Of(CheckResult result) => new()
     {
         ["faults"] = result.Faults,
-        ["interrupted"] = result.Faults < result.Plan.Faults,
+        ["interrupted"] = result.IsInterrupted,
         ["kinds"] = new JsonArray([.. KindsIn(result.Plan.Kinds).Select(kind => (JsonNode)Spelling.Of(kind))]),
         ["lost_disks"] = result.Plan.LostDisks,
-        ["clusters"] = new JsonArray([.. result.Plan.Clusters.Select(cluster => cluster.Scenario.ParametersToJson())]),
+        ["clusters"] = new JsonArray([.. result.Clusters.Select(cluster => cluster.Scenario.ParametersToJson())]),
         ["results"] = new JsonArray([.. result.Versions.Select(Of)]),
     };
 
@@ -28,6 +28,7 @@ internal static class CheckJson
         ["faults"] = shortest.Steps.Length,
         ["text"] = shortest.Text(),
         ["timeline"] = Example.ToJson(shortest.Timeline),
+        ["random"] = shortest.IsRandom,
     };
 
     private static JsonObject Of(VersionResult found) => new()
@@ -36,8 +37,10 @@ internal static class CheckJson
         ["durability"] = Spelling.Of(found.Mode),
         ["sequences"] = found.Counts.Sequences,
         ["undecided"] = found.Counts.Undecided,
+        ["random_sequences"] = found.RandomCounts.Sequences,
+        ["random_undecided"] = found.RandomCounts.Undecided,
         ["promises"] = new JsonObject(Enum.GetValues<Promise>().Select(promise =>
-            KeyValuePair.Create(Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.Counts.Undecided > 0)))),
+            KeyValuePair.Create(Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.IsUndecided)))),
     };
 
     private static JsonObject Of(Counterexample? shortest, bool isUndecided) => ConfigLock.WithoutNulls(

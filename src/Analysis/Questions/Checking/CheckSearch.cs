@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Checking;
 
 /// <summary>
 /// Carries out a plan on several threads, one length after the other, so that the first sequence to break a promise is a shortest one.
-/// Pieces are added up in a fixed order, so the answer does not depend on the threads.
+/// Random sequences follow. Pieces are added up in a fixed order, so the answer does not depend on the threads.
 /// </summary>
 internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
 {
@@ -42,7 +42,7 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     {
         VersionSearch[] subjects =
             [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new VersionSearch(plan, version, mode)))];
-        var (length, before) = (1, default(Effort));
+        var (length, before, isInterrupted) = (1, default(Effort), false);
         try
         {
             for (; length <= plan.Faults; length++)
@@ -55,13 +55,16 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
 
                 before = effort;
             }
+
+            new RandomSearch(plan, options, Progress).Run(subjects);
         }
         catch (OperationCanceledException) when (length > 1)
         {
             // The lengths before this one are complete.
+            isInterrupted = true;
         }
 
-        return new(plan, length - 1, [.. subjects.Select(subject => subject.Result)]);
+        return CheckResult.Of(plan, length - 1, [.. subjects.Select(subject => subject.Result)]) with { IsInterrupted = isInterrupted };
     }
 
     private Effort Try(int length, VersionSearch[] subjects)
@@ -146,39 +149,6 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
     };
 
     private readonly record struct Effort(long Sequences, long Work);
-
-    /// <summary>A version under a mode, with what has been found so far.</summary>
-    private sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Durability mode)
-    {
-        private readonly Counterexample?[] _shortest = new Counterexample?[2 * Promises.Count];
-        private SequenceCounts _counts;
-        private (CheckCluster, Fault[])? _undecided;
-
-        /// <summary>The examples that are still searched for, as in <see cref="SequenceJob.Wanted"/>.</summary>
-        public int Wanted => (_counts.BrokenPromises & plan.EndsAt) != 0 || (plan.EndsAt != 0 && _counts.Undecided > 0)
-            ? 0
-            : Enumerable.Range(0, plan.WantsExamplesWithoutLostDisk ? _shortest.Length : Promises.Count)
-                .Sum(bit => _shortest[bit] is null ? 1 << bit : 0);
-
-        public VersionResult Result => new(version, mode, _counts, _shortest[..Promises.Count])
-        {
-            ShortestWithoutLostDisk = _shortest[Promises.Count..],
-            Undecided = _undecided,
-        };
-
-        public IEnumerable<SequenceSpace> SpacesOf(int length) =>
-            plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster, length));
-
-        public void Add(int cluster, SequenceJob job)
-        {
-            _counts.Add(in job.Counts);
-            _undecided ??= job.Undecided is null ? null : (plan.Clusters[cluster], job.Undecided);
-            foreach (var (bit, steps) in job.Examples.Index().Where(example => example.Item is not null))
-            {
-                _shortest[bit] ??= new(version, (Promise)(bit % Promises.Count), plan.Clusters[cluster], job.Space, steps!);
-            }
-        }
-    }
 }
 
 /// <summary>A search that would take more than a day. The message names the length that fits.</summary>

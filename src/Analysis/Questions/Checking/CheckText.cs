@@ -18,21 +18,40 @@ internal static class CheckText
         (StepKinds.Control, "an outage of the control plane"), (StepKinds.Disk, "a lost disk"),
     ];
 
+    private static readonly (StepKinds Kind, string Words)[] _randomKinds =
+        [(StepKinds.Burst, "bursts"), (StepKinds.Slow, "slow nodes"), (StepKinds.Payload, "lost payloads")];
+
     public static string Wording(Promise promise) => promise switch
     {
         Promise.Lost => "No acknowledged write is lost",
         Promise.CameBack => "No discarded write comes back",
+        Promise.TwoPrimaries => "Only one primary serves",
         Promise.NoPrimary => "A primary serves again",
         _ => "Every replica recovers",
     };
 
+    /// <summary>What follows "can".</summary>
+    public static string Harm(Promise promise) => promise switch
+    {
+        Promise.Lost => "lose acknowledged writes",
+        Promise.CameBack => "bring discarded writes back",
+        Promise.TwoPrimaries => "have two primaries at once",
+        Promise.NoPrimary => "be left without a primary",
+        _ => "leave a replica unrecovered",
+    };
+
     public static string Cell(VersionResult found, Promise promise)
     {
-        var (all, undecided) = (found.Counts.Sequences, found.Counts.Undecided);
-        return found.Shortest[(int)promise] is { } shortest ? $"BROKEN on cluster {shortest.Cluster.Number}. {shortest.Text()}"
-            : undecided == 0 ? $"holds in all {NumberText.Counted(all, "sequence")}"
-            : $"undecided in {NumberText.Count(undecided)} of {NumberText.Counted(all, "sequence")}"
-                + (undecided < all ? "; holds in the others" : "");
+        if (found.Shortest[(int)promise] is { } example)
+        {
+            return $"BROKEN on {(example.IsRandom ? "random " : "")}cluster {example.Cluster.Number}. {example.Text()}";
+        }
+
+        var all = found.Counts.Sequences + found.RandomCounts.Sequences;
+        return found.IsUndecided
+            ? $"undecided in {NumberText.Count(all - found.Decided)} of {NumberText.Counted(all, "sequence")}"
+                + (found.Decided > 0 ? "; holds in the others" : "")
+            : $"holds in {(found.Decided == all ? "all " : "")}{NumberText.Counted(found.Decided, "sequence")}";
     }
 
     public static IEnumerable<string> Lines(CheckResult result, int width)
@@ -41,7 +60,7 @@ internal static class CheckText
         List<string> lines = [];
         foreach (var ofMode in result.Versions.GroupBy(found => found.Mode))
         {
-            lines.AddRange([.. Prose(Heading([.. ofMode], result.Faults)), "", .. Table([.. ofMode], width)]);
+            lines.AddRange([.. Prose(Heading([.. ofMode])), "", .. Table([.. ofMode], width)]);
         }
 
         foreach (var note in Undecided(result))
@@ -50,38 +69,39 @@ internal static class CheckText
         }
 
         lines.AddRange(["What was tried:", .. TerminalLayout.List(Tried(result), Math.Min(width, _widestProse)), ""]);
-        lines.AddRange([.. Clusters(result.Plan, width), ""]);
+        lines.AddRange([.. Clusters(result.Plan with { Clusters = result.Clusters }, width), ""]);
         lines.AddRange(Prose(
-            "\"Holds\" covers only these sequences, times and clusters. Longer sequences, other times, other clusters, bursts, "
-            + "slow nodes and lost payloads can still break a promise. The safety test in a sweep's report samples some of those."));
+            "\"Holds\" covers only these sequences and clusters. A real store must also meet the model's assumptions: see "
+            + "\"What your implementation must also do\" in docs/versions.md."));
         return lines;
     }
 
     private static IEnumerable<string> Undecided(CheckResult result)
     {
-        if (result.Versions.Sum(found => found.Counts.OutOfEvents) is > 0 and var outOfEvents)
+        var undecided = result.Versions.Where(one => one.IsUndecided).SelectMany(one => new[] { one.Counts, one.RandomCounts }).ToList();
+        if (undecided.Sum(counts => counts.OutOfEvents) is > 0 and var outOfEvents)
         {
             yield return $"Undecided trials that ran out of events or of the 64 terms: {NumberText.Count(outOfEvents)}. "
                 + "Try --set parameters.event_budget=1M";
         }
 
-        if (result.Versions.Sum(found => found.Counts.OutOfTime) is > 0 and var outOfTime)
+        if (undecided.Sum(counts => counts.OutOfTime) is > 0 and var outOfTime)
         {
             yield return $"Undecided trials that reached the horizon: {NumberText.Count(outOfTime)}. Try --set parameters.horizon=3650d";
         }
     }
 
-    private static string Heading(List<VersionResult> versions, int faults)
+    private static string Heading(List<VersionResult> versions)
     {
         List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
         var answer = versions switch
         {
-            _ when keeping.Count > 0 => $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all four promises",
-            [{ Counts.BrokenPromises: not 0 } only] => $"{only.Version.Label} breaks a promise",
-            _ when versions.TrueForAll(found => found.Counts.BrokenPromises != 0) => "every version breaks a promise",
-            _ => "no version is shown to keep all four promises",
+            _ when keeping.Count > 0 => $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all five promises",
+            [{ Broken: not 0 } only] => $"{only.Version.Label} breaks a promise",
+            _ when versions.TrueForAll(found => found.Broken != 0) => "every version breaks a promise",
+            _ => "no version is shown to keep all five promises",
         };
-        var heading = $"Under {Spelling.Of(versions[0].Mode)}, in up to {NumberText.Counted(faults, "step")}, {answer}.";
+        var heading = $"Under {Spelling.Of(versions[0].Mode)}, {answer}.";
         return versions[0].Mode == Durability.BestEffort
             ? $"{heading} This mode acknowledges a write before any replica has it, so the mode itself allows losses."
             : heading;
@@ -91,7 +111,7 @@ internal static class CheckText
     private static IEnumerable<string> Table(List<VersionResult> versions, int width)
     {
         const int Gaps = 3 * Promises.Count;
-        var promises = Enum.GetValues<Promise>();
+        var promises = Promises.InOrder;
         var columnWidth = Math.Min(_widestColumn, (width - versions.Max(found => found.Version.Label.Length) - Gaps) / Promises.Count);
         if (columnWidth < _narrowestColumn)
         {
@@ -117,13 +137,35 @@ internal static class CheckText
     private static IEnumerable<(string Name, string Text)> Tried(CheckResult result)
     {
         var plan = result.Plan;
-        var kinds = _kinds.Where(one => plan.Kinds.HasFlag(one.Kind) && (one.Kind != StepKinds.Disk || plan.LostDisks > 0))
-            .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words);
+        var kinds = _kinds.Where(one => plan.TriedKinds.HasFlag(one.Kind))
+            .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words).ToList();
         var restarts = (plan.Kinds & (StepKinds.Crash | StepKinds.Disk)) != 0 ? " A node restarts at its old address or a new one." : "";
-        yield return ("  steps", $"Up to {result.Faults}. A step starts or ends a fault: {string.Join(", ", kinds)}.{restarts}");
-        yield return ("  times",
-            "The first step comes after about 1 s. Each later one comes at once, halfway through each state that follows, just before "
-            + "a promotion, after the last change of state, or once an absent replica's WAL is gone.");
+        if (kinds.Count > 0)
+        {
+            yield return ("  steps",
+                $"Every sequence of up to {result.Faults}. A step starts or ends a fault: {string.Join(", ", kinds)}.{restarts}");
+            yield return ("  times",
+                "The first step comes after about 1 s. Each later one comes at once, halfway through each state that follows, just before "
+                + "a promotion, after the last change of state, or once an absent replica's WAL is gone.");
+        }
+
+        if (result.Versions.Sum(found => found.RandomCounts.Sequences) is > 0 and var random)
+        {
+            var more = _randomKinds.Where(one => plan.TriedKinds.HasFlag(one.Kind)).Select(one => one.Words).ToList();
+            var cut = result.Versions.Sum(found => found.RandomCounts.Undecided);
+            yield return ("  random",
+                $"{NumberText.Counted(random, "sequence")} of up to {RandomSequences.MostSteps} steps, at random times on random "
+                + $"clusters.{(more.Count > 0 ? $" They include {DisplayText.Listed(more)}." : "")} "
+                + (cut > 0 ? $"The counts leave out {NumberText.Count(cut)} that hit event_budget or horizon. " : "")
+                + "An example on a random cluster is short, but may not be the shortest.");
+        }
+
+        if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)
+        {
+            var hint = plan.ClusterSpace.HasPayloadsOutsideWal ? "" : " If you store payloads outside the WAL, set extent_fraction.";
+            yield return ("  not tried", $"{DisplayText.Capital(DisplayText.Listed(untried.Select(one => one.Words)))}.{hint}");
+        }
+
         yield return ("  the end",
             "Everything is repaired once a failover has had time to happen, and the trial runs to its end. Then a primary must serve "
             + "if one node has every acknowledged write, and the replicas must recover if a primary serves.");

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Why;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
 
@@ -10,6 +12,25 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     public Fault[] Timeline => Space.TimelineOf(Steps);
 
     public bool LosesDisk => Steps.Any(step => step.Kind == FaultKind.DiskLoss);
+
+    /// <summary>If so, a shorter sequence may break the promise too.</summary>
+    public bool IsRandom => Cluster.Draw is not null;
+
+    /// <summary>The same flaw on the same cluster, with fewer steps and rounder times.</summary>
+    public Counterexample Shrunk()
+    {
+        var start = Cluster.Scenario with { Episodes = Episode.Of(Timeline, Space.Parameters.WriteRatePerS) };
+        var steps = new Shrinker(start, example => IsBrokenBy(example.Timeline)).Shrink(keepsParameters: true).Timeline;
+
+        // The final repairs end a fault anyway, so its own end may not be needed.
+        for (var index = steps.Length - 1; index > 0; index--)
+        {
+            Fault[] fewer = [.. steps[..index], .. steps[(index + 1)..]];
+            steps = IsBrokenBy(fewer) ? fewer : steps;
+        }
+
+        return steps.Length <= Steps.Length && IsBrokenBy(steps) ? this with { Steps = steps } : this;
+    }
 
     /// <summary>The name of its files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
@@ -40,7 +61,12 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
             PausingTrial.Continue(Space.Version, [step], step.TimeS, ref trial);
         }
 
-        var end = Promise == Promise.NotRecovered ? $" {WhyNotRecovered()}" : "";
+        var end = Promise switch
+        {
+            Promise.NotRecovered => $" {WhyNotRecovered()}",
+            Promise.TwoPrimaries => " A replaced primary keeps serving.",
+            _ => "",
+        };
         return $"{DisplayText.Capital(string.Join("; ", parts).Replace('\u00a0', ' '))}.{end}";
     }
 
@@ -52,6 +78,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         {
             Promise.Lost => ("Acknowledged writes are lost", new JsonObject { ["lost_entries"] = "> 0" }),
             Promise.CameBack => ("Discarded writes come back", new() { ["leaked_entries"] = "> 0" }),
+            Promise.TwoPrimaries => ("Two primaries serve at once", new() { ["promotions"] = "> 0" }),
             Promise.NoPrimary =>
                 ("The volume is left without a primary", new() { ["ended"] = Spelling.Of(outcome.Ended), ["lost_entries"] = 0 }),
             _ => ("A replica never recovers", new() { ["ended"] = Spelling.Of(outcome.Ended) }),
@@ -61,9 +88,31 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
             Durability = Space.Parameters.Durability,
             Variants = Cluster.Scenario.Variants.FindAll(Version.Equals),
         };
+        if (Array.Exists(Steps, step => step.Kind == FaultKind.WriteRate))
+        {
+            // In a file, "auto" would follow the burst.
+            scenario = scenario.With(VolumeParameters.InflightEntries, Space.Parameters.InflightEntries);
+        }
+
         var note = $"Under {Version.Label}: {Text()} Then everything is repaired.";
         var title = $"{what} after {NumberText.Counted(Steps.Length, "step")}";
         return scenario.ToJson(title, new() { [Version.Name] = expected }, Timeline, note);
+    }
+
+    /// <summary>The steps must also be valid, end every fault, and keep to the kinds that were asked for.</summary>
+    private bool IsBrokenBy(Fault[] steps)
+    {
+        bool IsAllowed(Episode episode) => episode.Start.Kind switch
+        {
+            FaultKind.PayloadLoss => true,
+            _ when episode.End is null => false,
+            FaultKind.LinkDown => Space.Kinds.HasFlag(StepKinds.Link),
+            FaultKind.Crash => Space.Kinds.HasFlag(StepKinds.Crash),
+            _ => true,
+        };
+        return steps.Length > 0 && Space.TimelineOf(steps) is var timeline
+            && Episode.Of(timeline, Space.Parameters.WriteRatePerS).TrueForAll(IsAllowed)
+            && new Scenario(in Space.Parameters, timeline).Validate().Count == 0 && Promises.Has(Space.BrokenBy(steps), Promise);
     }
 
     private string WhyNotRecovered()
@@ -101,6 +150,11 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         FaultKind.DiskLoss => $"{node} loses its disk",
         FaultKind.IsolationStart => $"{node} is cut off from the control plane",
         FaultKind.IsolationEnd => $"{node} reaches the control plane again",
+        FaultKind.WriteRate => $"clients write {NumberText.Rate(step.Value)}",
+        FaultKind.SlowStart => $"{node} slows down to {NumberText.Rate(step.Value)}",
+        FaultKind.SpikeStart => $"{node} gets {NumberText.Duration(step.Value)} more latency",
+        FaultKind.SlowEnd or FaultKind.SpikeEnd => $"{node} is fast again",
+        FaultKind.PayloadLoss => "old payloads are lost",
         FaultKind.ControlPlaneDown => "the control plane goes down",
         _ => "the control plane comes back",
     };

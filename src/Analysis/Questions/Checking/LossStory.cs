@@ -22,7 +22,8 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// </summary>
     public static LossStory? Of(CheckResult check, CheckResult? longer = null)
     {
-        var sequence = check.Counterexamples.Concat(longer?.Counterexamples ?? []).Where(one => one.Promise == Promise.Lost)
+        var sequence = check.Counterexamples.Concat(longer?.Counterexamples ?? [])
+            .Where(one => one is { Promise: Promise.Lost, IsRandom: false })
             .Reverse().MaxBy(one => (one.Version == ProtocolVersion.V15, one.Version.Origin == ProtocolVersion.V15));
         if (sequence is null)
         {

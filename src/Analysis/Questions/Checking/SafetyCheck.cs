@@ -3,7 +3,7 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Checking;
 
-/// <summary>Tries every short sequence of faults on a version, as <c>walsweep check</c> does.</summary>
+/// <summary>Tries every short sequence of faults, and random longer ones, on a version, as <c>walsweep check</c> does.</summary>
 public static class SafetyCheck
 {
     /// <summary>Checks a version on all processors. Four faults take seconds, and each further one about 30 times as long.</summary>
@@ -36,7 +36,7 @@ public static class SafetyCheck
     }
 }
 
-/// <summary>Whether a version kept a promise, and if not, the shortest sequence that breaks it.</summary>
+/// <summary>Whether a version kept a promise, and if not, a short sequence that breaks it.</summary>
 public sealed class PromiseResult
 {
     private readonly string _text;
@@ -54,13 +54,13 @@ public sealed class PromiseResult
     /// <summary>Whether any sequence broke it.</summary>
     public bool IsBroken => Timeline.Count > 0;
 
-    /// <summary>How many sequences were tried, on all clusters together.</summary>
+    /// <summary>How many sequences the exhaustive search tried, on all clusters together.</summary>
     public long Sequences { get; }
 
     /// <summary>How many of them ended at one of the simulator's limits, and so show nothing.</summary>
     public long Undecided { get; }
 
-    /// <summary>The shortest sequence that breaks the promise, followed by the repairs. Empty if there is none.</summary>
+    /// <summary>The shortest sequence that was found to break it, followed by the repairs. Empty if there is none.</summary>
     public IReadOnlyList<Fault> Timeline { get; }
 
     /// <summary>The cluster on which that sequence breaks it; null if there is none.</summary>

@@ -4,13 +4,16 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>
-/// The check that a report can afford: every sequence of two steps, and of three that spare the replicas. It also tells which promises
-/// break only if a disk is lost, because a reader weighs those differently.
+/// The check that a report can afford: every sequence of two steps, those of three that spare the replicas, and some random ones. It also
+/// tells which promises break only if a disk is lost, because a reader weighs those differently.
 /// </summary>
 internal sealed record ShallowCheck(CheckResult Result)
 {
     /// <summary>Where a usual trial takes more events than these, there is time for fewer steps.</summary>
     private const int _eventsForThreeSteps = 1_000, _eventsForTwoSteps = 4_000;
+
+    /// <summary>Beyond these, the random sequences are fewer in proportion.</summary>
+    private const int _eventsForAllRandom = 50;
 
     public Durability Mode => Result.Plan.Modes[0];
 
@@ -21,9 +24,10 @@ internal sealed record ShallowCheck(CheckResult Result)
     {
         static double EventsIn(SequenceSpace space) =>
             Simulation.Run(space.Version, new(in space.Parameters, space.TimelineOf([new(space.StartS, FaultKind.DiskLoss, 0)]))).Events;
-        var plan = new CheckPlan(versions, [mode], CheckCluster.AllOf(config, versions, isAsLocked: true)) { FaultsOnAnyNode = 2 };
+        var plan = new CheckPlan(versions, [mode], new(config, versions, isAsLocked: true)) { FaultsOnAnyNode = 2 };
         var events = versions.SelectMany(version => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster)))
             .Average(EventsIn);
+        plan = plan with { Random = (long)(RandomSearch.FewestOf(plan) * Math.Min(1, _eventsForAllRandom / events)) };
         return plan with { Faults = events <= _eventsForThreeSteps ? 3 : events <= _eventsForTwoSteps ? 2 : 1 };
     }
 
@@ -50,7 +54,7 @@ internal sealed record ShallowCheck(CheckResult Result)
     }
 
     public bool BreaksAny(VersionResult found) =>
-        found.Counts.BrokenPromises != 0 || BrokenInSample.Any(one => one.Version == found.Version);
+        found.Broken != 0 || BrokenInSample.Any(one => one.Version == found.Version);
 
     /// <summary>
     /// For a picture of a loss that only the sample found: four steps that cut or repair links, which is how a stale replica gets promoted.
@@ -59,6 +63,7 @@ internal sealed record ShallowCheck(CheckResult Result)
     {
         var losing = BrokenInSample.Where(one => one.Promise == Promise.Lost && Result.Faults == 3).Select(one => one.Version);
         var plan = Result.Plan with { Faults = 4, FaultsOnAnyNode = 4, Kinds = StepKinds.Link, EndsAt = Promises.Only(Promise.Lost) };
+        plan = plan with { Random = 0, EndsIfUndecided = true };
         return Search(config, plan with { Versions = [.. losing.OrderBy(one => one != ProtocolVersion.V15).Take(1)] }, options, saved);
     }
 

@@ -33,6 +33,11 @@ public static class ComparisonCsv
                     ];
                     output.Write(CsvText.Line(fields));
                 }
+
+                foreach (var (name, _, of) in ComparisonGroup.All.SelectMany(group => group.OtherLines))
+                {
+                    output.Write(CsvText.Line([comparison.Scenario.Name, result.Version.Name, name, "", of(result), "", ""]));
+                }
             }
         }
     }

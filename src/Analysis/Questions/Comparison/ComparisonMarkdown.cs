@@ -39,6 +39,11 @@ public static class ComparisonMarkdown
                 var cells = comparison.Results.Select(result => ComparisonCell.Of(result, column).Text);
                 output.Write($"| `{column.Name}`: {ComparisonGroup.MeaningOf(column)} | {string.Join(" | ", cells)} |\n");
             }
+
+            foreach (var (name, meaning, of) in group.OtherLines)
+            {
+                output.Write($"| `{name}`: {meaning} | {string.Join(" | ", comparison.Results.Select(of))} |\n");
+            }
         }
 
         List<string> notChecked =

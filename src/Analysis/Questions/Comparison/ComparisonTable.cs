@@ -119,6 +119,11 @@ public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> C
     internal string HeadingFor(NamedScenario scenario) =>
         this == _asked[0] ? $"{Question[..^1]} under {Spelling.Of(scenario.Parameters.Durability)}?" : Question;
 
+    /// <summary>The line on the promise that has no column. It ends the first group.</summary>
+    internal IEnumerable<(string Name, string Meaning, Func<ScenarioResult, string> Of)> OtherLines => this == _asked[0]
+        ? [(Spelling.Of(Promise.TwoPrimaries), "old and new served at once", result => result.Row.HadTwoPrimaries ? "true" : "false")]
+        : [];
+
     /// <summary>What a column means, in a few words.</summary>
     public static string MeaningOf(RowColumn column) => _meanings[column];
 }

@@ -27,36 +27,20 @@ internal sealed class DesignSample
         RunSafety(new(SafetyConfigOf(config, design), stop));
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote.</summary>
-    public DesignSample(BinaryReader reader)
-    {
-        (_marks, _recoveryS, _blockedS) = (reader.ReadAll<Marks>(), reader.ReadAll<float>(), reader.ReadAll<float>());
-        (_isTested, _first, WalBytes) = (reader.ReadBoolean(), reader.ReadInt64(), reader.ReadDouble());
-        var measured = reader.ReadAll<Measured>();
-        (Median, Tail, Blocked, WithoutWrites) = (measured[0], measured[1], measured[2], measured[3]);
-    }
-
-    /// <summary>The first three have the bits of their <see cref="Promises"/>.</summary>
+    /// <summary>The lowest bits are a set of <see cref="Promises"/>.</summary>
     [Flags]
     private enum Marks : byte
     {
-        Lost = 1,
-        Leaked = 2,
-        NoPrimary = 4,
-        NotRecovered = 8,
-        Rebuilt = 16,
-        ByAccident = 32,
-        CountsForSafety = 64,
-        CutShort = 128,
+        NotRecovered = 1 << (int)Promise.NotRecovered,
+        Rebuilt = 1 << Promises.Count,
+        ByAccident = Rebuilt << 1,
+        CountsForSafety = ByAccident << 1,
     }
 
     public int Scenarios => _marks.Length;
 
     /// <summary>Those under a synchronous mode, or all if the config has none.</summary>
     public int SafetyScenarios => CountOf(Marks.CountsForSafety);
-
-    /// <summary>The share of those that used up their events. Such a trial can hide a loss.</summary>
-    public double CutShortShare => (double)CountOf(Marks.CutShort) / SafetyScenarios;
 
     public double RebuiltShare => (double)CountOf(Marks.Rebuilt) / Scenarios;
 
@@ -82,7 +66,7 @@ internal sealed class DesignSample
         return trials.BrokenPromises;
     }
 
-    /// <summary>The scenarios that break a promise: any scenario for the last promise, and one with a failing primary otherwise.</summary>
+    /// <summary>The scenarios that break a promise: with a failing primary, if it is a promise of safety.</summary>
     public int CountOf(Promise promise) => CountOf((Marks)Promises.Only(promise));
 
     public double ShareOf(Promise promise) => (double)CountOf(promise) / (promise == Promise.NotRecovered ? Scenarios : SafetyScenarios);
@@ -90,14 +74,7 @@ internal sealed class DesignSample
     public long? FirstThatBreaks(Promise promise) =>
         Array.FindIndex(_marks, marks => ((int)marks & Promises.Only(promise)) != 0) is >= 0 and var index ? _first + index : null;
 
-    /// <summary>The measure of a promise; null for the one that reports do not count.</summary>
-    public Measure? MeasureOf(Promise promise) => promise switch
-    {
-        Promise.Lost => _isTested ? Measure.LostInTest : Measure.Lost,
-        Promise.CameBack => _isTested ? Measure.LeakedInTest : Measure.Leaked,
-        Promise.NotRecovered => Measure.NotRecovered,
-        _ => null,
-    };
+    public Measure? MeasureOf(Promise promise) => Measure.Of(promise, _isTested);
 
     /// <summary>Whether every scenario went the same way.</summary>
     public bool IsSameAs(DesignSample other) => _marks.AsSpan().SequenceEqual(other._marks) && _recoveryS.SequenceEqual(other._recoveryS)
@@ -108,8 +85,11 @@ internal sealed class DesignSample
     {
         Contrast OfMarks(Measure measure, Marks any, int scenarios) =>
             Contrast.OfCounts(measure, CountOf(any), rival.CountOf(any), scenarios, SharedWith(rival, any));
-        yield return OfMarks(MeasureOf(Promise.Lost)!, Marks.Lost, SafetyScenarios);
-        yield return OfMarks(MeasureOf(Promise.CameBack)!, Marks.Leaked, SafetyScenarios);
+        foreach (var promise in Promises.In(Promises.OfData))
+        {
+            yield return OfMarks(MeasureOf(promise)!, (Marks)Promises.Only(promise), SafetyScenarios);
+        }
+
         yield return OfMarks(Measure.NotRecovered, Marks.NotRecovered, Scenarios);
         yield return Contrast.OfEstimates(Measure.Median, Median, rival.Median);
         yield return Contrast.OfCounts(Measure.Later, LaterThan(rival), rival.LaterThan(this), Scenarios);
@@ -124,18 +104,7 @@ internal sealed class DesignSample
         yield return OfMarks(Measure.CaughtUp, Marks.Rebuilt | Marks.NotRecovered, Scenarios);
     }
 
-    public void Write(BinaryWriter writer)
-    {
-        writer.WriteAll<Marks>(_marks);
-        writer.WriteAll<float>(_recoveryS);
-        writer.WriteAll<float>(_blockedS);
-        writer.Write(_isTested);
-        writer.Write(_first);
-        writer.Write(WalBytes);
-        writer.WriteAll([Median, Tail, Blocked, WithoutWrites]);
-    }
-
-    public static SweepConfig SafetyConfigOf(SweepConfig config, Design design) =>
+    private static SweepConfig SafetyConfigOf(SweepConfig config, Design design) =>
         config.With([design.AsVariant()]) is var own && SweepTally.CanLosePrimary(own) ? own : SafetyTest.ConfigOf(own);
 
     private static Measured MeanOf(LogHistogram values) => new(values.Mean, values.MeanInterval());
@@ -175,7 +144,6 @@ internal sealed class DesignSample
             if (trials.CountsForSafety)
             {
                 _marks[index] |= Marks.CountsForSafety | (Marks)trials.BrokenPromises;
-                _marks[index] |= outcome.Ended == Ending.EventBudget ? Marks.CutShort : default;
                 withoutWrites.AddEvery(1, [outcome.UnavailableS + outcome.BlockedS]);
             }
         }
@@ -235,11 +203,7 @@ internal sealed class DesignSample
 
         public bool CountsForSafety { get; private set; }
 
-        /// <summary>Of the first three. A loss counts even in a trial that was cut short.</summary>
-        public int BrokenPromises => !CountsForSafety ? 0
-            : (_state.Result.LostEntries > 0 ? Promises.Only(Promise.Lost) : 0)
-            | (_state.Result.LeakedEntries > 0 ? Promises.Only(Promise.CameBack) : 0)
-            | (_state.Result.Ended == Ending.Unavailable ? Promises.BrokenIn(in _state) & Promises.Only(Promise.NoPrimary) : 0);
+        public int BrokenPromises => CountsForSafety ? Promises.BrokenIn(in _state) & Promises.OfSafety : 0;
 
         public ref readonly Outcome Run(long scenario)
         {

@@ -13,6 +13,12 @@ internal sealed record LeftOut(Change Rule, Effect Effect, ScenarioGain? InScena
 {
     /// <summary>Why it would make the final design unsafe; null if no quick check shows that.</summary>
     public Flaw? Flaw { get; init; }
+
+    /// <summary>Whether it guards against lost payloads, which the config cannot have.</summary>
+    public bool NeedsPayloads { get; init; }
+
+    /// <summary>A rule whose fault never occurs may still be needed.</summary>
+    public bool IsExercised => Flaw is not null || !(Effect.ChangesNothing || NeedsPayloads);
 }
 
 /// <summary>A design with a rule and without it. <c>Beside</c> names the design, unless it is the final one.</summary>

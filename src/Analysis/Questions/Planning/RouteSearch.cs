@@ -9,7 +9,11 @@ internal sealed record RouteStep(IReadOnlyList<Change> Changes, Design Design);
 /// <param name="Kept">The promises that the first step secures, and that every later one keeps; 0 if no set of rules secures any.</param>
 /// <param name="Smallest">Every smallest set that secures them, the best first. It has one empty set if the start is safe already.</param>
 /// <param name="Steps">The best of these sets unless it is empty, and then each step that gains clearly.</param>
-internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteStep> Steps);
+internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteStep> Steps)
+{
+    /// <summary>Whether the promises are kept only while no disk dies.</summary>
+    public bool NeedsAllDisks { get; init; }
+}
 
 /// <summary>Finds the smallest safe change, and then takes the step that gains most, until none gains clearly.</summary>
 /// <param name="specs">The config's parameters, which a tuning must suit.</param>
@@ -17,6 +21,10 @@ internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteSt
 /// <param name="judge">Null under best_effort, where nothing is safe.</param>
 internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge? judge)
 {
+    /// <summary>If no rules keep one set of promises, the search settles for the next.</summary>
+    private static readonly int[] _aims =
+        [Promises.OfSafety, Promises.OfData, Promises.OfWrites | Promises.Only(Promise.NoPrimary), Promises.OfWrites];
+
     /// <summary>All subsets of a size, in the order of the items.</summary>
     public static IEnumerable<List<Change>> Subsets(List<Change> items, int size) => size == 0 ? [[]]
         : from first in items.Index()
@@ -45,7 +53,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
     private (int Kept, List<List<Change>> Sets) SmallestSafe(Design start, List<Change> rules)
     {
-        foreach (var promises in judge is null ? [] : (int[])[SafetyJudge.Safe, SafetyJudge.KeepsWrites])
+        foreach (var promises in judge is null ? [] : _aims)
         {
             for (var size = 0; size <= rules.Count; size++)
             {

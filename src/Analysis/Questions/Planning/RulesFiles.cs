@@ -46,14 +46,15 @@ internal static class RulesFiles
         ["scenarios"] = answer.Question.Scenarios,
         ["start_flaw"] = Of(answer.Flaws.OfStart),
         ["target_flaw"] = Of(answer.Flaws.OfTarget),
-        ["promises_kept"] =
-            List(Enum.GetValues<Promise>().Where(one => (answer.Route.Kept & Promises.Only(one)) != 0), one => Spelling.Of(one)),
+        ["promises_kept"] = PromisesIn(answer.Route.NeedsAllDisks ? 0 : answer.Route.Kept),
+        ["promises_kept_unless_a_disk_dies"] = PromisesIn(answer.Route.Kept),
         ["smallest_changes"] = List(answer.Route.Smallest, NamesOf),
         ["steps"] = List(answer.Rows, row => Of(row, answer.Question.From)),
         ["left_out"] = List(answer.LeftOut, one => new JsonObject
         {
             ["change"] = one.Rule.Name,
             ["effect"] = Of(one.Effect),
+            ["exercised"] = one.IsExercised,
             ["flaw"] = Of(one.Flaw),
             ["pays_in_scenario"] = one.InScenario?.Scenario.Name,
             ["effect_in_extremes"] = Of(one.InExtremes?.Effect),
@@ -99,7 +100,7 @@ internal static class RulesFiles
 
     private static JsonObject? Of(Flaw? flaw) => flaw is null ? null : new()
     {
-        ["promise"] = flaw.IsUndecided ? "undecided" : Spelling.Of(flaw.Promise),
+        ["promise"] = flaw.Promise is { } promise ? Spelling.Of(promise) : "undecided",
         ["sequence"] = flaw.Sequence is { } sequence ? CheckJson.Of(sequence) : null,
         ["scenario"] = flaw.Scenario,
     };
@@ -120,4 +121,6 @@ internal static class RulesFiles
     private static JsonArray NamesOf(IEnumerable<Change> changes) => List(changes, change => change.Name);
 
     private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> toJson) => [.. items.Select(toJson)];
+
+    private static JsonArray PromisesIn(int set) => List(Promises.In(set).Order(), one => Spelling.Of(one));
 }

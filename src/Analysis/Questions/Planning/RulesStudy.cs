@@ -36,7 +36,7 @@ internal sealed record RulesQuestion(SweepConfig Config, ProtocolVersion From, P
 /// <param name="Design">The design.</param>
 /// <param name="Sample">Its numbers.</param>
 /// <param name="Effect">Against the row before; null for the start.</param>
-/// <param name="IsSafe">Whether it keeps the first three promises.</param>
+/// <param name="IsSafe">Whether it keeps the promises of safety.</param>
 internal sealed record RouteRow(IReadOnlyList<Change> Changes, Design Design, DesignSample Sample, Effect? Effect, bool IsSafe);
 
 /// <summary>The answer of <c>walsweep rules</c>, as data.</summary>
@@ -44,8 +44,6 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
 {
     /// <summary>Why the start and the target are not safe; null if they are, or under best_effort.</summary>
     public (Flaw? OfStart, Flaw? OfTarget) Flaws { get; init; }
-
-    public int Clusters { get; init; }
 
     public List<LeftOut> LeftOut { get; init; } = [];
 
@@ -63,7 +61,7 @@ internal sealed class RulesStudy
     private readonly RulesQuestion _question;
     private readonly Samples _choosing, _reporting;
     private readonly Samples? _extremes;
-    private readonly SafetyJudge? _judge;
+    private readonly SafetyJudge? _judge, _judgeWithAllDisks;
     private readonly CancellationToken _stop;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _turn = new();
@@ -76,41 +74,48 @@ internal sealed class RulesStudy
         (_reporting, _choosing) = (new(config, 0, count, options, Worked), new(config, count, count, options, Worked));
         _extremes = question.Extremes is { } extremes ? new(extremes, 0, count / 4, options, Worked) : null;
         _judge = question.CanBeSafe ? new(config, question.Faults, [_choosing, _reporting], options, Worked) : null;
+        _judgeWithAllDisks = _judge is null ? null
+            : new(config, question.Faults, [_choosing, _reporting], options, Worked) { LostDisks = 0 };
     }
 
     public IProgressSink? Progress { get; init; }
 
     /// <summary>Only the way, without what it leaves out.</summary>
-    public Route FindRoute(int mostSteps = int.MaxValue) =>
-        new RouteSearch(_question.Config.Specs, _choosing, _judge).Run(Design.Of(_question.From), _question.Changes, mostSteps);
+    public Route FindRoute(int mostSteps = int.MaxValue)
+    {
+        Route JudgedBy(SafetyJudge? judge, int steps) =>
+            new RouteSearch(_question.Config.Specs, _choosing, judge).Run(Design.Of(_question.From), _question.Changes, steps);
+
+        // If no design survives a lost disk, the rules that survive all other faults are still worth building.
+        var needsAllDisks = JudgedBy(_judge, 0).Kept == 0 && JudgedBy(_judgeWithAllDisks, 0).Kept != 0;
+        return JudgedBy(needsAllDisks ? _judgeWithAllDisks : _judge, mostSteps) with { NeedsAllDisks = needsAllDisks };
+    }
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
     public RulesAnswer Run()
     {
         // These come first, so that their sequences are shortest ones and not remembered ones.
         var (start, target) = (Design.Of(_question.From), Design.Of(_question.To));
-        var flaws = (_judge?.Judge(start, SafetyJudge.Safe), _judge?.Judge(target, SafetyJudge.Safe));
+        var flaws = (_judge?.Explain(start, Promises.OfSafety), _judge?.Explain(target, Promises.OfSafety));
         var route = start == target ? new Route(0, [], []) : FindRoute();
         List<RouteStep> steps = [new([], start), .. route.Steps];
         _reporting.Prepare(steps.Select(step => step.Design));
         RouteRow RowOf(RouteStep step, int index) => new(
             step.Changes, step.Design, _reporting[step.Design],
             index == 0 ? null : _reporting.EffectOf(step.Design, steps[index - 1].Design),
-            _judge is not null && _judge.Judge(step.Design, SafetyJudge.Safe) is null);
-        var answer = new RulesAnswer(_question, route, [.. steps.Select(RowOf)])
-        {
-            Flaws = flaws,
-            Clusters = _judge?.PlanOf(start).Clusters.Count ?? 0,
-        };
+            _judge is not null && _judge.Judge(step.Design, Promises.OfSafety) is null);
+        var answer = new RulesAnswer(_question, route, [.. steps.Select(RowOf)]) { Flaws = flaws };
         return start == target ? answer : answer with
         {
-            LeftOut = FindLeftOut(start, steps[^1].Design, route.Kept),
-            Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route.Kept),
+            LeftOut = FindLeftOut(start, steps[^1].Design, route),
+            Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route),
             Limits = V2Limits.Of(_question.Config.Specs, _choosing, _reporting),
         };
     }
 
-    private List<LeftOut> FindLeftOut(Design start, Design final, int kept)
+    private SafetyJudge? JudgeOf(Route route) => route.NeedsAllDisks ? _judgeWithAllDisks : _judge;
+
+    private List<LeftOut> FindLeftOut(Design start, Design final, Route route)
     {
         var unused = _question.Changes.FindAll(change => change.Kind != ChangeKind.Tuning && final.With(change) != final);
         (Design Design, string? Name)[] hosts =
@@ -124,21 +129,23 @@ internal sealed class RulesStudy
             return hosts.Select(host => new DesignPair(host.Design.With(rule), host.Design.With(undone), host.Name).RulesOnly);
         }
 
+        var hasPayloads = _question.Config.Specs.With(final.Settings).Support(VolumeParameters.ExtentFraction).Max > 0;
         var chance = new FairChance(_question.Scripted, _extremes);
         _reporting.Prepare(unused.Select(rule => final.With(rule)));
         _extremes?.Prepare(unused.SelectMany(PairsOf).SelectMany(pair => (Design[])[pair.With, pair.Without]));
         return unused.ConvertAll(rule => new LeftOut(
             rule, _reporting.EffectOf(final.With(rule), final), chance.BestScenario(PairsOf(rule)), chance.InExtremes(PairsOf(rule)))
         {
-            Flaw = kept == 0 ? null : _judge!.QuickFlawOf(final.With(rule), kept),
+            Flaw = route.Kept == 0 ? null : JudgeOf(route)!.QuickFlawOf(final.With(rule), route.Kept),
+            NeedsPayloads = rule.Rules.Any(own => own.Rule == Rule.Recoverability) && !hasPayloads,
         });
     }
 
     /// <summary>At the start, and after the smallest safe change. Each rule is named once.</summary>
-    private List<Trap> FindTraps(List<RouteStep> steps, int kept)
+    private List<Trap> FindTraps(List<RouteStep> steps, Route route)
     {
-        var traps = new Traps(_reporting, _judge, _stop);
-        var found = steps.SelectMany((step, at) => traps.Of(step.Design, at, at == steps.Count - 1 ? kept : 0, _question.Changes));
+        var traps = new Traps(_reporting, JudgeOf(route), _stop);
+        var found = steps.SelectMany((step, at) => traps.Of(step.Design, at, at == steps.Count - 1 ? route.Kept : 0, _question.Changes));
         return [.. found.DistinctBy(trap => trap.Rule)];
     }
 

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -28,14 +29,17 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var (start, route) = (answer.Question.From.Label, answer.Route);
         var count = route.Smallest is [var best, ..] ? best.Sum(change => change.Rules.Count) : 0;
         var (rules, s) = (_few.ElementAtOrDefault(count - 1) ?? $"{count} rules", count == 1 ? "s" : "");
-        const string Stuck = "but none of these rules stops it from being left without a primary";
+        string Left() => VerdictText.Either(Promises.In(Promises.OfSafety & ~route.Kept).Select(CheckText.Harm));
+        var condition = route.NeedsAllDisks ? " unless a disk dies" : "";
         return route switch
         {
             _ when answer.Question.Changes.Count == 0 => $"{start} is the same as the target, so there is nothing to build",
             _ when !answer.Question.CanBeSafe => "No rule makes best_effort safe, because it acknowledges writes that no replica has",
-            { Kept: SafetyJudge.Safe } => count == 0 ? $"{start} is safe already" : $"{rules} make{s} {start} safe",
-            { Kept: SafetyJudge.KeepsWrites } when count == 0 => $"{start} loses no writes, {Stuck}",
-            { Kept: SafetyJudge.KeepsWrites } => $"{rules} stop{s} {start} from losing writes, {Stuck}",
+            { Kept: Promises.OfSafety } => count == 0 ? $"{start} is safe already{condition}" : $"{rules} make{s} {start} safe{condition}",
+            { Kept: not 0 } when count == 0 => $"{start} loses no writes{condition}, but it can still {Left()}",
+            { Kept: not 0 } => $"{rules} stop{s} {start} from losing writes{condition}, but it can still {Left()}",
+            _ when answer.Flaws is ({ Promise: { } proven }, { IsUndecided: true }) =>
+                $"{start} {HarmOf(proven)}. Whether these rules fix that is undecided, because some trials were cut short",
             _ when answer.Flaws.OfTarget is { IsUndecided: true } => "Safety is undecided, because some trials were cut short",
             _ => $"No set of these rules makes {start} safe",
         };
@@ -46,10 +50,9 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     {
         var (question, modes) = (answer.Question, answer.Question.Config.Durability.Modes);
         var synchronous = DisplayText.Listed(modes.Except([Durability.BestEffort]).Select(mode => Spelling.Of(mode)));
-        return $"Safe means that under {synchronous} no acknowledged write is lost, no discarded write comes back, and a primary serves "
-            + $"again. That is checked in {NumberText.Count(2L * question.Scenarios)} random scenarios, and on "
-            + $"{NumberText.Counted(answer.Clusters, "cluster")} for every sequence of up to {question.Faults} faults and repairs with "
-            + "at most one lost disk."
+        return $"Safe means that under {synchronous} no acknowledged write is lost and no discarded write comes back. A primary serves "
+            + $"again, and never two at once. The evidence is {NumberText.Count(2L * question.Scenarios)} random scenarios and "
+            + $"\"walsweep check --faults {question.Faults}{(answer.Route.NeedsAllDisks ? " --lost-disks 0" : "")}\"."
             + (modes.Contains(Durability.BestEffort) ? " Under best_effort, every design can lose writes." : "");
     }
 
@@ -58,16 +61,12 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         + (SweepTally.CanLosePrimary(question.Config) ? "with the config's own primary failures" : "with a primary that fails too")
         + (question.CanBeSafe && question.Config.Durability.Modes.Contains(Durability.BestEffort) ? ", and leave out best_effort." : ".");
 
-    public static string TextOf(Flaw flaw)
+    public static string TextOf(Flaw flaw) => flaw switch
     {
-        var harm = HarmOf(flaw.Promise);
-        return flaw switch
-        {
-            { Sequence: { } sequence } => $"{harm}: {sequence.Text()}",
-            { Scenario: { } scenario } => $"{harm}, as in scenario {scenario} with a failing primary.",
-            _ => "has trials that were cut short. Raise event_budget or horizon.",
-        };
-    }
+        { Sequence: { } sequence } => $"{HarmOf(sequence.Promise)}: {sequence.Text()}",
+        { Promise: { } promise, Scenario: { } scenario } => $"{HarmOf(promise)}, as in scenario {scenario} with a failing primary.",
+        _ => "has trials that were cut short. Raise event_budget or horizon.",
+    };
 
     /// <summary>The gains and prices of a change, as sentences that begin with a subject.</summary>
     public static string TextOf(Effect effect, string subject = "It") => (effect.Gains, effect.Prices) switch
@@ -86,6 +85,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     {
         var halves = $"The steps were chosen on {NumberText.Counted(Question.Scenarios, "scenario")} of {Question.Config.Name}, "
             + $"and measured on as many others. {SafetyColumns(Question)}";
+        var groups = answer.LeftOut.OrderBy(one => !one.IsExercised).GroupBy(HeadingOf, one => (Spelled(one.Rule), TextOf(one)));
         var paying = answer.LeftOut.FindAll(one => one.InScenario is not null);
         string[] commands = paying.Count == 0 ? []
             : commandFor is null ? ["", "  Add --out DIR to get a command that shows each of these scenarios."]
@@ -93,7 +93,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         return Question.Changes.Count == 0 ? [] :
         [
             "", .. Prose(halves),
-            .. Section("Rules that do not earn their place here", answer.LeftOut.Select(one => (Spelled(one.Rule), TextOf(one)))),
+            .. groups.SelectMany(group => Section(group.Key, group)),
             .. commands,
             .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, TextOf(trap)))),
             .. Section("If you run plain V2 instead, its limits for these scenarios",
@@ -103,13 +103,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string Names(IEnumerable<Change> changes) => DisplayText.Listed(changes.Select(change => change.Name));
 
-    private static string HarmOf(Promise promise) => promise switch
-    {
-        Promise.Lost => "can lose acknowledged writes",
-        Promise.CameBack => "can bring discarded writes back",
-        Promise.NoPrimary => "can be left without a primary",
-        _ => "can leave a replica behind",
-    };
+    private static string HarmOf(Promise promise) => $"can {CheckText.Harm(promise)}";
 
     /// <summary>As a config spells it.</summary>
     private static string Spelled(Change change) => string.Join(", ", change.Rules
@@ -122,6 +116,12 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         return limit.Best is null ? $"{own} No value is clearly better."
             : $"{own} Best is {limit.Best.Text(limit.Setting.Unit)}. {TextOf(limit.Effect!, "With that, V2")}";
     }
+
+    /// <summary>Only a safe design can show that a rule is not needed.</summary>
+    private string HeadingOf(LeftOut one) =>
+        Question.CanBeSafe && answer.Route.Kept == 0 ? "Rules that gain nothing here, but that a safe design may need"
+        : one.IsExercised ? "Rules that do not earn their place here"
+        : "Rules that this config does not exercise, and that you may still need";
 
     private IEnumerable<string> Safety()
     {
@@ -175,6 +175,11 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string TextOf(LeftOut one)
     {
+        if (one.NeedsPayloads && !one.IsExercised)
+        {
+            return "If payloads are stored outside the WAL, it prevents lost writes. To test that, set extent_fraction.";
+        }
+
         const string Nowhere = "It does not help in any shipped scenario, or in the sweep \"extremes\".";
         List<string> sentences = [TextOf(one.Effect)];
         sentences.AddRange(one.Flaw is { } flaw ? [$"With it, the design {TextOf(flaw)}"]

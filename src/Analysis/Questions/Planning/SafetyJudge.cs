@@ -3,14 +3,19 @@ using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Planning;
 
-/// <summary>Why a design is not safe: a sequence, or a scenario of the sample. With neither, some sequences were undecided.</summary>
-internal sealed record Flaw(Promise Promise, Counterexample? Sequence = null, long? Scenario = null)
+/// <summary>Why a design is not safe: a sequence or a scenario of the sample breaks a promise. Or else it is undecided.</summary>
+internal sealed record Flaw(Promise? Promise, Counterexample? Sequence = null, long? Scenario = null)
 {
-    public bool IsUndecided => Sequence is null && Scenario is null;
+    /// <summary>Nothing broke, but some sequences were cut short.</summary>
+    public static Flaw Undecided { get; } = new(Promise: null);
+
+    public bool IsUndecided => Promise is null;
+
+    public bool Breaks(int promises) => Promise is { } own && Promises.Has(promises, own);
 }
 
 /// <summary>
-/// Decides whether designs keep some promises, both in every short sequence of faults and in a sample. It remembers what broke a design
+/// Decides whether designs keep some promises, both in the sequences of <c>check</c> and in a sample. It remembers what broke a design
 /// and tries that first on the next, so only a design that survives it all costs a whole search.
 /// </summary>
 /// <param name="config">The clusters, and the modes. At least one must be synchronous.</param>
@@ -20,9 +25,6 @@ internal sealed record Flaw(Promise Promise, Counterexample? Sequence = null, lo
 /// <param name="worked">Gets the cost of each whole search, in samples.</param>
 internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samples, ParallelOptions options, Action<int> worked)
 {
-    /// <summary>Sets of promises: no write is lost or comes back, and the same with a primary that serves again.</summary>
-    public const int KeepsWrites = 0b011, Safe = 0b111;
-
     /// <summary>A whole search takes about as long as this many samples.</summary>
     public const int WorkOfSearch = 60;
 
@@ -31,8 +33,11 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
 
     private readonly Dictionary<string, CheckPlan> _plans = [];
     private readonly Dictionary<(Design, int), Flaw?> _judged = [];
+    private readonly Dictionary<(string Settings, long Draw), CheckCluster> _randomClusters = [];
     private readonly List<Flaw> _remembered = [];
     private readonly List<(Durability Mode, CheckCluster Cluster, Fault[] Steps)> _undecided = [];
+
+    public int LostDisks { get; init; } = CheckPlan.DefaultLostDisks;
 
     /// <summary>How many designs needed a search of the full length.</summary>
     public int WholeSearches { get; private set; }
@@ -45,11 +50,24 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     {
         if (!_judged.TryGetValue((design, promises), out var flaw))
         {
-            flaw = QuickFlawOf(design, promises) ?? InSamples(design, promises) ?? SearchWhole(design, promises);
+            flaw = QuickFlawOf(design, promises);
+            if (flaw is not { IsUndecided: false })
+            {
+                flaw = InSamples(design, promises) ?? flaw ?? SearchWhole(design, promises);
+            }
+
             _judged.Add((design, promises), flaw);
         }
 
         return flaw;
+    }
+
+    /// <summary>The flaw to show a reader: the gravest one, even if a milder one or an undecided trial comes sooner.</summary>
+    public Flaw? Explain(Design design, int promises)
+    {
+        var found = Search(PlanOf(design) with { Faults = Math.Min(faults, FewFaults), EndsAt = Promises.Only(Promise.Lost) }, promises);
+        var gravest = Gravest(new[] { found, InSamples(design, promises) }.OfType<Flaw>(), promises) ?? found;
+        return _judged[(design, promises)] = gravest ?? SearchWhole(design, promises);
     }
 
     /// <summary>
@@ -75,10 +93,10 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
             _plans.Add(design.SettingsKey, plan);
         }
 
-        return plan with { Versions = [variant], Faults = faults };
+        return plan with { Versions = [variant], Faults = faults, LostDisks = LostDisks };
     }
 
-    private Flaw? Recall(Design design, int promises) => _remembered.Where(flaw => (Promises.Only(flaw.Promise) & promises) != 0)
+    private Flaw? Recall(Design design, int promises) => _remembered.Where(flaw => flaw.Breaks(promises))
         .Select(flaw => Repeat(flaw, design)).FirstOrDefault(flaw => flaw is not null);
 
     /// <summary>The same steps at the same times.</summary>
@@ -86,11 +104,11 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     {
         if (flaw.Sequence is not { } sequence)
         {
-            return (DesignSample.BrokenIn(config, design, flaw.Scenario!.Value) & Promises.Only(flaw.Promise)) != 0 ? flaw : null;
+            return flaw.Breaks(DesignSample.BrokenIn(config, design, flaw.Scenario!.Value)) ? flaw : null;
         }
 
         var (version, cluster, space) = SpaceOf(design, sequence.Space.Parameters.Durability, sequence.Cluster);
-        var isBroken = (space.BrokenBy(sequence.Steps) & Promises.Only(flaw.Promise)) != 0;
+        var isBroken = flaw.Breaks(space.BrokenBy(sequence.Steps));
         return isBroken ? flaw with { Sequence = sequence with { Version = version, Cluster = cluster, Space = space } } : null;
     }
 
@@ -99,13 +117,17 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     {
         var plan = PlanOf(design);
         var cluster = plan.Clusters[Math.Min(like.Number, plan.Clusters.Count) - 1];
+        if (like.Draw is { } draw && !_randomClusters.TryGetValue((design.SettingsKey, draw), out cluster))
+        {
+            cluster = _randomClusters[(design.SettingsKey, draw)] = plan.ClusterSpace.Random(draw) with { Number = like.Number };
+        }
+
         return (plan.Versions[0], cluster, plan.SpaceOf(plan.Versions[0], mode, cluster));
     }
 
     private Flaw? InSamples(Design design, int promises) => Remember(
         from sample in samples
-        from promise in Enum.GetValues<Promise>()
-        where (Promises.Only(promise) & promises) != 0
+        from promise in Promises.In(promises)
         let scenario = sample[design].FirstThatBreaks(promise)
         where scenario is not null
         select new Flaw(promise, Scenario: scenario), promises);
@@ -118,23 +140,29 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
         return flaw;
     }
 
-    private Flaw? Search(Design design, int promises, int length)
+    private Flaw? Search(Design design, int promises, int length) =>
+        Search(PlanOf(design) with { Faults = length, EndsAt = promises, EndsIfUndecided = true }, promises);
+
+    private Flaw? Search(CheckPlan plan, int promises)
     {
-        var result = new CheckSearch(PlanOf(design) with { Faults = length, EndsAt = promises }, options).Run();
+        var result = new CheckSearch(plan, options).Run();
         options.CancellationToken.ThrowIfCancellationRequested();
         _undecided.AddRange(
             from found in result.Versions
             where found.Undecided is not null
             select (found.Mode, found.Undecided!.Value.Cluster, found.Undecided.Value.Steps));
         return Remember(result.Counterexamples.OrderBy(one => one.Steps.Length).Select(one => new Flaw(one.Promise, one)), promises)
-            ?? (result.Versions.Any(found => found.Counts.Undecided > 0) ? new Flaw(Promise.Lost) : null);
+            ?? (result.Versions.Any(found => found.IsUndecided) ? Flaw.Undecided : null);
     }
 
-    /// <returns>The first that breaks one of the promises.</returns>
+    /// <returns>The gravest that breaks one of the promises.</returns>
     private Flaw? Remember(IEnumerable<Flaw> flaws, int promises)
     {
         List<Flaw> found = [.. flaws.Where(flaw => flaw.Promise != Promise.NotRecovered)];
         _remembered.AddRange(found);
-        return found.Find(flaw => (Promises.Only(flaw.Promise) & promises) != 0);
+        return Gravest(found, promises);
     }
+
+    private static Flaw? Gravest(IEnumerable<Flaw> flaws, int promises) =>
+        Promises.In(promises).SelectMany(promise => flaws.Where(flaw => flaw.Promise == promise)).FirstOrDefault();
 }

@@ -47,14 +47,14 @@ internal sealed class Traps(Samples samples, SafetyJudge? judge, CancellationTok
         var prices = samples[changed].Against(samples[before]).Where(one => one is { IsGain: false, Weight: > Weight.None }).ToList();
         List<(Promise, Contrast?)> harms =
         [
-            .. from promise in Enum.GetValues<Promise>()
+            .. from promise in Promises.InOrder
                from price in prices
                where price.Measure == samples[changed].MeasureOf(promise)
                select (promise, price),
         ];
-        if (kept != 0 && judge!.QuickFlawOf(changed, kept) is { Sequence: not null } flaw)
+        if (kept != 0 && judge!.QuickFlawOf(changed, kept) is { Sequence: { } sequence })
         {
-            harms.Add((flaw.Promise, null));
+            harms.Add((sequence.Promise, null));
         }
 
         return harms;

@@ -26,7 +26,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     private double _blockedSquares;
     private double _unavailableS;
     private double _withoutWritesSquares;
-    private int _losses;
+    private SequenceCounts _judged;
     private double _backlogBytes;
     private double _replayTakesLongerS;
     private double _lostS;
@@ -75,8 +75,8 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     /// <summary>Mean calculated time lost by not taking the faster path.</summary>
     internal double LostS => _lostS / scenarios;
 
-    /// <summary>The share of scenarios that lose acknowledged writes.</summary>
-    internal double LossShare => (double)_losses / scenarios;
+    /// <summary>The share of scenarios that break a promise.</summary>
+    internal double ShareOf(Promise promise) => (double)_judged.Broken[(int)promise] / scenarios;
 
     internal double UnavailableS => _unavailableS / scenarios;
 
@@ -103,6 +103,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
             _recoveryS[index] = outcome.RecoveryS;
             _comparedS[index] = Timings.TimeOf(outcome.RecoveryS, Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit));
             Add(in outcome, in parameters);
+            _judged.Add(Promises.BrokenIn(in state));
         }
 
         CutOff = NotRecoveredShare < CutOffTrials.LeastShare ? default : CutOffTrials.Of(source, version, scenarios, stop);
@@ -129,7 +130,12 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     internal IEnumerable<Contrast> Against(SettingResult rival, string modes)
     {
         var paired = MeanOf([.. _recoveryS.Zip(rival._recoveryS, (one, other) => one - other).Where(time => !double.IsNaN(time))]).Interval;
-        yield return Contrast.OfCounts(Measure.Lost, _losses, rival._losses, scenarios) with { Modes = modes };
+        foreach (var promise in Promises.In(Promises.OfData))
+        {
+            var (own, other) = (_judged.Broken[(int)promise], rival._judged.Broken[(int)promise]);
+            yield return Contrast.OfCounts(Measure.Of(promise)!, own, other, scenarios) with { Modes = modes };
+        }
+
         yield return Contrast.OfCounts(Measure.NotRecovered, _notRecovered, rival._notRecovered, scenarios);
 
         // A mean leaves out what does not recover. So it counts only if the scenarios that recover under both agree with it.
@@ -142,7 +148,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     /// <summary>Whether every scenario went the same way with another value.</summary>
     internal bool IsSameAs(SettingResult other) => _recoveryS.SequenceEqual(other._recoveryS)
         && (_copied, _notRecovered, _blockedS) == (other._copied, other._notRecovered, other._blockedS)
-        && (_losses, _unavailableS) == (other._losses, other._unavailableS);
+        && _unavailableS == other._unavailableS && Promises.In(Promises.OfData).All(one => ShareOf(one) == other.ShareOf(one));
 
     private Measured MeanOf(double sum, double squares)
     {
@@ -163,7 +169,6 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         _blockedSquares += outcome.BlockedS * outcome.BlockedS;
         _unavailableS += outcome.UnavailableS;
         _withoutWritesSquares += (outcome.UnavailableS + outcome.BlockedS) * (outcome.UnavailableS + outcome.BlockedS);
-        _losses += outcome.LostEntries > 0 ? 1 : 0;
         if (!double.IsNaN(outcome.BacklogEntries))
         {
             _backlogBytes += outcome.BacklogEntries * parameters.EntryBytes;

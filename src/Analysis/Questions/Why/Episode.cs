@@ -57,5 +57,5 @@ internal readonly record struct Episode(Fault Start, FaultKind? End, double Leng
         or (FaultKind.Crash or FaultKind.DiskLoss, FaultKind.RestartSameAddress or FaultKind.RestartNewAddress)
         or (FaultKind.SpikeStart, FaultKind.SpikeEnd) or (FaultKind.WriteRate, FaultKind.WriteRate)
         or (FaultKind.ControlPlaneDown, FaultKind.ControlPlaneUp) or (FaultKind.IsolationStart, FaultKind.IsolationEnd)
-        or (FaultKind.BaseNewerStart, FaultKind.BaseNewerEnd);
+        or (FaultKind.BaseNewerStart, FaultKind.BaseNewerEnd) or (FaultKind.SlowStart, FaultKind.SlowEnd);
 }

@@ -40,7 +40,7 @@ internal static class ExampleSearch
         ScenarioMixer.For(starts.Length, survey.Config, options, (mixer, index) =>
         {
             Climb(mixer, question, factors, starts[index]);
-            shrunk[index] = new Shrinker(question, mixer.ToExample(question)).Shrink();
+            shrunk[index] = Shrinker.Shrink(question, mixer.ToExample(question));
         });
 
         // First the smallest of each cause, then those that need other kinds of fault.

@@ -3,10 +3,10 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Why;
 
 /// <summary>
-/// Simplifies an example while its event keeps the same cause: drops faults, restores defaults, and shortens and rounds numbers. Every
-/// fault keeps its end, and none is shortened below a second.
+/// Simplifies an example while <paramref name="stillShows"/> accepts it: drops faults, restores defaults, and shortens and rounds
+/// numbers. Every fault keeps its end, and none is shortened below a second.
 /// </summary>
-internal sealed class Shrinker(Question question, Example example)
+internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 {
     private const int _passes = 3;
 
@@ -16,30 +16,40 @@ internal sealed class Shrinker(Question question, Example example)
     private static readonly double[] _roundTimesS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600];
 
     private Example _example = example;
-    private TrialPair _trials;
-    private TrialState _state;
-    private double _leastSeverity;
 
-    /// <summary>The simplest example and its trials; null if the original does not show the event.</summary>
-    public (Example Example, TrialPair Trials)? Shrink()
+    /// <summary>The simplest example whose event has the same cause, and its trials; null if the original lacks the event.</summary>
+    public static (Example Example, TrialPair Trials)? Shrink(Question question, Example example)
     {
-        if (_example.Run(question, ref _state) is not { } first || question.SeverityOf(first) == 0)
+        var state = default(TrialState);
+        if (example.Run(question, ref state) is not { } first || question.SeverityOf(first) == 0)
         {
             return null;
         }
 
-        (_trials, _leastSeverity) = (first, Math.Min(question.SeverityOf(first) / 2, _enoughSeverity));
+        var leastSeverity = Math.Min(question.SeverityOf(first) / 2, _enoughSeverity);
+        bool Shows(Example candidate) => candidate.Run(question, ref state) is { } trials
+            && question.SeverityOf(trials) >= leastSeverity && question.CausesOf(trials) == question.CausesOf(first);
+        var simplest = new Shrinker(example, Shows).Shrink(keepsParameters: false);
+        return (simplest, simplest.Run(question, ref state)!.Value);
+    }
+
+    public Example Shrink(bool keepsParameters)
+    {
         for (var pass = 0; pass < _passes; pass++)
         {
             DropFaults();
-            SimplifyParameters();
+            if (!keepsParameters)
+            {
+                SimplifyParameters();
+            }
+
             for (var index = 0; index < _example.Episodes.Count; index++)
             {
                 SimplifyFault(index);
             }
         }
 
-        return (_example, _trials);
+        return _example;
     }
 
     /// <summary>Roundings to 1…9 digits, stopping at the first that equals the value.</summary>
@@ -49,14 +59,9 @@ internal sealed class Shrinker(Question question, Example example)
 
     private bool Try(Example candidate)
     {
-        if (candidate.Run(question, ref _state) is not { } trials || question.SeverityOf(trials) < _leastSeverity
-            || question.CausesOf(trials) != question.CausesOf(_trials))
-        {
-            return false;
-        }
-
-        (_example, _trials) = (candidate, trials);
-        return true;
+        var shows = stillShows(candidate);
+        _example = shows ? candidate : _example;
+        return shows;
     }
 
     private void TryFirst(IEnumerable<Example> candidates) => _ = candidates.Any(Try);

@@ -106,4 +106,10 @@ public interface IProtocol
 
     /// <summary>What stops a primary that has lost its lease.</summary>
     static abstract FencingRule Fencing { get; }
+
+    /// <summary>
+    /// Whether a new primary waits to serve until as many replicas have joined its epoch as a write needs. Together with
+    /// <see cref="ProtocolV2.PromoteFromNewestEpoch"/> as hook 5, that is the promotion rule <c>established</c>.
+    /// </summary>
+    static virtual bool EstablishesEpochs => false;
 }

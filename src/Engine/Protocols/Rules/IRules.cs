@@ -41,7 +41,6 @@ internal interface IRules
     /// <summary>Whether hook 5 needs the LSN of the primary's last heartbeat.</summary>
     bool ReadsHeartbeats { get; }
 
-    /// <summary>Whether a primary serves only once enough replicas have joined its epoch.</summary>
     bool EstablishesEpochs { get; }
 
     /// <summary>Whether a primary that restarts without its disk stays primary, unless it has been replaced.</summary>
@@ -100,7 +99,7 @@ internal readonly struct Compiled<TProtocol> : IRules
 
     public bool ReadsHeartbeats => false;
 
-    public bool EstablishesEpochs => false;
+    public bool EstablishesEpochs => TProtocol.EstablishesEpochs;
 
     public bool ResumesEmpty => false;
 

@@ -132,7 +132,7 @@ internal readonly struct MixedRules : IRules
         Behaviour.V2 => ProtocolV2.PromotionPolicy(reports, in view),
         Behaviour.LagLimit => Promotions.WithinLagLimit(reports, in view),
         Behaviour.LagAndEpoch => Promotions.WithinLagLimitOfEpoch(reports, in view),
-        _ => Promotions.OfNewestEpoch(reports, in view),
+        _ => ProtocolV2.PromoteFromNewestEpoch(reports, in view),
     };
 
     /// <summary>The view of a copy whose WAL only has to fit the device.</summary>

@@ -26,21 +26,4 @@ internal static class Promotions
     /// <summary><c>lag_and_epoch</c>: that choice prefers the highest epoch, so it is the lost primary's if any candidate's is.</summary>
     public static int WithinLagLimitOfEpoch(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         WithinLagLimit(reports, in view) is >= 0 and var best && reports[best].Epoch == view.Epoch ? best : -1;
-
-    /// <summary><c>established</c>: V2's choice, but by the newest epoch among the reports, like the last normal view of VR.</summary>
-    /// <remarks>
-    /// A primary serves only after as many replicas have joined its epoch as a write needs. So enough reports include the last epoch that
-    /// served, or a later one. A later one has no writes of its own, and its nodes got their logs from a primary that had them all.
-    /// </remarks>
-    public static int OfNewestEpoch(ReadOnlySpan<CandidateReport> reports, in PromotionView view)
-    {
-        // Under best_effort a primary serves alone, so an epoch that nobody reports may have served.
-        var newest = view.Durability == Durability.BestEffort ? view.Epoch : 0;
-        foreach (ref readonly var report in reports)
-        {
-            newest = Math.Max(newest, report.Epoch);
-        }
-
-        return ProtocolV2.PromotionPolicy(reports, view with { Epoch = newest });
-    }
 }

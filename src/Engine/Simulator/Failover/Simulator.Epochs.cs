@@ -48,6 +48,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     /// <summary>From now on clients can see which entries the term lacks. Only that discards them.</summary>
     private void ServeTerm()
     {
+        _s.HadTwoPrimaries |= _s.StaleNodes != 0;
         ExcludeAllBut(in _s.Contents[Primary]);
         Serve();
     }

@@ -18,7 +18,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.StaleNodes = 0;
         _s.StaleFraction = 0;
         _s.PayloadMarkLsn = double.NegativeInfinity;
-        _s.BaseNewer = _s.HasRefusedRebuild = false;
+        _s.BaseNewer = _s.HasRefusedRebuild = _s.HadTwoPrimaries = false;
         if (TScope.AllRules)
         {
             _s.HeartbeatLsn = Rules.ReadsHeartbeats ? 0 : double.NaN;

@@ -71,6 +71,9 @@ public partial struct TrialState
     internal bool BaseNewer;
     internal bool HasRefusedRebuild;
 
+    // Whether a primary has begun to serve beside a stale one.
+    internal bool HadTwoPrimaries;
+
     // The WAL device, and the next event of the volume.
     internal bool Slowed;
     internal int FullHolder;

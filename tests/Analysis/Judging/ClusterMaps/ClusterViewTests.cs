@@ -42,7 +42,7 @@ public sealed class ClusterViewTests
         var findings = new SimulatedFindings(Small(""" "v1" """, """ "restart_probability": 0 """), 1).Findings;
         var section = ClusterSection.Build(findings);
         Assert.Empty(section.Figures);
-        Assert.Null(MapSlide.OfCluster(findings));
+        Assert.True(MapSlide.OfCluster(findings)!.IsBlank);
         MessageAssert.Names(section.Paragraphs[0], "V1: always rebuilt by accident");
         Assert.Single(section.Tables);
     }

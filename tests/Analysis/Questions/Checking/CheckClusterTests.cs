@@ -9,7 +9,8 @@ public sealed class CheckClusterTests
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
         var locked = ConfigReader.Parse(ConfigLock.Write(config), "config.lock.json", ".");
-        static IEnumerable<ScenarioParameters> Of(SweepConfig one) => CheckCluster.AllOf(one, []).Select(each => each.Scenario.Resolve());
+        static IEnumerable<ScenarioParameters> Of(SweepConfig one) =>
+            new ClusterSpace(one, []).Fitted.Select(each => each.Scenario.Resolve());
         Assert.Equal(Of(config), Of(locked));
         var plain = ConfigReader.Parse("""{ "name": "plain", "count": 1 }"""u8, "plain.json", ".");
         Assert.Equal(Of(plain), Of(ConfigReader.Parse(ConfigLock.Write(plain), "config.lock.json", ".")));
@@ -36,7 +37,15 @@ public sealed class CheckClusterTests
     public void A_fixed_value_is_in_every_cluster()
     {
         var clusters = ClustersOf("""  "fsync": "2ms", "catchup_rate": {"of": "write_rate", "times": 3}  """);
-        Assert.All(clusters, p => Assert.Equal((0.002, 0.001, 3 * p.WriteRatePerS), (p.FsyncS, p.LatencyS, p.CatchupRatePerS)));
+        Assert.All(clusters, p => Assert.Equal((0.002, 3 * p.WriteRatePerS), (p.FsyncS, p.CatchupRatePerS)));
+    }
+
+    [Fact]
+    public void A_cluster_gets_as_near_to_its_purpose_as_the_config_allows()
+    {
+        // A round trip, 2 × latency + fsync, must be shorter than the timeout.
+        Assert.InRange(ClustersOf("""  "latency": "8ms", "barrier_timeout": "40ms"  """).ElementAt(1).FsyncS, 0.022, 0.024);
+        Assert.Equal(0.0001, ClustersOf("""  "fsync": "0.5ms"  """).ElementAt(1).LatencyS);
     }
 
     [Fact]
@@ -53,7 +62,7 @@ public sealed class CheckClusterTests
     {
         var config = ConfigReader.Load(Golden.PathOf($"configs/{name}.json"));
         var plan = CheckPlan.Of(config);
-        foreach (var cluster in plan.Clusters)
+        foreach (var cluster in plan.Clusters.Concat(Enumerable.Range(0, 40).Select(draw => plan.ClusterSpace.Random(draw))))
         {
             var p = cluster.Scenario.Resolve();
             Assert.All(config.Specs.Varied.Where(one => one.Field is not null), one =>
@@ -69,7 +78,8 @@ public sealed class CheckClusterTests
     [Fact]
     public void Clusters_that_a_config_makes_alike_count_once() => Assert.Single(ClustersOf("""
         "fsync": "1ms", "write_rate": "1k/s", "catchup_rate": "3k/s", "retention_bytes": "1GiB", "volume_bytes": "1GiB",
-        "control_cycle": "5s"
+        "control_cycle": "5s", "latency": "1ms", "lease_timeout": "10s", "inflight_entries": 1024, "wal_capacity_bytes": "8GiB",
+        "rebuild_rate": "100MiB/s"
         """));
 
     private static List<ScenarioParameters> ClustersOf(string parameters)

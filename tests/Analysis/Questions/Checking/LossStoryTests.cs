@@ -61,7 +61,10 @@ public sealed class LossStoryTests
     public void The_table_tells_which_promises_break_only_if_a_disk_dies()
     {
         Assert.Equal(
-            ["V1, V1.5 | broken | broken | holds | holds", "V2 | broken if a disk dies | holds | broken if a disk dies | broken"],
+            [
+                "V1, V1.5 | broken | broken | broken | holds | holds",
+                "V2 | broken if a disk dies | holds | holds | broken if a disk dies | broken",
+            ],
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
         Assert.Equal(
             "Under sync_quorum, V2 can leave a replica unrecovered, and can lose acknowledged writes or be left without a primary "
@@ -75,12 +78,13 @@ public sealed class LossStoryTests
     {
         var config = Configs.Parse("""
             {
-              "name": "in_turn", "count": 300, "protocols": ["v1_5", "v2"], "parameters": { "catchup_rate": "2GiB/s", "fsync": "20us" },
+              "name": "in_turn", "count": 300, "protocols": ["v1_5", "v2"],
+              "parameters": { "catchup_rate": "2GiB/s", "write_rate": "900/s", "fsync": "20us", "latency": "0.9ms" },
               "weather": { "outage": "1min", "correlated_probability": 1, "correlated_delay": { "uniform": ["0s", "3min"] } }
             }
             """);
         var safety = SafetyCase.Of(new SimulatedFindings(config, 300).Findings);
-        Assert.Null(safety.Check!.Result.Versions[0].Shortest[(int)Promise.Lost]);
+        Assert.True(safety.Check!.Result.Versions[0].Shortest[(int)Promise.Lost] is null or { IsRandom: true });
         Assert.Equal("broken", PromiseSection.Table(safety.Check).Rows[0].Cells[1].Text);
         Assert.StartsWith("In 4 steps, V1.5 loses ", safety.Loss!.Title, StringComparison.Ordinal);
         Assert.DoesNotContain("shortest", safety.Loss.Setting, StringComparison.Ordinal);
@@ -102,7 +106,7 @@ public sealed class LossStoryTests
     public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
     {
         var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
-        Assert.Equal("Tried under sync_quorum: the random scenarios, and every sequence of 1 step.", PromiseSection.Scope(check));
+        Assert.Equal("Tried under sync_quorum: random faults, and every sequence of 1 step.", PromiseSection.Scope(check));
         Assert.Null(LossStory.Of(check.Result));
     }
 

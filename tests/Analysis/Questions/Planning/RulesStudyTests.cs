@@ -13,8 +13,8 @@ public sealed class RulesStudyTests
     private static readonly RulesQuestion _usual =
         new(_overnight, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1000, Faults = 2 };
 
-    private static readonly Variant _safe = Design.Of(ProtocolVersion.V15).With(Only("promotion", "epoch_on_restart", "truncation"))
-        .AsVariant("safe", "Safe");
+    private static readonly Variant _safe = Design.Of(ProtocolVersion.V15)
+        .With(Only("promotion", "epoch_on_restart", "truncation", "fencing")).AsVariant("safe", "Safe");
 
     [Fact]
     [Heavy]
@@ -26,7 +26,7 @@ public sealed class RulesStudyTests
             var variant = Design.Of(question.From).With(rules).AsVariant();
             var counts = new CheckSearch(CheckPlan.Of(_overnight, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
             var sample = SafetyTest.Of(_overnight.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
-            return (counts.BrokenPromises & SafetyJudge.Safe) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
+            return (counts.BrokenPromises & Promises.OfSafety) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
         }
 
         var subsets = Enumerable.Range(0, 32).Select(bits => question.Changes.Where((_, at) => (bits >> at & 1) != 0).ToList());
@@ -41,7 +41,7 @@ public sealed class RulesStudyTests
         var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
         var judge = new SafetyJudge(_overnight, faults: 3, [samples], _threads, _ => { });
         var route = new RouteSearch(_overnight.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
-        Assert.Equal(["epoch_on_restart truncation promotion"], route.Smallest.Select(Names));
+        Assert.Equal(["epoch_on_restart truncation promotion fencing"], route.Smallest.Select(Names));
         Assert.Equal(1, judge.WholeSearches);
     }
 
@@ -54,6 +54,24 @@ public sealed class RulesStudyTests
         var rules = Only("promotion", "epoch_on_restart", "truncation");
         Assert.Empty(new RouteSearch(config.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
         Assert.Equal(1, judge.UndecidedSequences);
+    }
+
+    [Fact]
+    public void A_proven_loss_outweighs_trials_that_were_cut_short()
+    {
+        var config = Parse(""" "parameters": { "event_budget": 25 }, "weather": { "outage": "2min", "correlated_probability": 1 } """);
+        var answer = Answer(_usual with { Config = config, Scenarios = 200, Changes = Only("fencing") });
+        Assert.StartsWith("V1.5 can lose acknowledged writes. Whether these rules fix", TextOf(answer), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Heavy]
+    public void Recoverability_is_a_safety_rule_with_payloads_outside_the_WAL_and_not_exercised_without()
+    {
+        var question = _usual with { From = _safe, Scenarios = 200, Changes = Only("recoverability") };
+        MessageAssert.InOrder(TextOf(Answer(question)), "does not exercise", "recoverability", "extent_fraction");
+        question = question with { Config = Parse(""" "parameters": { "extent_fraction": 0.5 } """), Faults = 3 };
+        MessageAssert.InOrder(TextOf(Answer(question)), "One rule makes Safe safe unless a disk dies:", "recoverability =");
     }
 
     [Fact]
@@ -104,8 +122,12 @@ public sealed class RulesStudyTests
     public void A_rule_that_gains_nothing_here_gets_its_chance_in_a_scenario()
     {
         var scenarios = ScenarioFolder.Load([Golden.PathOf("configs/scenarios/zombie_primary.json")]);
-        var answer = Answer(_usual with { Faults = 1, Changes = Only("fencing"), Scripted = scenarios });
+
+        // Primaries only crash here, and under best_effort no sequences are tried.
+        var crashes = Parse(""" "durability": "best_effort", "weather": { "primary_losses": 1, "isolation_probability": 0 } """);
+        var answer = Answer(_usual with { Config = crashes, Changes = Only("fencing"), Scripted = scenarios });
         var fencing = Assert.Single(answer.LeftOut);
+        Assert.False(fencing.IsExercised);
         Assert.StartsWith("writes stop for", fencing.InScenario?.Gain, StringComparison.Ordinal);
 
         // The config that goes with the printed command has the two designs.
