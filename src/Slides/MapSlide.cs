@@ -24,7 +24,7 @@ internal static class MapSlide
 
     private static Slide? Of(MapRow? row, bool isFlat = false) => row is null ? null : new Slide(row.Title, row.Subtitle, (canvas, box) =>
     {
-        var maps = row.AtMost(_mostMaps) with { Title = "", Subtitle = "" };
+        var maps = row.AtMost(_mostMaps * row.GroupSize) with { Title = "", Subtitle = "" };
         var (figure, scale) = Fitted(maps, box, _scale);
         (figure, scale) = figure.HasNumberedEdges && scale > _crowdedScale ? Fitted(maps, box, _crowdedScale) : (figure, scale);
         canvas.Save();

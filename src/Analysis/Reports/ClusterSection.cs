@@ -18,8 +18,8 @@ internal sealed class ClusterSection
     [
         "Each point is one scenario. Only the two axes vary. Every other parameter has the sweep's middle value, unless the config's "
             + "\"map\" gives it another. A variant keeps its own settings.",
-        "The map opens on the fault and retention where the versions differ most. That is the view with the most distinct maps, among "
-            + "the versions that ever catch up. In a tie, it is the one where their outcomes differ on the largest area.",
+        "The map opens on the config's most frequent kind of outage, and on its own retention. \"What if\" marks a fault or value "
+            + "that the config does not contain. The map's burst is always one, because it has its own start and length.",
         "A fault or retention that the config's \"map\" sets is kept.",
         "Versions with the same map share a panel. A version with the same outcome everywhere gets a sentence instead.",
         "An edge is named after a rule only if the rule's setting moves that edge in the simulator. Otherwise it is named after the "
@@ -30,6 +30,12 @@ internal sealed class ClusterSection
         "Point at the map for each version's result, and click to keep the command that replays the point.",
     ];
 
+    private static readonly ProtocolVersion[] _compared = [ProtocolVersion.V15, ProtocolVersion.V2];
+
+    /// <summary>The indexes of the views at each position of the switches. The report opens with the first.</summary>
+    private readonly List<int[]> _shown = [];
+
+    private readonly OwnValues _own;
     private readonly List<ProtocolVersion> _versions;
     private readonly string? _obstacle;
     private readonly int _wantedViews;
@@ -37,6 +43,7 @@ internal sealed class ClusterSection
     internal ClusterSection(SweepConfig config, CancellationToken stop, SavedTrials? saved = null)
     {
         _versions = [.. OverviewMaps.VersionsOf(config).Select(index => config.Protocols[index])];
+        _own = new(config);
         var cluster = new OneCluster(config.Specs, config.Protocols, config.Map);
         _obstacle = config switch
         {
@@ -49,13 +56,12 @@ internal sealed class ClusterSection
             return;
         }
 
-        var (known, retentions) = (_versions.FindAll(version => version.Record is null), cluster.Retentions());
-        var own = cluster.Specs.Support(VolumeParameters.RetentionBytes).Min;
+        var (known, retentions) = (_versions.FindAll(version => version.Record is null), _own.Retentions(cluster));
         List<ClusterMap> maps =
         [
-            .. from fault in MapFault.For(config.Map)
+            .. from fault in _own.Faults()
                where cluster.Allows(fault.Changes)
-               from bytes in retentions.OrderBy(bytes => bytes != own)
+               from bytes in retentions
                select new ClusterMap(config, cluster, fault, bytes),
         ];
         try
@@ -64,10 +70,7 @@ internal sealed class ClusterSection
                 "the map of one cluster", config, $"{InputsOf(config)}", writer => ClusterPanel.Write(writer, Trace(maps, known, stop)),
                 reader => ClusterPanel.Read(reader, known));
             (Views, _wantedViews) = ([.. maps.Zip(panels)], maps.Count);
-            var isGiven = config.Map.At.ContainsKey(VolumeParameters.RetentionBytes);
-            var opening = Views.Where(view => !isGiven || view.Map.RetentionBytes == Views[0].Map.RetentionBytes)
-                .OrderByDescending(view => ClusterPanel.SpreadOf(view.Panels)).Take(1);
-            Ordered = [.. opening.Union(Views)];
+            _shown = [.. SideBySide(), .. Views.Select((_, index) => new[] { index })];
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
         {
@@ -85,9 +88,6 @@ internal sealed class ClusterSection
     /// <summary>Whether every map has a single colour.</summary>
     internal bool IsFlat => Views.TrueForAll(view => view.Panels.TrueForAll(panel => panel.IsFlat));
 
-    /// <summary>The views, with the opening one first.</summary>
-    private List<(ClusterMap Map, List<ClusterPanel> Panels)> Ordered { get; } = [];
-
     internal static ReportSection Build(SweepFindings findings)
     {
         var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "Where does catch-up end?"));
@@ -103,14 +103,17 @@ internal sealed class ClusterSection
             return section with { Paragraphs = [sentences, .. maps.Shortfalls()], OffPage = [FigureOf(first)], Tables = [maps.Table()] };
         }
 
-        var others = Enumerable.Range(1, maps.Ordered.Count - 1).Select(index => FigureOf(maps.RowOf(index)));
-        var faults = new FigureSwitch(
-            "Fault", [.. maps.Ordered.Select(view => (view.Map.Fault.Label, (double)MapFault.All.ToList().IndexOf(view.Map.Fault)))]);
-        var retentions = new FigureSwitch(
-            "Retention", [.. maps.Ordered.Select(view => (NumberText.Bytes(view.Map.RetentionBytes), view.Map.RetentionBytes))]);
+        static string Marked(string label, bool isOwn) => isOwn ? label : $"{label} (what if)";
+        var others = Enumerable.Range(1, maps._shown.Count - 1).Select(index => FigureOf(maps.RowOf(index)));
+        var shown = maps._shown.ConvertAll(views => (maps.Views[views[0]].Map, IsAlone: views.Length == 1));
+        var faults = new FigureSwitch("Fault", shown.ConvertAll(one =>
+            (Marked(one.Map.Fault.Label, one.Map.HasOwnFault), (double)shown.FindIndex(other => other.Map.Fault == one.Map.Fault))));
+        var retentions = new FigureSwitch("Retention", shown.ConvertAll(one => one.IsAlone
+            ? (Marked(NumberText.Bytes(one.Map.RetentionBytes), one.Map.HasOwnRetention), one.Map.RetentionBytes)
+            : ("side by side", -1)));
         var pointer = new Lazy<JsonObject>(() => findings.Extra.Saved.Of(
             "the map's hover texts", findings.Config, $"{InputsOf(findings.Config)}",
-            writer => writer.Write(PointerData.Of(maps.Ordered, findings.UsualFolder, findings.Extra.Stop).ToJsonString()),
+            writer => writer.Write(PointerData.Of(maps.Views, maps._shown, findings.UsualFolder, findings.Extra.Stop).ToJsonString()),
             reader => JsonNode.Parse(reader.ReadString())!.AsObject()));
         return section with
         {
@@ -135,12 +138,34 @@ internal sealed class ClusterSection
         return views.TrueForAll(panels => panels.Count > 0) ? views : maps.Count > 1 ? Trace(maps[..1], versions, stop) : [];
     }
 
-    private MapRow RowOf(int index) => Ordered[index].Map
-        .RowOf(Ordered[index].Panels, index == 0 ? ClusterMap.Name : FormattableString.Invariant($"{ClusterMap.Name}-{index}"))
-        .WithoutFlatMaps().Merged();
+    /// <summary>For each fault, the views of the config's retentions. There are none unless it has several, and V1.5 and V2.</summary>
+    private List<int[]> SideBySide()
+    {
+        List<int[]> groups =
+        [
+            .. Views.Index().Where(view => view.Item.Map.HasOwnRetention).GroupBy(view => view.Item.Map.Fault)
+                .Select(same => same.OrderBy(view => view.Item.Map.RetentionBytes).Select(view => view.Index).ToArray()),
+        ];
+        return groups.TrueForAll(views => views.Length > 1 && views.All(view => ComparedIn(view).Count == _compared.Length)) ? groups : [];
+    }
+
+    private List<ClusterPanel> ComparedIn(int view) => Views[view].Panels.FindAll(panel => _compared.Contains(panel.Version));
+
+    private MapRow RowOf(int index)
+    {
+        var name = index == 0 ? ClusterMap.Name : FormattableString.Invariant($"{ClusterMap.Name}-{index}");
+        return _shown[index] is [var only]
+            ? Views[only].Map.RowOf(Views[only].Panels, name).WithoutFlatMaps().Merged()
+            : ClusterMap.RowOf([.. _shown[index].Select(view => (Views[view].Map, ComparedIn(view)))], name);
+    }
 
     private IEnumerable<string> Shortfalls()
     {
+        if (Views.Count > 0 && _own.LeftOut() is [_, ..] keys)
+        {
+            yield return $"Most scenarios have more faults than this map, so they can end differently: see {DisplayText.Listed(keys)}.";
+        }
+
         if (Views.Count > 0 && Views.Count < _wantedViews)
         {
             yield return "The maps for other faults and retentions are left out, because their trials take too many events.";

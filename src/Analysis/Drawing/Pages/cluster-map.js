@@ -1,7 +1,7 @@
 // The switches and the pointer of the map of one cluster. PointerData.cs writes the data.
 /** @typedef {{at: number, words: string, option: string}} AxisPoint */
-/** @typedef {{command: string, labels: string[], panels: number[][]}} View */
-/** @typedef {{axes: AxisPoint[][], views: View[], rows: string[], texts: string[]}} PointerData */
+/** @typedef {{command: string, retention: string, labels: string[], panels: number[][]}} View */
+/** @typedef {{axes: AxisPoint[][], shown: number[][], views: View[], rows: string[], texts: string[]}} PointerData */
 (() => {
   const script = document.querySelector("script.points"), figure = script?.parentElement;
   if (!script || !figure) return;
@@ -11,6 +11,8 @@
   const views = [...figure.querySelectorAll("[data-view]")];
   const card = Object.assign(document.createElement("div"), { className: "card", role: "status" });
   let point = data.axes.map(axis => axis.length >> 1);
+  // How far along its row the pointed map lies, from 0 to 1. This tells the retention where several are side by side.
+  let along = 0;
 
   /** @param {string} tag @param {...(string | Node)} content */
   function make(tag, ...content) {
@@ -45,11 +47,12 @@
   /** @param {boolean} pinned */
   function show(pinned) {
     hide();
-    const index = views.findIndex(view => !view.hasAttribute("hidden")), view = data.views[index];
+    const index = views.findIndex(view => !view.hasAttribute("hidden")), shown = data.shown[index];
+    const view = data.views[shown[Math.floor(along * shown.length)]], kept = shown.length > 1 ? `, retention ${view.retention}` : "";
     const [x, y] = data.axes.map((axis, which) => axis[point[which]]);
     // An option stays on one line with its value.
     const command = `${view.command} ${x.option} ${y.option}`.split(/(--at \S+)/).map((text, at) => at % 2 ? make("span", text) : text);
-    card.replaceChildren(make("strong", `${x.words}, ${y.words}`), ...view.labels.flatMap((_, panel) => result(view, panel)),
+    card.replaceChildren(make("strong", `${x.words}, ${y.words}${kept}`), ...view.labels.flatMap((_, panel) => result(view, panel)),
       make("code", ...command));
     card.classList.toggle("pinned", pinned);
     views[index].append(card);
@@ -76,21 +79,23 @@
   for (const frame of framesIn(figure)) {
     Object.assign(frame, { tabIndex: 0, role: "application", ariaLabel: "Map. Arrow keys move the point, and Escape hides it." });
     frame.ownerSVGElement?.setAttribute("role", "group");
+    const row = framesIn(frame.ownerSVGElement ?? figure), place = (row.indexOf(frame) + .5) / row.length;
     frame.onpointermove = event => {
       if (isPinned()) return;
-      point = nearest(frame, event);
+      [point, along] = [nearest(frame, event), place];
       show(false);
     };
     frame.onpointerleave = () => { if (!isPinned()) hide(); };
     frame.onclick = event => {
-      const isAgain = isPinned() && `${point}` === `${nearest(frame, event)}`;
-      point = nearest(frame, event);
+      const isAgain = isPinned() && along === place && `${point}` === `${nearest(frame, event)}`;
+      [point, along] = [nearest(frame, event), place];
       show(!isAgain);
       card.scrollIntoView({ block: "nearest" });
     };
     frame.onkeydown = event => {
       if (!moves[event.key] || event.altKey || event.metaKey) return;
       event.preventDefault();
+      along = place;
       point = point.map((at, which) => Math.max(0, Math.min(data.axes[which].length - 1, at + moves[event.key][which])));
       show(true);
     };

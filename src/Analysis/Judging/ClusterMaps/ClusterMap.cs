@@ -17,17 +17,8 @@ internal sealed record MapFault(string Name, string Label, params ParameterDefin
         new("burst", "burst of writes", BurstProbability),
     ];
 
-    /// <summary>The faults to switch between. A config that sets its own gets only that one.</summary>
-    internal static IEnumerable<MapFault> For(MapChoice choice)
-    {
-        if (All.SelectMany(fault => fault.Certain).Any(choice.At.ContainsKey))
-        {
-            return [new("given", "as given")];
-        }
-
-        ParameterDefinition?[] ofBurst = [BurstFactor, BurstDuration, BurstDelay];
-        return ofBurst.Contains(choice.Across) || ofBurst.Contains(choice.Up) ? [All[^1]] : All;
-    }
+    /// <summary>A report shows it only if it is the sweep's most frequent fault.</summary>
+    internal static MapFault SameAddress { get; } = new("restart_same_address", "restart at the same address", RestartProbability);
 
     internal Dictionary<ParameterDefinition, ParameterSpec> Changes =>
         Certain.ToDictionary(one => one, ParameterSpec (_) => new ConstantSpec(1));
@@ -59,11 +50,12 @@ internal sealed class ClusterMap
     private const int _trialsOfGrid = 1200, _trialsPerCell = 4;
 
     private readonly SweepConfig _scenario;
+    private readonly OwnValues _own;
 
     /// <summary>The cluster must have no <see cref="OneCluster.Problem"/>. Without a retention, it keeps its own.</summary>
     internal ClusterMap(SweepConfig sweep, OneCluster cluster, MapFault fault, double? retentionBytes = null)
     {
-        (Across, Up, Fault) = (new(cluster.Across!), new(cluster.Up!), fault);
+        (Across, Up, Fault, _own) = (new(cluster.Across!), new(cluster.Up!), fault, new(sweep));
         var changes = fault.Changes;
         if (retentionBytes is { } bytes && bytes != cluster.Specs.Support(VolumeParameters.RetentionBytes).Min)
         {
@@ -84,32 +76,13 @@ internal sealed class ClusterMap
     internal double RetentionBytes => ValueOf(VolumeParameters.RetentionBytes);
 
     /// <summary>The cluster and its fault in one line.</summary>
-    internal string Description
-    {
-        get
-        {
-            (ParameterDefinition Parameter, string Words)[] main =
-            [
-                (RecoveryParameters.VolumeBytes, "# volume"), (VolumeParameters.WalCapacityBytes, "# WAL device"),
-                (VolumeParameters.RetentionBytes, "# retention"), (VolumeParameters.WriteRate, "writes #"),
-                (VolumeParameters.CatchupRate, "replays #"), (RecoveryParameters.RebuildRate, "copies #"), (Outage, "outage of #"),
-            ];
-            var others = Changed.Except(MapFault.All.SelectMany(fault => fault.Certain))
-                .Select(one => (Parameter: one, Words: $"{one.Key} #"));
-            var facts = main.UnionBy(others, fact => fact.Parameter).Where(fact => !Axes.Contains(fact.Parameter))
-                .Select(fact => fact.Words.Replace("#", TextOf(fact.Parameter), StringComparison.Ordinal));
-            var fault = (ValueOf(RestartProbability), ValueOf(AddressChangeProbability)) switch
-            {
-                _ when TextOf(Outages) == "0" => "stays connected",
-                (0, _) => "is disconnected",
-                (_, 0) => "restarts",
-                _ => "restarts at a new address",
-            };
-            var burst = ValueOf(BurstProbability) == 0 ? "" : $"; writes burst to {TextOf(BurstFactor)}× for {TextOf(BurstDuration)}";
-            var who = TextOf(VolumeParameters.Replicas) == "1" ? "The only replica" : "A replica";
-            return $"One cluster: {string.Join(", ", facts)}, {Spelling.Of(_scenario.Durability.Modes[0])}. {who} {fault}{burst}.";
-        }
-    }
+    internal string Description => Describe(Axes);
+
+    internal bool HasOwnFault => _own.HasFault(Fault);
+
+    internal bool HasOwnRetention =>
+        Axes.Contains(VolumeParameters.RetentionBytes) || _scenario.Specs[VolumeParameters.RetentionBytes] is not ConstantSpec
+        || _own.HasRetention(RetentionBytes);
 
     /// <summary>The arguments with which <c>replay</c> finds this cluster. Those of a point follow them.</summary>
     internal IEnumerable<string> Arguments => Changed.SelectMany(one => _scenario.Specs[one] switch
@@ -121,6 +94,12 @@ internal sealed class ClusterMap
     });
 
     private ParameterDefinition[] Axes => [Across.Parameter, Up.Parameter];
+
+    private OwnPart Part => new(OwnPlaceOn(Across), OwnPlaceOn(Up));
+
+    /// <summary>The config's values on the axes that it does not vary, in words.</summary>
+    private string PartName => string.Join(" and ", new[] { Across, Up }
+        .Select(axis => _own.OnlyValueOf(axis.Parameter) is { } value ? axis.Words(value) : null).OfType<string>());
 
     /// <summary>What differs from the sweep's middle cluster, apart from the axes.</summary>
     private List<ParameterDefinition> Changed { get; }
@@ -157,14 +136,68 @@ internal sealed class ClusterMap
     /// <summary>A map for each version. <see cref="MapRow.Merged"/> joins those that are the same.</summary>
     internal MapRow RowOf(IReadOnlyList<ClusterPanel> panels, string name)
     {
-        var title = panels.Count == 0 ? new("", []) : ClusterTitle.Of(panels);
+        var title = panels.Count == 0 ? new("", []) : ClusterTitle.Of(panels, Part, PartName);
         MapPanel MapOf(ClusterPanel panel) =>
             new(panel.Version, panel.Version.Label, panel.Outlines, panel.Rules.ConvertAll(one => new EdgeName(one.Rule.Label, one.Points)))
             {
                 IsInTitle = title.Versions.Contains(panel.Version),
                 Detail = OwnRetention(panel.Version),
             };
-        return new(name, title.Text, Description, Across.Axis, Up.Axis, PointKind.Looks, [.. panels.Select(MapOf)]);
+        static ChoiceSpec Ends(MapAxis axis) => new([axis.Axis.Min, axis.Axis.Max], [], whole: false);
+        string?[] notes =
+        [
+            OwnValues.CapOf(_scenario.Specs.With(Across.Parameter, Ends(Across)).With(Up.Parameter, Ends(Up))),
+            Part.IsWhole ? null : $"White line: the config's {PartName}. The rest is \"what if\".",
+        ];
+        return new(name, Marked(title.Text), Description, Across.Axis, Up.Axis, PointKind.Looks, [.. panels.Select(MapOf)])
+        {
+            Notes = [.. notes.OfType<string>()],
+            Marks = Part.Lines,
+        };
+    }
+
+    /// <summary>The same versions side by side, for one fault and several retentions in ascending order.</summary>
+    internal static MapRow RowOf(List<(ClusterMap Map, List<ClusterPanel> Panels)> views, string name)
+    {
+        var (last, rows) = (views[^1].Map, views.ConvertAll(view => view.Map.RowOf(view.Panels, name)));
+        var kept = views.ConvertAll(view => NumberText.Bytes(view.Map.RetentionBytes));
+        return rows[^1] with
+        {
+            Title = last.Marked(ClusterTitle.OfRetentions(views.ConvertAll(view => view.Panels), kept, last.Part, last.PartName)),
+            Subtitle = last.Describe([.. last.Axes, VolumeParameters.RetentionBytes]),
+            Panels = [.. rows.SelectMany((row, index) => row.Panels.Select(map => map with { Detail = kept[index], IsInTitle = true }))],
+            GroupSize = views[0].Panels.Count,
+        };
+    }
+
+    private string Marked(string title) => HasOwnFault && HasOwnRetention ? title : $"What if: {title}";
+
+    /// <summary>A place on the frame is moved just inside, where it has a region.</summary>
+    private double? OwnPlaceOn(MapAxis axis) =>
+        _own.OnlyValueOf(axis.Parameter) is { } value ? Math.Clamp(axis.Axis.FractionOf(value), 0.001, 0.999) : null;
+
+    private string Describe(ParameterDefinition[] varied)
+    {
+        (ParameterDefinition Parameter, string Words)[] main =
+        [
+            (RecoveryParameters.VolumeBytes, "# volume"), (VolumeParameters.WalCapacityBytes, "# WAL device"),
+            (VolumeParameters.RetentionBytes, "# retention"), (VolumeParameters.WriteRate, "writes #"),
+            (VolumeParameters.CatchupRate, "replays #"), (RecoveryParameters.RebuildRate, "copies #"), (Outage, "outage of #"),
+        ];
+        var others = Changed.Except(MapFault.All.SelectMany(fault => fault.Certain))
+            .Select(one => (Parameter: one, Words: $"{one.Key} #"));
+        var facts = main.UnionBy(others, fact => fact.Parameter).Where(fact => !varied.Contains(fact.Parameter))
+            .Select(fact => fact.Words.Replace("#", TextOf(fact.Parameter), StringComparison.Ordinal));
+        var fault = (ValueOf(RestartProbability), ValueOf(AddressChangeProbability)) switch
+        {
+            _ when TextOf(Outages) == "0" => "stays connected",
+            (0, _) => "is disconnected",
+            (_, 0) => "restarts",
+            _ => "restarts at a new address",
+        };
+        var burst = ValueOf(BurstProbability) == 0 ? "" : $"; writes burst to {TextOf(BurstFactor)}× for {TextOf(BurstDuration)}";
+        var who = TextOf(VolumeParameters.Replicas) == "1" ? "The only replica" : "A replica";
+        return $"One cluster: {string.Join(", ", facts)}, {Spelling.Of(_scenario.Durability.Modes[0])}. {who} {fault}{burst}.";
     }
 
     /// <summary>Five probes estimate the finest affordable resolution. If an attempt exceeds its budget, the next gets half.</summary>

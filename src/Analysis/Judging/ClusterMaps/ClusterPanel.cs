@@ -18,18 +18,6 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
 
     internal bool IsFlat => Outlines.Edges.Count == 0;
 
-    /// <summary>
-    /// How much the versions that ever catch up differ: how many different maps they have, and the mean share on which two disagree.
-    /// </summary>
-    internal static (int Maps, double Share) SpreadOf(IEnumerable<ClusterPanel> panels)
-    {
-        List<ClusterPanel> drawn = [.. panels.Where(panel => panel.Sample.Contains(Fate.CaughtUp))];
-        var maps = drawn.Where((panel, index) => !drawn.Take(index).Any(other => other.Outlines.LooksLike(panel.Outlines))).Count();
-        var shares = drawn.SelectMany((panel, index) => drawn.Take(index)
-            .Select(other => panel.Sample.Zip(other.Sample, (own, its) => own == its ? 0 : 1.0).Average()));
-        return (maps, shares.DefaultIfEmpty().Average());
-    }
-
     /// <summary>Writes the panels of each view. Those that share their outlines are written once.</summary>
     internal static void Write(BinaryWriter writer, List<List<ClusterPanel>> views)
     {

@@ -22,7 +22,7 @@ internal sealed record RuledEdge(EdgeWords Rule, List<PointPx> Points, bool Ends
 
 /// <summary>
 /// Finds which rule draws each edge of a map. It knows no protocol: a formula must hold on the edge, and changing the rule's setting must
-/// move the edge in the simulator. Without a formula, an edge is named only if exactly one limit moves it. Any other edge is named
+/// move the edge in the simulator. Without a formula, an edge is named only if exactly one limit causes it. Any other edge is named
 /// after the cause that the simulator reports beyond it.
 /// </summary>
 internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOnlyList<ParameterDefinition> axes)
@@ -57,7 +57,8 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
         new(CatchupRate, "burst = 90\u00a0% of replay", "the burst nears the catch-up rate", at => at.Load * at.BurstFactor / 0.9),
         new(WalCapacityBytes, "copy's WAL = device", "a copy's WAL fits the device", at => at.CopyFill),
         new(WalCapacityBytes, "copy's WAL = 7/8 of device", "a copy's WAL fits the device", at => at.CopyFill * 8 / 7),
-        new(ReservationTtl, "replay takes #", "the replay takes over #", at => at.ReplayS / (1 - at.Load) / at.Settings.ReservationTtlS),
+        new(ReservationTtl, "replay takes #", "the replay outlasts its # reservation",
+            at => at.ReplayS / (1 - at.Load) / at.Settings.ReservationTtlS),
     ];
 
     private static readonly EdgeRule[] _limits =
@@ -171,7 +172,10 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
             return _copyIsFaster;
         }
 
-        if (_limits.Where(Moves).Take(2).ToList() is not [var limit] || trials.IsExhausted)
+        // Lowering a nearby limit brings in its own edge. So of several limits, only one that helps when it is raised is the cause.
+        var limits = Array.FindAll(_limits, Moves);
+        limits = limits.Length > 1 ? Array.FindAll(limits, rule => trials.KindAt(right.Place, rule.Setting, _nudge) == left.Kind) : limits;
+        if (limits is not [var limit] || trials.IsExhausted)
         {
             return null;
         }

@@ -12,7 +12,9 @@ internal static class PointerData
 {
     private const int _steps = 20;
 
-    internal static JsonObject Of(IReadOnlyList<(ClusterMap Map, List<ClusterPanel> Panels)> views, string folder, CancellationToken stop)
+    /// <summary><paramref name="shown"/> has, for each position of the switches, the indexes of the views that it shows.</summary>
+    internal static JsonObject Of(
+        IReadOnlyList<(ClusterMap Map, List<ClusterPanel> Panels)> views, List<int[]> shown, string folder, CancellationToken stop)
     {
         static double[] Lattice(MapAxis axis) =>
             [.. Enumerable.Range(0, _steps + 1).Select(step => axis.RoundValueAt((double)step / _steps)).Distinct()];
@@ -36,9 +38,11 @@ internal static class PointerData
         return new()
         {
             ["axes"] = new JsonArray(Describe(views[0].Map.Across, across), Describe(views[0].Map.Up, up)),
+            ["shown"] = List(shown, indexes => List(indexes, index => index)),
             ["views"] = List(views, view => new JsonObject
             {
                 ["command"] = string.Join(' ', ["walsweep", "replay", folder, .. view.Map.Arguments]),
+                ["retention"] = NumberText.Bytes(view.Map.RetentionBytes),
                 ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
                 ["panels"] = List(view.Panels, panel => List(points[panel.Outlines].Chunk(across.Length), Row)),
             }),

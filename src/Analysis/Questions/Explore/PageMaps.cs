@@ -88,7 +88,7 @@ internal static class PageMaps
         };
         return new()
         {
-            ["caption"] = row.Subtitle,
+            ["caption"] = OwnValues.CapOf(config.Specs) is { } cap ? $"{cap} {row.Subtitle}" : row.Subtitle,
             ["x"] = Describe(row.X, request.Plot.Width, isVertical: false),
             ["y"] = Describe(row.Y, request.Plot.Height, isVertical: true),
             ["looks"] = List(row.Looks, look => new JsonObject

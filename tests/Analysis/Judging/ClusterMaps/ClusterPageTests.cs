@@ -56,6 +56,15 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         await using var opened = await _browser.OpenAsync(_folder["report/index.html"]);
         var (page, frames) = (opened.Page, opened.Page.Locator("[data-view] .panel > .frame:visible"));
         await page.SetViewportSizeAsync(1280, 900);
+
+        // Side by side, the card is about the retention of the map that was clicked.
+        Assert.Equal(6, await frames.CountAsync());
+        await frames.Nth(1).ClickAsync();
+        MessageAssert.InOrder(await page.InnerTextAsync(".card"), "retention 64 MiB", "retention_bytes=64MiB");
+        await frames.Nth(4).ClickAsync();
+        MessageAssert.InOrder(await page.InnerTextAsync(".card"), "retention 16 GiB", "retention_bytes=16GiB");
+        await page.Keyboard.PressAsync("Escape");
+
         await page.GetByLabel("restart at a new address", new() { Exact = true }).CheckAsync();
         await page.Locator(".switches input").Last.CheckAsync();
         MessageAssert.InOrder((await page.Locator("[data-view] .subtitle:visible").TextContentAsync())!, "16 GiB retention", "new address");

@@ -11,16 +11,14 @@ namespace WalSweep.Tests.Analysis.ClusterMaps;
 /// <summary>Which view the map of one cluster opens on, and which panels it draws and simulates.</summary>
 public sealed class ClusterViewTests
 {
-    [Theory]
-    [InlineData("quickstart", "V1.5|V1.5 hardened|V2|V2.3")]
-    [InlineData("overnight", "V1.5, V1.5 as built|V1.5 hardened, V1.5 tuned|V2|V2 tuned|V2.3")]
+    [Fact]
     [Heavy]
-    public void A_shipped_map_opens_where_V15_and_V2_differ_and_draws_equal_panels_once(string name, string panels)
+    public void The_quickstart_opens_on_its_retention_and_its_most_frequent_fault()
     {
-        var row = new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf(name)), default).First!;
+        var row = new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf("quickstart")), default).First!;
         MessageAssert.InOrder(row.Subtitle, "64 MiB retention", "new address");
         MessageAssert.InOrder(row.Title, "V1.5 stops catching up first", "V2 when", "V2.3 when");
-        Assert.Equal(panels.Split('|'), row.Panels.Select(map => string.Join(", ", map.WithTwins.Select(one => one.Heading))));
+        Assert.Equal(["V1.5", "V1.5 hardened", "V2", "V2.3"], row.Panels.Select(map => map.Heading));
         Assert.Equal(["V1: always rebuilt by accident."], row.Notes);
     }
 

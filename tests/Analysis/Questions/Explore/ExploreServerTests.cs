@@ -212,6 +212,15 @@ public sealed class ExploreServerTests
         (string)Frame(Of("overnight").Explorer, "from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
         "Raise event_budget", "under V1.5");
 
+    [Theory]
+    [InlineData("64GiB", true)]
+    [InlineData("4GiB", false)]
+    public void The_caption_says_when_the_device_caps_the_retention(string retention, bool isCapped)
+    {
+        var caption = (string)Frame(Of("quickstart").Explorer, $"count=1&retention_bytes={retention}").Head["maps"]!["caption"]!;
+        Assert.Equal(isCapped, caption.Contains("caps the retention at 16", StringComparison.Ordinal));
+    }
+
     private static string Sentence(string name, string query) => (string)Frame(Of(name).Explorer, $"count=1&{query}").Head["sentence"]!;
 
     private static NameValueCollection Query(string text) => HttpUtility.ParseQueryString(text);

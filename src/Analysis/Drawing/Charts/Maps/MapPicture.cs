@@ -62,6 +62,7 @@ internal sealed class MapPicture
     private readonly Outlines _outlines;
     private readonly IReadOnlyList<RegionLook> _looks;
     private readonly BoxPx _box;
+    private readonly List<PointPx[]> _marks;
 
     /// <summary>The frame, the edges and the labels so far.</summary>
     private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
@@ -71,9 +72,12 @@ internal sealed class MapPicture
 
     /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
     internal MapPicture(
-        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null)
+        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null,
+        IEnumerable<PointPx[]>? marks = null)
     {
         (_outlines, _looks, _box) = (outlines, looks, box);
+        _marks = [.. (marks ?? []).Select(line => Array.ConvertAll(line, InBox))];
+        _obstacles.AddRange(_marks.Select(line => (line[0], line[1], 0.0)));
         foreach (var line in Edges.Append(InBox([new(0, 0), new(1, 0), new(1, 1), new(0, 1), new(0, 0)])))
         {
             _obstacles.AddRange(line.Zip(line.Skip(1), (from, to) => (from, to, 0.0)));
@@ -107,6 +111,13 @@ internal sealed class MapPicture
         }
     }
 
+    /// <summary>A white line with black borders, which shows on every region.</summary>
+    internal static string MarkRules => $$"""
+        .ws .map-mark-ground{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:3px}
+        .ws .map-mark{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px}
+
+        """;
+
     internal List<MapLabel> Labels { get; } = [];
 
     internal IEnumerable<List<PointPx>> Edges => _outlines.Edges.Select(edge => InBox(edge.Points));
@@ -128,6 +139,12 @@ internal sealed class MapPicture
         foreach (var region in Regions)
         {
             canvas.Region(region, $"map-area {_looks[region.Key].Style}");
+        }
+
+        foreach (var line in _marks)
+        {
+            canvas.Line(line, "map-mark-ground");
+            canvas.Line(line, "map-mark");
         }
 
         foreach (var (text, middle, direction, kind, isOfEdge) in Labels)

@@ -53,7 +53,13 @@ internal sealed record MapRow(
     /// <summary>The height of a map on a desktop, which is also the least width.</summary>
     internal double SidePx { get; init; } = 260;
 
-    /// <summary>Sentences about the maps that are not drawn.</summary>
+    /// <summary>This many neighbours belong together. They stay in one row, and share the least width of one map.</summary>
+    internal int GroupSize { get; init; } = 1;
+
+    /// <summary>Straight white lines on every map, in fractions of the axes.</summary>
+    internal IReadOnlyList<PointPx[]> Marks { get; init; } = [];
+
+    /// <summary>Sentences after the legend, such as those about maps that are not drawn.</summary>
     internal IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The looks that occur.</summary>

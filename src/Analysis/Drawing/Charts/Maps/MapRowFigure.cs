@@ -21,7 +21,7 @@ internal sealed class MapRowFigure : Figure
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
             shape == FigureShape.Wide ? row : row with { Name = $"{row.Name}-narrow" },
-            shape == FigureShape.Wide ? (_pagePx, row.SidePx, row.SidePx) : (_phonePx, 140, 170))
+            shape == FigureShape.Wide ? (_pagePx, row.SidePx / row.GroupSize, row.SidePx) : (_phonePx, 140, 170))
     {
     }
 
@@ -71,7 +71,8 @@ internal sealed class MapRowFigure : Figure
 
     internal List<Lazy<MapPicture>> Pictures { get; } = [];
 
-    public override string StyleRules(bool isDark) => MapPicture.StyleRules(_row.Looks, isDark);
+    public override string StyleRules(bool isDark) =>
+        MapPicture.StyleRules(_row.Looks, isDark) + (_row.Marks.Count > 0 ? MapPicture.MarkRules : "");
 
     /// <summary>Lines break between names, never within one.</summary>
     private static List<string> HeadingOf(MapPanel map, double widthPx)
@@ -104,12 +105,13 @@ internal sealed class MapRowFigure : Figure
         var (count, fitting) = (_row.Panels.Count, Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))));
         var rows = (count + fitting - 1) / fitting;
         var columns = (count + rows - 1) / rows;
+        columns -= columns > _row.GroupSize ? columns % _row.GroupSize : 0;
         return (columns, Math.Min(_widestPanelPx, Math.Floor(roomPx / columns) - _gapPx));
     }
 
     private Panel PanelOf(MapPanel map, List<string> heading, BoxPx box)
     {
-        var picture = new Lazy<MapPicture>(() => new(map.Outlines, _row.Looks, map.EdgeNames, box, _numbered));
+        var picture = new Lazy<MapPicture>(() => new(map.Outlines, _row.Looks, map.EdgeNames, box, _numbered, _row.Marks));
         Pictures.Add(picture);
         void DrawHeading(ICanvas canvas, PlotArea _)
         {

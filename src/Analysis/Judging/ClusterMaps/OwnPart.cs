@@ -1,0 +1,41 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>
+/// The part of a map that the config contains. <c>X</c> and <c>Y</c> are the places of its only value on an axis, or null if it spans
+/// that axis. So the part is the whole map, a line or a point.
+/// </summary>
+internal sealed record OwnPart(double? X, double? Y)
+{
+    private const int _samples = 256;
+
+    /// <summary>A named stretch may end this far short of a line, because edges are tested in steps.</summary>
+    private const double _near = 0.0125;
+
+    internal bool IsWhole => X is null && Y is null;
+
+    internal List<PointPx[]> Lines
+    {
+        get
+        {
+            PointPx[]?[] lines = [X is { } x ? [new(x, 0), new(x, 1)] : null, Y is { } y ? [new(0, y), new(1, y)] : null];
+            return [.. lines.OfType<PointPx[]>()];
+        }
+    }
+
+    /// <summary>The outcomes at evenly spaced places.</summary>
+    internal IReadOnlyList<Fate> SampleOf(ClusterPanel panel) => IsWhole ? panel.Sample :
+    [
+        .. Enumerable.Range(0, _samples).Select(index => (index + 0.5) / _samples)
+            .Select(along => PointKind.FateOf(panel.Outlines.KindAt(X ?? along, Y ?? along))),
+    ];
+
+    /// <summary>The outcomes that occur.</summary>
+    internal List<Fate> FatesOf(ClusterPanel panel) =>
+        [.. (IsWhole ? panel.Outlines.Regions.Select(region => PointKind.FateOf(region.Kind)) : SampleOf(panel)).Distinct()];
+
+    internal bool Meets(List<PointPx> edge) =>
+        Lines.TrueForAll(line => edge.Zip(edge.Skip(1)).Any(piece => Polyline.Distance((line[0], line[1]), piece) < _near));
+}

@@ -1,0 +1,105 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.VolumeParameters;
+using static WalSweep.Sweep.Space.WeatherParameters;
+
+namespace WalSweep.Analysis.ClusterMaps;
+
+/// <summary>Which faults and values of a map the config contains. Any other is a "what if".</summary>
+internal sealed class OwnValues(SweepConfig config)
+{
+    private const int _retentions = 3;
+
+    /// <summary>As on an axis, this much of each tail is left out of a distribution that has no bounds of its own.</summary>
+    private const double _tailShare = 0.001;
+
+    private readonly SpaceSpecs _specs = config.Specs.With(config.Map.At);
+
+    /// <summary>A sentence if the WAL device is smaller than the retention, in some scenarios or all; otherwise null.</summary>
+    internal static string? CapOf(SpaceSpecs specs)
+    {
+        var (kept, device) = (specs.Support(RetentionBytes), specs.Support(WalCapacityBytes));
+        var isCapped = (specs[RetentionBytes], specs[WalCapacityBytes]) switch
+        {
+            (RelativeSpec one, _) when one.BaseParameter == WalCapacityBytes => SpaceSpecs.RatioSupport(one).Max > 1,
+            (_, RelativeSpec other) when other.BaseParameter == RetentionBytes => SpaceSpecs.RatioSupport(other).Min < 1,
+            (RelativeSpec one, RelativeSpec other) when one.BaseParameter == other.BaseParameter =>
+                SpaceSpecs.RatioSupport(one).Max > SpaceSpecs.RatioSupport(other).Min,
+            _ => kept.Max > device.Min,
+        };
+        var where = device.Min == device.Max ? $"at {NumberText.Bytes(device.Min)}" : "wherever the device is smaller";
+        return isCapped ? $"The WAL device caps the retention {where}." : null;
+    }
+
+    /// <summary>The faults to switch between, starting with the sweep's most frequent. A map that sets its own gets no other.</summary>
+    internal List<MapFault> Faults()
+    {
+        if (MapFault.All.SelectMany(fault => fault.Certain).Any(config.Map.At.ContainsKey))
+        {
+            return [new("given", "as given")];
+        }
+
+        ParameterDefinition?[] ofBurst = [BurstFactor, BurstDuration, BurstDelay];
+        return ofBurst.Contains(config.Map.Across) || ofBurst.Contains(config.Map.Up)
+            ? [MapFault.All[^1]]
+            : [.. MapFault.All.Prepend(MapFault.All.Append(MapFault.SameAddress).MaxBy(ShareOf)!).Distinct()];
+    }
+
+    /// <summary>Up to three retentions, starting with the middle one. The config's lowest and highest go before any "what if".</summary>
+    internal List<double> Retentions(OneCluster cluster)
+    {
+        double[] drawn = _specs[RetentionBytes] switch
+        {
+            _ when cluster.Across!.Parameter == RetentionBytes || cluster.Up!.Parameter == RetentionBytes => [],
+            ChoiceSpec choice => [choice.Values.Min(), .. choice.Values.OrderDescending()],
+            FamilySpec { Family.IsPair: true, Distribution: var range } => [range.Min, range.Max, Math.Max(range.Min, range.Max / 2)],
+            DrawnSpec { Distribution: var any } => [any.Sample(_tailShare), any.Sample(1 - _tailShare)],
+            _ => [],
+        };
+        var valid = drawn.Where(double.IsFinite).Select(bytes => Math.Round(bytes)).Where(bytes =>
+            cluster.Allows(new Dictionary<ParameterDefinition, ParameterSpec> { [RetentionBytes] = new ConstantSpec(bytes) }));
+
+        // A retention that equals the device is the last choice: V1.5 reaches both limits at once there, which speckles its map.
+        valid = valid.OrderBy(bytes => bytes == cluster.Specs.Support(WalCapacityBytes).Min);
+        return [.. valid.Prepend(cluster.Specs.Support(RetentionBytes).Min).Union(cluster.Retentions()).Take(_retentions)];
+    }
+
+    internal bool HasFault(MapFault fault) => ShareOf(fault) > 0 || Faults().Count == 1;
+
+    internal bool HasRetention(double bytes) => _specs[RetentionBytes] switch
+    {
+        ChoiceSpec choice => choice.Values.Contains(bytes),
+        _ => _specs.Support(RetentionBytes) is var (least, most) && bytes >= least && bytes <= most,
+    };
+
+    /// <summary>The config's only value on an axis; null if it has several, or asks for this axis.</summary>
+    internal double? OnlyValueOf(ParameterDefinition axis) =>
+        axis != config.Map.Across && axis != config.Map.Up && _specs.Support(axis) is var (least, most) && least == most ? least : null;
+
+    /// <summary>The keys of the faults that most scenarios have, but the opening map lacks.</summary>
+    internal List<string> LeftOut()
+    {
+        ParameterDefinition[] faults =
+        [
+            Outages, CorrelatedProbability, BurstProbability, SpikeProbability, ControlOutageProbability, PrimaryLosses,
+            PayloadLossProbability, BaseNewerProbability,
+        ];
+        var missing = faults.Except(config.Map.At.Keys).Except(Faults()[0].Certain)
+            .Where(one => one != config.Map.Across && one != config.Map.Up);
+        return [.. missing.Where(one => Mean(one, value => Math.Min(1, one == Outages ? value - 1 : value)) > 0.5).Select(one => one.Key)];
+    }
+
+    /// <summary>The map's burst has a timing of its own, so it counts as none of the sweep's.</summary>
+    private double ShareOf(MapFault fault)
+    {
+        var (restarts, moves) = (Mean(RestartProbability, value => value), Mean(AddressChangeProbability, value => value));
+        return fault.Certain.Contains(BurstProbability) ? 0
+            : fault.Certain.Contains(RestartProbability) ? restarts * (fault == MapFault.SameAddress ? 1 - moves : moves)
+            : 1 - restarts;
+    }
+
+    private double Mean(ParameterDefinition parameter, Func<double, double> measure) => _specs[parameter] is DrawnSpec drawn
+        ? Enumerable.Range(0, 100).Average(percent => measure(drawn.Distribution.Sample((percent + 0.5) / 100)))
+        : measure((_specs.Support(parameter).Min + _specs.Support(parameter).Max) / 2);
+}

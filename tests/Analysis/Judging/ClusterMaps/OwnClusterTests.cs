@@ -1,0 +1,114 @@
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.ClusterMaps;
+
+/// <summary>The map of one cluster opens on what the config contains.</summary>
+public sealed class OwnClusterTests
+{
+    private const string _writes = """ "write_rate": { "log_uniform": ["200/s", "8k/s"] }, "catchup_rate": "30k/s", """;
+    private const string _retentions = _writes + """ "retention_bytes": { "choice": ["128MiB", "1GiB", "24GiB"] } """;
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(1, 0)]
+    [InlineData(1, 1)]
+    [Heavy]
+    public void The_opening_map_agrees_with_the_rows(int restarts, int moves)
+    {
+        using var folder = new TemporaryFolder();
+        var json = Json(_retentions, "40min", $""", "restart_probability": {restarts}, "address_change_probability": {moves} """);
+        File.WriteAllText(folder["own.json"], json);
+        TestCli.Expect(ExitCode.Done, "run", folder["own.json"], "--out", folder["out"], "--no-report");
+        var (map, rows) = (new ClusterSection(Configs.Parse(json), default).First!, StoredRows.Of(folder["out"]));
+        var agreeing = rows.Count(row =>
+        {
+            var kept = NumberText.Bytes(row.Number("retention_bytes"));
+            var panel = map.Panels.Single(one => one.Version!.Name == row["protocol"] && one.Detail == kept);
+            var kind = panel.Outlines.KindAt(map.X.FractionOf(row.Number(map.X.Column)), map.Y.FractionOf(row.Number(map.Y.Column)));
+            var stored = row["ended"] != "completed" ? Fate.NotRecovered
+                : row["path"] is "catchup" or "no_gap" ? Fate.CaughtUp
+                : row["explicit"] == "true" ? Fate.RebuiltByDecision : Fate.RebuiltByAccident;
+            return PointKind.FateOf(kind) == stored;
+        });
+
+        // The wait for the control plane varies in the rows, but not on the map. It matters only at a new address.
+        Assert.InRange((double)agreeing / rows.Count, moves == 1 ? 0.95 : 0.99, 1);
+    }
+
+    [Theory]
+    [InlineData("0", "1", "disconnect")]
+    [InlineData("0.6", "0.5", "disconnect")]
+    [InlineData("1", "0", "restart_same_address")]
+    [InlineData("""{ "uniform": [0.6, 1] }""", "0.9", "restart")]
+    public void The_most_frequent_fault_comes_first(string restarts, string moves, string fault)
+    {
+        var config = Configs.Parse(Json("", "1min", $""", "restart_probability": {restarts}, "address_change_probability": {moves} """));
+        Assert.Equal(fault, new OwnValues(config).Faults()[0].Name);
+    }
+
+    [Fact]
+    public void If_nothing_differs_the_title_says_so_and_other_views_are_marked()
+    {
+        var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
+        var figure = ClusterSection.Build(new SimulatedFindings(config, 1).Findings).Figures[0];
+        MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 do not differ", "always catches up");
+        Assert.All(figure.Views!.Others, other => Assert.StartsWith("What if", other.Wide.Title, StringComparison.Ordinal));
+        var labels = figure.Views.Switches.SelectMany(one => one.Positions).Select(at => at.Label).Distinct();
+        Assert.Equal(["disconnect", "3\u00a0GiB"], labels.Where(label => !label.EndsWith("(what if)", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void With_a_fixed_write_rate_the_title_names_the_edge_at_that_rate()
+    {
+        const string Settings = """ "write_rate": "2k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "reservation_ttl": "2min" """;
+        var map = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).First!;
+        MessageAssert.InOrder(map.Title, "At write rate 2k/s", "the replay outlasts its 2 min reservation");
+        Assert.Equal(map.Y.FractionOf(2000), Assert.Single(map.Marks)[0].Y);
+    }
+
+    /// <summary>At that edge, a copy's WAL fills over 80 % of the device, so a smaller device would move it too.</summary>
+    [Fact]
+    public void An_edge_near_two_limits_is_named_after_the_one_that_helps_when_raised()
+    {
+        const string Settings = """
+            "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB", "rebuild_rate": "200MiB/s"
+            """;
+        var panel = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).Views[0].Panels[^1];
+        Assert.Contains(panel.Rules, edge => !edge.EndsCatchup && edge.Rule.Label == "replay takes 32 rounds");
+    }
+
+    [Fact]
+    public void Varied_retentions_are_side_by_side_even_if_the_device_caps_one()
+    {
+        var map = new ClusterSection(Configs.Parse(Json(_retentions, "40min")), default).First!;
+        MessageAssert.InOrder(
+            new MapRowFigure(map, FigureShape.Wide).Description, "V1.5: 128 MiB", "V2: 128 MiB", "V1.5: 1 GiB", "V2: 1 GiB", "V1.5: 24 GiB",
+            "V2: 24 GiB", "caps the retention at 16 GiB");
+    }
+
+    [Theory]
+    [InlineData("\"8GiB\"", false)]
+    [InlineData("\"9GiB\"", true)]
+    [InlineData("""{ "of": "wal_capacity_bytes", "times": 0.9 }""", false)]
+    public void Only_a_retention_above_its_device_is_capped(string retention, bool isCapped)
+    {
+        var json = Json($$""" "wal_capacity_bytes": { "choice": ["8GiB", "80GiB"] }, "retention_bytes": {{retention}} """, "1min");
+        Assert.Equal(isCapped, OwnValues.CapOf(Configs.Parse(json).Specs) is not null);
+    }
+
+    [Fact]
+    public void Frequent_faults_that_the_map_lacks_are_named()
+    {
+        var config = Configs.Parse(Json("", "1min", """, "outages": 3, "burst_probability": 1, "spike_probability": 0.1 """));
+        Assert.Equal(["outages", "burst_probability"], new OwnValues(config).LeftOut());
+    }
+
+    private static string Json(string parameters, string longest, string weather = "") => $$"""
+        { "name": "own", "count": 2000, "protocols": ["v1_5", "v2"], "parameters": { {{parameters}} },
+          "weather": { "outage": { "log_uniform": ["2s", "{{longest}}"] } {{weather}} } }
+        """;
+}
