@@ -12,13 +12,18 @@ internal sealed class Variant(
     public static readonly Variant V15AsBuilt =
         new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
+    /// <summary>V2 with one changed rule for each place where it does harm (docs/versions.md).</summary>
+    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, V2.Rules!.Value
+        .With(Rule.Retention, Behaviour.V23).With(Rule.Convergence, Behaviour.V23).With(Rule.RebuildGrant, Behaviour.V23)
+        .With(Rule.Promotion, Behaviour.Established));
+
     public Variant(string name, string label, ProtocolVersion of, RuleSet rules)
         : this(name, label, of, rules, new Dictionary<ParameterDefinition, ParameterSpec>())
     {
     }
 
-    /// <summary>What can be named without being defined: the built-in versions, and the variant that WalSweep ships.</summary>
-    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt];
+    /// <summary>What can be named without being defined: the built-in versions, and the variants that WalSweep ships.</summary>
+    public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt, V2Amended];
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
 

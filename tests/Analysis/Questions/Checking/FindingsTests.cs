@@ -73,6 +73,15 @@ public sealed class FindingsTests
     }
 
     [Fact]
+    [Heavy]
+    public void V2_amended_keeps_all_five_promises_if_it_may_stop_writes()
+    {
+        var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.min_write_share", "0")]);
+        var plan = CheckPlan.Of(config, [Variant.V2Amended]) with { Modes = [Durability.SyncQuorum, Durability.SyncAll] };
+        Assert.Equal([(0, false), (0, false)], Run(plan).Versions.Select(found => (found.Broken, found.IsUndecided)));
+    }
+
+    [Fact]
     public void The_public_call_returns_a_scenario_that_breaks_the_promise()
     {
         var results = SafetyCheck.Run(ProtocolVersion.Create<V15WithoutTruncation>("two_rules", "Two rules"), faults: 3);
