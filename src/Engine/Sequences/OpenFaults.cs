@@ -20,7 +20,7 @@ internal enum StepKinds
 /// <summary>What a sequence has broken and not repaired. That decides which steps can follow. In each set, bit i is node i.</summary>
 internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isolated, bool ControlPlaneDown, int LostDisks)
 {
-    /// <summary>Room for <see cref="Steps"/> or <see cref="Repairs"/>: four for each node, and one for the control plane.</summary>
+    /// <summary>Room for <c>Steps</c> or <see cref="Repairs"/>: four for each node, and one for the control plane.</summary>
     public const int MostSteps = (4 * (ScenarioParameters.MaxReplicas + 1)) + 1;
 
     public static OpenFaults After(ReadOnlySpan<Fault> sequence)

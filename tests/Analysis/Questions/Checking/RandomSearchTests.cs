@@ -10,6 +10,9 @@ public sealed class RandomSearchTests
     private const string _threeRules = _twoRules + """, "truncation": "v2" """, _fourRules = _threeRules + """, "fencing": "v2" """;
     private const string _payloads = """ "extent_fraction": 0.5 """;
 
+    /// <summary>The second simulator visits every tick and every entry, so it can follow only a slow cluster for an hour.</summary>
+    private const string _slow = """ "latency": "10ms", "fsync": "40ms", "write_rate": "100/s" """;
+
     [Fact]
     public void V1_5_needs_the_lease_as_a_fourth_rule()
     {
@@ -18,8 +21,8 @@ public sealed class RandomSearchTests
     }
 
     [Theory]
-    [InlineData(_twoRules, "")]
-    [InlineData(_fourRules, _payloads)]
+    [InlineData(_twoRules, _slow)]
+    [InlineData(_fourRules, $"{_slow}, {_payloads}")]
     [Heavy]
     public void A_loss_is_found_and_shrunk_and_every_example_replays(string rules, string parameters)
     {
