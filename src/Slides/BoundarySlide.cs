@@ -8,7 +8,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 
-/// <summary>One of V2's boundaries: two charts, and below them what happens there and what moves it.</summary>
+/// <summary>One of V2's boundaries: two charts, and below them the evidence.</summary>
 internal static class BoundarySlide
 {
     private const float _yAxisPx = 150;
@@ -24,25 +24,17 @@ internal static class BoundarySlide
     /// <summary>Null if the sweep does not cross this boundary.</summary>
     internal static Slide? Of(SweepFindings findings, BoundaryKind kind)
     {
-        if (findings.Verdicts.FirstOrDefault(found => found.Exists && found.Boundary.Kind == kind) is not { } verdict)
+        if (BoundarySection.Rows(findings).Find(found => found.Kind == kind) is not { } row)
         {
             return null;
         }
 
-        var charts = new BoundaryRow(verdict).Charts;
-        return new Slide(verdict.Title, BoundarySection.Subtitle(findings), (canvas, box) =>
+        var charts = row.Charts;
+        return new Slide(row.Title, row.Origin, (canvas, box) =>
         {
-            var lines = SlideTheme.Text.Wrap(DisplayText.Clean($"{verdict.Effect} {verdict.Remedy}", 600), box.Width, 4);
+            var lines = SlideTheme.Text.Wrap(DisplayText.Clean(row.Text, 600), box.Width, 4);
             CurveName[] names =
-            [
-                .. verdict.Versions.Select((version, place) =>
-                    new CurveName(
-                        verdict.Config.Protocols[version].Label, "",
-                        VersionTheme.IndexOf(verdict.Config.Protocols[version], verdict.Config.Protocols), place)
-                    {
-                        IsSolid = version == verdict.Boundary.Main,
-                    }),
-            ];
+                [.. row.Named.Select((curve, place) => new CurveName(curve.Label, "", curve.Style, place) { IsSolid = curve.IsMain })];
             var (widthPx, bottom) = ((box.Width - CurveNames.WidthPx(names)) / charts.Count, box.Bottom - (lines.Count * _linePx));
             var area = PixelRect.Zero;
             foreach (var (index, chart) in charts.Index())
@@ -68,17 +60,18 @@ internal static class BoundarySlide
         var ticks = chart.YTicks(area.Height, 1.6 * SlideTheme.TextSizePx);
         SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
         plot.Line([new(chart.X.FractionOf(1), 0), new(chart.X.FractionOf(1), 1)], SlideTheme.Ink, 4, LinePattern.Solid);
-        foreach (var (_, style, isMain, points) in chart.Curves)
+        foreach (var curve in chart.Curves)
         {
+            var (style, isMain, points) = (curve.Style, curve.IsMain, curve.Points);
             var band = plot.Plot.Add.Polygon(
             [
                 .. points.Select(point => plot.At(point.Ratio, point.Found.Interval.Low)),
                 .. points.Reverse().Select(point => plot.At(point.Ratio, point.Found.Interval.High)),
             ]);
-            (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(style).WithAlpha(0.2), 0);
+            (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(style).WithAlpha(curve.IsFaint ? 0 : 0.2), 0);
             var line = points.Select(point => plot.At(point.Ratio, point.Found.Value));
             var (widthPx, dashes) = isMain ? (_mainCurvePx, LinePattern.Solid) : (SlideTheme.CurvePx, SlideTheme.DashesOf(style));
-            plot.Line(line, SlideTheme.ColourOf(style), widthPx, dashes);
+            plot.Line(line, SlideTheme.ColourOf(style).WithAlpha(curve.IsFaint ? 0.45 : 1), widthPx, dashes);
         }
 
         plot.Draw(canvas);

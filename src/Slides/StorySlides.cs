@@ -3,7 +3,6 @@ using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Slides;

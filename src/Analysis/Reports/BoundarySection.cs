@@ -10,75 +10,112 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>V2's four boundaries: a chart and a verdict for each that the sweep crosses.</summary>
+/// <summary>V2's limits: a chart and a verdict for each that the sweep reaches.</summary>
 internal static class BoundarySection
 {
     internal const string Id = "v2-boundaries";
 
-    private static readonly string[] _counts = ["no boundary", "one boundary", "two boundaries", "three boundaries", "four boundaries"];
+    private static readonly string[] _guideToLimits =
+    [
+        "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
+        "Lifted, the retention is V1.5's without a bound: WAL stays until the replica has it. A full device then blocks writes.",
+        "A chart leaves out scenarios that only another limit stopped. The typical recovery time counts those that recover both ways.",
+    ];
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var main = findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)];
-        var section = new ReportSection(Id, main.Base == ProtocolVersion.V1
-            ? "Where do the versions stop recovering?"
-            : $"Where should {main.Label} stop catching up?");
-        var verdicts = findings.Verdicts;
-        if (verdicts.Count == 0)
+        var (main, verdicts) = (findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)], findings.Verdicts);
+        var study = findings.Limits is { Limits.Count: > 0 } lifted ? lifted : null;
+        var where =
+            main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
+        var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
+        if (study is null && verdicts.Count == 0)
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/overnight.json") };
         }
 
-        BoundaryRow[] rows = [.. verdicts.Where(verdict => verdict.Exists).Select(verdict => new BoundaryRow(verdict))];
-        section = WithOwnScenarios(section, findings) with { Tables = [Limits(verdicts), Ranges(findings)] };
-        var crosses = findings.Config.BoundaryCharts is null ? "This sweep crosses" : "The charts' scenarios cross";
-        var (title, subtitle) = ($"{crosses} {_counts[rows.Length]} of {main.Label}", Subtitle(findings));
-        ReportFigure Draw(string name, string heading, string origin, BoundaryRow[] drawn) =>
-            ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, findings.Config.Protocols, shape));
+        var rows = Rows(findings);
+        static ReportFigure Draw(string name, string heading, string origin, List<BoundaryRow> drawn) =>
+            ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, shape));
 
         // The file has every ratio that was counted, even one that shows no boundary.
-        var file = Draw(Id, title, subtitle, [.. verdicts.Select(verdict => new BoundaryRow(verdict))]);
-        if (rows.Length == 0)
-        {
-            return section with { Paragraphs = [$"{title}.", .. section.Paragraphs], OffPage = [file], IsFolded = true };
-        }
-
-        section = section with { Figures = [file with { IsFileOnly = true, IsFolded = true }] };
+        List<BoundaryRow> all = [.. rows, .. verdicts.Select(BoundaryRow.Of).ExceptBy(rows.Select(row => row.Kind), row => row.Kind)];
+        ReportFigure[] file = all.Count == 0 ? []
+            : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFileOnly = true, IsFolded = true }];
+        section = WithOwnScenarios(section, findings);
         return section with
         {
-            Paragraphs =
+            Paragraphs = [.. study is null ? [] : Introduction(study), .. LimitText.Cure(findings.Limits), .. section.Paragraphs],
+            Tables =
             [
-                "Each boundary is a ratio, so it holds for a cluster of any size. "
-                    + (rows.All(row => row.Verdict.Boundary.IsStrict)
-                        ? "A chart counts only scenarios with one outage that are well inside the other boundaries."
-                        : "A chart counts only scenarios that are inside the other boundaries.")
-                    + string.Concat(section.Paragraphs.Select(sentence => $" {sentence}")),
+                .. study is null ? [] : new[] { LimitTable.Of(study) },
+                .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
             ],
-            Verdicts =
-            [
-                .. rows.Select(row => new ReportVerdict(
-                    Draw($"boundary-{BoundaryVerdict.NameOf(row.Verdict.Boundary.Kind).Replace('_', '-')}", row.Verdict.Title, "", [row]),
-                    $"{row.Verdict.Effect} {row.Verdict.Remedy}")),
-            ],
+            Figures = rows.Count > 0 ? file : [],
+            OffPage = file,
+            Verdicts = rows.ConvertAll(row =>
+                new ReportVerdict(Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, "", [row]), row.Text)),
             Guide =
             [
                 "Divide your own numbers to see where you are. The upright line marks a ratio of 1, and shading the 95 % interval.",
-                "Well inside means that the other ratios are below 0.5. Bursts and new addresses stay in.",
-                .. verdicts.Where(verdict => verdict is { Exists: true, Boundary.IsStrict: false }).Select(verdict =>
-                    $"Too few scenarios have one outage and are well inside, so the chart of "
-                    + $"{BoundaryVerdict.RatioOf(verdict.Boundary.Kind)} includes every scenario whose other ratios are below 1."),
-                "The chart of the WAL device takes only scenarios that need a copy under V2, because the missed WAL is gone.",
-                "In a config, the catch-up rate is catchup_rate, and the reservation time is reservation_ttl.",
-                "A boundary lies where V2 has lost half of the catch-ups, or of the recoveries, that it achieves far inside.",
-                .. NotCrossed(verdicts),
+                .. study is null ? [] : _guideToLimits,
+                .. verdicts.Count == 0 ? [] : GuideToCounts(verdicts),
             ],
         };
     }
 
-    /// <summary>The origin of the charts' scenarios.</summary>
-    internal static string Subtitle(SweepFindings findings) => findings.Charted is { ChangedKeys: not null, Config: var own }
-        ? MapFigures.Subtitle(own, own.Count)
-        : MapFigures.Subtitle(findings);
+    /// <summary>
+    /// A row for each limit that the sweep reaches, or else the scenarios that its config sets aside for the charts. A boundary without
+    /// such a row shows the sweep's counts.
+    /// </summary>
+    internal static List<BoundaryRow> Rows(SweepFindings findings)
+    {
+        static IEnumerable<BoundaryRow> Of(LimitStudy? study) =>
+            from found in study?.Limits ?? []
+            let row = BoundaryRow.Of(study!, found)
+            where row is not null
+            select row with { Origin = MapFigures.Subtitle(study!.Config, study.Config.Count) };
+        var (rows, origin) = (Of(findings.Limits).ToList(), MapFigures.Subtitle(findings));
+        bool IsMissing(BoundaryKind kind) => !rows.Exists(row => row.Kind == kind);
+        if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
+        {
+            origin = MapFigures.Subtitle(own, own.Count);
+            var others = Of(LimitStudy.Of(own, findings.Extra.Saved, findings.Extra.Stop)).Where(row => IsMissing(row.Kind)).ToList();
+            rows.AddRange(others.Select(row => row with { Text = $"These are the extra scenarios, not the sweep's. {row.Text}" }));
+        }
+
+        var counted = findings.Verdicts.Where(verdict => verdict.Exists && IsMissing(verdict.Boundary.Kind))
+            .Select(verdict => BoundaryRow.Of(verdict) with { Title = TitleOf(findings, verdict), Origin = origin });
+        return [.. rows.Concat(counted).OrderBy(row => row.Kind)];
+    }
+
+    /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
+    private static string TitleOf(SweepFindings findings, BoundaryVerdict verdict) =>
+        LimitAt(findings, verdict) is { } found ? LimitText.Title(findings.Limits!, found) : verdict.Title;
+
+    private static LimitFinding? LimitAt(SweepFindings findings, BoundaryVerdict verdict) => findings.Limits?.Limits
+        .Where(found => found.Limit.Kind == verdict.Boundary.Kind).MinBy(found => found.Advice == LimitAdvice.NotReached);
+
+    /// <summary>How the limits were judged, and the evidence for those that have no chart.</summary>
+    private static IEnumerable<string> Introduction(LimitStudy study)
+    {
+        yield return $"The report ran {NumberText.Counted(study.Config.Count, "scenario")} under {study.Version.Label}, and again "
+            + $"without each limit{(study.Config.ModelVersion == Simulation.ModelVersion ? "" : ", with today's model")}.";
+        foreach (var found in study.Limits.Where(one => one.Advice != LimitAdvice.NotReached && BoundaryRow.Of(study, one) is null))
+        {
+            yield return $"{LimitText.Title(study, found)}. {LimitText.Evidence(study, found)}";
+        }
+    }
+
+    private static IEnumerable<string> GuideToCounts(IReadOnlyList<BoundaryVerdict> verdicts) =>
+    [
+        "A boundary lies where half of the catch-ups, or of the recoveries, are lost. Its position comes from scenarios with one outage "
+            + "whose other ratios are below 0.5.",
+        .. from verdict in verdicts
+           where verdict is { Exists: true, Boundary.IsStrict: false }
+           select $"Too few scenarios have one outage and such ratios, so {BoundaryVerdict.RatioOf(verdict.Boundary.Kind)} takes all "
+               + "whose other ratios are below 1.",
+    ];
 
     /// <summary>Says so if the charts have scenarios of their own, and how to run these.</summary>
     private static ReportSection WithOwnScenarios(ReportSection section, SweepFindings findings)
@@ -94,7 +131,7 @@ internal static class BoundarySection
         {
             Paragraphs =
             [
-                $"The charts have {NumberText.Counted(own.Count, "scenario")} of their own{changes}. "
+                $"To reach every boundary, the config adds {NumberText.Counted(own.Count, "extra scenario")}{changes}. "
                 + "The rest of the report leaves these out."
                 + (leftOut == 0 ? "" : $" Their trials are long, so {NumberText.Count(leftOut)} more were not run."),
             ],
@@ -103,20 +140,11 @@ internal static class BoundarySection
         };
     }
 
-    private static IEnumerable<string> NotCrossed(IReadOnlyList<BoundaryVerdict> verdicts)
-    {
-        var others = Enum.GetValues<BoundaryKind>().Except(verdicts.Select(verdict => verdict.Boundary.Kind)).ToList();
-        return others.Count == 0 ? [] :
-        [
-            $"Not drawn, for lack of scenarios on both sides of 1: {DisplayText.Listed(others.Select(BoundaryVerdict.RatioOf))}. "
-                + "To see all four: walsweep run overnight",
-        ];
-    }
-
     private static ReportCell Ratio(BoundaryKind kind) => new(BoundaryVerdict.RatioOf(kind), BoundaryVerdict.NameOf(kind));
 
-    private static ReportTable Limits(IReadOnlyList<BoundaryVerdict> verdicts)
+    private static ReportTable Positions(SweepFindings findings)
     {
+        string Setting(BoundaryVerdict verdict) => LimitAt(findings, verdict)?.Remedy is { } remedy ? LimitText.Of(remedy) : "";
         static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(string.Join(' ', sentences).Replace('\u00a0', ' '));
         static Measured LimitOf(BoundaryVerdict verdict) => verdict.Boundary.Limit ?? new(double.NaN, Interval.Unbounded);
         static ReportCell Number(double ratio) => TableCells.Number(ratio, double.IsNaN(ratio) ? "–" : BoundaryVerdict.RatioText(ratio));
@@ -127,11 +155,11 @@ internal static class BoundarySection
             { "lies_at", "boundary", verdict => Number(LimitOf(verdict).Value) },
             { "lies_at_low", null, verdict => Number(LimitOf(verdict).Interval.Low) },
             { "lies_at_high", null, verdict => Number(LimitOf(verdict).Interval.High) },
-            { new ReportColumn("finding", null, IsNumber: false), verdict => Words([verdict.Title]) },
+            { new ReportColumn("finding", null, IsNumber: false), verdict => Words([TitleOf(findings, verdict)]) },
             { new ReportColumn("gains", null, IsNumber: false), verdict => Words(verdict.Gains) },
             { new ReportColumn("costs", null, IsNumber: false), verdict => Words(verdict.Costs) },
-            { new ReportColumn("setting", "what moves it", IsNumber: false), verdict => Words([verdict.Setting]) },
-        }.Of("v2-boundary-verdicts", "Where the boundaries lie", verdicts) with
+            { new ReportColumn("setting", null, IsNumber: false), verdict => Words([Setting(verdict)]) },
+        }.Of("v2-boundary-verdicts", "Where the boundaries lie", findings.Verdicts) with
         { IsFolded = true };
     }
 
@@ -172,7 +200,7 @@ internal static class BoundarySection
             columns.Add(new ReportColumn(name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
         }
 
-        return columns.Of(Id, "The charts in numbers", lines, line => line.Version.Name) with { IsFileOnly = true, IsFolded = true };
+        return columns.Of(Id, "The versions along each ratio", lines, line => line.Version.Name) with { IsFileOnly = true, IsFolded = true };
     }
 
     private sealed record Line(V2Boundary Boundary, ProtocolVersion Version, int Range, BoundarySample Sample)

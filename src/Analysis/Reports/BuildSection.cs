@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Planning;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;

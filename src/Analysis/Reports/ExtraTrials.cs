@@ -62,6 +62,7 @@ internal sealed class HeadStart
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
             () => SafetyTest.Of(config, stop, Saved), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
+            () => LimitStudy.Of(config, Saved, stop),
         ];
         return InParallel.Begin(() => Array.ConvertAll(simulations, simulate => simulate()).Length);
     }

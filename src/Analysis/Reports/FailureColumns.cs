@@ -33,11 +33,11 @@ internal static class FailureColumns
             > findings.TotalsOf(version).CountOf(Fate.NotRecovered))
         .Where(cause => cause != FailureCause.OutOfTime).Select(cause => CauseWords.Of(cause).Words).FirstOrDefault();
 
-    /// <summary>A version's most frequent causes in a sentence; nothing if it always recovers, or the causes were not counted.</summary>
+    /// <summary>A version's most frequent causes in a sentence; nothing if there are none, or if a simulated cure says more.</summary>
     internal static IEnumerable<string> Sentence(SweepFindings findings, ProtocolSummary line)
     {
         const double LeastShareOfSecond = 0.2;
-        if (findings.Failures is not { } failures || line.Fates.NotRecovered == 0)
+        if (findings.Failures is not { } failures || line.Fates.NotRecovered == 0 || findings.HasCureFor(line.Protocol))
         {
             return [];
         }

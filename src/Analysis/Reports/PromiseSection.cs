@@ -95,10 +95,7 @@ internal static class PromiseSection
 
         var harms = examples.GroupBy(one => one.LosesDisk, one => CheckText.Harm(one.Promise)).OrderBy(same => same.Key)
             .Select(same => $"can {VerdictText.Either(same)}{(same.Key ? " if a disk dies" : "")}");
-        var remedy = examples[0].Promise == Promise.NoPrimary && found.Version.Rules?[Rule.Promotion] == Behaviour.V2
-            ? " To keep a primary, try the promotion rule \"established\"."
-            : "";
-        return $"Under {Spelling.Of(check.Mode)}, {found.Version.Label} {string.Join(", and ", harms)}.{remedy}";
+        return $"Under {Spelling.Of(check.Mode)}, {found.Version.Label} {string.Join(", and ", harms)}.";
     }
 
     /// <summary>How often V1.5 and V2 lose writes in random scenarios; null if that is not known.</summary>

@@ -4,6 +4,7 @@ using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -56,7 +57,7 @@ internal static class RetentionOpening
         return new Opening(
             _question, Sentence(advice[0]), numbers with { IsTurned = true, IsOfPageOnly = true }, [], SettingSection.Id)
         {
-            Cautions = [.. advice.Skip(1).Select(Sentence), .. Failures(findings, subject)],
+            Cautions = [.. advice.Skip(1).Select(Sentence), .. Cap(findings.Config.Specs), .. Failures(findings, subject)],
             Subject = subject,
             InTwo = InTwo(advice[0]),
             Verdict = json,
@@ -106,6 +107,12 @@ internal static class RetentionOpening
     private static ReportCell Cell(Measure measure, SettingCosts costs) => measure == Measure.CaughtUp
         ? TableCells.Share(costs.CaughtUp, costs.Trials)
         : new(measure.Text(costs.ValueOf(measure).Value), "");
+
+    private static IEnumerable<string> Cap(SpaceSpecs specs) =>
+        specs.Support(VolumeParameters.WalCapacityBytes).Max is var deviceBytes
+        && specs.Support(VolumeParameters.RetentionBytes).Max > deviceBytes
+            ? [$"The WAL device caps the retention at {NumberText.Bytes(deviceBytes)}."]
+            : [];
 
     private static IEnumerable<string> Failures(SweepFindings findings, ProtocolVersion version) =>
         VersionMeasure.Of(findings, Measure.NotRecovered, version).Value is >= CutOffTrials.LeastShare and var share

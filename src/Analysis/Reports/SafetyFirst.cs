@@ -45,6 +45,6 @@ internal static class SafetyFirst
     private static Opening After(List<string> sentences, Opening opening) => opening with
     {
         Heading = opening.InTwo is { } parts ? $"{sentences[0]} {parts.Advice}" : sentences[0],
-        Cautions = [.. sentences.Skip(1).Prepend(opening.InTwo?.Reason ?? opening.Heading).Concat(opening.Cautions)],
+        Cautions = [.. sentences.Skip(1).Prepend(opening.InTwo?.Reason ?? opening.Heading).Union(opening.Cautions)],
     };
 }

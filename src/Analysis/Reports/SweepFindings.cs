@@ -49,6 +49,11 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <inheritdoc cref="ChartedScenarios.Of"/>
     internal ChartedScenarios? Charted => Extra.Charted.Value;
 
+    /// <summary>Null without results, or if another program defines the main version.</summary>
+    internal LimitStudy? Limits => Scenarios == 0 ? null : LimitStudy.Of(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
+
+    internal bool HasCureFor(ProtocolVersion version) => Limits is { Cure: not null } study && study.Version.Equals(version);
+
     /// <summary>Null if primaries fail in the sweep itself.</summary>
     internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;
 

@@ -64,16 +64,17 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var promises = PromiseSection.PartOf(findings, safety);
+        StoryPart?[] parts = [promises, MapPart(sections), BuildSection.PartOf(opening), LimitTable.PartOf(findings)];
         var note = string.Join('\n', isOfVersions ? [config.Note] : BuildSection.Definitions(config).Append(config.Note));
         return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
             Question = opening.Question,
             Cautions = [.. opening.Cautions.Except(opening.Asides)],
-            Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
+            Advice = hasFailures ? [.. UnworkableClusters.Warnings(config), .. LimitTable.UrgentCure(findings)] : [],
             Finding = opening.Heading,
             Numbers = opening.Numbers,
             Beside = hasLossFirst ? promises! with { After = [.. promises.After, "To go deeper, run \"walsweep check\"."] } : null,
-            Story = [.. new[] { promises, MapPart(sections), BuildSection.PartOf(opening) }.OfType<StoryPart>()],
+            Story = [.. parts.OfType<StoryPart>()],
             Verdict = opening.Json(),
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };

@@ -153,8 +153,7 @@ internal static class VersionsOpening
         var share = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value;
         if (share - CutOffRemarks.ShareOf(findings, version) >= 0.05)
         {
-            var why = FailureColumns.MainCause(findings, version) is { } cause ? $", mostly because {cause}" : "";
-            yield return $"{version.Label} does not recover in {NumberText.Percent(share)} of the scenarios{why}.";
+            yield return $"{version.Label} does not recover in {NumberText.Percent(share)} of the scenarios.";
         }
 
         // A mix of rules has the flaw if it has their rule for choosing a copy.

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
@@ -14,47 +15,39 @@ internal sealed class BoundaryChart
     /// <summary>"Never" is drawn at this multiple of the longest time.</summary>
     private const double _neverFactor = 5;
 
-    private readonly BoundaryMeasure _measure;
+    private readonly bool _isShare;
     private readonly double _neverAt = double.PositiveInfinity;
 
-    internal BoundaryChart(BoundaryVerdict verdict, BoundaryMeasure measure)
+    /// <summary>The first curve must have points. Without a unit, the values are shares.</summary>
+    internal BoundaryChart(BoundaryKind kind, string heading, AxisUnit unit, bool isLogarithmic, IReadOnlyList<BoundaryCurve> curves)
     {
-        var boundary = verdict.Boundary;
-        _measure = measure;
-        Marked = boundary.Limit is { Value: var limit } && BoundaryVerdict.RatioText(limit) != "1" ? limit : null;
-        BoundaryCurve[] curves =
-        [
-            .. verdict.Versions.OrderBy(version => version != boundary.Main).Select(version => new BoundaryCurve(
-                version,
-                VersionTheme.IndexOf(verdict.Config.Protocols[version], verdict.Config.Protocols),
-                version == boundary.Main,
-                [.. boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))])),
-        ];
-        var (first, last, ratio) = (boundary.Points[0].At, boundary.Points[^1].At, BoundaryVerdict.RatioOf(boundary.Kind));
-        X = boundary.HasLinearAxis
+        _isShare = unit == AxisUnit.None;
+        var (first, last, ratio) = (curves[0].Points[0].Ratio, curves[0].Points[^1].Ratio, BoundaryVerdict.RatioOf(kind));
+        (first, last) = (Math.Min(first, 0.99), Math.Max(last, 1.01));
+        X = kind == BoundaryKind.ReplayRate
             ? new Axis("ratio", ratio, AxisUnit.None, AxisScale.Linear, 0, Math.Ceiling(10 * last) / 10, 1)
             : new Axis("ratio", ratio, AxisUnit.None, AxisScale.Logarithmic, RoundNumber.AtMost(first), RoundUp(last), 1);
 
         double[] all = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Found.Value)];
         double[] finite = [.. all.Where(double.IsFinite).DefaultIfEmpty(1)];
-        if (measure == BoundaryMeasure.Recovery)
+        if (isLogarithmic)
         {
             var (least, most) = (RoundNumber.AtMost(Math.Max(finite.Min(), CellTimes.LowestS)), Math.Max(finite.Max(), 1));
             _neverAt = all.Any(double.IsPositiveInfinity) ? _neverFactor * most : _neverAt;
             var top = 1.5 * (double.IsFinite(_neverAt) ? _neverAt : most);
-            Y = new Axis("time", measure.Label, AxisUnit.Seconds, AxisScale.Logarithmic, least, top, 1);
+            Y = new Axis("time", heading, unit, AxisScale.Logarithmic, least, top, 1);
         }
         else
         {
-            var (most, unit) = measure.IsShare ? (1, AxisUnit.None) : (Math.Max(finite.Max(), 1), AxisUnit.Seconds);
-            Y = new Axis("value", measure.Label, unit, AxisScale.Linear, -_margin * most, (1 + _margin) * most, 1);
+            var most = Math.Max(finite.Max(), 1);
+            Y = new Axis("value", heading, unit, AxisScale.Linear, -_margin * most, (1 + _margin) * most, 1);
         }
 
         Curves = [.. curves.Select(WithinAxes).Where(curve => curve.Points.Count > 0)];
     }
 
     /// <summary>Where the boundary lies, if that is not at 1.</summary>
-    internal double? Marked { get; }
+    internal double? Marked { get; init; }
 
     internal Axis X { get; }
 
@@ -65,7 +58,7 @@ internal sealed class BoundaryChart
     internal IReadOnlyList<Tick> YTicks(double lengthPx, double textSizePx)
     {
         Tick At(double value, string label) => new(value, label, Y.FractionOf(value) * lengthPx, Y.FractionOf(value) * lengthPx);
-        if (_measure.IsShare)
+        if (_isShare)
         {
             return [.. new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(share => At(share, NumberText.ExactPercent(share)))];
         }
@@ -90,5 +83,13 @@ internal sealed class BoundaryChart
     }
 }
 
-/// <summary>One version's curve. <c>Version</c> is its index in the sweep, and <c>Style</c> that of its colour.</summary>
-internal sealed record BoundaryCurve(int Version, int Style, bool IsMain, IReadOnlyList<(double Ratio, Measured Found)> Points);
+/// <summary>A curve. A page hides it together with <c>Version</c>. <c>Style</c> is the index of its colour.</summary>
+internal sealed record BoundaryCurve(ProtocolVersion Version, int Style, IReadOnlyList<(double Ratio, Measured Found)> Points)
+{
+    internal string Label { get; init; } = Version.Label;
+
+    internal bool IsMain { get; init; }
+
+    /// <summary>Whether it is only there for comparison.</summary>
+    internal bool IsFaint { get; init; }
+}

@@ -8,23 +8,20 @@ namespace WalSweep.Analysis.Charts;
 internal sealed class BoundaryFigure : Figure
 {
     private const double _findingStepPx = 18;
-    private const string _mainStyle = "main-curve";
+    private const string _mainStyle = "main-curve", _faintStyle = "faint-curve";
 
     private readonly IReadOnlyList<BoundaryRow> _rows;
-    private readonly IReadOnlyList<ProtocolVersion> _protocols;
-    private readonly HashSet<int> _named = [];
+    private readonly HashSet<string> _named = [];
 
-    internal BoundaryFigure(
-        string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, IReadOnlyList<ProtocolVersion> protocols,
-        FigureShape shape)
+    internal BoundaryFigure(string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, FigureShape shape)
         : base(name, title, subtitle, shape)
     {
-        (_rows, _protocols) = (rows, protocols);
+        _rows = rows;
         List<Action<ICanvas>> parts = [];
         var topPx = TopPx;
         foreach (var row in rows)
         {
-            var finding = row.Verdict.Title == title ? "" : DisplayText.Clean(row.Verdict.Title);
+            var finding = row.Title == title ? "" : DisplayText.Clean(row.Title);
             var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 3);
             var firstLinePx = topPx + _findingStepPx;
             parts.Add(canvas =>
@@ -45,22 +42,23 @@ internal sealed class BoundaryFigure : Figure
 
         LegendItem[] legend =
         [
-            .. from curve in rows[0].Charts[0].Curves
-               orderby curve.Version
-               select LegendItem.OfVersion(protocols[curve.Version].Label, protocols[curve.Version], curve.Style, StyleOf(curve)),
+            .. from curve in rows.SelectMany(row => row.Named).DistinctBy(curve => curve.Label)
+               select LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, StyleOf(curve)),
         ];
 
         // A legend would only repeat the names on the curves.
         Show(parts, topPx, rows.Count == 1 && _named.Count == legend.Length ? [] : [legend]);
     }
 
-    public override string Description => string.Join(' ', _rows.Select(row => $"{row.Verdict.Title}. {row.Verdict.Effect}"));
+    public override string Description => string.Join(' ', _rows.Select(row => $"{row.Title}. {row.Text}"));
 
     public override string StyleRules(bool isDark) =>
-        $"{VersionTheme.Rules(isDark)}.ws path.{_mainStyle}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
+        $"{VersionTheme.Rules(isDark)}.ws path.{_mainStyle}{{stroke-dasharray:none;stroke-width:4.5px}}\n"
+        + $".ws path.{_faintStyle}{{stroke-opacity:0.5;stroke-width:1.6px}}\n";
 
     /// <summary>V2 is drawn first, wide and solid, so that it stays visible under an identical curve.</summary>
-    private static string StyleOf(BoundaryCurve curve) => VersionTheme.StyleOf(curve.Style) + (curve.IsMain ? $" {_mainStyle}" : "");
+    private static string StyleOf(BoundaryCurve curve) =>
+        VersionTheme.StyleOf(curve.Style) + (curve.IsMain ? $" {_mainStyle}" : "") + (curve.IsFaint ? $" {_faintStyle}" : "");
 
     private Panel PanelOf(BoundaryChart chart, BoxPx box)
     {
@@ -70,8 +68,8 @@ internal sealed class BoundaryFigure : Figure
         List<List<PointPx>>[] lines =
             [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
         var labels = new CurveLabels(box, lines);
-        var labelPlaces = chart.Curves.Select((curve, index) => labels.Place(index, _protocols[curve.Version].Label)).ToList();
-        _named.UnionWith(chart.Curves.Where((_, index) => labelPlaces[index] is not null).Select(curve => curve.Version));
+        var labelPlaces = chart.Curves.Select((curve, index) => labels.Place(index, curve.Label)).ToList();
+        _named.UnionWith(chart.Curves.Where((_, index) => labelPlaces[index] is not null).Select(curve => curve.Label));
         Tick[] marks = chart.Marked is { } limit && area.XOf(limit) - box.X is var atPx
             ? [new(limit, BoundaryVerdict.RatioText(limit), atPx, atPx)]
             : [];
@@ -86,13 +84,17 @@ internal sealed class BoundaryFigure : Figure
 
             foreach (var (index, curve) in chart.Curves.Index())
             {
-                canvas.BeginGroup("version", _protocols[curve.Version].Name);
+                canvas.BeginGroup("version", curve.Version.Name);
                 var (lows, highs) = (Line(curve, estimate => estimate.Interval.Low), Line(curve, estimate => estimate.Interval.High));
-                canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(curve.Style));
+                if (!curve.IsFaint)
+                {
+                    canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(curve.Style));
+                }
+
                 canvas.Line([.. lines[index][0]], StyleOf(curve));
                 if (labelPlaces[index] is { } at)
                 {
-                    canvas.Text(at, _protocols[curve.Version].Label, VersionTheme.LabelOf(curve.Style));
+                    canvas.Text(at, curve.Label, VersionTheme.LabelOf(curve.Style));
                 }
 
                 canvas.EndGroup();
@@ -110,10 +112,4 @@ internal sealed class BoundaryFigure : Figure
             Layers = [Draw],
         };
     }
-}
-
-internal sealed record BoundaryRow(BoundaryVerdict Verdict)
-{
-    internal IReadOnlyList<BoundaryChart> Charts { get; } =
-        [.. BoundaryMeasure.ShownAt(Verdict.Boundary).Select(measure => new BoundaryChart(Verdict, measure))];
 }

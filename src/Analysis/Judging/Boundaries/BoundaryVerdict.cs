@@ -1,26 +1,19 @@
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
 
-/// <summary>
-/// Describes a boundary: where it lies, where V2 does better and worse than other versions, and which setting moves it. Page, slides
-/// and tables share this wording.
-/// </summary>
+/// <summary>Describes a boundary from a sweep's counts: where it lies, and how the versions differ there. It gives no advice.</summary>
 internal sealed class BoundaryVerdict
 {
     private const int _mostVersions = 3;
 
-    private readonly SpaceSpecs _specs;
-
     internal BoundaryVerdict(V2Boundary boundary, SweepConfig config)
     {
-        (Boundary, Config, _specs) = (boundary, config, config.Specs.For(config.Protocols[boundary.Main]));
+        (Boundary, Config) = (boundary, config);
         Versions = VersionsOf(config, boundary.Main);
         (Gains, Costs) = (Differences(isBetter: true), Differences(isBetter: false));
     }
@@ -63,72 +56,14 @@ internal sealed class BoundaryVerdict
         }
     }
 
-    /// <summary>What V2's successor gains and pays by moving the boundary. If it gains nothing, the setting that moves it.</summary>
-    internal string Remedy
-    {
-        get
-        {
-            var (zone, measure) = (Zones()[^1], Decisive);
-            if (ProtocolVersion.Successors.Select(Drawn).LastOrDefault(index => index is not null) is not { } next
-                || !measure.IsClearlyBetter(ValueOf(measure, next, zone), ValueOf(measure, Boundary.Main, zone)))
-            {
-                return Setting;
-            }
-
-            if (Paces(Config.Protocols[next]) && Boundary.Kind == BoundaryKind.WalDevice
-                && AvoidedCopies(next, zone) is { } avoided)
-            {
-                return avoided;
-            }
-
-            var how = (Paces(Config.Protocols[next]), Boundary.Kind) switch
-            {
-                (true, BoundaryKind.Retention) => "reserves WAL when a replica drops out",
-                (true, BoundaryKind.ReplayRate) => "slows writes during the replay",
-                (true, BoundaryKind.WalDevice) => "slows writes during the copy",
-                _ => "picks the faster of replay and copy up front",
-            };
-            var (value, where) = (ValueOf(measure, next, zone).Value, Boundary.Kind == BoundaryKind.ReplayRate ? " even above 1" : "");
-            var result = measure == BoundaryMeasure.CaughtUp ? $"still catches up in {measure.Text(value)}"
-                : measure == BoundaryMeasure.Recovery ? $"needs only {measure.Text(value)}"
-                : value == 0 ? "recovers"
-                : $"fails in {measure.Text(value)}";
-            var price = Blocking(next, zone) is { } time ? $", at the cost of {time} of blocked writes" : "";
-            return $"{Config.Protocols[next].Label} {how} and {result}{where}{price}.";
-        }
-    }
-
     /// <summary>Where V2 does better than another version, the most important first.</summary>
     internal IReadOnlyList<string> Gains { get; }
 
     /// <summary>Where it does worse.</summary>
     internal IReadOnlyList<string> Costs { get; }
 
-    /// <summary>The settings that move it, in one sentence.</summary>
-    internal string Setting => Boundary.Kind switch
-    {
-        _ when !Exists => "rebuild_tail is streamed here, so the device does not have to hold this WAL.",
-        _ when Boundary.Limit is null => "There is no boundary to move.",
-        BoundaryKind.Retention => $"To cover longer outages, raise {Key(VolumeParameters.RetentionBytes)}.",
-        BoundaryKind.ReplayRate when MainVersion.CatchesUpInRounds && Boundary.Limit is { Value: < 1 }
-            && double.IsFinite(_specs.Support(RecoveryParameters.MaxRounds).Min) =>
-            $"Raise {Key(RecoveryParameters.MaxRounds)} to move the boundary towards 1; beyond that, raise catchup_rate{OrStreaming}.",
-        BoundaryKind.ReplayRate => $"To move the boundary, raise catchup_rate{OrPacing}{OrStreaming}.",
-        BoundaryKind.ReservationTime => $"Raise {Key(RecoveryParameters.ReservationTtl)}, or the replay is thrown away and a copy follows.",
-        _ => $"To move the boundary, raise {Key(RoomForACopy)} or rebuild_rate{OrPacing}{OrStreaming}.",
-    };
-
     /// <summary>The measure that shows what crossing the boundary costs.</summary>
     private BoundaryMeasure Decisive => BoundaryMeasure.ShownAt(Boundary)[Boundary.Kind == BoundaryKind.ReservationTime ? 1 : 0];
-
-    private string OrPacing => Paces(MainVersion) ? $", or lower {Key(RecoveryParameters.MinWriteShare)}" : "";
-
-    private string OrStreaming => Boundary.IsStreamed ? "" : ", or set rebuild_tail to streamed";
-
-    private ParameterDefinition RoomForACopy => Boundary.Limit is { Value: < 1 }
-        && _specs[RecoveryParameters.RebuildReservationBytes] is not AutoSpec
-            ? RecoveryParameters.RebuildReservationBytes
-            : VolumeParameters.WalCapacityBytes;
 
     private ProtocolVersion MainVersion => Config.Protocols[Boundary.Main];
 
@@ -162,8 +97,6 @@ internal sealed class BoundaryVerdict
 
     internal static string RatioText(double ratio) => NumberText.Plain(NumberText.TwoDigits(ratio));
 
-    private static bool Paces(ProtocolVersion version) => version == ProtocolVersion.V22 || version == ProtocolVersion.V23;
-
     /// <summary>V2 with its predecessor and newest successor. V1 never catches up, so it is drawn only if there are no others.</summary>
     private static int[] VersionsOf(SweepConfig config, int main)
     {
@@ -190,22 +123,6 @@ internal sealed class BoundaryVerdict
         var (measure, blocked) = (BoundaryMeasure.Blocked, ValueOf(BoundaryMeasure.Blocked, version, zone));
         return measure.IsClearlyBetter(ValueOf(measure, Boundary.Main, zone), blocked) ? measure.Text(blocked.Value) : null;
     }
-
-    /// <summary>Tells a version's catch-ups from its copies, because only copies can fail here. Null if it never catches up.</summary>
-    private string? AvoidedCopies(int version, Zone zone)
-    {
-        var sample = Boundary.SampleOf(version, zone.Ranges);
-        var (copies, failed) = (sample.Scenarios - sample.Outcomes.CaughtUp, sample.Outcomes.NotRecovered);
-        var result = failed == 0 ? " and recovers" : $", and fails in {NumberText.Percent((double)failed / copies)} of those";
-        return sample.Outcomes.CaughtUp == 0 ? null
-            : $"{Config.Protocols[version].Label} avoids the copy in {NumberText.Percent(sample.ShareOf(Fate.CaughtUp).Value)}"
-                + (copies == 0 ? "." : $"; otherwise it slows writes{result}.")
-                + (Blocking(version, zone) is { } time ? $" Overall it blocks writes for {time} on average." : "");
-    }
-
-    private string Key(ParameterDefinition parameter) => _specs[parameter] is ConstantSpec constant
-        ? $"{parameter.Key} ({NumberText.Value(constant.Value, MapPlan.UnitOf(parameter.Unit))} here)"
-        : parameter.Key;
 
     /// <summary>Up to three zones: just inside the boundary, between the boundary and 1, and beyond both.</summary>
     private List<Zone> Zones()

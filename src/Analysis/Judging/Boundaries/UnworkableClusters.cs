@@ -19,7 +19,7 @@ internal static class UnworkableClusters
 
     private const string _liveStream = "Replicas in sync keep up anyway, which is realistic only if catchup_rate is a throttle.";
 
-    /// <summary>A warning for each cause that affects many scenarios, with what to change.</summary>
+    /// <summary>A warning for each cause that affects many scenarios. Advice is left to the report, which simulates it.</summary>
     internal static IReadOnlyList<string> Warnings(SweepConfig config)
     {
         var (slow, tooLong, outrun) = SharesOf(config);
@@ -30,12 +30,9 @@ internal static class UnworkableClusters
             .Any(breach => breach.Concerned.Contains(RecoveryParameters.VolumeBytes));
         if (tooLong >= _leastShare && !isKnown)
         {
-            var (room, setting) = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec
-                ? ("the WAL device", VolumeParameters.WalCapacityBytes.Key)
-                : ("the WAL device or V2's reservation", "wal_capacity_bytes, rebuild_reservation_bytes");
-            warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit {room}. "
-                + "V2 refuses such a copy, and V1 and V1.5 block writes when the device is full. "
-                + $"Raise {setting} or rebuild_rate, or set rebuild_tail to streamed.");
+            var orReservation = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec ? "" : " or V2's reservation";
+            warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit the WAL device{orReservation}. "
+                + "V2 refuses such a copy, and V1 and V1.5 block writes when the device is full.");
         }
 
         if (slow >= _leastShare)
@@ -44,7 +41,7 @@ internal static class UnworkableClusters
                 ? " unless writes are slowed, as under V2.3"
                 : "";
             warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers{unless}. "
-                + $"Raise catchup_rate above write_rate. {_liveStream}");
+                + _liveStream);
         }
         else if (outrun >= _leastShare)
         {

@@ -4,7 +4,6 @@ using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Planning;
 
@@ -194,25 +193,19 @@ internal sealed class DesignSample
     /// <summary>Simulates the scenarios of a config with one version, one at a time.</summary>
     private sealed class Trials(SweepConfig config, CancellationToken stop)
     {
-        private readonly ScenarioSource _source = config.CreateSource(config.Protocols[0]);
-        private readonly ProtocolVersion _version = config.Protocols[0].Base;
-        private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
-        private readonly double[] _varied = new double[ParameterSpace.Slots];
+        private readonly VersionTrials _trials = new(config, config.Protocols[0], stop);
         private readonly bool _hasOnlyBestEffort = config.Durability.Modes is [Durability.BestEffort];
-        private TrialState _state;
 
         public bool CountsForSafety { get; private set; }
 
-        public int BrokenPromises => CountsForSafety ? Promises.BrokenIn(in _state) & Promises.OfSafety : 0;
+        public int BrokenPromises { get; private set; }
 
         public ref readonly Outcome Run(long scenario)
         {
-            stop.ThrowIfCancellationRequested();
-            var faults = _source.Draw(scenario, out var parameters, _timeline, _varied, out _);
-            CountsForSafety = _hasOnlyBestEffort || parameters.Durability != Durability.BestEffort;
-            var drawn = new Scenario(in parameters, _timeline.AsSpan(0, faults));
-            _version.Run(in drawn, Scopes.ForOutcomeOf(in drawn), ref _state);
-            return ref _state.Result;
+            ref readonly var trial = ref _trials.Run(scenario);
+            CountsForSafety = _hasOnlyBestEffort || _trials.Parameters.Durability != Durability.BestEffort;
+            BrokenPromises = CountsForSafety ? Promises.BrokenIn(in trial) & Promises.OfSafety : 0;
+            return ref trial.Result;
         }
     }
 }

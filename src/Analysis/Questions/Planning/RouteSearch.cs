@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Planning;
@@ -47,7 +49,40 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
             changes = [.. changes.Except(next)];
         }
 
+        if (steps.Count < mostSteps)
+        {
+            TakeBackNeedless(start, steps, first: smallest is [[_, ..], ..] ? 1 : 0, kept);
+        }
+
         return new(kept, smallest, steps);
+    }
+
+    /// <summary>
+    /// Adds a step that undoes an earlier one, if the final design is as good without it. A small loss of time is accepted if it saves most
+    /// of the WAL.
+    /// </summary>
+    private void TakeBackNeedless(Design start, List<RouteStep> steps, int first, int kept)
+    {
+        const double MuchMoreWal = 4;
+        List<RouteStep> standing = [.. steps];
+        foreach (var step in steps.Skip(first).SkipLast(1).ToList())
+        {
+            var (final, without) = (steps[^1].Design, start.With(standing.Except([step]).SelectMany(other => other.Changes)));
+            if (without == final || !without.Suits(specs))
+            {
+                continue;
+            }
+
+            var effect = samples.EffectOf(final, without);
+            var isMinor = effect.Gains.TrueForAll(gain => gain is { Weight: < Weight.Large, Measure.Topic: Topic.Time or Topic.Writes });
+            var isNeedless = !effect.IsWorthIt || (isMinor && samples[final].WalBytes >= MuchMoreWal * samples[without].WalBytes);
+            if (isNeedless && (kept == 0 || judge!.Judge(without, kept) is null))
+            {
+                standing.Remove(step);
+                var name = FormattableString.Invariant($"take back step {steps.IndexOf(step) + 1}");
+                steps.Add(new([new(name, ChangeKind.TakeBack)], without));
+            }
+        }
     }
 
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Config;
@@ -69,8 +70,10 @@ internal static class RulesFiles
         }),
         ["v2_limits"] = List(answer.Limits, limit => new JsonObject
         {
-            ["setting"] = limit.Setting.Key,
-            ["best"] = limit.Best is { } best ? JsonNode.Parse(ConfigLock.Write(best, limit.Setting.Unit)) : null,
+            ["setting"] = limit.Found.Limit.Settings[0].Key,
+            ["best"] = limit.Found.Remedy?.Moves[0] is { } best
+                ? JsonNode.Parse(ConfigLock.Write(new ConstantSpec(best.Value), best.Setting.Unit))
+                : null,
             ["effect"] = Of(limit.Effect),
         }),
     });

@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Scenarios;
@@ -49,7 +51,8 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
 
     public List<Trap> Traps { get; init; } = [];
 
-    public List<LimitAdvice> Limits { get; init; } = [];
+    /// <summary>Only for the JSON, which has always had them. People get them from a report.</summary>
+    public List<(LimitFinding Found, Effect? Effect)> Limits { get; init; } = [];
 
     /// <summary>1 if the first step is the smallest safe change, else 0.</summary>
     public int SafetySteps => Route.Smallest is [[_, ..], ..] ? 1 : 0;
@@ -109,8 +112,16 @@ internal sealed class RulesStudy
         {
             LeftOut = FindLeftOut(start, steps[^1].Design, route),
             Traps = FindTraps(steps[..(1 + answer.SafetySteps)], route),
-            Limits = V2Limits.Of(_question.Config.Specs, _choosing, _reporting),
+            Limits = FindLimits(),
         };
+    }
+
+    private List<(LimitFinding, Effect?)> FindLimits()
+    {
+        var v2 = Design.Of(ProtocolVersion.V2);
+        var study = LimitStudy.Of(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
+        Effect? EffectOf(Remedy? remedy) => remedy is null ? null : _reporting.EffectOf(v2.With(Remedy.ChangeOf(remedy.Moves)), v2);
+        return [.. study.Limits.Where(found => found.Limit != V2Limit.Progress).Select(found => (found, EffectOf(found.Remedy)))];
     }
 
     private SafetyJudge? JudgeOf(Route route) => route.NeedsAllDisks ? _judgeWithAllDisks : _judge;

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
@@ -96,8 +97,6 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             .. groups.SelectMany(group => Section(group.Key, group)),
             .. commands,
             .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, TextOf(trap)))),
-            .. Section("If you run plain V2 instead, its limits for these scenarios",
-                answer.Limits.Select(limit => (limit.Setting.Key, TextOf(limit)))),
         ];
     }
 
@@ -109,13 +108,6 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     private static string Spelled(Change change) => string.Join(", ", change.Rules
         .Select(one => $"{one.Rule} = {Rule.WordOf(one.Rule.NameOf(one.Choice))}")
         .Concat(ParameterSpace.All.Where(change.Settings.ContainsKey).Select(one => $"{one.Key} = {change.Settings[one].Text(one.Unit)}")));
-
-    private static string TextOf(LimitAdvice limit)
-    {
-        var own = $"The config has {limit.Own.Text(limit.Setting.Unit)}.";
-        return limit.Best is null ? $"{own} No value is clearly better."
-            : $"{own} Best is {limit.Best.Text(limit.Setting.Unit)}. {TextOf(limit.Effect!, "With that, V2")}";
-    }
 
     /// <summary>Only a safe design can show that a rule is not needed.</summary>
     private string HeadingOf(LeftOut one) =>
@@ -160,6 +152,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var spelled = string.Join(", ", row.Changes.Select(Spelled));
         var what = row.Changes switch
         {
+            [{ Kind: ChangeKind.TakeBack } one] => $"{DisplayText.Capital(one.Name)}, which the later steps have made needless.",
             [{ Kind: ChangeKind.Tuning } one] => $"{DisplayText.Capital(one.Name)}, which needs no code: {spelled}.",
             [{ Kind: ChangeKind.Assumption } one] =>
                 $"{DisplayText.Capital(one.Name)}: {spelled}. Its gain rests on the assumed registration_delay and plan_delay.",
@@ -167,9 +160,11 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             _ => $"{spelled}. These help only together.",
         };
         var (walBytes, beforeBytes) = (row.Sample.WalBytes, before.Sample.WalBytes);
-        var wal = walBytes < 2 * beforeBytes ? ""
-            : $" It keeps more WAL ({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)}).";
-        var doubt = row.Effect!.IsWorthIt ? "" : " So the other half of the scenarios does not confirm this step.";
+        var sizes = $"({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)})";
+        var wal = walBytes >= 2 * beforeBytes ? $" It keeps more WAL {sizes}."
+            : 2 * walBytes <= beforeBytes ? $" It keeps less WAL {sizes}." : "";
+        var doubt = row.Effect!.IsWorthIt || row.Changes[0].Kind == ChangeKind.TakeBack ? ""
+            : " So the other half of the scenarios does not confirm this step.";
         return $"{what} {TextOf(row.Effect)}{doubt}{wal}";
     }
 

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Planning;

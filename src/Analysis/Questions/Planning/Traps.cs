@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Planning;

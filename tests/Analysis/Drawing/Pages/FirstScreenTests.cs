@@ -10,7 +10,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
-    public Task The_overnight_page_answers_on_its_first_screen_and_is_short() => CheckAsync("overnight", 100_000, 4_000, boundaries: 4);
+    public Task The_overnight_page_answers_on_its_first_screen_and_is_short() => CheckAsync("overnight", 100_000, 4_000, boundaries: 5);
 
     [BrowserFact]
     public Task The_quickstart_page_answers_on_its_first_screen_and_is_short() => CheckAsync("quickstart", 50_000, 3_400, boundaries: 1);
@@ -68,7 +68,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.All(rows, text => Assert.Single(Regex.Matches(printed, $"\n{Regex.Escape(Plain(text))}  ")));
         Assert.Equal(2, printed.Split(Plain(answer)).Length);
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
-        Assert.InRange(await page.Locator(".verdict").CountAsync(), boundaries, 4);
+        Assert.InRange(await page.Locator(".verdict").CountAsync(), boundaries, 5);
 
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(

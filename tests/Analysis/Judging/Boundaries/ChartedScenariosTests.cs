@@ -24,7 +24,7 @@ public sealed class ChartedScenariosTests : IDisposable
         string Read(string file) => File.ReadAllText(_folder[file]);
         Assert.Contains("\nreplay_rate,", Read("with/report/v2-boundaries.csv"), StringComparison.Ordinal);
         Assert.Equal(Read("own/report/v2-boundaries.csv"), Read("with/report/v2-boundaries.csv"));
-        Assert.Contains("The charts have 3,000 scenarios of their own", Read("with/report/index.html"), StringComparison.Ordinal);
+        Assert.Contains("the config adds 3,000 extra scenarios", Read("with/report/index.html"), StringComparison.Ordinal);
         Assert.Equal(Read("without/report/summary.csv"), Read("with/report/summary.csv"));
         Assert.Equal(TemporaryFolder.HashesOf(_folder["without/rows"]), TemporaryFolder.HashesOf(_folder["with/rows"]));
 

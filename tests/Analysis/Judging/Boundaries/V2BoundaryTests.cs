@@ -23,7 +23,6 @@ public sealed class V2BoundaryTests
         Assert.Matches("catches up .*9[25].% of the retention", verdict.Title);
         Assert.All(verdict.Versions, version => Assert.Equal(0, Beyond(verdict, version).Outcomes.CaughtUp));
         Assert.Matches(@"V2 catches up in 0.%.* \d+.% just inside", verdict.Effect);
-        MessageAssert.InOrder(verdict.Remedy, "raise retention_bytes", "64 MiB");
     }
 
     /// <summary>
@@ -63,7 +62,7 @@ public sealed class V2BoundaryTests
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "1min" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
-        MessageAssert.InOrder(verdict.Setting, $"raise {setting}");
+        Assert.Contains(setting, findings.Limits!.Cure!.Moves.Select(move => move.Setting.Key));
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
         MessageAssert.InOrder(verdict.Costs[0], "does not fit", "V2 fails to recover", "100 %", "V1.5: 0 %");
         MessageAssert.InOrder(verdict.Gains[0], "does not fit", "V2 blocks writes", "0 s", "V1.5");
@@ -78,7 +77,6 @@ public sealed class V2BoundaryTests
         Assert.Null(verdict.Boundary.Limit);
         Assert.Equal(0, Beyond(verdict, verdict.Boundary.Main).Outcomes.NotRecovered);
         MessageAssert.InOrder(verdict.Title, "V2", "no sharp boundary");
-        MessageAssert.InOrder(verdict.Setting, "rebuild_tail", "streamed");
     }
 
     [Fact]
@@ -89,24 +87,12 @@ public sealed class V2BoundaryTests
         Assert.Empty(section.Figures);
 
         using var file = new StringWriter();
-        section.Tables[0].WriteCsv(file);
+        section.Tables[1].WriteCsv(file);
         Assert.Contains(",lies_at,", file.ToString(), StringComparison.Ordinal);
         Assert.Equal(
-            ["ratio", "scenarios", "what moves it"],
-            TableWriter.Write(section.Tables[0]).Descendants().Where(cell => cell.Attribute("scope")?.Value == "col")
+            ["ratio", "scenarios"],
+            TableWriter.Write(section.Tables[1]).Descendants().Where(cell => cell.Attribute("scope")?.Value == "col")
                 .Select(cell => cell.Value));
-    }
-
-    [Fact]
-    public void Beyond_the_device_boundary_V22_failures_are_reported_as_a_share_of_its_copies()
-    {
-        var findings = Sweep(AnyVolume, """ "outage": { "choice": ["1min", "3h"] } """, """ "v2", "v2_2" """);
-        var verdict = findings.Verdicts.Single(found => found.Boundary.Kind == BoundaryKind.WalDevice);
-        var beyond = Beyond(verdict, findings.IndexOf(ProtocolVersion.V22));
-        var (caughtUp, failed) = ((double)beyond.Outcomes.CaughtUp, beyond.Outcomes.NotRecovered);
-        MessageAssert.InOrder(
-            verdict.Remedy, "V2.2 avoids the copy", NumberText.Percent(caughtUp / beyond.Scenarios), "slows writes", "fails",
-            NumberText.Percent(failed / (beyond.Scenarios - caughtUp)));
     }
 
     [Fact]
@@ -134,11 +120,10 @@ public sealed class V2BoundaryTests
     }
 
     [Fact]
-    public void The_second_sentence_says_what_V22_gains_and_pays_beyond_the_boundary()
+    public void Beyond_the_replay_rate_V2_is_compared_with_V15()
     {
         var verdict = Assert.Single(Sweep(AnyLoad, """ "outage": "6s" """, """ "v1_5", "v2", "v2_2" """).Verdicts);
         Assert.Matches(@"0\.\d+ and 1, V2 fails to recover in \S+.%.*\(V1\.5: [^,]+\)", verdict.Effect);
-        MessageAssert.InOrder(verdict.Remedy, "V2.2 slows writes", "recovers", "above 1", "blocked writes");
     }
 
     [Fact]
@@ -163,7 +148,6 @@ public sealed class V2BoundaryTests
     {
         var findings = Sweep(ShortReservation, LongOutages, $"\"{version}\"");
         Assert.Null(Assert.Single(findings.Verdicts).Boundary.Limit);
-        MessageAssert.InOrder(findings.Verdicts[0].Setting, "no boundary");
     }
 
     /// <summary>No scenario of these sweeps has one outage and lies well inside the other boundaries, yet a ratio crosses 1.</summary>
@@ -202,10 +186,10 @@ public sealed class V2BoundaryTests
     }
 
     [Fact]
-    public void A_sweep_that_crosses_no_boundary_suggests_a_config_that_does()
+    public void A_sweep_that_crosses_no_boundary_says_that_no_limit_is_reached()
     {
         var section = BoundarySection.Build(Sweep(""" "replicas": 2 """, """ "outage": { "uniform": ["1s", "5s"] } """));
-        Assert.Equal("configs/overnight.json", section.Missing?.Config);
+        Assert.Equal(5, section.Tables[0].Rows.Count(row => row.Cells.Any(cell => cell.Value == "not_reached")));
         Assert.Empty(section.Figures);
     }
 

@@ -94,7 +94,7 @@ internal sealed class JudgedSweep : IDisposable
                 "caught_up" => before[ahead].Measures[measure].Value - one.Measures[measure].Value,
                 _ => one.Measures[measure].Value - before[ahead].Measures[measure].Value,
             };
-            return sides.Any(side =>
+            return sides.Where(side => side.Measure != Recount.TwoPrimaries).Any(side =>
                 Of(after[side.Behind], side.Ahead, side.Measure) < 0.9 * Of(before[side.Behind], side.Ahead, side.Measure));
         }
 
@@ -108,7 +108,10 @@ internal sealed class JudgedSweep : IDisposable
     }
 
     private Dictionary<string, Recount> Recounts(ILookup<string, Row> rows, ILookup<string, Row>? testRows) => Findings.Config.Shown
-        .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []]));
+        .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []])
+        {
+            LacksLease = version.Rules?[Rule.Fencing] < Behaviour.V2,
+        });
 
     private ILookup<string, Row> Run(SweepConfig config, string name)
     {

@@ -10,7 +10,7 @@ public sealed class MisleadingConfigTests
     [Theory]
     [InlineData("small_volume", "less often than V1", "For V2, keep 256 MiB – 512 MiB", "shorter p99 recovery time than with")]
     [InlineData("retention", "For V2.2, keep 64 MiB – 128 MiB", "more does not clearly help")]
-    [InlineData("bigvol_rare", "build V2.2", "faster than V1.5", "but leaves more replicas unrecovered")]
+    [InlineData("bigvol_rare", "build V2.2", "than V2.1", "but leaves more replicas unrecovered than V1.5")]
     [InlineData("blips", "build V2.2", "p99", "7.41 s vs 56.8 min")]
     [InlineData("rare_burst", "A trade-off: V2.2", "sooner", "45 %", "blocks writes longer", "12.8 min", "min_write_share")]
     public void The_sentence_agrees_with_the_rows(string name, params string[] facts)

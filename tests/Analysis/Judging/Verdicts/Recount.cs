@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 /// <summary>The measures of one alternative, from its stored rows and those of the safety test. It uses no code of the report.</summary>
 internal sealed class Recount(List<Row> rows, List<Row> testRows)
 {
-    public const string Wal = "wal_peak_bytes_mean", BestEffort = "best_effort";
+    public const string Wal = "wal_peak_bytes_mean", BestEffort = "best_effort", TwoPrimaries = "two_primaries_possible";
 
     public static readonly string[] Columns =
     [
@@ -31,6 +31,9 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
         ["test_without_writes_s_mean"] = WithoutWrites(Promising(testRows)),
         [Wal] = Mean(rows.ConvertAll(row => row.Number("wal_peak_bytes"))),
     };
+
+    /// <summary>Rows do not show two primaries. Only a lease prevents them.</summary>
+    public bool LacksLease { get; init; }
 
     /// <summary>The modes that a statement on safety is about.</summary>
     public List<string> Modes => [.. Promising(rows).Select(row => row["durability"]).Distinct()];

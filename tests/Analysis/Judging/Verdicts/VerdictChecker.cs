@@ -116,7 +116,7 @@ internal sealed partial class VerdictChecker
     /// <summary>One measure may stand for another of its topic.</summary>
     private static string TopicOf(string measure) => measure switch
     {
-        "losses" or "leaks" or "test_losses" or "test_leaks" => "safety",
+        "losses" or "leaks" or "test_losses" or "test_leaks" or Recount.TwoPrimaries => "safety",
         "recovery_s_median" or "recovery_s_p99" or "clearly_later" => "time",
         "blocked_s_mean" or "without_writes_s_mean" or "test_without_writes_s_mean" => "writes",
         _ => measure,
@@ -128,6 +128,17 @@ internal sealed partial class VerdictChecker
         foreach (var claim in claims["gains"]!.AsArray().Take(1).Concat(prices))
         {
             var (measure, one, rival) = ((string)claim!["measure"]!, _recounts[subject], _recounts[(string)claim["rival"]!]);
+            if (measure == Recount.TwoPrimaries)
+            {
+                if (((double)claim["value"]! == 1, (double)claim["rival_value"]! == 1) != (one.LacksLease, rival.LacksLease)
+                    || !_sentences.Exists(sentence => sentence.Contains("two primaries", StringComparison.Ordinal)))
+                {
+                    yield return $"the leases or the sentences contradict {claim.ToJsonString()}";
+                }
+
+                continue;
+            }
+
             var (mine, theirs) = measure == "clearly_later"
                 ? (one.LaterThan(rival), rival.LaterThan(one))
                 : (one.Measures[measure].Value, rival.Measures[measure].Value);
@@ -177,7 +188,8 @@ internal sealed partial class VerdictChecker
     }
 
     private bool MayBeWorse(string one, string rival) =>
-        (IsOfVersions && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
+        (_recounts[one].LacksLease && !_recounts[rival].LacksLease)
+        || (IsOfVersions && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
         || (WorseIn(rival, one, large: false).All(measure => measure == Recount.Wal)
             && _recounts[one].Measures["caught_up"].Value <= _recounts[rival].Measures["caught_up"].Value - 0.0099)
         || _recounts[one].Measures.Any(pair => pair.Key != "caught_up"

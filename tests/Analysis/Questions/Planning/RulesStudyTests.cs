@@ -189,17 +189,14 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    public void The_best_value_of_a_limit_is_the_smallest_that_gives_the_gain()
+    [Heavy]
+    public void A_step_that_later_ones_make_needless_is_taken_back()
     {
-        // The replay takes 10 min, and a copy far longer.
-        var config = Parse("""
-            "parameters": { "write_rate": "1k/s", "catchup_rate": "4k/s", "retention_bytes": "64GiB", "wal_capacity_bytes": "1TiB",
-              "volume_bytes": "4TiB" }, "weather": { "outage": "30min" }
-            """);
-        var samples = new Samples(config, 0, 200, _threads, _ => { });
-        var limits = V2Limits.Of(config.Specs, samples, samples).ToDictionary(limit => limit.Setting.Key, limit => limit.Best);
-        Assert.Equal(1800, Assert.IsType<ConstantSpec>(limits["reservation_ttl"]).Value);
-        Assert.Null(limits["max_rounds"]);
+        var answer = Answer(_usual with { Scenarios = 4000 });
+        var (before, last) = (answer.Rows[^2], answer.Rows[^1]);
+        Assert.Equal(("take back step 2", true), (Names([.. last.Changes]), last.IsSafe));
+        Assert.InRange(last.Sample.WalBytes, 1, before.Sample.WalBytes / 4);
+        MessageAssert.InOrder(TextOf(answer), "2. Keep more WAL", "Take back step 2", "It keeps less WAL");
     }
 
     private static List<Change> Only(params string[] names) => _usual.Changes.FindAll(change => names.Contains(change.Name));

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Planning;
+namespace WalSweep.Analysis.Trials;
 
 /// <summary>Rules and settings without a name. Designs with the same of both are equal.</summary>
 internal sealed record Design(RuleSet Rules, ImmutableDictionary<ParameterDefinition, ParameterSpec> Settings)
@@ -40,6 +40,9 @@ internal enum ChangeKind
 
     /// <summary>Its gain rests on delays that the config assumes, so it is never grouped with a rule.</summary>
     Assumption,
+
+    /// <summary>It undoes an earlier step.</summary>
+    TakeBack,
 }
 
 /// <summary>The smallest thing that a team can do to a design.</summary>

@@ -1,0 +1,75 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Two charts over one ratio, with their finding above and its evidence below. The page and the slides both draw it.</summary>
+internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title, string Text, IReadOnlyList<BoundaryChart> Charts)
+{
+    /// <summary>The style with the colour of text. V1.5 and V2 have others.</summary>
+    private const int _liftedStyle = 4;
+
+    /// <summary>Where its scenarios come from.</summary>
+    internal string Origin { get; init; } = "";
+
+    /// <summary>One curve for each name.</summary>
+    internal IEnumerable<BoundaryCurve> Named => Charts.SelectMany(chart => chart.Curves).DistinctBy(curve => curve.Label);
+
+    /// <summary>What a limit buys, and what it costs. Null if it is not reached, or if its ratio hardly varies.</summary>
+    internal static BoundaryRow? Of(LimitStudy study, LimitFinding found)
+    {
+        if (found.Advice == LimitAdvice.NotReached || found.Points.Length < 3)
+        {
+            return null;
+        }
+
+        var (limit, v2, v15) = (found.Limit, study.Version, ProtocolVersion.V15);
+        BoundaryChart Chart(string heading, LimitMeasure? shown, LimitMeasure otherwise)
+        {
+            var measure = shown ?? otherwise;
+            List<(double, Measured)> Points(Func<LimitPoint, Measured> of) => [.. found.Points.Select(point => (point.Ratio, of(point)))];
+            BoundaryCurve[] curves =
+            [
+                new(v2, VersionTheme.IndexOf(ProtocolVersion.V2, []), Points(point => point.Lifted.Before(measure))) { IsMain = true },
+                new(v2, _liftedStyle, Points(point => point.Lifted.After(measure))) { Label = "V2, no limit" },
+                new(v15, VersionTheme.IndexOf(v15, []), Points(point => point.OfV15.After(measure))) { IsFaint = true },
+            ];
+            var drawn = study.Config.Protocols.Contains(v15) ? curves : curves[..2];
+            return new(limit.Kind, $"{heading} {measure.Label}", measure.Unit, isLogarithmic: measure == LimitMeasure.Recovery, drawn);
+        }
+
+        var name = limit.Behind is null ? BoundaryVerdict.NameOf(limit.Kind) : limit.Name;
+        var purpose = limit.Purpose == found.Costs ? LimitMeasure.NotRecovered : limit.Purpose;
+        var risk = found.Buys == LimitMeasure.NotRecovered ? limit.Purpose : LimitMeasure.NotRecovered;
+        return new(
+            limit.Kind, name, LimitText.Title(study, found), LimitText.Evidence(study, found),
+            [
+                Chart(found.Buys is null ? "No gain in" : "It cuts the", found.Buys, purpose),
+                Chart(found.Costs is null ? "No cost in" : "It raises the", found.Costs, risk),
+            ]);
+    }
+
+    /// <summary>The sweep's versions side by side, from its counts.</summary>
+    internal static BoundaryRow Of(BoundaryVerdict verdict)
+    {
+        var (boundary, versions) = (verdict.Boundary, verdict.Config.Protocols);
+        BoundaryChart Chart(BoundaryMeasure measure)
+        {
+            BoundaryCurve Curve(int version) => new(
+                versions[version], VersionTheme.IndexOf(versions[version], versions),
+                [.. boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))])
+            { IsMain = version == boundary.Main };
+            return new(
+                boundary.Kind, measure.Label, measure.IsShare ? AxisUnit.None : AxisUnit.Seconds, measure == BoundaryMeasure.Recovery,
+                [.. verdict.Versions.OrderBy(version => version != boundary.Main).Select(Curve)])
+            {
+                Marked = boundary.Limit is { Value: var limit } && BoundaryVerdict.RatioText(limit) != "1" ? limit : null,
+            };
+        }
+
+        var name = BoundaryVerdict.NameOf(boundary.Kind);
+        return new(boundary.Kind, name, verdict.Title, verdict.Effect, [.. BoundaryMeasure.ShownAt(boundary).Select(Chart)]);
+    }
+}

@@ -1,0 +1,55 @@
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Analysis.Boundaries;
+
+public sealed class LimitStudyTests
+{
+    /// <summary>Each round halves the backlog of 6,500 entries, and 64 may remain. That takes seven rounds.</summary>
+    [Fact]
+    public void A_planted_harmful_limit_is_raised_as_far_as_needed_and_unmet_limits_are_not_reached()
+    {
+        var study = StudyOf(""" "catchup_rate": "2k/s", "max_rounds": 3 """, "6s");
+        var rounds = Assert.Single(study.Limits, found => found.Advice != LimitAdvice.NotReached);
+        Assert.Equal("raise to 8", LimitText.Advice(rounds));
+        MessageAssert.InOrder(LimitText.Title(study, rounds), "Stopping after 3 rounds strands replicas that would have recovered");
+        Assert.DoesNotContain("our default", LimitText.Evidence(study, rounds), StringComparison.Ordinal);
+    }
+
+    /// <summary>The replay takes just over 10 min, and a copy far longer.</summary>
+    [Fact]
+    public void A_reservation_that_ends_too_soon_gets_the_next_round_time()
+    {
+        var study = StudyOf(
+            """ "catchup_rate": "4k/s", "retention_bytes": "64GiB", "wal_capacity_bytes": "1TiB", "volume_bytes": "4TiB" """, "31min");
+        Assert.Equal(1200, Assert.Single(Of(study, V2Limit.Expiry).Remedy!.Moves).Value);
+    }
+
+    /// <summary>The replay is slower than the writes, so each further round only keeps more WAL and sends more.</summary>
+    [Fact]
+    public void A_planted_limit_that_waits_too_long_is_lowered()
+    {
+        var study = StudyOf(
+            """
+            "catchup_rate": "900/s", "no_progress_rounds": 24, "volume_bytes": "1GiB", "wal_capacity_bytes": "1TiB",
+            "reservation_ttl": "none"
+            """,
+            "10s");
+        Assert.Equal("lower to 6", LimitText.Advice(Of(study, V2Limit.Progress)));
+    }
+
+    /// <summary>The WAL of a copy does not fit the device, and the replay after it needs more than 32 rounds.</summary>
+    [Fact]
+    public void Two_limits_that_hide_each_other_must_both_move()
+    {
+        var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "10min");
+        MessageAssert.InOrder(
+            Assert.Single(LimitText.Cure(study)), "Set max_rounds to", "and wal_capacity_bytes to", "falls from 100 % to 0 %",
+            "Both must move: max_rounds alone leaves 100 % and wal_capacity_bytes alone leaves 100 %");
+    }
+
+    private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Limits.Single(found => found.Limit == limit);
+
+    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.Of(
+        Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": "{{outage}}" } """),
+        new SavedTrials(), default)!;
+}
