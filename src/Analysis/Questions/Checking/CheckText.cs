@@ -136,7 +136,7 @@ internal static class CheckText
 
     private static IEnumerable<(string Name, string Text)> Tried(CheckResult result)
     {
-        var plan = result.Plan;
+        var plan = result.Versions.Any(found => found.RandomCounts.Sequences > 0) ? result.Plan : result.Plan with { Random = 0 };
         var kinds = _kinds.Where(one => plan.TriedKinds.HasFlag(one.Kind))
             .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words).ToList();
         var restarts = (plan.Kinds & (StepKinds.Crash | StepKinds.Disk)) != 0 ? " A node restarts at its old address or a new one." : "";

@@ -111,6 +111,12 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
 
             if (TryTake(specs))
             {
+                if (this[ExtentFraction] > 0 && IsFree(InflightEntries))
+                {
+                    // Only a long uncommitted tail can lose its payloads before any replica has them.
+                    AllowInFlight(dice.LogUniform(0.1, 100));
+                }
+
                 return;
             }
         }

@@ -62,15 +62,26 @@ internal sealed class RandomSequences(ulong seed)
 
         (_length, _open) = (0, default);
         var atS = space.StartS + (p.ControlCycleS * dice.Uniform());
+        var losesPayloads = (kinds & StepKinds.Payload) != 0 && p.ExtentFraction > 0;
+
+        // With all disks intact, lost payloads do harm only if every replica is behind at once. A primary that flaps causes that.
+        var flapsPrimary = losesPayloads && (kinds & StepKinds.Link) != 0 && dice.Below(4) == 0;
+        var linkStep = FaultKind.LinkUp;
         for (var left = FewestSteps + dice.Below(MostSteps - FewestSteps + 1); left > 0; left--)
         {
             // Lost payloads matter only while a replica is behind, so they often come just before a step that may end that.
-            if ((kinds & StepKinds.Payload) != 0 && p.ExtentFraction > 0 && dice.Below(4) > 0)
+            if (losesPayloads && dice.Below(4) > 0)
             {
                 Take(new(0, FaultKind.PayloadLoss), atS, in p);
             }
 
-            if (Choices(space, kinds) is [_, ..] choices)
+            if (flapsPrimary)
+            {
+                linkStep = linkStep == FaultKind.LinkUp ? FaultKind.LinkDown : FaultKind.LinkUp;
+                Take(new(0, linkStep, 0), atS, in p);
+                atS += (p.LeaseTimeoutS + p.ControlCycleS) * dice.Uniform();
+            }
+            else if (Choices(space, kinds) is [_, ..] choices)
             {
                 Take(choices[dice.Below(choices.Length)], atS, in p);
                 atS += dice.LogUniform(_shortestGapS, _longestGapS);

@@ -90,7 +90,8 @@ internal sealed class RulesStudy
             new RouteSearch(_question.Config.Specs, _choosing, judge).Run(Design.Of(_question.From), _question.Changes, steps);
 
         // If no design survives a lost disk, the rules that survive all other faults are still worth building.
-        var needsAllDisks = JudgedBy(_judge, 0).Kept == 0 && JudgedBy(_judgeWithAllDisks, 0).Kept != 0;
+        var needsAllDisks = JudgedBy(_judge, 0).Kept == 0 && _judge is { HasLossWithDisk: true }
+            && JudgedBy(_judgeWithAllDisks, 0).Kept != 0;
         return JudgedBy(needsAllDisks ? _judgeWithAllDisks : _judge, mostSteps) with { NeedsAllDisks = needsAllDisks };
     }
 

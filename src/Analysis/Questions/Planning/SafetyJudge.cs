@@ -32,11 +32,15 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     /// <summary>A search of this many steps takes less time than the samples.</summary>
     public const int FewFaults = 3;
 
+    /// <summary>After so many undecided searches, the config's limits are to blame. Thousands more would take hours.</summary>
+    private const int _mostUndecidedSearches = 8;
+
     private readonly Dictionary<string, CheckPlan> _plans = [];
     private readonly Dictionary<(Design, int), Flaw?> _judged = [];
     private readonly Dictionary<(string Settings, long Draw), CheckCluster> _randomClusters = [];
     private readonly List<Flaw> _remembered = [];
     private readonly List<(Durability Mode, CheckCluster Cluster, Fault[] Steps)> _undecided = [];
+    private int _undecidedSearches;
 
     public int LostDisks { get; init; } = CheckPlan.DefaultLostDisks;
 
@@ -45,6 +49,8 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
 
     /// <summary>How many sequences are remembered because their trials were cut short.</summary>
     public int UndecidedSequences => _undecided.Count;
+
+    public bool HasLossWithDisk => _remembered.Exists(flaw => flaw is { Promise: Promise.Lost, Sequence.LosesDisk: true });
 
     /// <summary>Null if the design keeps the promises.</summary>
     public Flaw? Judge(Design design, int promises)
@@ -76,7 +82,7 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     /// can be stricter, because the design's own search might time those steps differently.
     /// </summary>
     public bool IsProven(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known is null
-        : Recall(design, promises) is null
+        : _undecidedSearches < _mostUndecidedSearches && Recall(design, promises) is null
             && !_undecided.Exists(one => Promises.IsUndecided(SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps)))
             && Judge(design, promises) is null;
 
@@ -152,8 +158,10 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
             from found in result.Versions
             where found.Undecided is not null
             select (found.Mode, found.Undecided!.Value.Cluster, found.Undecided.Value.Steps));
-        return Remember(result.Counterexamples.OrderBy(one => one.Steps.Length).Select(one => new Flaw(one.Promise, one)), promises)
+        var flaw = Remember(result.Counterexamples.OrderBy(one => one.Steps.Length).Select(one => new Flaw(one.Promise, one)), promises)
             ?? (result.Versions.Any(found => found.IsUndecided) ? Flaw.Undecided : null);
+        _undecidedSearches += flaw is { IsUndecided: true } ? 1 : 0;
+        return flaw;
     }
 
     /// <returns>The gravest that breaks one of the promises.</returns>

@@ -41,7 +41,7 @@ public sealed class RulesStudyTests
         var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
         var judge = new SafetyJudge(_overnight, faults: 3, [samples], _threads, _ => { });
         var route = new RouteSearch(_overnight.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
-        Assert.Equal(["epoch_on_restart truncation promotion fencing"], route.Smallest.Select(Names));
+        Assert.Equal(["epoch_on_restart truncation fencing promotion"], route.Smallest.Select(Names));
         Assert.Equal(1, judge.WholeSearches);
     }
 
@@ -71,7 +71,11 @@ public sealed class RulesStudyTests
         var question = _usual with { From = _safe, Scenarios = 200, Changes = Only("recoverability") };
         MessageAssert.InOrder(TextOf(Answer(question)), "does not exercise", "recoverability", "extent_fraction");
         question = question with { Config = Parse(""" "parameters": { "extent_fraction": 0.5 } """), Faults = 3 };
-        MessageAssert.InOrder(TextOf(Answer(question)), "One rule makes Safe safe unless a disk dies:", "recoverability =");
+
+        // Only a reservation protects payloads that a replay has yet to send.
+        MessageAssert.InOrder(
+            TextOf(Answer(question with { Changes = Only("recoverability", "retention", "rebuild_grant") })),
+            "unless a disk dies", "recoverability =", "retention =", "As it is");
     }
 
     [Fact]
@@ -175,7 +179,7 @@ public sealed class RulesStudyTests
         Assert.DoesNotContain(answer.Rows, row => row.IsSafe);
         MessageAssert.Names(
             TextOf(answer), "Three rules stop V1.5 from losing writes, but",
-            "The target, V2, is not safe. It can be left without a primary", "established");
+            "The target, V2, is not safe. It can lose acknowledged writes", "or be left without a primary");
         static bool IsOfSafety(Rule rule) => rule == Rule.Promotion || rule == Rule.Truncation || rule == Rule.EpochOnRestart;
     }
 
