@@ -11,9 +11,7 @@ public sealed class PlanClaimsTests
     /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
     private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
     [
-        ("The smallest safe change uses only the four rules", plan => plan[0].Split([" or ", " + "], StringSplitOptions.None)
-            .All(rule => rule is "promotion" or "epoch_on_restart" or "truncation" or "fencing")),
-        ("It needs all four", plan => plan[0] == "epoch_on_restart + truncation + promotion + fencing"),
+        ("The four rules are the smallest safe change", plan => plan[0] == "epoch_on_restart + truncation + fencing + promotion"),
         ("The next step is to keep more WAL", plan => plan[1] == "keep more WAL"),
         ("The one after it is a faster control plane", plan => plan[2] == "a faster control plane"),
     ];
