@@ -23,22 +23,24 @@ public sealed class PngPicturesTests : IDisposable
     public void Slides_are_drawn_by_default_and_PNG_figures_on_request()
     {
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
-        Assert.Equal(["slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png"], Pictures);
+        string[] slides =
+            ["slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png"];
+        Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 6 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 7 PNG");
         string[] all =
         [
-            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png",
-            "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
+            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png", .. slides,
+            "v2-boundaries.png",
         ];
         Assert.Equal(all, Pictures);
-        Assert.All(all[..6], name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
+        Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
 
         // A figure's PNG is kept until the figure changes.
         Expect(ExitCode.Done, "report", _folder["out"]);
         Assert.Equal(all, Pictures);
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
-        Assert.Equal(["cluster-map.png", "lost-writes.png", "slide-boundary-retention.png", .. all[6..]], Pictures);
+        Assert.Equal(["cluster-map.png", "lost-writes.png", .. slides], Pictures);
 
         Expect(ExitCode.Done, "report", "--no-slides", _folder["out"]);
         Assert.Equal(["cluster-map.png", "lost-writes.png"], Pictures);
@@ -63,11 +65,11 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 5 of 6 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 6 of 7 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "slide-cluster-map.png",
-                "slide-lost-writes.png", "slide-recovery.png",
+                "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
+                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "v2-boundaries.png",
             ],
             Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));

@@ -130,7 +130,7 @@ public sealed class ProcessTests
     /// <summary>Opening a pipe that nobody writes to would wait for ever.</summary>
     [PosixFact]
     [Heavy]
-    public void A_named_pipe_in_place_of_a_file_is_refused_without_hanging()
+    public void A_named_pipe_in_place_of_a_file_hangs_no_command()
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Calm(folder, 100);
@@ -151,10 +151,8 @@ public sealed class ProcessTests
         var status = Walsweep.Run("status", folder["out"]);
         Assert.Equal(ExitCode.Incomplete, status.ExitCode);
         Assert.Contains($"{receipt} is not a receipt", status.Output, StringComparison.Ordinal);
-        var again = Walsweep.Run("run", config, "--out", folder["out"], "--no-report");
-        Assert.Equal(ExitCode.Incomplete, again.ExitCode);
-        MessageAssert.Names(again.Errors, $"{receipt}: ", "a pipe");
-        File.Delete(receipt);
+
+        // The part is simulated again, and its new receipt replaces the pipe without opening it.
         Assert.Equal(ExitCode.Done, Walsweep.Run("run", config, "--out", folder["out"], "--no-report").ExitCode);
         Assert.Equal(ExitCode.Done, Walsweep.Run("status", folder["out"]).ExitCode);
     }

@@ -18,7 +18,7 @@ public sealed class ReportVerbTests
         "regions-narrow.svg", "regions.svg", "review.pdf", "safety-test.csv", "safety-test.json",
         "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
         "summary.csv", "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
-        "verdict.json",
+        "v2-limits.csv", "verdict.json",
     ];
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class ReviewTests
             ["outage", "write rate", "missed WAL"],
             ["share caught up"],
             ["still recovering"],
-            ["on these guesses, build V2.3: it", "most WAL kept", "be left without a primary", "can change the winner"],
+            ["Build V2.3: it recovers", "most WAL kept", "be left without a primary"],
         ];
         var pages = PagesOf(pdf);
         Assert.Equal(expected.Length, pages.Count);

@@ -200,7 +200,8 @@ internal static class BoundarySection
             columns.Add(new ReportColumn(name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
         }
 
-        return columns.Of(Id, "The versions along each ratio", lines, line => line.Version.Name) with { IsFileOnly = true, IsFolded = true };
+        return columns.Of(Id, "The versions along each ratio", lines, line => line.Version.Name) with
+        { IsFileOnly = true, IsFolded = true };
     }
 
     private sealed record Line(V2Boundary Boundary, ProtocolVersion Version, int Range, BoundarySample Sample)

@@ -10,7 +10,7 @@ internal static class LimitTable
     internal static string Question(LimitStudy study) => $"Should {study.Version.Label} keep its limits?";
 
     /// <summary>Null if there is nothing to say.</summary>
-    internal static StoryPart? PartOf(SweepFindings findings)
+    internal static StoryPart? PartOf(SweepFindings findings, Opening opening)
     {
         if (findings.Limits is not { } study)
         {
@@ -25,7 +25,10 @@ internal static class LimitTable
             lines.Add($"{found.Limit.Name}: {advice}. {LimitText.Title(study, found)}.{remedy}");
         }
 
-        lines.AddRange(study.Limits.Exists(found => found.Remedy?.IsSameAs(study.Cure) == true) ? [] : LimitText.Cure(study));
+        var rare = study.Limits.FindAll(found => found is { Advice: LimitAdvice.NotReached, Decided.Scenarios: > 0 });
+        lines.AddRange(rare.Select(found => $"{found.Limit.Name}: met too rarely to judge."));
+        var isTold = study.Limits.Exists(found => found.Remedy?.IsSameAs(study.Cure) == true);
+        lines.AddRange(isTold ? [] : LimitText.Cure(study).Except(opening.Cautions));
         return lines.Count == 0 ? null : new(Question(study), lines, null, []);
     }
 

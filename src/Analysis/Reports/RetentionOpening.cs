@@ -116,6 +116,7 @@ internal static class RetentionOpening
 
     private static IEnumerable<string> Failures(SweepFindings findings, ProtocolVersion version) =>
         VersionMeasure.Of(findings, Measure.NotRecovered, version).Value is >= CutOffTrials.LeastShare and var share
-            ? [$"{version.Label} does not recover in {NumberText.Percent(share)} of the scenarios."]
+            ? (findings.HasCureFor(version) ? LimitTable.UrgentCure(findings) : [])
+                .Prepend($"{version.Label} does not recover in {NumberText.Percent(share)} of the scenarios.")
             : [];
 }

@@ -63,14 +63,15 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             [PromiseSection.Of(findings, safety, hasLossFirst), isOfVersions ? BuildSection.Of(findings, opening) : null];
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
+        var cure = LimitTable.UrgentCure(findings).Except(opening.Cautions);
         var promises = PromiseSection.PartOf(findings, safety);
-        StoryPart?[] parts = [promises, MapPart(sections), BuildSection.PartOf(opening), LimitTable.PartOf(findings)];
+        StoryPart?[] parts = [promises, MapPart(sections), BuildSection.PartOf(opening), LimitTable.PartOf(findings, opening)];
         var note = string.Join('\n', isOfVersions ? [config.Note] : BuildSection.Definitions(config).Append(config.Note));
         return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
         {
             Question = opening.Question,
             Cautions = [.. opening.Cautions.Except(opening.Asides)],
-            Advice = hasFailures ? [.. UnworkableClusters.Warnings(config), .. LimitTable.UrgentCure(findings)] : [],
+            Advice = hasFailures ? [.. UnworkableClusters.Warnings(config), .. cure] : [],
             Finding = opening.Heading,
             Numbers = opening.Numbers,
             Beside = hasLossFirst ? promises! with { After = [.. promises.After, "To go deeper, run \"walsweep check\"."] } : null,

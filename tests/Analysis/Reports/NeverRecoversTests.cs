@@ -95,7 +95,8 @@ public sealed class NeverRecoversTests
 
         Assert.Contains(
             CauseSection.Build(Findings).Paragraphs,
-            sentence => sentence.StartsWith("Why V2 does not recover: ", StringComparison.Ordinal));
+            sentence => sentence.StartsWith("Why V1.5 does not recover: ", StringComparison.Ordinal));
+        Assert.True(Findings.HasCureFor(ProtocolVersion.V2));
     }
 
     [Theory]

@@ -273,11 +273,11 @@ public sealed partial class OpeningTests
     {
         var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]), "regions");
         Assert.Equal(
-            ["cluster", "recovery-times", "safety-test", "causes", "summary", "costs", "others", "reproduce"],
+            ["cluster", "v2-boundaries", "recovery-times", "safety-test", "causes", "summary", "costs", "others", "reproduce"],
             sections.Select(section => section.Id));
         Assert.Equal(
             [
-                "configs/retention.json", "configs/quickstart.json", "configs/overnight.json", "configs/knobs.json",
+                "configs/retention.json", "configs/quickstart.json", "configs/knobs.json",
                 "configs/ablations.json",
             ],
             sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));

@@ -107,8 +107,12 @@ public sealed class SafetyTestTests : IDisposable
 
     [Fact]
     public void A_design_without_a_lease_is_not_recommended_although_it_is_faster() => MessageAssert.InOrder(
-        Run(""" "protocols": ["v2", "v1_5_hardened"], "weather": { "outage": { "log_uniform": ["1s", "5min"] } } """).Output,
-        "build V2: it avoids two primaries at once (unlike V1.5 hardened), but recovers");
+        Run("""
+            "protocols": ["v2",
+              { "name": "fast", "of": "v2", "rules": { "fencing": "v1_5" }, "parameters": { "retention_bytes": "4GiB" } }],
+            "weather": { "outage": { "log_uniform": ["20s", "1min"] } }
+            """).Output,
+        "avoids two primaries at once (unlike fast), but recovers");
 
     [Fact]
     public void A_loss_that_is_too_rare_to_decide_is_named_in_the_answer() => MessageAssert.InOrder(

@@ -68,7 +68,7 @@ internal sealed class BoundaryFigure : Figure
         List<List<PointPx>>[] lines =
             [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
         var labels = new CurveLabels(box, lines);
-        var labelPlaces = chart.Curves.Select((curve, index) => labels.Place(index, curve.Label)).ToList();
+        var labelPlaces = chart.Curves.Select((curve, index) => curve.IsFaint ? null : labels.Place(index, curve.Label)).ToList();
         _named.UnionWith(chart.Curves.Where((_, index) => labelPlaces[index] is not null).Select(curve => curve.Label));
         Tick[] marks = chart.Marked is { } limit && area.XOf(limit) - box.X is var atPx
             ? [new(limit, BoundaryVerdict.RatioText(limit), atPx, atPx)]

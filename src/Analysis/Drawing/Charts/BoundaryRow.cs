@@ -26,10 +26,17 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
         }
 
         var (limit, v2, v15) = (found.Limit, study.Version, ProtocolVersion.V15);
+        List<LimitPoint> points = [.. found.Points];
+        if (points.FindIndex(point => point.Ratio > 1) is > 0 and var beyond)
+        {
+            // No range straddles 1. A sloping line would show the effect on the wrong side of the limit.
+            points.InsertRange(beyond, [points[beyond - 1] with { Ratio = 1 }, points[beyond] with { Ratio = 1 }]);
+        }
+
         BoundaryChart Chart(string heading, LimitMeasure? shown, LimitMeasure otherwise)
         {
             var measure = shown ?? otherwise;
-            List<(double, Measured)> Points(Func<LimitPoint, Measured> of) => [.. found.Points.Select(point => (point.Ratio, of(point)))];
+            List<(double, Measured)> Points(Func<LimitPoint, Measured> of) => [.. points.Select(point => (point.Ratio, of(point)))];
             BoundaryCurve[] curves =
             [
                 new(v2, VersionTheme.IndexOf(ProtocolVersion.V2, []), Points(point => point.Lifted.Before(measure))) { IsMain = true },
@@ -46,8 +53,8 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
         return new(
             limit.Kind, name, LimitText.Title(study, found), LimitText.Evidence(study, found),
             [
-                Chart(found.Buys is null ? "No gain in" : "It cuts the", found.Buys, purpose),
-                Chart(found.Costs is null ? "No cost in" : "It raises the", found.Costs, risk),
+                Chart(found.Buys is null ? "No drop in the" : "It cuts the", found.Buys, purpose),
+                Chart(found.Costs is null ? "No rise in the" : "It raises the", found.Costs, risk),
             ]);
     }
 

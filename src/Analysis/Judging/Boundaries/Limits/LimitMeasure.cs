@@ -22,10 +22,10 @@ internal sealed record LimitMeasure(int Index, string Name, string Label, AxisUn
         new(0, "loss_share", "share losing writes", AxisUnit.None, 0.001, "loses writes less often", "loses writes more often");
 
     public static LimitMeasure NotRecovered { get; } =
-        new(1, "not_recovered_share", "share not recovered", AxisUnit.None, 0.02, "lets more replicas recover", "strands replicas");
+        new(1, "not_recovered_share", "share not recovered", AxisUnit.None, 0.02, "lets more replicas recover", "strands some replicas");
 
     public static LimitMeasure WithoutWrites { get; } =
-        new(2, "without_writes_s_mean", "time without writes", AxisUnit.Seconds, 1, "protects writes from stalls", "blocks writes");
+        new(2, "without_writes_s_mean", "time without writes", AxisUnit.Seconds, 1, "avoids write stalls", "blocks writes");
 
     /// <summary>The geometric mean, where both sides recover. A few very long copies would decide a plain mean.</summary>
     public static LimitMeasure Recovery { get; } =

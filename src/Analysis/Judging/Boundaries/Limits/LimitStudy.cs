@@ -33,7 +33,8 @@ internal sealed record LimitFinding(V2Limit Limit, PairedMeans Decided, LimitPoi
     public bool IsWorthItsCost => Costs is null || (Decided.Prices.Exists(IsLarge) && Costs != LimitMeasure.Lost
         && Decided.Gain(LimitMeasure.NotRecovered) < _mostStranded * Decided.Scenarios);
 
-    private bool IsLarge(LimitMeasure measure) => Decided.After(measure).Value >= _largeFactor * Decided.Before(measure).Value;
+    private bool IsLarge(LimitMeasure measure) =>
+        Decided.After(measure).Value >= _largeFactor * Math.Max(Decided.Before(measure).Value, measure.LeastGap);
 }
 
 /// <summary>Lifts each of V2's limits on a config's first scenarios. Every change that it advises has been simulated.</summary>
@@ -52,7 +53,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, L
     /// <summary>Null if another program defines the version.</summary>
     public static LimitStudy? Of(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
     {
-        var version = sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
+        var version = sweep.Protocols.Where(one => one.Base == ProtocolVersion.V2).MinBy(one => one.IsVariant)
+            ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
         if (version.Rules is null)
         {
             return null;
@@ -77,8 +79,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, L
         var search = new SettingSearch(config, design, scenarios, stop);
         var counted = version.Base == ProtocolVersion.V2 ? LimitTrials.Count(config, design, scenarios, stop) : [];
         List<LimitFinding> limits = [.. V2Limit.All.Zip(counted, (limit, counts) => Judge(limit, counts, search))];
-        var raises = limits.Where(found => found.Advice == LimitAdvice.Raise).Select(found => found.Remedy!);
-        return new(config, version, limits, search.Cure([.. raises]));
+        return new(config, version, limits, search.Cure());
     }
 
     private static LimitFinding Judge(V2Limit limit, LimitCounts counts, SettingSearch search)
@@ -89,7 +90,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, L
             return found with { Advice = LimitAdvice.NotReached };
         }
 
-        if (found is { Buys: null, Costs: { } cost } && search.Raise(limit, counts, cost) is { } higher)
+        if (found.Buys is null && search.Raise(limit, counts) is { } higher)
         {
             return found with { Advice = LimitAdvice.Raise, Remedy = higher };
         }

@@ -14,7 +14,7 @@ internal static class LimitText
         { Buys: null, Costs: null } => "makes no clear difference",
         { Buys: null } when found.Costs == LimitMeasure.NotRecovered => "strands replicas that would have recovered",
         { Buys: null } => $"only {found.Costs.Costs}",
-        { Advice: LimitAdvice.TradeOff } => $"{found.Buys.Saves}, but {found.Costs!.Costs}",
+        { Costs: { } cost } => $"{found.Buys.Saves}, but {cost.Costs}",
         _ => found.Buys.Saves,
     };
 
@@ -23,7 +23,7 @@ internal static class LimitText
     {
         LimitAdvice.TradeOff => "trade-off",
         LimitAdvice.NotReached => "not reached",
-        LimitAdvice.Keep => "keep",
+        LimitAdvice.Keep => "keep a limit",
         _ => found.Remedy!.Moves is [var only] && only.Setting.Key == found.Limit.Name
             ? $"{Spelling.Of(found.Advice)} to {ValueOf(only)}"
             : Spelling.Of(found.Advice),
@@ -33,17 +33,17 @@ internal static class LimitText
     public static string Evidence(LimitStudy study, LimitFinding found)
     {
         var (limit, decided) = (found.Limit, found.Decided);
-        var start = limit.Behind is { } other ? $"Without {other.Name}, this limit" : "This limit";
+        var start = limit.Behind is { } other ? $"Once {other.Name} is lifted, this limit" : "This limit";
         List<string> sentences =
-            [$"{start} decides {NumberText.Count(decided.Scenarios)} of {NumberText.Count(study.Config.Count)} scenarios."];
+            [$"{start} changes the outcome in {NumberText.Count(decided.Scenarios)} of {NumberText.Count(study.Config.Count)} scenarios."];
         if (new[] { found.Buys, found.Costs }.OfType<LimitMeasure>().ToList() is [_, ..] measures)
         {
-            sentences.Add($"If it is lifted there, {Changes(decided, measures)}.");
+            sentences.Add($"In those, {Changes(decided, measures)} if it is lifted.");
         }
 
         if (limit == V2Limit.Rounds && ValueIn(study, limit) == limit.Settings[0].Field!.Value.Default)
         {
-            sentences.Add("The proposal names no number of rounds; this is our default.");
+            sentences.Add("The number of rounds is WalSweep's default; the proposal names none.");
         }
 
         return string.Join(' ', found.Remedy is { } remedy ? [.. sentences, Of(remedy)] : sentences);

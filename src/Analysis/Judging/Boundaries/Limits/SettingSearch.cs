@@ -40,12 +40,12 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
     ];
 
     private readonly SpaceSpecs _specs = config.Specs.With(design.Settings);
+    private readonly List<Remedy> _raises = [];
 
     private IEnumerable<long> Sample => Range(0, Math.Min(scenarios, _sampleScenarios));
 
     /// <summary>What lets stranded replicas recover; null if there are few, or if nothing helps.</summary>
-    /// <param name="raises">The advice on single limits. The cure takes their values, so that a setting gets only one.</param>
-    public Remedy? Cure(List<Remedy> raises)
+    public Remedy? Cure()
     {
         var (trials, measure) = (new VersionTrials(config, design.AsVariant(), stop), LimitMeasure.NotRecovered);
         List<long> stranded = [.. Sample.Where(scenario => LimitMeasure.Of(in trials.Run(scenario).Result)[measure.Index] > 0)];
@@ -54,19 +54,24 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
         // A faster replay would hide the limits, so it is tried only if they are the smaller part of the trouble.
         var needsSpeed = 2 * Compare(Highest(_ofRecovery), cases).Gain(measure) < cases.Count;
         var moves = Least(Highest(needsSpeed ? [.. _ofRecovery, CatchupRate] : _ofRecovery), keepsFirst: false, cases, measure);
-        var advised = raises.SelectMany(raise => raise.Moves).ToLookup(move => move.Setting, move => move.Value);
-        var aligned = moves.ConvertAll(move => move with { Value = advised[move.Setting].FirstOrDefault(move.Value) });
-        var cure = Confirm(Suits(aligned) ? aligned : moves, measure, (double)stranded.Count / Sample.Count());
-        return raises.Find(raise => raise.IsSameAs(cure)) ?? cure;
+        var cure = Confirm(Aligned(moves), measure, (double)stranded.Count / Sample.Count());
+        return _raises.Find(raise => raise.IsSameAs(cure)) ?? cure;
     }
 
     /// <summary>The least raise that removes nearly all of a limit's cost; null if other scenarios do not confirm one.</summary>
-    public Remedy? Raise(V2Limit limit, LimitCounts counts, LimitMeasure cost)
+    public Remedy? Raise(V2Limit limit, LimitCounts counts)
     {
-        var highest = Highest(limit.Settings);
-        return highest.Exists(move => move.Setting == limit.Settings[0])
-            ? Confirm(Least(highest, keepsFirst: true, counts.Cases, cost), cost, (double)counts.Decided.Scenarios / scenarios)
-            : null;
+        var (highest, share) = (Highest(limit.Settings), (double)counts.Decided.Scenarios / scenarios);
+        foreach (var cost in highest.Exists(move => move.Setting == limit.Settings[0]) ? counts.Decided.Gains : [])
+        {
+            if (Confirm(Aligned(Least(highest, keepsFirst: true, counts.Cases, cost)), cost, share) is { } raise)
+            {
+                _raises.Add(raise);
+                return raise;
+            }
+        }
+
+        return null;
     }
 
     /// <summary>A quarter of the value, if that is clearly better and costs nothing. Saving WAL alone is not enough.</summary>
@@ -84,6 +89,14 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
     }
 
     private static IEnumerable<long> Range(long first, int count) => Enumerable.Range(0, count).Select(index => first + index);
+
+    /// <summary>Takes over the values of earlier advice, so that a setting gets only one.</summary>
+    private List<Move> Aligned(List<Move> moves)
+    {
+        var advised = _raises.SelectMany(raise => raise.Moves).ToLookup(move => move.Setting, move => move.Value);
+        var aligned = moves.ConvertAll(move => move with { Value = advised[move.Setting].FirstOrDefault(move.Value) });
+        return Suits(aligned) ? aligned : moves;
+    }
 
     /// <summary>Round values that raise the setting in every scenario, in ascending order.</summary>
     private IEnumerable<Move> Raises(ParameterDefinition setting)

@@ -47,6 +47,16 @@ public sealed class LimitStudyTests
             "Both must move: max_rounds alone leaves 100 % and wal_capacity_bytes alone leaves 100 %");
     }
 
+    [Fact]
+    public void A_variant_of_V2_is_studied_with_its_own_settings()
+    {
+        var config = Configs.With("""
+            "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
+            "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
+            """);
+        Assert.Equal("raise to 8", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
+    }
+
     private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Limits.Single(found => found.Limit == limit);
 
     private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.Of(
