@@ -80,13 +80,15 @@ internal static class BoundarySection
         if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
         {
             origin = MapFigures.Subtitle(own, own.Count);
-            var others = Of(LimitStudy.Of(own, findings.Extra.Saved, findings.Extra.Stop)).Where(row => IsMissing(row.Kind)).ToList();
+            bool IsCovered(BoundaryKind kind) => rows.Exists(row => row.Kind == kind && row.ReachesBoundary);
+            var others = Of(LimitStudy.Of(own, findings.Extra.Saved, findings.Extra.Stop)).Where(row => !IsCovered(row.Kind)).ToList();
+            rows.RemoveAll(row => others.Exists(other => other.Name == row.Name));
             rows.AddRange(others.Select(row => row with { Text = $"These are the extra scenarios, not the sweep's. {row.Text}" }));
         }
 
         var counted = findings.Verdicts.Where(verdict => verdict.Exists && IsMissing(verdict.Boundary.Kind))
             .Select(verdict => BoundaryRow.Of(verdict) with { Title = TitleOf(findings, verdict), Origin = origin });
-        return [.. rows.Concat(counted).OrderBy(row => row.Kind)];
+        return [.. rows.Concat(counted).OrderBy(row => (row.Kind, !row.ReachesBoundary))];
     }
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>

@@ -14,6 +14,9 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
     /// <summary>Where its scenarios come from.</summary>
     internal string Origin { get; init; } = "";
 
+    /// <summary>Whether its curves get near a ratio of 1.</summary>
+    internal bool ReachesBoundary => Charts.SelectMany(chart => chart.Curves).Any(curve => curve.Points[^1].Ratio >= 0.9);
+
     /// <summary>One curve for each name.</summary>
     internal IEnumerable<BoundaryCurve> Named => Charts.SelectMany(chart => chart.Curves).DistinctBy(curve => curve.Label);
 

@@ -38,7 +38,7 @@ internal static class LimitText
             [$"{start} changes the outcome in {NumberText.Count(decided.Scenarios)} of {NumberText.Count(study.Config.Count)} scenarios."];
         if (new[] { found.Buys, found.Costs }.OfType<LimitMeasure>().ToList() is [_, ..] measures)
         {
-            sentences.Add($"In those, {Changes(decided, measures)} if it is lifted.");
+            sentences.Add($"If those run without it, {Changes(decided, measures)}.");
         }
 
         if (limit == V2Limit.Rounds && ValueIn(study, limit) == limit.Settings[0].Field!.Value.Default)
