@@ -7,7 +7,10 @@ internal static partial class MutantTable
     public static IReadOnlyList<Mutant> All =>
     [
         .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(),
-        .. Rules().Select(mutant => mutant with { Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests"] }),
+        .. Rules().Select(mutant => mutant with
+        {
+            Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests", "WalSweep.Tests.Engine.Rules.PromotionRuleTests"],
+        }),
     ];
 
     private static Mutant[] Hooks() =>

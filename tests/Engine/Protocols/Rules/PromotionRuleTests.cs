@@ -33,6 +33,19 @@ public sealed class PromotionRuleTests
         Assert.Equal(100 * (lossS - 10), outcome.LostEntries, tolerance: 2);
     }
 
+    /// <summary>The last heartbeat that arrives is at 0 s, so the control plane does not know how stale the standby is.</summary>
+    [Fact]
+    public void A_control_plane_that_is_down_hears_no_heartbeat()
+    {
+        Fault[] timeline =
+        [
+            new(5, FaultKind.ControlPlaneDown), new(10, FaultKind.Crash, 1), new(130, FaultKind.DiskLoss),
+            new(150, FaultKind.ControlPlaneUp), new(200, FaultKind.RestartSameAddress, 1),
+        ];
+        var outcome = Run(_lagLimit, timeline, p => p with { Replicas = 1, Durability = Durability.BestEffort, WriteRatePerS = 100 });
+        Assert.Equal(1, outcome.Promotions);
+    }
+
     /// <summary>Node 1 never served, so node 2 has every write. But it has not joined node 1's epoch.</summary>
     [Fact]
     public void Under_lag_and_epoch_nobody_follows_a_primary_that_no_replica_has_joined()
