@@ -43,7 +43,7 @@ spec:
       containers:
         - name: walsweep
           image: walsweep:latest
-          args: ["run", "overnight", "--out", "/results/overnight", "--shard", "$(JOB_COMPLETION_INDEX)/40"]
+          args: ["run", "boundaries", "--out", "/results/boundaries", "--shard", "$(JOB_COMPLETION_INDEX)/40"]
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

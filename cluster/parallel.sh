@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs a sweep with GNU parallel, on the machines that a file names. With 40 shards:
-#   cluster/parallel.sh machines overnight /shared/results/overnight 40
+#   cluster/parallel.sh machines boundaries /shared/results/boundaries 40
 # Options of "walsweep run", such as --count 1e9, can follow.
 machines=$1 config=$2 folder=$3 shards=${4:?expected a file of machines, a config, a results folder and the number of shards}
 

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs a sweep on a Slurm cluster. Each task of the array makes one shard. With 40 shards:
-#   sbatch --array=0-39 cluster/walsweep.sbatch overnight /shared/results/overnight 40
+#   sbatch --array=0-39 cluster/walsweep.sbatch boundaries /shared/results/boundaries 40
 # Options of "walsweep run", such as --count 1e9, can follow.
 #SBATCH --job-name=walsweep
 #SBATCH --cpus-per-task=4

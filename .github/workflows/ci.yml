@@ -82,10 +82,10 @@ jobs:
       - run: dotnet tool install -g walsweep --source packages
       - name: Put the tool on the PATH
         run: Join-Path $HOME .dotnet tools >> $env:GITHUB_PATH
-      - run: walsweep run quickstart
+      - run: walsweep run regions
         working-directory: ${{ runner.temp }}
       - name: Check that the report exists
-        run: if (-not (Test-Path results/quickstart/report/index.html)) { throw 'The quickstart wrote no report.' }
+        run: if (-not (Test-Path results/regions/report/index.html)) { throw 'The sweep wrote no report.' }
         working-directory: ${{ runner.temp }}
       # What .ci/platforms runs under Wine and qemu.
       - run: dotnet publish src/Cli -o obj/program

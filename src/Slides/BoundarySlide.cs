@@ -24,15 +24,15 @@ internal static class BoundarySlide
     /// <summary>Null if the sweep does not cross this boundary.</summary>
     internal static Slide? Of(SweepFindings findings, BoundaryKind kind)
     {
-        if (BoundarySection.Rows(findings).Find(found => found.Kind == kind) is not { } row)
+        if (BoundarySection.Rows(findings).FindAll(found => found.Kind == kind) is not [var row, .. var others])
         {
             return null;
         }
 
-        var charts = row.Charts;
+        var (charts, text) = (row.Charts, row.Text + string.Concat(others.Select(other => $" {other.Title}.")));
         return new Slide(row.Title, row.Origin, (canvas, box) =>
         {
-            var lines = SlideTheme.Text.Wrap(DisplayText.Clean(row.Text, 600), box.Width, 4);
+            var lines = SlideTheme.Text.Wrap(DisplayText.Clean(text, 700), box.Width, 6);
             CurveName[] names =
                 [.. row.Named.Select((curve, place) => new CurveName(curve.Label, "", curve.Style, place) { IsSolid = curve.IsMain })];
             var (widthPx, bottom) = ((box.Width - CurveNames.WidthPx(names)) / charts.Count, box.Bottom - (lines.Count * _linePx));
@@ -50,7 +50,8 @@ internal static class BoundarySlide
             {
                 SlideTheme.Text.Draw(canvas, line, box.Left, bottom + (index * _linePx) + SlideTheme.TextSizePx);
             }
-        });
+        })
+        { IsBlank = !row.IsOfLimit && findings.Limits is { Limits.Count: > 0 } };
     }
 
     private static void DrawChart(SKCanvas canvas, BoundaryChart chart, PixelRect area)

@@ -41,7 +41,8 @@ internal static class RecoverySlide
         var (time, share) = RecoveryCurve.AxesOf(groups.Select(same => same[0]))!.Value;
         var markS = MarkedTimeS(subject, time);
         int StyleOf(RecoveryCurve curve) => VersionTheme.IndexOf(curve.Protocol, groups.Select(same => same[0].Protocol));
-        var title = Title(subject, [.. groups.SelectMany(same => same).Where(curve => curve != subject)], markS);
+        var title = $"After {NumberText.Duration(markS)}, {NumberText.Percent(ShareAt(subject, markS))} of the replicas have not "
+            + $"recovered under {subject.Protocol.Label}";
         return new Slide(title, MapFigures.Subtitle(findings), (canvas, box) =>
         {
             // The names are in the order in which their curves cross the line.
@@ -83,15 +84,6 @@ internal static class RecoverySlide
 
     private static double ShareAt(RecoveryCurve curve, double timeS) => (double)curve.All.StillRecovering(
         curve.RecoveryS.Walk().Where(slot => (slot.Start + slot.End) / 2 > timeS).Sum(slot => slot.Count)) / curve.All.Count;
-
-    private static string Title(RecoveryCurve subject, List<RecoveryCurve> others, double timeS)
-    {
-        var claim = $"After {NumberText.Duration(timeS)}, {NumberText.Percent(ShareAt(subject, timeS))} of the replicas are still "
-            + $"recovering under {subject.Protocol.Label}";
-        var shares = others.Select(curve => ShareAt(curve, timeS)).Order().Select(NumberText.Percent).Distinct().ToList();
-        var whom = others is [var only] ? only.Protocol.Label : "the others";
-        return shares.Count == 0 ? claim : $"{claim}, against {shares[0]}{(shares.Count > 1 ? $" to {shares[^1]}" : "")} under {whom}";
-    }
 
     private static string Detail(RecoveryCurve curve, double timeS) =>
         $"{NumberText.Percent(ShareAt(curve, timeS))} at {NumberText.Duration(timeS)}"

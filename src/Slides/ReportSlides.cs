@@ -10,19 +10,20 @@ internal static class ReportSlides
     internal const string ReviewFile = "review.pdf";
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
-    private const string _recovery = "slide-recovery.png", _knobs = "slide-knobs.png";
+    private const string _knobs = "slide-knobs.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
-    private const string _promises = "promises", _verdict = "verdict";
+    private const string _answer = "answer", _changes = "changes";
 
     private static readonly (string Name, Func<SweepReport, Slide?> Of)[] _all =
     [
-        (_loss, StorySlides.Loss), (_promises, StorySlides.Promises),
+        (_answer, StorySlides.Answer), (_loss, StorySlides.Loss),
         (_cluster, report => MapSlide.OfCluster(report.Findings())),
         .. Enum.GetValues<BoundaryKind>().Select(kind => (BoundarySlide.FileOf(kind), BoundarySlideOf(kind))),
-        (_regions, report => MapSlide.OfSweep(report.Findings())), (_recovery, report => RecoverySlide.Of(report.Findings())),
+        (_regions, report => MapSlide.OfSweep(report.Findings())),
+        ("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
         (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
-        (_verdict, StorySlides.Verdict),
+        (_changes, StorySlides.Changes),
     ];
 
     /// <summary>The slides that this sweep has, each with a name.</summary>
@@ -50,8 +51,9 @@ internal static class ReportSlides
     {
         string[][] places =
         [
-            [_loss], [_promises], [_cluster], [_regions, BoundarySlide.FileOf(BoundaryKind.Retention)],
-            BuildSection.IsOfVersions(report.Answer()) ? [_recovery] : [_knobs, _recovery], [_verdict],
+            [_answer], [_cluster, _regions], [_loss],
+            .. Enum.GetValues<BoundaryKind>().Select(kind => new[] { BoundarySlide.FileOf(kind) }),
+            report.Answer().OwnSection == SettingSection.Id ? [_knobs, _changes] : [_changes],
         ];
         var named = slides.Where(one => !one.Slide.IsBlank).ToDictionary();
         return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];

@@ -20,7 +20,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
 
     private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
 
-    /// <summary>Whether its maps have a single colour each. It then gets a file, but no place in the review.</summary>
+    /// <summary>Whether its maps have a single colour each, or its limit is not reached. The review then leaves it out.</summary>
     internal bool IsBlank { get; init; }
 
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>

@@ -1,4 +1,3 @@
-using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
@@ -9,24 +8,37 @@ namespace WalSweep.Slides;
 /// <summary>A table of the page as a slide, with notes below it. It takes the largest type that fits.</summary>
 internal static class TableSlide
 {
-    private const float _largestPx = 40, _smallestPx = 14, _lineFactor = 1.25f, _paddingFactor = 0.5f, _largestNotePx = 30;
+    private const float _largestPx = 36, _smallestPx = 14, _lineFactor = 1.25f, _paddingFactor = 0.3f;
     private const int _mostLines = 20;
 
     private static readonly SKColor _broken = SKColor.Parse(Palette.VermillionText(isDark: false));
-    private static readonly SKColor _chosen = SKColor.Parse(Analysis.Charts.Theme.OnGround(Palette.SkyBlue, 20, isDark: false));
 
-    /// <summary><paramref name="chosen"/> is the name of a version whose column stands out, if the table is turned.</summary>
-    internal static Slide Of(string title, string origin, ReportTable table, IReadOnlyList<string> notes, string? chosen = null) =>
+    /// <summary>The <paramref name="small"/> tables stand side by side below the main one.</summary>
+    internal static Slide Of(
+        string title, string origin, ReportTable table, IReadOnlyList<string> notes, IReadOnlyList<ReportTable> small) =>
         new(title, origin, (canvas, box) =>
         {
-            var layout = new Layout(CellsOf(table), notes, box.Width, _largestPx);
-            while (layout.SizePx > _smallestPx && !(layout.FitsWidth && layout.HeightPx <= box.Height))
+            const float GapPx = 30, FirstShare = 0.43f;
+            float[] widthsPx = small.Count == 2 ? [FirstShare * box.Width, ((1 - FirstShare) * box.Width) - GapPx] : [box.Width];
+            var smallFactor = small.Count == 2 ? 0.8f : 1;
+            List<Layout> At(float sizePx) =>
+            [
+                new(CellsOf(table), notes, box.Width, sizePx),
+                .. small.Zip(widthsPx, (one, widthPx) => new Layout(CellsOf(one), [], widthPx, smallFactor * sizePx)),
+            ];
+            var layouts = At(_largestPx);
+            bool Fits() => layouts.TrueForAll(one => one.FitsWidth)
+                && layouts[0].HeightPx + layouts.Skip(1).Select(one => one.HeightPx - one.SizePx).DefaultIfEmpty().Max() <= box.Height;
+            while (layouts[0].SizePx > _smallestPx && !Fits())
             {
-                layout = new(layout.Cells, notes, box.Width, layout.SizePx - 2);
+                layouts = At(layouts[0].SizePx - 1);
             }
 
-            var marked = table.IsTurned && chosen is not null ? table.Rows.ToList().FindIndex(row => row.Version == chosen) : -1;
-            layout.Draw(canvas, box, marked < 0 ? -1 : marked + 1, alignsRight: table.IsTurned);
+            layouts[0].Draw(canvas, box.Left, box.Top);
+            foreach (var (index, layout) in layouts.Skip(1).Index())
+            {
+                layout.Draw(canvas, box.Left + (index * (widthsPx[0] + GapPx)), box.Top + layouts[0].HeightPx);
+            }
         });
 
     /// <summary>By line and column, with the headings first.</summary>
@@ -51,7 +63,7 @@ internal static class TableSlide
         internal Layout(ReportCell[][] cells, IReadOnlyList<string> notes, float widthPx, float sizePx)
         {
             (Cells, SizePx) = (cells, sizePx);
-            _note = SlideTheme.Text with { SizePx = Math.Min(sizePx, _largestNotePx) };
+            _note = SlideTheme.Text with { SizePx = sizePx };
             _notes = [.. notes.SelectMany(note => _note.Wrap(note, widthPx, _mostLines))];
 
             // Each column gets its longest word. The rest is shared by how much each would still need to avoid wrapping.
@@ -81,16 +93,9 @@ internal static class TableSlide
 
         internal float HeightPx => _lines.Sum(HeightOf) + ((_notes.Count + 1) * _lineFactor * _note.SizePx);
 
-        internal void Draw(SKCanvas canvas, PixelRect box, int markedColumn, bool alignsRight)
+        internal void Draw(SKCanvas canvas, float left, float top)
         {
-            using var paint = new SKPaint { Color = _chosen };
-            float LeftOf(int column) => box.Left + _widthsPx.Take(column).Sum();
-            if (markedColumn >= 0)
-            {
-                canvas.DrawRect(LeftOf(markedColumn), box.Top, _widthsPx[markedColumn], _lines.Sum(HeightOf), paint);
-            }
-
-            var top = box.Top;
+            using var paint = new SKPaint();
             foreach (var (at, line) in _lines.Index())
             {
                 foreach (var (column, parts) in line.Index())
@@ -99,19 +104,19 @@ internal static class TableSlide
                     var (font, skipped) = (FontOf(at, column), at == 0 ? line.Max(cell => cell.Count) - parts.Count : 0);
                     foreach (var (index, part) in parts.Index())
                     {
-                        var left = alignsRight && column > 0 ? LeftOf(column + 1) - (SizePx / 2) - font.WidthPx(part) : LeftOf(column);
-                        font.Draw(canvas, part, left, top + (SizePx * ((_paddingFactor / 2) + 1 + (_lineFactor * (skipped + index)))));
+                        var x = left + _widthsPx.Take(column).Sum();
+                        font.Draw(canvas, part, x, top + (SizePx * ((_paddingFactor / 2) + 1 + (_lineFactor * (skipped + index)))));
                     }
                 }
 
                 top += HeightOf(line);
                 paint.Color = SlideTheme.Skia(at == 0 ? SlideTheme.Ink : SlideTheme.GridLine);
-                canvas.DrawRect(box.Left, top - 1, box.Width, 2, paint);
+                canvas.DrawRect(left, top - 1, _widthsPx.Sum(), 2, paint);
             }
 
             foreach (var (index, note) in _notes.Index())
             {
-                _note.Draw(canvas, note, box.Left, top + ((index + 1.6f) * _lineFactor * _note.SizePx));
+                _note.Draw(canvas, note, left, top + ((index + 1.6f) * _lineFactor * _note.SizePx));
             }
         }
 

@@ -24,8 +24,8 @@ public sealed class AblationSweepTests
         Assert.Equal(ExitCode.Done, exitCode);
 
         // Every version that the config lists has a column, unless it is hidden.
-        Assert.Matches(@"\n +V1 +V1\.5 +V2 ", table);
-        string headings = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)id=\"build\".*?</thead>").Value;
+        Assert.Matches(@" +V1 +V1\.5 +V2 ", table);
+        string headings = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)class=\"numbers\".*?</thead>").Value;
         Assert.Equal(
             ProtocolVersion.All.Except([ProtocolVersion.V21, ProtocolVersion.V22]).Select(version => version.Name),
             Regex.Matches(headings, "(?<=data-versions=\")[^\"]+").Select(name => name.Value));

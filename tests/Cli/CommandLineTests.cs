@@ -33,12 +33,9 @@ public sealed class CommandLineTests
         Assert.Equal(["Sweep stormy: 100 scenarios under V1, V1.5, V2, on 1 thread", $"Results folder: {folder["out"]}"], lines[..2]);
         Assert.StartsWith("Simulated 100 scenarios in ", lines[2], StringComparison.Ordinal);
         Assert.Equal("Drawing the report", lines[3]);
-        Assert.StartsWith("To repeat the safety test as a sweep: walsweep run ", lines[4], StringComparison.Ordinal);
-        Assert.Equal($"To try longer sequences of faults: walsweep check {folder["out/config.lock.json"]}", lines[5]);
-        Assert.Equal($"To find which rules to build, in order: walsweep rules {folder["out/config.lock.json"]}", lines[6]);
-        Assert.Equal($"Slides for a review: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[7]);
+        Assert.Equal($"Slides: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[4]);
         Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);
-        Assert.Equal(9, lines.Length);
+        Assert.Equal(6, lines.Length);
     }
 
     /// <summary>Calls an action before each line.</summary>
@@ -71,7 +68,7 @@ public sealed class CommandLineTests
         string config = ConfigFiles.Stormy(folder, 3000);
         var first = Run("run", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
-        Assert.Matches(@"\n +V1 +V1\.5 +V2\ncaught up( +\S+ %){3}\n", first.Output);
+        Assert.Matches(@" +V1 +V1\.5 +V2\n(.+\n)+Catch-up instead of a rebuild\?( +\S+ %){3}\n", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
         Assert.Contains("<svg", File.ReadAllText(Path.Combine(folder["out"], "report", "regions.svg")), StringComparison.Ordinal);
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs"), "*.json"));
@@ -182,7 +179,7 @@ public sealed class CommandLineTests
         using var full = new FullWriter();
         var streams = new Streams(output, full, false, false, 80, true);
         Assert.Equal(ExitCode.Done, CommandLine.Run(["run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"]], streams));
-        Assert.Contains("caught up", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("Catch-up instead of a rebuild?", output.ToString(), StringComparison.Ordinal);
         Assert.Equal(ExitCode.Usage, CommandLine.Run(["rum"], streams));
     }
 

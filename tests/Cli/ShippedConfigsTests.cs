@@ -42,10 +42,14 @@ public sealed class ShippedConfigsTests
     }
 
     [Fact]
-    public void The_config_list_shows_every_title()
+    public void The_config_list_has_titles_and_goes_from_the_first_sweeps_to_the_superseded_ones()
     {
         string list = TestCli.RunAt(500, "configs").Output;
-        Assert.All(_shipped, path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
+        Assert.All(
+            _shipped.Where(path => Path.GetFileName(path) is not ("quickstart.json" or "overnight.json")),
+            path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
+        MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries ", list);
+        MessageAssert.Has("Superseded…\n  quickstart …regions…\n  overnight …boundaries…\n\nTo edit", list);
     }
 
     [Fact]

@@ -54,13 +54,14 @@ public sealed partial class TerminalTests
         string coloured = Run("", config, folder["out"]);
         Directory.Delete(folder["out"], recursive: true);
         string plain = Run("1", config, folder["out"]);
-        Assert.All(coloured.Split('\u2500', 2), part => Assert.Contains(Renditions(part), IsColour)); // progress and table
+        Assert.Contains(Renditions(coloured), IsColour);
         Assert.DoesNotContain(Renditions(plain), IsColour);
 
         // Only known escape sequences appear: bold, reset, cursor up, show and hide cursor, clear line, links, and the runtime's terminal
         // setup.
         Assert.All(EscapeSequences().Matches(plain).Select(code => code.Value[1..]), code =>
             Assert.Matches(@"^(\[[01]m|\[\d+A|\[2K|\[\?25[lh]|\[\?1h|=|\]8;;(file:///.*)?\x1b\\)$", code));
+        Assert.NotEmpty(Words(plain));
         Assert.Equal(Words(coloured), Words(plain));
     }
 
@@ -69,7 +70,6 @@ public sealed partial class TerminalTests
         using var run = Walsweep.StartOnTerminal(noColour, "run", config, "--out", folder);
         Assert.Equal(ExitCode.Done, run.WaitForExit());
         Assert.Contains("\u2501", run.Output, StringComparison.Ordinal); // a progress bar
-        Assert.Contains("\u2500", run.Output, StringComparison.Ordinal); // a table border
         string page = Path.Combine(folder, "report", "index.html");
         Assert.Contains($"\u001b]8;;{new Uri(page).AbsoluteUri}\u001b\\{page}\u001b]8;;\u001b\\ (", run.Output, StringComparison.Ordinal);
         return run.Output;
@@ -86,7 +86,7 @@ public sealed partial class TerminalTests
 
     /// <summary>The lines of the table as words.</summary>
     private static IEnumerable<string> Words(string output) =>
-        EscapeSequences().Replace(output, "").Split('\n').SkipWhile(line => !line.Contains('\u2500', StringComparison.Ordinal))
+        EscapeSequences().Replace(output, "").Split('\n').SkipWhile(line => !line.StartsWith("Under sync_quorum", StringComparison.Ordinal))
             .TakeWhile(line => !line.StartsWith("Report: ", StringComparison.Ordinal))
             .Select(line => string.Join(' ', line.Split((char[])[' ', '\r'], StringSplitOptions.RemoveEmptyEntries)));
 

@@ -95,8 +95,7 @@ public sealed class VariantSweepTests : IDisposable
     {
         const string Mix = """{ "name": "mine", "of": "v2_2", "rules": { "promotion": "established" } }""";
         Run("run", Config($"\"v1\", {Mix}"), "--out", _folder["out"], "--no-slides");
-        MessageAssert.Names(
-            File.ReadAllText(_folder["out/report/index.html"]), "mine can overwrite the last replica", "mine assumes a faster control");
+        MessageAssert.Names(File.ReadAllText(_folder["out/report/index.html"]), "mine assumes a faster control");
     }
 
     [Fact]

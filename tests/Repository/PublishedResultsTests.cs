@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Repository;
 public sealed class PublishedResultsTests
 {
     private const string Folder = "results/published";
-    private const string Config = "configs/overnight.json";
+    private const string Config = "configs/boundaries.json";
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
@@ -46,7 +46,7 @@ public sealed class PublishedResultsTests
     public void The_results_README_quotes_the_published_numbers()
     {
         string text = Golden.Read("results/README.md");
-        string[] shown = ["v1", "v1_5", "v1_5_built", "v1_5_tuned", "v1_5_hardened", "v2", "v2_tuned", "v2_3"];
+        string[] shown = ["v1", "v1_5", "v2", "v2_amended"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
         string[] Shares(Fate fate) =>
             [.. summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])).Replace('\u00a0', ' '))];

@@ -67,7 +67,7 @@ public sealed class ReadmeTests
         Assert.NotEmpty(commands);
         Assert.All(commands, command => Assert.Equal([], ErrorsOf(command.Split(' '))));
         Assert.All(commands.SelectMany(command => command.Split(' ').Take(1..2)), name =>
-            Assert.True(name == "results/quickstart" || ShippedConfigs.Find(name) is not null, name));
+            Assert.True(name == "results/regions" || ShippedConfigs.Find(name) is not null, name));
 
         string[] switches =
             [.. Regex.Matches(Golden.Read("docs/testing.md"), $"`(\\w+)=1 {TestCommand}").Select(match => match.Groups[1].Value)];

@@ -6,48 +6,51 @@ namespace WalSweep.Tests.Slides;
 /// <summary>review.pdf, as an independent reader sees it.</summary>
 public sealed class ReviewTests
 {
+    /// <summary>A few thousand scenarios reach the reservation time only if it is short. That adds its key to the sweep's name.</summary>
     [Fact]
     [Heavy]
-    public void The_slides_tell_why_V2_is_safer_where_catch_up_ends_what_to_build_and_its_price()
+    public void The_eight_slides_have_short_titles_and_no_config_keys()
     {
-        var pdf = ReviewOf("quickstart", 3000);
-        string[][] expected =
-        [
-            ["In 3 steps, V1.5 loses", "only copy", "V2 loses no acknowledged write"],
-            ["every version breaks a promise", "Only one primary", "broken if a disk dies", "V1.5 hardened is V1.5 with"],
-            ["outage", "write rate", "missed WAL"],
-            ["share caught up"],
-            ["still recovering"],
-            ["Build V2.3: it recovers", "most WAL kept", "be left without a primary"],
-        ];
-        var pages = PagesOf(pdf);
-        Assert.Equal(expected.Length, pages.Count);
-        Assert.All(pages.Zip(expected), page => MessageAssert.Names(page.First, [.. page.Second.Select(Packed)]));
-        Assert.Equal(pdf, ReviewOf("quickstart", 3000));
+        var report = ReportOf("boundaries", 10_000, new ConfigChange("--set", "parameters.reservation_ttl", "1min"));
+        var (pdf, titles) = (ReviewOf(report), ReportSlides.Of(report).Select(one => one.Slide.Title.TrimEnd('.')).ToList());
+        var shown = PagesOf(pdf).ConvertAll(page => titles.First(title => page.Contains(Packed(title), StringComparison.Ordinal)));
+        MessageAssert.Fits(
+            "Build V2 amended…\nV2 …catch…\n…V1.5 loses…\n…retention…\n…rounds…\n…reservation…\n…copy…\nV2 amended…",
+            string.Join('\n', shown));
+        Assert.All(shown, title => Assert.InRange(title.Split(' ').Length, 1, 14));
+        Assert.All(PagesOf(pdf), page => Assert.DoesNotMatch("(?<!sync|boundaries-reservation)_", page));
+        Assert.Equal(pdf, ReviewOf(report));
     }
+
+    [Fact]
+    [Heavy]
+    public void Boundaries_that_the_sweep_does_not_reach_are_left_out() =>
+        MessageAssert.Names(Assert.Single(PagesOf(ReviewOf(ReportOf("regions", 3000))).Skip(3)), Packed("Limiting the retention"));
 
     [Fact]
     public void A_sweep_about_settings_ends_with_its_own_advice_and_claims_nothing_about_rules()
     {
-        var pages = PagesOf(ReviewOf("knobs", 2000));
+        var pages = PagesOf(ReviewOf(ReportOf("knobs", 2000)));
         Assert.InRange(pages.Count, 3, 8);
         Assert.DoesNotContain(pages, page => page.Contains(Packed("three rules"), StringComparison.Ordinal));
         Assert.Contains(Packed("caught up"), pages[^1], StringComparison.Ordinal);
     }
 
-    private static byte[] ReviewOf(string name, int count)
+    private static SweepReport ReportOf(string name, int count, params ConfigChange[] changes)
     {
-        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}")]);
-        var report = new SweepReport(config, count, new SimulatedFindings(config, count).Findings.Counts);
-        return ReportSlides.Draw(report).Single(file => file.Name == ReportSlides.ReviewFile).Content;
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}"), .. changes]);
+        return new(config, count, new SimulatedFindings(config, count).Findings.Counts);
     }
 
-    private static List<string> PagesOf(byte[] pdf)
+    private static byte[] ReviewOf(SweepReport report) =>
+        ReportSlides.Draw(report).Single(file => file.Name == ReportSlides.ReviewFile).Content;
+
+    internal static List<string> PagesOf(byte[] pdf)
     {
         using var document = PdfDocument.Open(pdf);
         return [.. document.GetPages().Select(page => Packed(page.Text))];
     }
 
     /// <summary>A line may end at any space.</summary>
-    private static string Packed(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
+    internal static string Packed(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
 }

@@ -31,7 +31,7 @@ internal static class BoundarySection
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
         if (study is null && verdicts.Count == 0)
         {
-            return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/overnight.json") };
+            return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
 
         var rows = Rows(findings);

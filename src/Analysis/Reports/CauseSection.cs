@@ -38,7 +38,7 @@ internal static class CauseSection
         {
             Paragraphs =
             [
-                .. VersionsOpening.Columns(findings)
+                .. findings.Versions.Select(version => findings.Summary.Protocols[findings.IndexOf(version)])
                     .SelectMany(line => Reasons(findings, line).Concat(FailureColumns.Sentence(findings, line))),
             ],
             Guide =

@@ -154,9 +154,16 @@ internal sealed class ClusterSection
     private MapRow RowOf(int index)
     {
         var name = index == 0 ? ClusterMap.Name : FormattableString.Invariant($"{ClusterMap.Name}-{index}");
-        return _shown[index] is [var only]
-            ? Views[only].Map.RowOf(Views[only].Panels, name).WithoutFlatMaps().Merged()
-            : ClusterMap.RowOf([.. _shown[index].Select(view => (Views[view].Map, ComparedIn(view)))], name);
+        if (_shown[index] is [var only])
+        {
+            return Views[only].Map.RowOf(Views[only].Panels, name).WithoutFlatMaps().Merged();
+        }
+
+        // V1 keeps no WAL, so its map is the same at every retention.
+        var (map, panels) = Views[_shown[index][0]];
+        var ofV1 = panels.FindAll(panel => panel.Version == ProtocolVersion.V1) is [_] v1 ? map.RowOf(v1, name).FlatSentences : [];
+        var row = ClusterMap.RowOf([.. _shown[index].Select(view => (Views[view].Map, ComparedIn(view)))], name);
+        return row with { Notes = [.. row.Notes, .. ofV1] };
     }
 
     private IEnumerable<string> Shortfalls()

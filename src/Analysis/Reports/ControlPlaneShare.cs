@@ -14,6 +14,17 @@ internal static class ControlPlaneShare
         findings.Config.Protocols.Contains(ProtocolVersion.V2)
         && findings.Pairs.Exists(pair => pair.Second == Shared && pair.First != ProtocolVersion.V2);
 
+    /// <summary>Null unless the sweep has versions with either control plane.</summary>
+    internal static string? Assumption(SweepFindings findings)
+    {
+        var byIsFast = findings.Versions.Where(version => version.Base != Shared && version.Rules is not null).ToLookup(version =>
+            version.Rules!.Value[Rule.Rejoin] >= Behaviour.V2 || version.Rules.Value[Rule.RebuildOrders] >= Behaviour.V2);
+        var slow = byIsFast[false].OrderBy(version => version == ProtocolVersion.V15).LastOrDefault();
+        return byIsFast[true].FirstOrDefault() is { } fast && slow is not null
+            ? $"{fast.Label} assumes a faster control plane than {slow.Label}."
+            : null;
+    }
+
     /// <summary>Explains the label of <see cref="Shared"/>, if the sweep has that version.</summary>
     internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Config.Protocols.Contains(Shared)
         ? [$"{Shared.Label}: V2 whose new addresses and rebuild orders wait for the control plane, as under V1.5."]

@@ -27,12 +27,6 @@ internal static class FailureColumns
         }
     }
 
-    /// <summary>The cause of most of a version's failures, in words; null if none has the majority, or they were not counted.</summary>
-    internal static string? MainCause(SweepFindings findings, ProtocolVersion version) => Enum.GetValues<FailureCause>()
-        .Where(cause => 2 * findings.Failures?.CountOf(findings.IndexOf(version), cause)
-            > findings.TotalsOf(version).CountOf(Fate.NotRecovered))
-        .Where(cause => cause != FailureCause.OutOfTime).Select(cause => CauseWords.Of(cause).Words).FirstOrDefault();
-
     /// <summary>A version's most frequent causes in a sentence; nothing if there are none, or if a simulated cure says more.</summary>
     internal static IEnumerable<string> Sentence(SweepFindings findings, ProtocolSummary line)
     {

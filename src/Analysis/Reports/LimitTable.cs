@@ -4,45 +4,34 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The verdict on each of V2's limits: as <c>v2-limits.csv</c>, and in short for the terminal.</summary>
+/// <summary>The verdict on each of V2's limits: as <c>v2-limits.csv</c>, and in short for the answer.</summary>
 internal static class LimitTable
 {
     internal static string Question(LimitStudy study) => $"Should {study.Version.Label} keep its limits?";
 
-    /// <summary>Null if there is nothing to say.</summary>
-    internal static StoryPart? PartOf(SweepFindings findings, Opening opening)
+    /// <summary>A line for each limit that the sweep reaches; null if there is none.</summary>
+    internal static ReportTable? Brief(SweepFindings findings)
     {
-        if (findings.Limits is not { } study)
+        if (findings.Limits is not { } study || study.Limits.FindAll(one => one.Advice != LimitAdvice.NotReached) is not [_, ..] reached)
         {
             return null;
         }
 
-        List<string> lines = [];
-        foreach (var found in study.Limits.Where(one => one.Advice != LimitAdvice.NotReached))
+        var columns = new TableColumns<LimitFinding>
         {
-            var remedy = found.Remedy is null ? "" : $" {LimitText.Of(found.Remedy)}";
-            var advice = found.Remedy is null ? LimitText.Advice(found) : Spelling.Of(found.Advice);
-            lines.Add($"{found.Limit.Name}: {advice}. {LimitText.Title(study, found)}.{remedy}");
-        }
-
-        var rare = study.Limits.FindAll(found => found is { Advice: LimitAdvice.NotReached, Decided.Scenarios: > 0 });
-        lines.AddRange(rare.Select(found => $"{found.Limit.Name}: met too rarely to judge."));
-        var isTold = study.Limits.Exists(found => found.Remedy?.IsSameAs(study.Cure) == true);
-        lines.AddRange(isTold ? [] : LimitText.Cure(study).Except(opening.Cautions));
-        return lines.Count == 0 ? null : new(Question(study), lines, null, []);
+            { Words("limit", $"{study.Version.Label}'s limits"), found => ReportCell.Of(LimitText.Name(study, found.Limit)) },
+            { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
+            { "decides", "affects", found => TableCells.Harm((found.Decided.Scenarios, study.Config.Count)) },
+            { Words("effect", "in those, if lifted or raised"), found => ReportCell.Of(LimitText.BriefEffect(found)) },
+        };
+        return columns.Of("limits", "The answer on each limit", reached) with { IsOfPageOnly = true };
     }
 
-    /// <summary>The cure belongs beside the answer if it saves one replica in twenty.</summary>
-    internal static IEnumerable<string> UrgentCure(SweepFindings findings) =>
-        findings.Limits is { Cure: { } cure } study && 20 * cure.Confirmed.Gain(cure.Measure) >= cure.Confirmed.Scenarios
-            ? LimitText.Cure(study)
-            : [];
+    internal static string Spelled(Move move) => $"{move.Setting.Key}={Units.Format(move.Value, move.Setting.Unit)}";
 
     internal static ReportTable Of(LimitStudy study)
     {
-        static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
         static ReportCell Number(double? value) => TableCells.Number(value ?? double.NaN, "");
-        static string Spelled(Move move) => $"{move.Setting.Key}={Units.Format(move.Value, move.Setting.Unit)}";
         var columns = new TableColumns<LimitFinding>
         {
             { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Name) },
@@ -57,12 +46,14 @@ internal static class LimitTable
             columns.Add($"{measure.Name}_without", null, found => Number(found.Decided.After(measure).Value));
         }
 
-        columns.Add(Words("changes", null), found => ReportCell.Of(string.Join(' ', found.Remedy?.Moves.Select(Spelled) ?? [])));
+        columns.Add(Words("changes", "to set"), found => ReportCell.Of(string.Join(' ', found.Remedy?.Moves.Select(Spelled) ?? [])));
         columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(found.Remedy?.Measure.Name ?? ""));
         columns.Add("confirmed_scenarios", null, found => Number(found.Remedy?.Confirmed.Scenarios));
         columns.Add("confirmed_before", null, found => Number(found.Remedy?.Confirmed.Before(found.Remedy.Measure).Value));
         columns.Add("confirmed_after", null, found => Number(found.Remedy?.Confirmed.After(found.Remedy.Measure).Value));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(LimitText.Title(study, found).Replace('\u00a0', ' ')));
-        return columns.Of("v2-limits", "The verdict on each limit", study.Limits);
+        return columns.Of("v2-limits", "The verdict on each limit", study.Limits) with { IsFolded = true };
     }
+
+    private static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
 }

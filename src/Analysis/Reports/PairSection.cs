@@ -23,7 +23,7 @@ internal static class PairSection
         {
             return new ReportSection("pairs", "Versions compared")
             {
-                Missing = new MissingData("How the versions differ: this sweep has only one", "configs/quickstart.json"),
+                Missing = new MissingData("How the versions differ: this sweep has only one", "configs/regions.json"),
             };
         }
 

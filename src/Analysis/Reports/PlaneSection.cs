@@ -13,12 +13,12 @@ internal static class PlaneSection
         var section = new ReportSection("plane", "The map for any volume size");
         if (findings.MapOf(MapPlan.Plane) is not { } plane)
         {
-            return section with { Missing = new MissingData(_noMap, "configs/quickstart.json") };
+            return section with { Missing = new MissingData(_noMap, "configs/regions.json") };
         }
 
         if (!MapFigures.HasTrials(plane, findings.Summary))
         {
-            return section with { Missing = new MissingData(MapFigures.TooFew, "configs/quickstart.json") };
+            return section with { Missing = new MissingData(MapFigures.TooFew, "configs/regions.json") };
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, [plane]) };

@@ -9,7 +9,7 @@ namespace WalSweep.Analysis.Reports;
 internal static class RebuildRisk
 {
     /// <summary>The answer for one version; null if the sweep loses no disk, or has too few rebuilds or catch-ups.</summary>
-    internal static string? Heading(SweepFindings findings, ProtocolVersion version)
+    internal static string? Sentence(SweepFindings findings, ProtocolVersion version)
     {
         if (findings.Counts.Find<RebuildRiskCounts>() is not { } counts)
         {
@@ -24,23 +24,7 @@ internal static class RebuildRisk
         var isMoot = rebuild.Lost + catchup.Lost == 0 && findings.Config.Protocols.Count > 1;
         return isMoot || Math.Min(rebuild.Trials, catchup.Trials) < Sample.Least ? null
             : $"When disks die, {version.Label} loses acknowledged writes in {Share(rebuild)} of the scenarios with a rebuild, "
-                + $"and in {Share(catchup)} of those with a catch-up ({SafetyRemarks.Modes(findings)}).";
-    }
-
-    /// <summary>The same for every version, as rows of the opening table.</summary>
-    internal static IEnumerable<(ReportColumn Column, Func<ProtocolVersion, ReportCell> Of)> Rows(SweepFindings findings)
-    {
-        if (findings.Counts.Find<RebuildRiskCounts>() is not { } counts || !HasSynchronousMode(findings))
-        {
-            yield break;
-        }
-
-        yield return (
-            new("losses_with_rebuild", "· in scenarios with a rebuild"),
-            version => Cell(counts.AfterRebuild(findings.IndexOf(version))));
-        yield return (
-            new("losses_with_catchup", "· in scenarios with a catch-up"),
-            version => Cell(counts.AfterCatchup(findings.IndexOf(version))));
+                + $"and in {Share(catchup)} of those with a catch-up ({VersionMeasure.ModesText(findings)}).";
     }
 
     /// <summary>The counts behind these shares, for the safety section.</summary>
@@ -68,6 +52,4 @@ internal static class RebuildRisk
 
     private static bool HasSynchronousMode(SweepFindings findings) =>
         findings.Config.Durability.Modes.Any(mode => mode != Durability.BestEffort);
-
-    private static ReportCell Cell((long Lost, long Trials) count) => count.Trials == 0 ? new("–", "") : SafetyRemarks.Cell(count);
 }

@@ -16,7 +16,7 @@ internal static class RecoverySection
         RecoveryCurve[] curves = [.. findings.Config.Protocols.Select(version => RecoveryCurve.Of(version, findings.TotalsOf(version)))];
         if (curves.All(curve => curve.RecoveryS.Count == 0))
         {
-            return section with { Missing = new MissingData("How long recovery takes: nothing recovers here", "configs/quickstart.json") };
+            return section with { Missing = new MissingData("How long recovery takes: nothing recovers here", "configs/regions.json") };
         }
 
         if (curves.All(curve => curve.Times.Points.Count == 0))
@@ -81,14 +81,15 @@ internal static class RecoverySection
     /// <summary>How often the last version is clearly sooner or later than its baseline, and V2 than its own.</summary>
     private static IEnumerable<string> Compared(SweepFindings findings)
     {
-        var (versions, discussed) = (VersionsOpening.Columns(findings), VersionsOpening.VersionsInHeading(findings));
-        var last = versions[^1].Protocol;
-        string[] sentences =
-        [
-            VersionsOpening.Sooner(findings, discussed),
-            last != discussed[0].Protocol && last.ComparedWith is { } baseline
-                && TimeDifference.Of(findings, last, baseline) is { CountsClearly: true } times ? times.HowOften(last.Label, baseline) : "",
-        ];
-        return string.Join(' ', sentences).Trim() is { Length: > 0 } text ? [text] : [];
+        var versions = findings.Versions.FindAll(version => !RuleWorth.IsAblation(version));
+        var sentences =
+            from version in versions
+            where version == ProtocolVersion.V2 || version == versions[^1]
+            let baseline = version.ComparedWith
+                ?? ProtocolVersion.Generations.TakeWhile(one => one != version).LastOrDefault(versions.Contains)
+            let times = baseline is null ? null : TimeDifference.Of(findings, version, baseline)
+            where times is { CountsClearly: true }
+            select times.HowOften(version.Label, baseline);
+        return string.Join(' ', sentences) is { Length: > 0 } text ? [text] : [];
     }
 }

@@ -29,14 +29,14 @@ internal static class RegionSection
             return section with
             {
                 Missing = new MissingData(
-                    "A map of where replicas catch up: here no two quantities vary that it could be drawn over", "configs/quickstart.json"),
+                    "A map of where replicas catch up: here no two quantities vary that it could be drawn over", "configs/regions.json"),
             };
         }
 
         var maps = Maps(findings).Where(map => MapFigures.HasTrials(map.Counts, findings.Summary)).ToList();
         if (maps.Count == 0)
         {
-            return section with { Missing = new MissingData(MapFigures.TooFew, "configs/quickstart.json") };
+            return section with { Missing = new MissingData(MapFigures.TooFew, "configs/regions.json") };
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, maps.Select(map => map.Counts)) };

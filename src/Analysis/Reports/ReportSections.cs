@@ -21,20 +21,17 @@ internal static class ReportSections
     ];
 
     /// <summary>
-    /// All sections in page order, starting with <paramref name="firstId"/>. Questions that this sweep cannot answer share one section,
+    /// All sections. Questions that this sweep cannot answer share one section,
     /// which names sweeps that can. Without results there is only the section on running the sweep.
     /// </summary>
-    internal static IReadOnlyList<ReportSection> Build(SweepFindings findings, string firstId)
+    internal static IReadOnlyList<ReportSection> Build(SweepFindings findings)
     {
         if (findings.Scenarios == 0)
         {
             return [Reproduce(findings)];
         }
 
-        var built = InParallel.Map(All, build => build(findings)).OfType<ReportSection>();
-
-        // The boundaries follow the maps that they explain.
-        List<ReportSection> sections = [.. built.OrderBy(section => section.Id == firstId && firstId != BoundarySection.Id ? 0 : 1)];
+        List<ReportSection> sections = [.. InParallel.Map(All, build => build(findings)).OfType<ReportSection>()];
         List<MissingData> missing =
             [.. RegionSection.MissingMaps(findings), .. sections.Select(section => section.Missing).OfType<MissingData>()];
         return
@@ -64,21 +61,20 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Tells one story: is it safe, where does catch-up end, and what should we build. A sweep about settings or rules starts with its own
-    /// section instead. The first picture is lifted to the first screen. All other sections are folded, and come last.
+    /// Follows the order of the slides: the regions, lost writes, V2's limits and what to change. A sweep about settings or rules has its
+    /// <paramref name="own"/> section instead. The first picture is lifted to the first screen. Other sections are folded, and come last.
     /// </summary>
-    internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, Opening opening, bool isOfVersions)
+    internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, string? own)
     {
-        ReportSection? Drawn(string id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
+        ReportSection? Drawn(string? id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
         var map = Drawn(ClusterSection.Id) ?? Drawn(RegionSection.Id);
-        var lead = sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.Wide.Name == opening.Picture)
-            ?? ((isOfVersions ? Drawn(PromiseSection.Id) : null) ?? map)?.Figures[0];
-        List<string?> story = isOfVersions ? [PromiseSection.Id, map?.Id, BuildSection.Id] : [opening.NextSection, map?.Id];
+        var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
+        List<string?> story = own is null ? [map?.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id] : [own, map?.Id];
         ReportSection Placed(ReportSection section) => section with
         {
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
             Tables = [.. section.Tables.Select(table =>
-                !isOfVersions && section.Id == opening.NextSection && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
+                section.Id == own && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
 
             // A map that is on the first screen leaves only its guide behind.
             IsFolded = sections.Count > 1

@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 
@@ -9,7 +11,7 @@ namespace WalSweep.Analysis.Reports;
 internal sealed record SafetyCase
 {
     /// <summary>Null if there is an <see cref="Obstacle"/>.</summary>
-    internal ShallowCheck? Check { get; private init; }
+    internal ShallowCheck? Check { get; init; }
 
     /// <summary>Why nothing was checked, as the end of a sentence.</summary>
     internal string? Obstacle { get; private init; }
@@ -20,7 +22,7 @@ internal sealed record SafetyCase
     internal static SafetyCase Of(SweepFindings findings)
     {
         var (config, modes) = (findings.Config, VersionMeasure.ModesOf(findings));
-        var versions = VersionsOpening.Columns(findings).ConvertAll(line => line.Protocol).FindAll(version => version.Record is null);
+        var versions = findings.Versions.FindAll(version => version.Record is null);
         if (versions.Count == 0)
         {
             return new() { Obstacle = "only the program that ran the sweep can simulate it" };
@@ -35,10 +37,10 @@ internal sealed record SafetyCase
         try
         {
             var check = ShallowCheck.Run(config, versions, mode, options, saved);
-            check = check with { BrokenInSample = [.. BrokenIn(findings, versions, mode)] };
+            check = check with { BrokenInSample = BrokenIn(findings, check).ToDictionary() };
             var loss = LossStory.Of(check.Result);
             var v15 = ProtocolVersion.V15;
-            if (loss is null || (loss.Loser.Version != v15 && check.BrokenInSample.Contains((v15, Promise.Lost))))
+            if (loss is null || (loss.Loser.Version != v15 && check.BrokenInSample.ContainsKey((v15, Promise.Lost))))
             {
                 loss = LossStory.Of(check.Result, check.LongerLosses(config, options, saved));
             }
@@ -54,14 +56,9 @@ internal sealed record SafetyCase
     }
 
     /// <summary>Simulates what <see cref="Of"/> will most likely ask for, before the sweep has counts.</summary>
-    internal static ShallowCheck? Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
+    internal static ShallowCheck Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         List<ProtocolVersion> versions = [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
-        if (versions.Exists(RulesOpening.IsAblation))
-        {
-            return null;
-        }
-
         var mode = ModeAmong([.. config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)]);
         return ShallowCheck.Run(config, versions, mode, OptionsOf(stop), saved);
     }
@@ -73,20 +70,26 @@ internal sealed record SafetyCase
         new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
-    private static IEnumerable<(ProtocolVersion, Promise)> BrokenIn(SweepFindings findings, List<ProtocolVersion> versions, Durability mode)
-    {
-        foreach (var version in versions)
-        {
-            var (totals, test) = (findings.TotalsOf(version), findings.SafetyTest?.CountsOf(version, mode));
-            if (totals.LossCountOf(mode) > 0 || test?.Losses.Count > 0)
-            {
-                yield return (version, Promise.Lost);
-            }
+    private static IEnumerable<((ProtocolVersion, Promise), Kept)> BrokenIn(SweepFindings findings, ShallowCheck check) =>
+        from found in check.Result.Versions
+        from promise in Promises.In(Promises.OfWrites)
+        where VersionMeasure.Of(findings, Measure.Of(promise, isInSafetyTest: !findings.Summary.TellsSafety)!, found.Version).Value > 0
+        let needsDisk = check.Keeps(found, promise) != Kept.No && NeedsLostDisk(findings, found.Version, promise)
+        select ((found.Version, promise), needsDisk ? Kept.UnlessDiskDies : Kept.No);
 
-            if (totals.LeakCountOf(mode) > 0 || test?.Leaks.Count > 0)
-            {
-                yield return (version, Promise.CameBack);
-            }
+    /// <summary>Whether only scenarios that lose a disk break a promise. Counts do not tell, so the first scenarios run again.</summary>
+    private static bool NeedsLostDisk(SweepFindings findings, ProtocolVersion version, Promise promise)
+    {
+        var (config, modes) = (findings.SafetyTest?.Config ?? findings.Config, VersionMeasure.ModesOf(findings));
+        var trials = new VersionTrials(config, version, findings.Extra.Stop);
+        bool BreaksWithAllDisks(int scenario)
+        {
+            var outcome = trials.Run(scenario).Result;
+            var entries = promise == Promise.Lost ? outcome.LostEntries : outcome.LeakedEntries;
+            return entries > 0 && modes.Contains(trials.Parameters.Durability) && !trials.LosesDisk;
         }
+
+        var scenarios = WorkBudget.ScenariosOf(config, SafetyTest.MostScenarios, stop: findings.Extra.Stop);
+        return SweepTally.CanLoseDisk(config) && !Enumerable.Range(0, scenarios).Any(BreaksWithAllDisks);
     }
 }

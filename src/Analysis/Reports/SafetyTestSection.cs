@@ -2,12 +2,10 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The <see cref="SafetyTest"/> in the report: its rows and remarks on the first screen, and its own section.</summary>
+/// <summary>The <see cref="SafetyTest"/> in the report.</summary>
 internal static class SafetyTestSection
 {
     internal const string Id = "safety-test";
@@ -25,7 +23,7 @@ internal static class SafetyTestSection
         var section = new ReportSection(Id, "What is lost if the primary fails too?");
         if (test.Obstacle is not null)
         {
-            return section with { Paragraphs = [NotRun(test)] };
+            return section with { Paragraphs = [$"Safety is {_notTested}: {test.Obstacle}."] };
         }
 
         var (file, modes) = (ReportConfig.Of(Id, test.Config), test.Config.Durability.Modes);
@@ -63,72 +61,6 @@ internal static class SafetyTestSection
             Configs = file is null ? [] : [file],
             Commands = file is null ? [] : [.. Commands(test, file, findings.UsualPathOf(file))],
         };
-    }
-
-    /// <summary>Adds the test to an opening: as rows if its table compares versions, otherwise as a sentence.</summary>
-    internal static Opening AddTo(Opening opening, SweepFindings findings)
-    {
-        if (findings.SafetyTest is not { } test)
-        {
-            return opening;
-        }
-
-        if (test.Obstacle is not null)
-        {
-            return opening with { Cautions = [.. opening.Cautions, NotRun(test)] };
-        }
-
-        var versions = opening.Numbers?.Rows
-            .Select(row => findings.Config.Protocols.FirstOrDefault(one => one.Name == row.Version)).ToList();
-        if (versions is null || versions.Contains(null))
-        {
-            var losses = findings.Settings is { } settings ? SafetyRemarks.Losses(findings, settings.Version) : [];
-            return opening with { Cautions = [.. opening.Cautions.Union(losses.Where(sentence => sentence != opening.Heading))] };
-        }
-
-        (ReportColumn Column, Func<ProtocolVersion, ReportCell> Of)[] all =
-        [
-            VersionMeasure.Row(findings, Measure.LostInTest), .. SafetyRemarks.BestEffortRow(findings),
-            VersionMeasure.Row(findings, Measure.LeakedInTest), VersionMeasure.Row(findings, Measure.WithoutWritesInTest),
-        ];
-        var room = opening.HasLongTable ? all.Length : Opening.MostRows - (opening.Numbers!.ShownColumns().Length - 1);
-        var rows = all.Take(room).ToList();
-        ReportRow Extended(ReportRow row, ProtocolVersion? version) =>
-            row with { Cells = [.. row.Cells, .. rows.Select(added => added.Of(version!))] };
-        return opening with
-        {
-            Numbers = opening.Numbers! with
-            {
-                Columns = [.. opening.Numbers.Columns, .. rows.Select(added => added.Column)],
-                Rows = [.. opening.Numbers.Rows.Zip(versions, Extended)],
-            },
-            Cautions = [.. opening.Cautions, .. CannotSeparate(findings)],
-            Findings =
-            [
-                .. opening.Findings,
-                $"No primary fails in this sweep. To test safety, {NumberText.Counted(test.Config.Count, "scenario")} ran again with one "
-                    + "that does.",
-            ],
-        };
-    }
-
-    private static string NotRun(SafetyTest test) => $"Safety is {_notTested}: {test.Obstacle}.";
-
-    /// <summary>While one replica stays in sync, every version has a complete node to promote, and V2's rule for that is idle.</summary>
-    private static IEnumerable<string> CannotSeparate(SweepFindings findings)
-    {
-        var (specs, versions) = (findings.Config.Specs, findings.Config.Shown);
-        var (older, newer) = (versions.FirstOrDefault(one => one.Base == ProtocolVersion.V15), versions.FirstOrDefault(IsV2OrLater));
-        bool IsSafer(Measure measure) =>
-            VersionMeasure.Compare(findings, measure, newer!, older!) is { IsGain: true, Weight: > Weight.None };
-        static bool IsV2OrLater(ProtocolVersion one) => one.Origin == ProtocolVersion.V2 || one.Origin.ComparedWith == ProtocolVersion.V2;
-        if (older is not null && newer is not null && specs.Support(VolumeParameters.Replicas).Min > 1
-            && specs.Support(WeatherParameters.CorrelatedProbability).Max == 0 && findings.Scenarios >= Sample.Least
-            && !VersionsOpening.IsCalm(findings) && !IsSafer(Measure.LostInTest) && !IsSafer(Measure.LeakedInTest))
-        {
-            yield return $"The safety test cannot separate {older.Label} from {newer.Label} here, because only one replica drops out. "
-                + $"To let the others fail too, set {WeatherParameters.CorrelatedProbability.Key}.";
-        }
     }
 
     private static ReportTable Table(SafetyTest test)

@@ -44,7 +44,7 @@ internal static class SummarySection
             { new ReportColumn("explicit", "every step by a rule", BeginsGroup: true), line => Share(line, line.ExplicitCount) },
             { "needless_rebuilds", "rebuilt although catching up was faster", line => Share(line, line.NeedlessRebuildCount) },
             {
-                new ReportColumn("with_losses", Safety($"acknowledged writes lost ({SafetyRemarks.Modes(modes)})"), BeginsGroup: true),
+                new ReportColumn("with_losses", Safety($"acknowledged writes lost ({VersionMeasure.ModesText(modes)})"), BeginsGroup: true),
                 line => TableCells.Count(line.LossCount)
             },
             { "lost_entries", Safety("entries lost"), line => TableCells.Count(line.LostEntries) },

@@ -1,17 +1,19 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The data from which the opening and all sections are built, on several threads. For an unfinished sweep, it covers the finished
+/// The data from which the answer and all sections are built, on several threads. For an unfinished sweep, it covers the finished
 /// parts.
 /// </summary>
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
@@ -81,6 +83,23 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal CutOffTrials CutOffOf(ProtocolVersion version) =>
         TotalsOf(version).CountOf(Fate.NotRecovered) < CutOffTrials.LeastShare * Scenarios ? default : Extra.CutOffOf(version, Scenarios);
 
+    /// <summary>The share of all scenarios that a limit of the simulator cut off under a version.</summary>
+    internal double ShareCutOff(ProtocolVersion version) => CutOffOf(version).All * ShareUnrecovered(version);
+
+    internal double ShareOutOfEvents(ProtocolVersion version) => CutOffOf(version).ByEvents * ShareUnrecovered(version);
+
+    /// <summary>Whether enough of a version's trials were cut off to matter.</summary>
+    internal bool IsCutOff(ProtocolVersion version) => CutOffOf(version).Matter(ShareUnrecovered(version));
+
+    /// <summary>For a version that this program cannot check, only a harm in the sweep itself decides.</summary>
+    internal Kept Keeps(ProtocolVersion version, Promise promise) =>
+        Safety.Check is { } check && check.ResultOf(version) is { } found ? check.Keeps(found, promise)
+        : Promises.Has(Promises.OfWrites, promise) && VersionMeasure.Of(this, Measure.Of(promise)!, version).Value > 0 ? Kept.No
+        : Kept.Undecided;
+
+    /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
+    internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
+
     internal int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
 
     internal ProtocolTotals TotalsOf(ProtocolVersion version) => Counts.TotalsOf(IndexOf(version));
@@ -102,6 +121,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>The path of one of the report's files, in <see cref="UsualFolder"/>.</summary>
     internal string UsualPathOf(ReportConfig file) => $"{UsualFolder}/report/{file.FileName}";
+
+    private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(Fate.NotRecovered) / Scenarios;
 }
 
 /// <summary>What the values of settings cost, under V2 or the sweep's only version (<c>Main</c>).</summary>

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -18,8 +17,8 @@ namespace WalSweep.Analysis.Reports;
 public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumulator counts)
 {
     private SweepFindings? _findings;
-    private Opening? _opening;
-    private object? _openingLock;
+    private SweepAnswer? _answer;
+    private object? _answerLock;
 
     /// <summary>Cancels the trials that the report simulates itself.</summary>
     internal CancellationToken Stop { get; init; }
@@ -41,8 +40,6 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         };
     }
 
-    private Opening Verdict => LazyInitializer.EnsureInitialized(ref _opening, ref _openingLock, () => Opening.Of(Findings()));
-
     private string Origin => $"{config.Name} · {NumberText.Counted(config.Count, "scenario")}, "
         + (config.Protocols.Count == 1 ? $"under {config.Protocols[0].Label}" : "each under every version")
         + $" · seed {config.Seed} · config {ConfigLock.ShortDigest(config)}";
@@ -54,63 +51,35 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
     public ReportPage Page()
     {
         var findings = Findings();
-        var checking = InParallel.Begin(Safety);
+        var answering = InParallel.Begin(Answer);
         var others = Sections();
-        var (safety, opening) = (checking.GetAwaiter().GetResult(), Answer());
-        var isOfVersions = BuildSection.IsOfVersions(opening);
-        var hasLossFirst = isOfVersions && safety?.Loss is not null;
-        ReportSection?[] story =
-            [PromiseSection.Of(findings, safety, hasLossFirst), isOfVersions ? BuildSection.Of(findings, opening) : null];
-        var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], opening, isOfVersions);
+        var answer = answering.GetAwaiter().GetResult();
+        ReportSection?[] story = [PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings, answer)];
+        var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
-        var cure = LimitTable.UrgentCure(findings).Except(opening.Cautions);
-        var promises = PromiseSection.PartOf(findings, safety);
-        StoryPart?[] parts = [promises, MapPart(sections), BuildSection.PartOf(opening), LimitTable.PartOf(findings, opening)];
-        var note = string.Join('\n', isOfVersions ? [config.Note] : BuildSection.Definitions(config).Append(config.Note));
-        return new ReportPage(config.Title, note, Origin, [.. opening.Cautions, .. opening.Findings], config.Protocols, sections)
+        var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
+        return new ReportPage(config.Title, note, Origin, [.. answer.Warnings, .. answer.Notes], config.Protocols, sections)
         {
-            Question = opening.Question,
-            Cautions = [.. opening.Cautions.Except(opening.Asides)],
-            Advice = hasFailures ? [.. UnworkableClusters.Warnings(config), .. cure] : [],
-            Finding = opening.Heading,
-            Numbers = opening.Numbers,
-            Beside = hasLossFirst ? promises! with { After = [.. promises.After, "To go deeper, run \"walsweep check\"."] } : null,
-            Story = [.. parts.OfType<StoryPart>()],
-            Verdict = opening.Json(),
+            Finding = answer.Headline,
+            Cautions = answer.Warnings,
+            Numbers = answer.Table,
+            SmallTables = answer.SmallTables,
+            Verdict = answer.Json(),
+            Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,
         };
     }
 
-    /// <summary>The verdict, with a caution for each version that it recommends and the shallow check breaks.</summary>
-    internal Opening Answer()
-    {
-        var verdict = Verdict.VersionsVerdict ?? Verdict.Verdict;
-        var chosen = (verdict?["equal"]?.AsArray() ?? []).Prepend(verdict?["choice"]).Select(name => (string?)name).Distinct();
-        List<string> cautions =
-            Safety()?.Check is { } check ? [.. chosen.Select(one => PromiseSection.Caution(check, one)).OfType<string>()] : [];
-        static List<string> Hedged(List<string> sentences) =>
-            sentences.ConvertAll(sentence => sentence.Replace(VersionAnswer.NoDownside, "", StringComparison.Ordinal));
-        return cautions.Count == 0 ? Verdict : Verdict with
-        {
-            Heading = Hedged([Verdict.Heading])[0],
-            Cautions = [.. cautions, .. Verdict.Cautions],
-            AfterSafety = Verdict.AfterSafety is var (whole, shorter) ? (Hedged(whole), Hedged(shorter)) : null,
-        };
-    }
+    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => SweepAnswer.Of(Findings()));
 
     /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
     internal SafetyCase? Safety() => scenarios == 0 ? null : Findings().Safety;
 
-    /// <summary>The sections that need no shallow check, in the order of the page.</summary>
-    internal IReadOnlyList<ReportSection> Sections() => ReportSections.Build(Findings(), Verdict.NextSection);
+    /// <summary>The sections that need no shallow check.</summary>
+    internal IReadOnlyList<ReportSection> Sections() => ReportSections.Build(Findings());
 
     internal SweepFindings Findings() => LazyInitializer.EnsureInitialized(
         ref _findings, () => new(config, scenarios, Summarize(), counts) { Extra = new(config, counts, Start, Stop) });
-
-    private static StoryPart? MapPart(IReadOnlyList<ReportSection> sections) =>
-        sections.FirstOrDefault(section => section is { Id: ClusterSection.Id, Figures.Count: > 0 }) is { } map
-            ? new(map.Heading, [$"{map.Figures[0].Wide.Title.TrimEnd('.')}. That is for one cluster; see the report's map."], null, [])
-            : null;
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {

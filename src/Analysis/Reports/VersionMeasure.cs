@@ -20,6 +20,17 @@ internal static class VersionMeasure
         config.Durability.Modes.Where(mode => mode != Durability.BestEffort && totals.CountOf(mode) > 0)
             .DefaultIfEmpty(Durability.BestEffort).ToList();
 
+    internal static string ModesText(IEnumerable<Durability> modes) => DisplayText.Listed(modes.Select(mode => Spelling.Of(mode)));
+
+    internal static string ModesText(SweepFindings findings) => ModesText(ModesOf(findings));
+
+    internal static bool LeavesOutBestEffort(SweepFindings findings) =>
+        findings.Config.Durability.Modes.Contains(Durability.BestEffort) && ModesOf(findings)[0] != Durability.BestEffort;
+
+    /// <summary>The share of the safety test's trials that were cut short, and so can hide a loss.</summary>
+    internal static double HiddenInTest(SweepFindings findings, ProtocolVersion version) =>
+        Tested(findings, version) is { Scenarios: > 0 } test ? (double)test.Hiding(test.Losses) / test.Scenarios : 0;
+
     /// <summary>The scenarios that lose acknowledged writes, and all scenarios, under <see cref="ModesOf(SweepFindings)"/>.</summary>
     internal static (long Lost, long Trials) Losses(SweepFindings findings, ProtocolVersion version) =>
         (ModesOf(findings).Sum(findings.TotalsOf(version).LossCountOf), ModesOf(findings).Sum(findings.TotalsOf(version).CountOf));
@@ -31,9 +42,6 @@ internal static class VersionMeasure
     /// <summary>Whether primaries fail in the sweep, and its counts have the time without one.</summary>
     internal static bool HasFailovers(SweepFindings findings) =>
         findings.Counts.Find<UnavailableCounts>() is not null && findings.Summary.TellsSafety;
-
-    internal static long Rebuilds(SweepFindings findings, ProtocolVersion version) =>
-        findings.TotalsOf(version).CountOf(Fate.RebuiltByDecision) + findings.TotalsOf(version).CountOf(Fate.RebuiltByAccident);
 
     internal static Measured Of(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
@@ -92,7 +100,7 @@ internal static class VersionMeasure
             var contrast = Contrast.OfCounts(measure, count, rivalCount, trials == rivalTrials ? trials : 0, both);
             return measure.Topic != Topic.Safety ? contrast : contrast with
             {
-                Modes = SafetyRemarks.Modes(findings),
+                Modes = ModesText(findings),
                 IsSignificant = contrast.IsSignificant
                     && !MayBeHidden(findings, measure, contrast.IsGain ? one : rival, count - rivalCount),
             };
@@ -106,11 +114,6 @@ internal static class VersionMeasure
         return ofEstimates with { Modes = ModesText(findings, measure) };
     }
 
-    /// <summary>A measure's row in a table of versions.</summary>
-    internal static (ReportColumn Column, Func<ProtocolVersion, ReportCell> Of) Row(SweepFindings findings, Measure measure) => (
-        new(measure.Name, ModesText(findings, measure) is [_, ..] modes ? $"{measure.Heading} ({modes})" : measure.Heading),
-        version => Cell(findings, measure, version));
-
     /// <summary>The value for a table, with its interval on hover.</summary>
     internal static ReportCell Cell(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
@@ -122,12 +125,12 @@ internal static class VersionMeasure
         if (measure.IsOfSafetyTest && Tested(findings, version) is var test
             && (measure.Topic == Topic.Safety || test.CutShort.Count == test.Scenarios))
         {
-            return SafetyRemarks.Cell(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
+            return TableCells.Harm(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
         }
 
         var (value, interval) = Of(findings, measure, version);
         var isUnknown = measure.Topic == Topic.Safety
-            ? value == 0 && CutOffRemarks.ShareByEvents(findings, version) >= SafetyRemarks.ManyCutOff
+            ? value == 0 && findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare
             : double.IsPositiveInfinity(value) && findings.CutOffOf(version).All >= 0.5;
         if (isUnknown)
         {
@@ -136,7 +139,7 @@ internal static class VersionMeasure
 
         if (measure.Topic == Topic.Safety)
         {
-            return SafetyRemarks.Cell(CountOf(findings, measure, version)!.Value);
+            return TableCells.Harm(CountOf(findings, measure, version)!.Value);
         }
 
         var ends = NumberText.Between(interval, measure.Text);
@@ -160,7 +163,7 @@ internal static class VersionMeasure
     }
 
     private static double TwoPrimariesIn(ShallowCheck? check, ProtocolVersion version) =>
-        check?.Result.Versions.FirstOrDefault(found => found.Version == version) switch
+        check?.ResultOf(version) switch
         {
             { } found when Promises.Has(found.Broken, Promise.TwoPrimaries) => 1,
             { IsUndecided: false } => 0,
@@ -185,8 +188,8 @@ internal static class VersionMeasure
     private static string ModesText(SweepFindings findings, Measure measure)
     {
         var isByMode = measure.IsOfSafetyTest || (measure == Measure.WithoutWrites && findings.Counts.Find<FailoverCounts>() is not null);
-        return measure.Topic == Topic.Safety || (isByMode && SafetyRemarks.LeavesOutBestEffort(findings))
-            ? SafetyRemarks.Modes(findings)
+        return measure.Topic == Topic.Safety || (isByMode && LeavesOutBestEffort(findings))
+            ? ModesText(findings)
             : "";
     }
 

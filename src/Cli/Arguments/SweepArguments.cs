@@ -12,12 +12,12 @@ internal static class SweepArguments
 
     public static Argument<string> Config()
     {
-        var config = Required("CONFIG", "The sweep's config: a file, or a shipped one such as quickstart.", "a sweep's configuration");
+        var config = Required("CONFIG", "The sweep's config: a file, or a shipped one such as regions.", "a sweep's configuration");
         config.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         return config;
     }
 
-    public static Argument<string> Folder() => Required("DIR", "A results folder, such as results/quickstart.", "a results folder");
+    public static Argument<string> Folder() => Required("DIR", "A results folder, such as results/regions.", "a results folder");
 
     /// <summary>A required path or name. <paramref name="expected"/> describes it in error messages.</summary>
     public static Argument<string> Required(string name, string description, string expected)

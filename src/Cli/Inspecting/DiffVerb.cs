@@ -16,7 +16,7 @@ internal sealed class DiffVerb : Verb
 
     public override string Name => "diff";
 
-    public override string Example => "walsweep diff results/quickstart --scenario 4711 v1_5 v2";
+    public override string Example => "walsweep diff results/regions --scenario 4711 v1_5 v2";
 
     public override string? Hint(Exception failure) => StoredSweep.Hint(failure, "compare");
 

@@ -17,7 +17,7 @@ internal sealed class ReplayVerb : Verb
 {
     public override string Name => "replay";
 
-    public override string Example => "walsweep replay results/quickstart --scenario 4711 --protocol v2";
+    public override string Example => "walsweep replay results/regions --scenario 4711 --protocol v2";
 
     public override Command Build(Streams streams)
     {

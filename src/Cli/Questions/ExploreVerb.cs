@@ -9,12 +9,12 @@ internal sealed class ExploreVerb : Verb
 {
     public override string Name => "explore";
 
-    public override string Example => "walsweep explore overnight";
+    public override string Example => "walsweep explore boundaries";
 
     public override Command Build(Streams streams)
     {
         var path = SweepArguments.Config();
-        path.DefaultValueFactory = _ => "quickstart";
+        path.DefaultValueFactory = _ => "regions";
         var config = new ConfigArguments(path) { HasCount = false };
         var port = SweepArguments.Number(
             "--port", "n", "The port on 127.0.0.1. [default: a free one]", "a port from 1 to 65535", 1, ushort.MaxValue);

@@ -20,7 +20,7 @@ internal sealed class RulesVerb : Verb
 
     public override string Name => "rules";
 
-    public override string Example => "walsweep rules overnight --from v1_5_built --to v2 --out plan";
+    public override string Example => "walsweep rules boundaries --from v1_5_built --to v2 --out plan";
 
     public override Command Build(Streams streams)
     {

@@ -32,7 +32,7 @@ internal sealed class AnalyzeVerb : Verb
 
     public override string Name => "analyze";
 
-    public override string Example => "walsweep analyze results/quickstart --format md";
+    public override string Example => "walsweep analyze results/regions --format md";
 
     public override Command Build(Streams streams)
     {

@@ -13,7 +13,7 @@ internal sealed class ReportVerb : Verb
 {
     public override string Name => "report";
 
-    public override string Example => "walsweep report results/quickstart";
+    public override string Example => "walsweep report results/regions";
 
     public override Command Build(Streams streams)
     {

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.CellTables;
-using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -13,8 +12,8 @@ namespace WalSweep.Cli;
 /// <summary>The result of writing a sweep's cells and report.</summary>
 /// <param name="Sweep">The sweep, finished or not.</param>
 /// <param name="Files">The files of the report; null if only cells were written.</param>
-/// <param name="Page">The report's page; null if only cells were written.</param>
-internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, ReportPage? Page)
+/// <param name="Answer">The report's answer; null if only cells were written.</param>
+internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, SweepAnswer? Answer)
 {
     /// <summary>A sweep usually has three large tables of cells, and a few small ones.</summary>
     private const int _mostThreadsForCells = 4;
@@ -70,7 +69,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
             PngPictures.WriteFigures(files, streams, stop);
         }
 
-        return new WrittenReport(sweep, files, written);
+        return new WrittenReport(sweep, files, written is null ? null : report.Answer());
     }
 
     private static void Save(SavedTrials saved, ResultsLayout layout, Streams streams)
@@ -85,55 +84,24 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Repo
         }
     }
 
-    /// <summary>Prints the report in short, as the command's output.</summary>
-    public void TellStory(Streams streams)
-    {
-        const int WidestProse = 120;
-        IEnumerable<string> Wrapped(IEnumerable<string> sentences) => streams.OutputIsTerminal
-            ? sentences.SelectMany(text => TerminalLayout.Wrap(text, Math.Min(streams.Width, WidestProse)))
-            : sentences;
-        foreach (var part in Page?.Story ?? [])
-        {
-            streams.Give(Wrapped(["", part.Question, .. part.Before]));
-            if (part.Table is not null)
-            {
-                VersionTable.Write(part.Table, streams);
-            }
+    /// <summary>Prints the answer as the command's output.</summary>
+    public void GiveAnswer(Streams streams) => streams.Give(Answer?.Lines(streams.Width, streams.OutputIsTerminal).Prepend("") ?? []);
 
-            streams.Give(Wrapped(part.After));
-        }
-    }
-
-    /// <summary>Prints the main finding and the report's path, and returns the exit code.</summary>
+    /// <summary>Prints the answer and the report's path as messages, and returns the exit code.</summary>
     public int Conclude(Streams streams)
     {
-        streams.Say(Page is null ? [] : Page.Cautions.Prepend(Page.Finding ?? Page.Title));
+        streams.Say(Answer?.Lines(streams.Width, streams.OutputIsTerminal) ?? []);
         return PointToFiles(streams);
     }
 
     /// <summary>Prints the report's path, and returns the exit code.</summary>
     public int PointToFiles(Streams streams)
     {
-        if (Files is not null && Page is not null)
+        if (Files is not null)
         {
-            foreach (var config in Page.Sections.Where(one => one.Id == SafetyTestSection.Id).SelectMany(one => one.Configs))
-            {
-                streams.Say($"To repeat the safety test as a sweep: {CommandText.Of("run", Files.Folder.PathOf(config.FileName))}");
-            }
-
-            if (Page.Sections.Any(one => one is { Id: PromiseSection.Id, Commands.Count: > 0 }))
-            {
-                streams.Say($"To try longer sequences of faults: {CommandText.Of("check", Sweep.Layout.ConfigLockPath)}");
-            }
-
-            if (Page.Sections.Any(one => one is { Id: BuildSection.Id, Commands.Count: > 0 }))
-            {
-                streams.Say($"To find which rules to build, in order: {CommandText.Of("rules", Sweep.Layout.ConfigLockPath)}");
-            }
-
             foreach (string slides in Files.Paths.Where(path => Path.GetFileName(path) == ReportSlides.ReviewFile))
             {
-                FileLink.Say("Slides for a review: ", slides, "", streams);
+                FileLink.Say("Slides: ", slides, "", streams);
             }
 
             // The page is written last.

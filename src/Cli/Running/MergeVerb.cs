@@ -11,7 +11,7 @@ internal sealed class MergeVerb : Verb
 {
     public override string Name => "merge";
 
-    public override string Example => "walsweep merge results/quickstart";
+    public override string Example => "walsweep merge results/regions";
 
     public override int StorageFailureCode => ExitCode.Incomplete;
 

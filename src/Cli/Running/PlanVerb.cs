@@ -15,7 +15,7 @@ internal sealed class PlanVerb : Verb
 
     public override string Name => "plan";
 
-    public override string Example => "walsweep plan overnight --threads 2";
+    public override string Example => "walsweep plan boundaries --threads 2";
 
     public override Command Build(Streams streams)
     {

@@ -13,7 +13,7 @@ internal sealed class RunVerb : Verb
 {
     public override string Name => "run";
 
-    public override string Example => "walsweep run quickstart";
+    public override string Example => "walsweep run regions";
 
     /// <summary>When the disk fails, finished parts are kept and the same command resumes.</summary>
     public override int StorageFailureCode => ExitCode.Incomplete;
@@ -167,7 +167,7 @@ internal sealed class RunVerb : Verb
         int exitCode;
         try
         {
-            written.TellStory(streams);
+            written.GiveAnswer(streams);
         }
         finally
         {

@@ -12,7 +12,7 @@ internal sealed class StatusVerb : Verb
 
     public override string Name => "status";
 
-    public override string Example => "walsweep status results/quickstart";
+    public override string Example => "walsweep status results/regions";
 
     public override Command Build(Streams streams)
     {

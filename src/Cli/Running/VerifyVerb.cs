@@ -14,7 +14,7 @@ internal sealed class VerifyVerb : Verb
 
     public override string Name => "verify";
 
-    public override string Example => "walsweep verify results/quickstart --sample 3";
+    public override string Example => "walsweep verify results/regions --sample 3";
 
     public override Command Build(Streams streams)
     {

@@ -23,9 +23,12 @@ internal sealed class ConfigsVerb : Verb
     /// <summary>Every config and scenario has one of these. Many other JSON files have a name or a schema.</summary>
     private static readonly string[] _tellingKeys = ["count", "protocols", "parameters", "weather", "timeline"];
 
+    /// <summary>The sweeps to start with, and those that they supersede, in the same order.</summary>
+    private static readonly string[] _first = ["regions", "boundaries"], _superseded = ["quickstart", "overnight"];
+
     public override string Name => "configs";
 
-    public override string Example => "walsweep configs quickstart --out .";
+    public override string Example => "walsweep configs regions --out .";
 
     public override Command Build(Streams streams)
     {
@@ -60,13 +63,16 @@ internal sealed class ConfigsVerb : Verb
 
     private static int List(Streams streams)
     {
-        var all = ShippedConfigs.All().ToLookup(config => config.Group);
+        var all = ShippedConfigs.All().ExceptBy(_superseded, config => config.Name)
+            .OrderBy(config => _first.TakeWhile(name => name != config.Name).Count()).ToLookup(config => config.Group);
         foreach (var (group, purpose, verb) in _groups)
         {
             streams.Give($"{purpose}: {CommandText.Of(verb, "NAME")}");
             streams.Give([.. streams.Fit(all[group].Select(config => ($"  {config.Name}", config.Title()))), ""]);
         }
 
+        streams.Give("Superseded sweeps, with more versions:");
+        streams.Give([.. streams.Fit(_superseded.Zip(_first, (old, next) => ($"  {old}", $"Use {next} instead"))), ""]);
         streams.Give($"To edit a copy: {CommandText.Of("configs", "NAME", "--out", ".")}");
         return ExitCode.Done;
     }

@@ -61,7 +61,7 @@ public sealed partial class MissingDataTests
         var stalled = new RegionRow(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN).Outcome;
         counts.Add([], 1, Durability.SyncQuorum, [stalled, stalled]);
         var section = RecoverySection.Build(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: false), counts));
-        MessageAssert.InOrder(section.Missing?.Sentence, "nothing recovers", "walsweep run configs/quickstart.json");
+        MessageAssert.InOrder(section.Missing?.Sentence, "nothing recovers", "walsweep run configs/regions.json");
         Assert.Empty(section.Figures);
         Assert.Empty(section.Tables);
 

@@ -36,7 +36,7 @@ public sealed class NeverRecoversTests
 
         string[] expected = [NumberText.Duration(medianS), "never"];
         Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "recovery, median")[1..]);
-        Assert.Equal(expected, Shown(VersionsOpening.Of(Findings).Numbers!, "recovery time, median")[1..]);
+        Assert.Equal(expected, Shown(SweepAnswer.Of(Findings).Table!, "Recovery time, median")[1..]);
         Assert.Equal(expected, Shown(CostSection.Build(Findings).Tables[0], "median")[1..3].Select(text => text.Split(" (")[0]));
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }
@@ -127,7 +127,7 @@ public sealed class NeverRecoversTests
     }
 
     [Fact]
-    public void The_failover_page_shows_the_time_without_a_primary_and_assumes_no_lost_disk()
+    public void The_failover_page_shows_the_time_without_a_primary()
     {
         var simulated = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), Scenarios);
         var table = SafetySection.Build(simulated.Findings)!.Tables[0];
@@ -140,9 +140,7 @@ public sealed class NeverRecoversTests
                 1, double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture) / meanS, tolerance: LogHistogram.RelativeError);
         }
 
-        var opening = Opening.Of(simulated.Findings);
-        Assert.Contains(opening.Findings, finding => finding.Contains("No disk is lost", StringComparison.Ordinal));
-        MessageAssert.InOrder(opening.Heading, "build V2:", "writes less often than V1.5 (none seen");
+        MessageAssert.InOrder(SweepAnswer.Of(simulated.Findings).Headline, "V2 is safer than V1.5");
         var withoutWritesS = simulated.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && trial.Mode != Durability.BestEffort)
             .Average(trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS);
         Assert.Equal(

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Tests.Analysis.Counting;
 using WalSweep.Tests.Sweep.Config;
 
@@ -11,99 +12,94 @@ public sealed partial class OpeningTests
     private static readonly RegionRow _byAccident = _byRule with { IsExplicit = false };
     private static readonly RegionRow _stalled = new(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN);
 
+    private static readonly Lazy<ShallowCheck> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).Safety.Check!);
+
     [Theory]
-    [InlineData(0, 0, "V2 always catches up")]
-    [InlineData(4, 0, "V2 catches up", "60 %", "rebuilds", "40 %")]
-    [InlineData(4, 1, "V2 catches up", "50 %", "rebuilds", "40 %", "fails to recover", "10 %")]
-    public void A_single_version_opens_with_its_outcomes(int rebuilt, int stalled, params string[] facts)
-    {
-        var rows = Enumerable.Range(0, 10).Select(index => index < rebuilt ? _byRule : index < rebuilt + stalled ? _stalled : _caughtUp);
-        var opening = Opening.Of(Findings(["v2"], rows));
-        MessageAssert.InOrder(opening.Question, "recover", "V2");
-        MessageAssert.InOrder(opening.Heading, facts);
-        Assert.Equal(facts.Count(fact => fact.EndsWith('%')), opening.Heading.Count(letter => letter == '%'));
-    }
+    [InlineData(0, 0, "V2 catches up in all scenarios.")]
+    [InlineData(400, 0, "V2 catches up in most scenarios.")]
+    [InlineData(500, 100, "V2 catches up in many scenarios, but leaves some replicas unrecovered.")]
+    public void A_single_version_opens_with_its_outcomes(int rebuilt, int stalled, string answer) => Assert.Equal(
+        answer, Answer(["v2"], index => [(index < rebuilt ? _byRule : index < rebuilt + stalled ? _stalled : _caughtUp).Outcome]));
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "Of V1.5 and V2", "build V2:", "faster than V1.5", "median 5 s vs 30 s", "no clear downside")]
-    [InlineData(5, 30, "Of V1.5 and V2", "build V1.5:", "faster than V2", "median 5 s vs 30 s", "no clear downside")]
-    [InlineData(6, 5, "No clear winner", "V1.5 and V2")]
-    public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, params string[] facts) =>
-        MessageAssert.InOrder(Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]), facts);
+    [InlineData(30, 5, "Build V2: it recovers faster than V1.5.")]
+    [InlineData(5, 30, "Build V1.5: it recovers faster than V2.")]
+    [InlineData(6, 5, "V2 does about as well as V1.5.")]
+    public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string answer) =>
+        Assert.Equal(answer, Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
 
     [Theory]
-    [InlineData(9, "build V1.5:")]
-    [InlineData(30, "A trade-off: V1.5")]
-    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string start) => MessageAssert.InOrder(
-        Answer(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]),
-        start, "fewer replicas unrecovered than V2", "0 % vs 10 %", "but", "blocks writes longer", $"mean {blockedS} s vs 0 s");
+    [InlineData(9, "Build V1.5: it")]
+    [InlineData(30, "V1.5")]
+    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string start) => Assert.Equal(
+        $"{start} leaves fewer replicas unrecovered than V2, but blocks writes longer.",
+        Answer(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]));
 
-    [Theory]
-    [InlineData(1, "V2 may be safer", "build V1.5:", "fewer replicas unrecovered")]
-    [InlineData(10, "build V2:", "loses acknowledged writes less often than V1.5", "none seen vs 1.0 %", "but", "10 % vs 0 %")]
-    public void Lost_writes_outrank_unrecovered_replicas_unless_they_may_be_chance(int losses, params string[] facts) =>
-        MessageAssert.InOrder(
-            Answer(["v1_5", "v2"], index =>
-                [Taking(5) with { LostEntries = index < losses ? 1 : 0 }, index < 100 ? _stalled.Outcome : Taking(5)]),
-            facts);
-
-    /// <summary>The gain is against the best of the beaten versions, and the price against whichever version avoids it.</summary>
     [Fact]
-    public void A_small_downside_of_the_winner_is_named() => MessageAssert.InOrder(
-        Answer(["v1", "v2", "v2_3"], _ => [Taking(90), Taking(30) with { BlockedS = 3 }, Taking(5) with { BlockedS = 3 }]),
-        "Build V2.3:", "faster than V2", "median 5 s vs 30 s", "but", "blocks writes longer than V1", "mean 3 s vs 0 s");
+    public void A_version_that_can_lose_writes_is_not_chosen_even_if_the_sample_has_no_loss() => MessageAssert.InOrder(
+        Answer(["v1_5", "v2"], index => [Taking(5), index < 100 ? _stalled.Outcome : Taking(50)], ("v1_5", Promise.Lost, Kept.No)),
+        "V2 is safer than V1.5, but leaves some replicas unrecovered.", "V2 recovers more slowly");
+
+    [Fact]
+    public void Build_is_said_only_if_every_safety_promise_holds() => Assert.All(
+        Promises.In(Promises.OfSafety).SelectMany(promise => new[] { (promise, Kept.No), (promise, Kept.UnlessDiskDies) }),
+        flaw => Assert.Matches(
+            $"(?s)^(?!.*Build).*can {CheckText.Harm(flaw.promise)}",
+            Answer(["v1_5", "v2"], _ => [Taking(30), Taking(5)], ("v1_5", Promise.Lost, Kept.No), ("v2", flaw.promise, flaw.Item2))));
+
+    [Fact]
+    public void The_winner_is_compared_with_the_best_of_the_others() => Assert.Equal(
+        "Build V2.3: it recovers faster than V1.5.", Answer(["v1_5", "v2", "v2_3"], _ => [Taking(30), Taking(90), Taking(5)]));
 
     /// <summary>The blocked time varies so much between scenarios that the intervals of the two means overlap.</summary>
     [Fact]
     public void A_downside_that_only_the_paired_difference_shows_is_named() => MessageAssert.InOrder(
         Answer(["v2", "v2_3"], index =>
             [Taking(30) with { BlockedS = index < 10 ? 3000 : 0 }, Taking(5) with { BlockedS = index < 10 ? 3006 : 6 }]),
-        "Build V2.3:", "faster than V2", "median 5 s vs 30 s", "but", "blocks writes longer", "s vs 29.9 s");
+        "Build V2.3:", "faster than V2", "but blocks writes longer");
 
     [Theory]
-    [InlineData(99, "Too few scenarios to tell.")]
-    [InlineData(100, "Build V2.3: ")]
+    [InlineData(99, "Too few scenarios to tell: run at least 100.")]
+    [InlineData(100, "V2.3 is safer than V2")]
     public void A_verdict_needs_a_hundred_scenarios(int scenarios, string start) => Assert.StartsWith(
         start,
-        Opening.Of(Findings(["v2", "v2_3"], Enumerable.Range(0, scenarios).SelectMany(_ => (RegionRow[])[_stalled, _caughtUp]))).Heading,
+        SweepAnswer.Of(Findings(["v2", "v2_3"], Enumerable.Repeat(_caughtUp, 2 * scenarios))).Headline,
         StringComparison.Ordinal);
 
     [Fact]
     public void Where_no_replica_falls_behind_no_version_is_chosen() => Assert.Equal(
         "No replica falls behind.",
-        Opening.Of(Findings(["v1_5", "v2"], Enumerable.Repeat(_caughtUp with { Path = RecoveryPath.NoGap, RecoveryS = double.NaN }, 200)))
-            .Heading);
+        Answer(["v1_5", "v2"], _ => [.. Enumerable.Repeat(Taking(double.NaN) with { Path = RecoveryPath.NoGap }, 2)]));
 
     [Fact]
     public void A_difference_that_may_be_chance_picks_no_winner() => Assert.StartsWith(
-        "No clear winner",
+        "V2 does about as well as V1.5",
         Answer(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]),
         StringComparison.Ordinal);
 
     /// <summary>PromotionHold costs 20 s, which the median and the p99 of these long recoveries hide.</summary>
     [Fact]
-    public void A_difference_that_the_quantiles_hide_is_named()
+    public void A_difference_that_the_quantiles_hide_is_a_price_in_the_verdict()
     {
         var config = Configs.Parse("""
             { "name": "tie", "count": 1000, "protocols": ["v1_5", "v2"],
               "parameters": { "promotion_hold": "20s", "volume_bytes": { "choice": ["1GiB", "200GiB", "300GiB", "400GiB"] } },
               "weather": { "outage": "1min", "restart_probability": 0 } }
             """);
-        Assert.Matches(
-            @"^Of V1\.5 and V2, build V2: .+, but recovers clearly later in \d+.% of the scenarios \(sooner in ",
-            Opening.Of(new SimulatedFindings(config, 1000).Findings).Heading);
+        var answer = SweepAnswer.Of(new SimulatedFindings(config, 1000).Findings);
+        MessageAssert.Names(answer.Json()["verdict"]!["prices"]!.ToJsonString(), "clearly_later");
     }
 
     [Fact]
     public void V2_on_the_older_control_plane_has_a_column_and_a_remark()
     {
-        var opening = Opening.Of(Findings(
+        var opening = SweepAnswer.Of(Findings(
             ["v1_5", "v2", "v2_shared_control"],
             Enumerable.Range(0, 200).SelectMany(_ => (RegionRow[])[_byRule with { RecoveryS = 60 }, _caughtUp, _byRule])));
-        Assert.StartsWith("Of V1.5, V2 and V2 shared control, build V2: ", opening.Heading, StringComparison.Ordinal);
-        Assert.Equal(["V1.5", "V2", "V2 shared control"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
-        MessageAssert.InOrder(opening.Findings[^2], "faster control plane than V1.5", "V2 shared control is V2 without it");
+        Assert.Equal(ProtocolVersion.V2, opening.Versions!.Choice);
+        Assert.Equal(["V1.5", "V2", "V2 shared control"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
+        Assert.Contains("V2 assumes a faster control plane than V1.5.", opening.Notes);
         Assert.Equal("0\u00a0%", Cell(opening, "v2_shared_control", "caught_up").Text);
     }
 
@@ -112,8 +108,8 @@ public sealed partial class OpeningTests
     [InlineData("v2_1", 0)]
     public void The_faster_control_plane_is_mentioned_where_an_older_version_lacks_it(string other, int mentions) => Assert.Equal(
         mentions,
-        Opening.Of(Findings([other, "v2"], [_caughtUp, _caughtUp])).Findings.Count(remark =>
-            remark.EndsWith("add v2_shared_control to the config's protocols.", StringComparison.Ordinal)));
+        SweepAnswer.Of(Findings([other, "v2"], [_caughtUp, _caughtUp])).Notes.Count(remark =>
+            remark.Contains("faster control plane", StringComparison.Ordinal)));
 
     /// <summary>A scenario that gave up can have the same cause as a rebuild, but it was not rebuilt.</summary>
     [Theory]
@@ -133,30 +129,16 @@ public sealed partial class OpeningTests
         Assert.StartsWith("Why V2 does not recover: ", Assert.Single(section.Paragraphs), StringComparison.Ordinal);
     }
 
-    /// <summary>Without outages nothing catches up either.</summary>
-    [Fact]
-    public void Without_a_gap_the_heading_says_that_no_replica_falls_behind() =>
-        Assert.Equal("Under V2 no replica falls behind.",
-            Opening.Of(Findings(["v2"], [_caughtUp with { Path = RecoveryPath.NoGap, RecoveryS = double.NaN }])).Heading);
-
-    [Theory]
-    [InlineData(1, "1 scenario can mislead. Run at least 100.")]
-    [InlineData(99, "99 scenarios can mislead. Run at least 100.")]
-    [InlineData(100, null)]
-    public void Fewer_than_100_scenarios_get_a_warning(int scenarios, string? warning) =>
-        Assert.Equal(warning is null ? [] : [warning], Opening.Of(Findings(["v2"], Enumerable.Repeat(_caughtUp, scenarios))).Cautions);
-
     /// <summary>Each share comes with its counts and its interval, and without a bar.</summary>
     [Fact]
     public void The_table_has_the_shares_of_each_version()
     {
-        var opening = Opening.Of(Findings(["v1", "v1_5", "v2"], Enumerable.Range(0, 8).SelectMany(index => (RegionRow[])
+        var opening = SweepAnswer.Of(Findings(["v1", "v1_5", "v2"], Enumerable.Range(0, 8).SelectMany(index => (RegionRow[])
             [_byAccident, index < 6 ? _byRule : _byAccident, index < 2 ? _caughtUp : _byRule])));
-        Assert.Equal(["V1", "V1.5", "V2"], opening.Numbers!.Rows.Select(row => row.Cells[0].Text));
+        Assert.Equal(["V1", "V1.5", "V2"], opening.Table!.Rows.Select(row => row.Cells[0].Text));
         Assert.Equal(("0\u00a0%", "0\u00a0%", "25\u00a0%"), Texts(opening, "caught_up"));
-        Assert.Equal(("100\u00a0%", "100\u00a0%", "75\u00a0%"), Texts(opening, "rebuilt"));
-        Assert.Equal(("100\u00a0%", "25\u00a0%", "0\u00a0%"), Texts(opening, "rebuilt_by_accident"));
-        Assert.DoesNotContain(opening.Numbers.Columns, column => column.Name == "losses");
+        Assert.Equal(("0\u00a0%", "75\u00a0%", "100\u00a0%"), Texts(opening, "explicit"));
+        Assert.DoesNotContain(opening.Table.Columns, column => column.Name == "losses");
         Assert.Equal("none in 10", Cell(opening, "v2", "test_losses").Text);
         var cell = Cell(opening, "v2", "caught_up");
         Assert.Null(cell.Bar);
@@ -166,33 +148,23 @@ public sealed partial class OpeningTests
     [Fact]
     public void The_median_is_never_if_nothing_recovers()
     {
-        var opening = Opening.Of(Findings(["v2", "v2_1"], Enumerable.Repeat(_stalled, 200)));
-        Assert.StartsWith("No version recovers", opening.Heading, StringComparison.Ordinal);
+        var opening = SweepAnswer.Of(Findings(["v2", "v2_1"], Enumerable.Repeat(_stalled, 200)));
+        Assert.StartsWith("No replica recovers", opening.Headline, StringComparison.Ordinal);
         Assert.Equal("never", Cell(opening, "v2", "recovery_s_median").Text);
-        Assert.Equal("100\u00a0%", Cell(opening, "v2_1", "not_recovered").Text);
-    }
-
-    /// <summary>When primaries fail, the first question is whether writes are lost, even if the answer is no.</summary>
-    [Fact]
-    public void With_failover_the_heading_says_whether_writes_are_lost()
-    {
-        var safe = Opening.Of(Findings(["v2"], [_caughtUp], hasFailover: true));
-        Assert.StartsWith("V2 loses no acknowledged write", safe.Heading, StringComparison.Ordinal);
-        MessageAssert.InOrder(safe.Heading, "no disk is lost");
-        Assert.Equal("none in 1", Cell(safe, "v2", "losses").Text);
+        Assert.Equal("0\u00a0%", Cell(opening, "v2_1", "recovered").Text);
     }
 
     /// <summary>Best effort promises nothing, so what it loses is no breach.</summary>
     [Fact]
-    public void Losses_under_best_effort_are_not_in_the_heading()
+    public void Losses_under_best_effort_are_not_in_the_table()
     {
         var config = Configs.With("\"protocols\": [\"v2\"], \"durability\": {\"choice\": [\"best_effort\", \"sync_all\"]}");
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
-        var opening = Opening.Of(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        MessageAssert.InOrder(opening.Heading, "V2 loses no acknowledged write under sync_all", "no disk is lost");
-        Assert.Equal(("none in 1", "100\u00a0%"), (Cell(opening, "v2", "losses").Text, Cell(opening, "v2", "losses_best_effort").Text));
+        var opening = SweepAnswer.Of(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: true), counts));
+        MessageAssert.InOrder(opening.Warnings[0], "are for sync_all", "Under best_effort, every version can lose writes");
+        Assert.Equal("none in 1", Cell(opening, "v2", "losses").Text);
     }
 
     /// <summary>A small sweep may have no scenario with a synchronous mode, and then says nothing about those modes.</summary>
@@ -202,9 +174,8 @@ public sealed partial class OpeningTests
         var config = Configs.With("\"protocols\": [\"v2\"], \"durability\": {\"choice\": [\"best_effort\", \"sync_all\"]}");
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
-        var opening = Opening.Of(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: true), counts));
-        MessageAssert.InOrder(opening.Heading, "V2 loses acknowledged writes", "100 %", "under best_effort");
-        Assert.DoesNotContain("sync_all", opening.Heading, StringComparison.Ordinal);
+        var opening = SweepAnswer.Of(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: true), counts));
+        Assert.DoesNotContain("sync_all", string.Concat(opening.Lines(100, isTerminal: false)), StringComparison.Ordinal);
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
 
@@ -239,8 +210,8 @@ public sealed partial class OpeningTests
     public void A_sweep_without_results_has_only_the_reproduce_section()
     {
         SweepFindings findings = Findings(["v2"], []);
-        Assert.Equal("No results yet", Opening.Of(findings).Heading);
-        Assert.Equal(["reproduce"], ReportSections.Build(findings, "regions").Select(section => section.Id));
+        Assert.Equal("No results yet", SweepAnswer.Of(findings).Headline);
+        Assert.Equal(["reproduce"], ReportSections.Build(findings).Select(section => section.Id));
     }
 
     /// <summary>Every scenario ends the same way, so a map of differences would be all grey.</summary>
@@ -260,8 +231,8 @@ public sealed partial class OpeningTests
             counts.Add([500.0], 5, Durability.SyncQuorum, [_caughtUp.Outcome, _caughtUp.Outcome]);
         }
 
-        var section = ReportSections.Build(new SweepFindings(config, 200, counts.Summarize(config.Protocols, hasFailover: false), counts),
-            "regions").Single(section => section.Id == "pairs");
+        var section = ReportSections.Build(new SweepFindings(config, 200, counts.Summarize(config.Protocols, hasFailover: false), counts))
+            .Single(section => section.Id == "pairs");
         MessageAssert.InOrder(Assert.Single(section.Paragraphs), "No clear difference");
         Assert.Empty(section.Figures);
         Assert.NotEmpty(section.Tables);
@@ -271,13 +242,13 @@ public sealed partial class OpeningTests
     [Fact]
     public void Sections_appear_in_a_fixed_order()
     {
-        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]), "regions");
+        var sections = ReportSections.Build(Findings(["v2"], [_caughtUp]));
         Assert.Equal(
             ["cluster", "v2-boundaries", "recovery-times", "safety-test", "causes", "summary", "costs", "others", "reproduce"],
             sections.Select(section => section.Id));
         Assert.Equal(
             [
-                "configs/retention.json", "configs/quickstart.json", "configs/knobs.json",
+                "configs/retention.json", "configs/regions.json", "configs/knobs.json",
                 "configs/ablations.json",
             ],
             sections[^2].Commands.Select(command => command.Line["walsweep run ".Length..]));
@@ -286,7 +257,8 @@ public sealed partial class OpeningTests
     private static Outcome Taking(double recoveryS) => (_caughtUp with { RecoveryS = recoveryS }).Outcome;
 
     /// <summary>The answer and its remarks for 1,000 scenarios with these outcomes, on a line each and with plain spaces.</summary>
-    private static string Answer(string[] versions, Func<int, Outcome[]> outcomesOf)
+    private static string Answer(
+        string[] versions, Func<int, Outcome[]> outcomesOf, params (string Version, Promise Promise, Kept Kept)[] flaws)
     {
         var config = Configs.With($"\"protocols\": [{string.Join(", ", versions.Select(version => $"\"{version}\""))}]");
         var counts = SweepTally.CountsOf(config);
@@ -295,17 +267,22 @@ public sealed partial class OpeningTests
             counts.Add([], 1, Durability.SyncQuorum, outcomesOf(index));
         }
 
-        // The outcomes are made up, so the real versions' sequences of faults must have no say.
-        var opening = Opening.Of(new(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts) { Safety = new() });
-        Assert.Equal("Which version should we build?", opening.Question);
-        return string.Join('\n', opening.Cautions.Prepend(opening.Heading)).Replace('\u00a0', ' ');
+        // The outcomes are made up, so the versions keep every promise but for the given flaws.
+        var kept = _flawless.Value.Result;
+        var check = new ShallowCheck(kept with { Versions = [.. config.Protocols.Select(one => kept.Versions[0] with { Version = one })] })
+        {
+            BrokenInSample = flaws.ToDictionary(one => (config.Protocols[versions.IndexOf(one.Version)], one.Promise), one => one.Kept),
+        };
+        var summary = counts.Summarize(config.Protocols, hasFailover: false);
+        var opening = SweepAnswer.Of(new(config, 1_000, summary, counts) { Safety = new() { Check = check } });
+        return string.Join('\n', opening.Warnings.Prepend(opening.Headline)).Replace('\u00a0', ' ');
     }
 
-    private static ReportCell Cell(Opening opening, string version, string column) =>
-        opening.Numbers!.Rows
-            .Single(row => row.Version == version).Cells[opening.Numbers.Columns.ToList().FindIndex(one => one.Name == column)];
+    private static ReportCell Cell(SweepAnswer opening, string version, string column) =>
+        opening.Table!.Rows
+            .Single(row => row.Version == version).Cells[opening.Table.Columns.ToList().FindIndex(one => one.Name == column)];
 
-    private static (string V1, string V15, string V2) Texts(Opening opening, string column) =>
+    private static (string V1, string V15, string V2) Texts(SweepAnswer opening, string column) =>
         (Cell(opening, "v1", column).Text, Cell(opening, "v1_5", column).Text, Cell(opening, "v2", column).Text);
 
     /// <summary>A sweep of these versions with these rows.</summary>

@@ -106,7 +106,7 @@ public sealed class OverviewMapsTests
         var times = new SimulatedFindings(ConfigOf(Choice), 2000);
         var late = times.Trials.Where(trial => trial.Version == ProtocolVersion.V2 && !double.IsNaN(trial.Outcome.RecoveryS))
             .Average(trial => trial.Outcome.RecoveryS > 60 ? 1.0 : 0);
-        MessageAssert.InOrder(RecoverySlide.Of(times.Findings)!.Title, $"After 1 min, {NumberText.Percent(late)} of", "under V2,");
+        MessageAssert.InOrder(RecoverySlide.Of(times.Findings)!.Title, $"After 1 min, {NumberText.Percent(late)} of", "under V2");
     }
 
     [Fact]

@@ -277,8 +277,8 @@ public sealed class PairSectionTests
     }
 
     [Theory]
-    [InlineData("""["v2"]""", "configs/quickstart.json", "configs/ablations.json")]
-    [InlineData("""["v2", "v2_no_reservation"]""", "configs/quickstart.json", null)]
+    [InlineData("""["v2"]""", "configs/regions.json", "configs/ablations.json")]
+    [InlineData("""["v2", "v2_no_reservation"]""", "configs/regions.json", null)]
     [InlineData("""["v1", "v2"]""", null, "configs/ablations.json")]
     [InlineData("""["v2_no_reservation", "v1"]""", null, "configs/ablations.json")]
     public void A_sweep_without_pairs_or_ablations_suggests_a_config_that_has_them(

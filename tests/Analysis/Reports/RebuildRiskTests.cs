@@ -13,7 +13,8 @@ public sealed class RebuildRiskTests
         var (lost, trials) = Count(_disks, ProtocolVersion.V2, "rebuild");
         var share = NumberText.RarePercent((double)lost / trials);
         MessageAssert.InOrder(
-            Opening.Of(_disks.Findings).Heading, "disks", "V2 loses acknowledged writes", share, "rebuild", "none", "catch-up");
+            string.Join(' ', SweepAnswer.Of(_disks.Findings).Notes),
+            "disks", "V2 loses acknowledged writes", share, "rebuild", "none", "catch-up");
     }
 
     [Fact]
@@ -40,7 +41,6 @@ public sealed class RebuildRiskTests
     {
         var findings = Sweep(weather, 200).Findings;
         static bool Claims(string text) => text.Contains("no disk is lost", StringComparison.Ordinal);
-        Assert.Equal(claims, Claims(VersionsOpening.Safety(findings, ProtocolVersion.V2)));
         Assert.Equal(claims, SafetySection.Build(findings)!.Paragraphs.Any(Claims));
     }
 

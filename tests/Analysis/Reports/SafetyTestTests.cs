@@ -61,11 +61,8 @@ public sealed class SafetyTestTests : IDisposable
     [Fact]
     public void The_first_table_shows_it_and_each_printed_example_replays_its_loss()
     {
-        var (output, errors) = Run($"\"weather\": {{ {_bothFail} }}");
-        Assert.Matches(@"acknowledged writes lost if the primary fails too \(sync_quorum\) +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
-        MessageAssert.InOrder(output, "acknowledged writes lost", "none in 2,000", "discarded writes come back", "time without writes");
-        Assert.Contains(Path.Combine("report", "safety-test.json"), errors, StringComparison.Ordinal);
-        Assert.DoesNotContain("cannot separate", errors, StringComparison.Ordinal);
+        var (output, _) = Run($"\"weather\": {{ {_bothFail} }}");
+        Assert.Matches(@"lost in random failovers +[\d.]+.% +[\d.]+.% +none in 2,000\n", output);
 
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
@@ -86,9 +83,9 @@ public sealed class SafetyTestTests : IDisposable
     }
 
     [Fact]
-    public void It_says_when_a_single_failing_replica_cannot_separate_the_versions() => MessageAssert.Names(
+    public void A_sample_without_a_loss_does_not_outweigh_a_sequence_that_was_found() => MessageAssert.Names(
         Run("""  "weather": { "outage": { "log_uniform": ["1s", "1h"] } }""").Output,
-        "cannot separate V1.5 from V2", "only one replica", "correlated_probability");
+        "V2 is safer than V1.5", "V1.5 lost no write in this sample");
 
     [Fact]
     public void A_horizon_before_the_end_of_the_failure_is_lifted_for_the_test() =>
@@ -112,17 +109,17 @@ public sealed class SafetyTestTests : IDisposable
               { "name": "fast", "of": "v2", "rules": { "fencing": "v1_5" }, "parameters": { "retention_bytes": "4GiB" } }],
             "weather": { "outage": { "log_uniform": ["20s", "1min"] } }
             """).Output,
-        "avoids two primaries at once (unlike fast), but recovers");
+        "V2 is safer than fast", "fast can have two primaries");
 
     [Fact]
-    public void A_loss_that_is_too_rare_to_decide_is_named_in_the_answer() => MessageAssert.InOrder(
+    public void A_rare_loss_outweighs_a_faster_recovery() => MessageAssert.InOrder(
         Run("""
             "protocols": [{ "name": "leased", "of": "v1_5", "rules": { "fencing": "v2" } }, "v2"],
             "weather": {
               "outage": { "log_uniform": ["1s", "10min"] }, "outages": 3, "correlated_probability": 0.05, "correlated_delay": "0.001us"
             }
             """).Output,
-        "Run more scenarios: V2 may be safer than leased", "none seen vs 0.", "If it is not", "build leased: it", "recovers faster");
+        "V2 is safer than leased");
 
     [Fact]
     [Heavy]
@@ -130,13 +127,13 @@ public sealed class SafetyTestTests : IDisposable
     {
         Run($"\"weather\": {{ {_bothFail} }}");
         string output = TestCli.Expect(ExitCode.Done, "run", _folder["out/report/safety-test.json"], "--out", _folder["test"]).Output;
-        MessageAssert.InOrder(output, "build V2: it loses acknowledged writes less often than V1.5", "none seen vs");
+        MessageAssert.InOrder(output, "V2 is safer than V1.5", "lost in this sweep", "none in");
     }
 
     [Fact]
     public void A_sweep_of_rules_says_which_one_the_test_needs() => MessageAssert.Names(
         Run($"\"protocols\": [\"v2\", \"v2_no_lineage_promotion\"], \"weather\": {{ {_bothFail} }}").Output,
-        "For safety it needs promotion by lineage");
+        "V2 needs promotion by lineage for safety");
 
     [Fact]
     public void If_it_cannot_run_the_report_is_written_and_says_why()
@@ -157,7 +154,7 @@ public sealed class SafetyTestTests : IDisposable
             ExitCode.Done, "run", "overnight", "--count", "60k", "--protocols", "v1,v1_5,v2,v2_2,v1_5_tuned",
             "--set", Device, "--set", Replay, "--set", "parameters.rate_estimate=1",
             "--out", _folder["out"], "--no-slides").Output;
-        MessageAssert.InOrder(output, "build V2.2:", "catches up less often than V1.5 tuned", "V2 loses acknowledged writes less often");
+        MessageAssert.InOrder(output, "V2.2 is safer than V2", "V1.5 tuned", "Catch-up instead of a rebuild?", "92 %");
         void Check(string table, string column, double tolerance, params double[] percents) => Assert.All(
             StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"])).Zip(percents),
             pair => Assert.Equal(pair.Second, 100 * pair.First.Number(column) / pair.First.Number("trials"), pair.Second * tolerance));

@@ -11,28 +11,25 @@ public sealed partial class SettingSectionTests
     /// of the table of the defaults.
     /// </summary>
     [Theory]
-    [InlineData(_tooFew, "undecided", "too small", "retention bytes and max rounds")]
-    [InlineData(_tooFewRounds, "no", "Use max rounds 128", "promotion hold 1 s", "than with the defaults")]
-    [InlineData(_good, "yes", "Keep the defaults", "max rounds and promotion hold")]
+    [InlineData(_tooFew, "undecided", "Too few", "retention and round limit")]
+    [InlineData(_tooFewRounds, "no", "does better with other settings", "128, 1 s", "best")]
+    [InlineData(_good, "yes", "Keep the default", "round limit and promotion hold")]
     public void The_opening_says_which_setting_to_choose(string space, string efficient, params string[] facts)
     {
         var config = Configs.Parse($$"""{ "name": "advice", "count": 20000, "protocols": ["v2"], {{space}} }""");
         var findings = new SimulatedFindings(config, 20_000).Findings;
-        var opening = Opening.Of(findings);
-        MessageAssert.InOrder(opening.Heading, facts);
-        Assert.Equal("knobs", opening.NextSection);
-        var (section, numbers) = (SettingSection.Build(findings), opening.Numbers!);
+        var opening = SweepAnswer.Of(findings);
+        MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
+        Assert.Equal("knobs", opening.OwnSection);
+        var (section, numbers) = (SettingSection.Build(findings), opening.SmallTables[0]);
         var table = section.Tables.Single(table => table.Name == "knobs-defaults");
-        var (inFile, shown) = RowsOf(table.Name, section).Zip(table.Rows)
-            .Single(row => row.First["x_knob"] == numbers.Columns[1].Name && row.First["y_knob"] == numbers.Columns[2].Name);
+        var (inFile, shown) = RowsOf(table.Name, section).Zip(table.Rows).Single();
         Assert.Equal((efficient, efficient == "no" ? "false" : "true"), (shown.Cells[2].Text, inFile["efficient"]));
         foreach (var (row, prefix) in numbers.Rows.Zip(["", "nearest_"]))
         {
-            foreach (var share in (string[])["not_caught_up", "needless_rebuilds", "not_recovered"])
-            {
-                Assert.Equal(NumberText.Percent(Number(inFile[prefix + share])),
-                    row.Cells[numbers.Columns.ToList().FindIndex(column => column.Name == share)].Text);
-            }
+            Assert.Equal(
+                ((string[])["not_recovered", "not_caught_up"]).Select(share => NumberText.Percent(1 - Number(inFile[prefix + share]))),
+                row.Cells.Skip(1).Take(2).Select(cell => cell.Text));
         }
     }
 
@@ -59,10 +56,10 @@ public sealed partial class SettingSectionTests
 
     /// <summary>Half the retention costs less. But 150 scenarios cannot show that as many replicas catch up with it.</summary>
     [Theory]
-    [InlineData(150, 0.6, "too small", "retention bytes and promotion hold")]
-    [InlineData(150, 0.5, "too small", "retention bytes and promotion hold")]
-    [InlineData(50_000, 0.6, "Keep the defaults", "retention bytes and promotion hold")]
-    [InlineData(50_000, 0.5, "Use retention bytes 32 MiB – 64 MiB", "promotion hold 1 s – 2 s", "about as well", "saves on retention")]
+    [InlineData(150, 0.6, "Too few", "retention and promotion hold")]
+    [InlineData(150, 0.5, "Too few", "retention and promotion hold")]
+    [InlineData(50_000, 0.6, "Keep the default", "retention and promotion hold")]
+    [InlineData(50_000, 0.5, "other settings", "32 MiB – 64 MiB, 1 s – 2 s", "best")]
     public void A_cheaper_setting_is_recommended_only_once_it_is_shown_to_be_no_worse(
         int count, double rebuiltWithLess, params string[] facts)
     {
@@ -84,8 +81,7 @@ public sealed partial class SettingSectionTests
             counts.Add([48 * MiB, 1.5], 0, Durability.SyncQuorum, [Of(rebuiltWithLess)]);
         }
 
-        MessageAssert.InOrder(
-            Opening.Of(new SweepFindings(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts)).Heading,
-            facts);
+        var opening = SweepAnswer.Of(new(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
     }
 }

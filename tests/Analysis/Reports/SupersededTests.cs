@@ -10,12 +10,12 @@ public sealed class SupersededTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Every_shipped_config_that_compares_generations_runs_V23_and_shows_no_earlier_proposal()
+    public void Every_older_shipped_config_that_compares_generations_runs_V23_and_shows_no_earlier_proposal()
     {
         string[] paths =
         [
             .. ((string[])["configs", "configs/questions"]).SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.json"))
-                .Where(path => Path.GetFileName(path) is not ("walsweep.schema.json" or "server.json")),
+                .Where(path => Path.GetFileNameWithoutExtension(path) is not ("walsweep.schema" or "server" or "regions" or "boundaries")),
         ];
         var comparing = paths.Select(path => ConfigReader.Load(path))
             .Where(config => config.Protocols.Count > 1 && !config.Name.StartsWith("ablations", StringComparison.Ordinal)).ToList();
@@ -31,7 +31,7 @@ public sealed class SupersededTests : IDisposable
         var (_, table, errors) = TestCli.RunAt(200, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"]);
         Assert.Contains("V2.3", table, StringComparison.Ordinal);
         Assert.DoesNotMatch(@"V2\.[12]", table + File.ReadAllText(_folder["out/report/regions.svg"]));
-        Assert.Contains("Build V2.3", table + errors, StringComparison.Ordinal);
+        Assert.Matches(@"(?m)^V2\.3 ", table + errors);
         MessageAssert.Names(File.ReadAllText(_folder["out/report/summary.csv"]), "\nv2_1,", "\nv2_2,", "\nv2_3,");
         MessageAssert.Names(File.ReadAllText(_folder["out/report/pair-times.csv"]), "v2_1,", "v2_2,");
         MessageAssert.Names(File.ReadAllText(_folder["out/report/safety-test.csv"]), ",v2_1,", ",v2_2,");

@@ -1,16 +1,17 @@
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>The numbers of "What our guesses decide" in results/README.md, which the published tables do not have.</summary>
+/// <summary>The numbers in results/README.md that the published tables do not have.</summary>
 [Heavy]
 public sealed class GuessesTests
 {
-    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
-    private static readonly string _page = Golden.Read("results/README.md").Replace("\n  ", " ", StringComparison.Ordinal);
+    private static readonly SweepConfig _sweep = PublishedClaimsTests.Sweep;
+    private static readonly string _page = Golden.Read("results/README.md").Replace("\n  ", " ", StringComparison.Ordinal)
+        .Replace('\n', ' ');
 
     [Fact]
     public void Most_losses_of_V1_5_need_an_outage_of_both_replicas()
     {
-        var trials = Run(SafetyTest.ConfigOf(_overnight), ProtocolVersion.V15, SafetyTest.MostScenarios);
+        var trials = Run(SafetyTest.ConfigOf(_sweep), ProtocolVersion.V15, SafetyTest.MostScenarios);
         int Losses(bool hitsBoth) => trials[hitsBoth].Count(trial => trial.LostEntries > 0);
         AssertSays($"Of V1.5's {Losses(true) + Losses(false)} losses, {Losses(true)} come from");
         AssertSays($"In the others it loses writes in {100.0 * Losses(false) / trials[false].Count():0.0} %");
@@ -22,15 +23,28 @@ public sealed class GuessesTests
         var disks = ConfigReader.Load(Golden.PathOf("configs/disks.json"));
         double Lost(ProtocolVersion version) =>
             Run(disks, version, 40_000).SelectMany(some => some).Average(one => one.LostEntries > 0 ? 100 : 0);
-        Assert.Equal((0, 0), (Lost(ProtocolVersion.V15), Lost(ProtocolVersion.V23)));
-        AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 and V2.3 in none");
+        Assert.Equal((0, 0), (Lost(ProtocolVersion.V15), Lost(Variant.V2Amended)));
+        AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 and V2 amended in none");
     }
 
     [Fact]
-    public void Outages_of_both_replicas_hide_how_much_longer_V2_3_holds_writes_up()
+    public void Outages_of_both_replicas_hide_how_much_longer_V2_amended_holds_writes_up()
     {
-        double BlockedS(ProtocolVersion version) => Run(_overnight, version, 100_000)[false].Average(trial => trial.BlockedS);
-        AssertSays($"{BlockedS(ProtocolVersion.V23):0} s against {BlockedS(ProtocolVersion.V2):0.0} s");
+        double BlockedS(ProtocolVersion version) => Run(_sweep, version, 100_000)[false].Average(trial => trial.BlockedS);
+        AssertSays($"{BlockedS(Variant.V2Amended):0} s against {BlockedS(ProtocolVersion.V2):0.0} s");
+    }
+
+    [Fact]
+    public void An_improved_V1_5_comes_close()
+    {
+        double Percent(SweepConfig config, string name, int scenarios, Func<Outcome, bool> counts) =>
+            Run(config, ProtocolVersion.Find(name, _sweep.Protocols)!, scenarios)
+                .SelectMany(some => some).Average(one => counts(one) ? 100 : 0);
+        double Ending(Fate fate) => Percent(_sweep, "rival", 100_000, one => Fates.Of(one.Ended, one.Path, one.Explicit) == fate);
+        var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", SafetyTest.MostScenarios, one => one.LostEntries > 0);
+        AssertSays($"catches up in {Ending(Fate.CaughtUp):0} % of the scenarios");
+        AssertSays($"leaves {Ending(Fate.NotRecovered):0.0} % unrecovered");
+        AssertSays($"in {lost:0.0} % of the failovers");
     }
 
     private static void AssertSays(FormattableString text) =>
@@ -39,13 +53,13 @@ public sealed class GuessesTests
     /// <summary>The outcomes, by whether both replicas drop out.</summary>
     private static ILookup<bool, Outcome> Run(SweepConfig config, ProtocolVersion version, int scenarios)
     {
-        var source = config.CreateSource();
+        var source = config.With([version]).CreateSource(version);
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[ParameterSpace.Slots]);
         return Enumerable.Range(0, scenarios).Select(index =>
         {
             var faults = timeline[..source.Draw(index, out var parameters, timeline, varied, out _)];
             var replicas = faults.Where(fault => fault is { Kind: FaultKind.LinkDown or FaultKind.Crash, Node: > 0 });
-            var outcome = Simulation.Run(version, new Scenario(in parameters, faults));
+            var outcome = Simulation.Run(version.Base, new Scenario(in parameters, faults));
             return (HitsBoth: replicas.DistinctBy(fault => fault.Node).Count() > 1, Outcome: outcome);
         }).ToLookup(trial => trial.HitsBoth, trial => trial.Outcome);
     }

@@ -1,45 +1,41 @@
+using WalSweep.Analysis.Checking;
+
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>The scenarios of overnight with other guesses: every number is multiplied by its own factor between 1/3 and 3.</summary>
-internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterSpec> changes)
+/// <summary>The scenarios of a sweep with other guesses: every number is multiplied by its own factor between 1/3 and 3.</summary>
+internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDefinition, ParameterSpec> changes)
 {
-    private const int _scenarios = 3_000;
-
-    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+    private const int _scenarios = 3_000, _scenariosForLimits = 50_000;
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
+    private readonly Dictionary<string, ShallowCheck> _checks = [];
+    private LimitCounts[]? _limits;
 
-    public IEnumerable<ParameterDefinition> Changed => changes.Keys;
+    public bool IsValid => sweep.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
 
-    public bool IsValid => _overnight.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
+    public SweepConfig Config => sweep.Sample("-mix", "", _scenarios, changes);
 
-    public SweepConfig Config => _overnight.Sample("-mix", "", _scenarios, changes);
+    private SpaceSpecs Specs { get; } = sweep.Specs.With(changes);
 
-    private SpaceSpecs Specs { get; } = _overnight.Specs.With(changes);
-
-    public static Mix Draw(int seed)
+    public static Mix Draw(SweepConfig sweep, int seed)
     {
         var draws = 0u;
         double Factor() => Math.Pow(3, (2 * CounterRandom.Uniform(1, seed, 0, draws++)) - 1);
         while (true)
         {
             var changes = ParameterSpace.All.Except([VolumeParameters.Replicas, RecoveryParameters.EventBudget])
-                .Where(one => _overnight.Specs.Support(one).Max is > 0 and < double.PositiveInfinity)
-                .ToDictionary(one => one, one => Scaled(one, _overnight.Specs[one], Factor()));
+                .Where(one => sweep.Specs.Support(one).Max is > 0 and < double.PositiveInfinity)
+                .ToDictionary(one => one, one => Scaled(one, sweep.Specs[one], Factor()));
             changes[RecoveryParameters.RebuildTail] = new ConstantSpec(seed % Enum.GetValues<RebuildTail>().Length);
-            if (new Mix((ulong)seed, changes) is { IsValid: true } mix)
+            if (new Mix(sweep, (ulong)seed, changes) is { IsValid: true } mix)
             {
                 return mix;
             }
         }
     }
 
-    /// <summary>The same mix, but with one number as in overnight.</summary>
-    public Mix Without(ParameterDefinition change) => new(seed, changes.Where(one => one.Key != change).ToDictionary());
-
-    public string Describe(ParameterDefinition change) => change == RecoveryParameters.RebuildTail
-        ? $"`{change.Key}: {Units.Format(Specs.Support(change).Min, change.Unit)}`"
-        : $"{(Specs.Support(change).Max > _overnight.Specs.Support(change).Max ? "higher" : "lower")} `{change.Key}`";
+    /// <summary>The same mix, but with one number as in the sweep.</summary>
+    public Mix Without(ParameterDefinition change) => new(sweep, seed, changes.Where(one => one.Key != change).ToDictionary());
 
     public double Share(string version, Fate fate) => Run(version).Average(trial => FateOf(trial) == fate ? 1 : 0);
 
@@ -54,20 +50,34 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
 
     public double WalBytes(string version) => Run(version).Average(trial => trial.WalPeakBytes);
 
-    /// <summary>The scenarios in which one version recovers clearly sooner than another.</summary>
-    public int Sooner(string version, string than) =>
-        Run(version).Zip(Run(than)).Count(pair => Clearly.IsLonger(TimeOf(pair.Second), TimeOf(pair.First)));
+    /// <summary>What a report's search for harmful sequences finds.</summary>
+    public Kept Keeps(string name, Promise promise)
+    {
+        if (!_checks.TryGetValue(name, out var check))
+        {
+            var version = ProtocolVersion.Find(name, sweep.Protocols)!;
+            _checks[name] = check = ShallowCheck.Run(Config, [version], Durability.SyncQuorum, new() { MaxDegreeOfParallelism = 1 });
+        }
+
+        return check.Keeps(check.Result.Versions[0], promise);
+    }
+
+    /// <summary>V2 with a limit and without it, in the scenarios that it decides.</summary>
+    public PairedMeans Lifting(V2Limit limit)
+    {
+        _limits ??= LimitTrials.Count(Config.With([ProtocolVersion.V2]), Design.Of(ProtocolVersion.V2), _scenariosForLimits, default);
+        return _limits[V2Limit.All.ToList().IndexOf(limit)].Decided;
+    }
 
     /// <summary>The same mix with one more number set.</summary>
-    public Mix With(ParameterDefinition parameter, double value) => new(seed, new(changes) { [parameter] = new ConstantSpec(value) });
+    public Mix With(ParameterDefinition parameter, double value) =>
+        new(sweep, seed, new(changes) { [parameter] = new ConstantSpec(value) });
 
     public int Losses(string version) => Run(version, primaryFails: true).Count(trial => trial.LostEntries > 0);
 
     public int Leaks(string version) => Run(version, primaryFails: true).Count(trial => trial.LeakedEntries > 0);
 
     private static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
-
-    private static double TimeOf(Outcome trial) => Timings.TimeOf(trial.RecoveryS, FateOf(trial));
 
     private static ParameterSpec Scaled(ParameterDefinition of, ParameterSpec spec, double factor, bool isRatio = false)
     {
@@ -93,8 +103,8 @@ internal sealed class Mix(ulong seed, Dictionary<ParameterDefinition, ParameterS
             return trials;
         }
 
-        var version = ProtocolVersion.Find(name, _overnight.Protocols)!;
-        var source = new ScenarioSource((primaryFails ? Specs.With(SafetyTest.Weather) : Specs).For(version), _overnight.Durability, seed);
+        var version = ProtocolVersion.Find(name, sweep.Protocols)!;
+        var source = new ScenarioSource((primaryFails ? Specs.With(SafetyTest.Weather) : Specs).For(version), sweep.Durability, seed);
         var (timeline, varied, state) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount], new TrialState());
         trials = new Outcome[_scenarios];
         for (var index = 0; index < trials.Length; index++)

@@ -8,6 +8,8 @@ public sealed class PlanClaimsTests
     private const string _file = "tests/Repository/Claims/plans.txt";
     private const int _mixes = 200;
 
+    private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
+
     /// <summary>A plan is its smallest safe changes, and then its next two steps.</summary>
     private static readonly (string Text, Func<string[], bool> Holds)[] _claims =
     [
@@ -42,7 +44,7 @@ public sealed class PlanClaimsTests
     private static string PlanOf(int seed)
     {
         var route = new RulesStudy(
-            new(Mix.Draw(seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
+            new(Mix.Draw(_overnight, seed).Config, ProtocolVersion.V15, RulesQuestion.DefaultTarget) { Scenarios = 1500, Faults = 3 },
             new() { MaxDegreeOfParallelism = 1 }).FindRoute(mostSteps: 3);
         static string Names(IEnumerable<Change>? changes) => changes is null ? "nothing" : string.Join(" + ", changes);
         var safe = route.Kept == Promises.OfSafety ? string.Join(" or ", route.Smallest.Select(Names)) : "no safe set";

@@ -1,62 +1,89 @@
-using System.Text.RegularExpressions;
+using UglyToad.PdfPig;
+using WalSweep.Analysis.Checking;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>Whether the published claims depend on the numbers that overnight assumes.</summary>
-public sealed partial class PublishedClaimsTests
+/// <summary>Whether the published claims depend on the numbers that the sweep "boundaries" assumes.</summary>
+public sealed class PublishedClaimsTests
 {
-    private const string _page = "results/claims.md", _tuned = "v1_5_tuned", _built = "v1_5_built", _hardened = "v1_5_hardened";
-    private const int _mixes = 200, _explainedMixes = 6;
+    private const string _page = "results/claims.md", _amended = "v2_amended", _built = "v1_5_built", _rival = "rival";
+    private const int _mixes = 200;
 
-    private static readonly (string Text, bool IsMade, Func<Mix, bool> Holds)[] _claims =
+    /// <summary>The published sweep, with two more forms of V1.5.</summary>
+    internal static SweepConfig Sweep { get; } = ConfigReader.LoadChanged(
+        Golden.PathOf("configs/boundaries.json"),
+        [new("--set", "protocols", Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0])]);
+
+    /// <summary>In the order of the deck. Null means that a mix does not reach the limit.</summary>
+    private static readonly (string Text, Func<Mix, bool?> Holds)[] _titles =
     [
-        ("V1.5 loses acknowledged writes, tuned or as built", true, mix => mix.Losses(_tuned) > 0 && mix.Losses(_built) > 0),
-        ("Most of V1.5's losses need an outage of both replicas", true,
-            mix => 2 * mix.With(WeatherParameters.CorrelatedProbability, 0).Losses("v1_5") < mix.Losses("v1_5")),
-        ("V2, V2.3 and V1.5 hardened lose none, and bring no discarded write back", true,
-            mix => new[] { "v2", "v2_3", _hardened }.Sum(version => mix.Losses(version) + mix.Leaks(version)) == 0),
-        ("V2 recovers faster than V1", true, mix => mix.MedianS("v2") < mix.MedianS("v1")),
-        ("V2 catches up more often than V1.5, with fewer accidents", true,
-            mix => IsRarer(mix, Fate.CaughtUp, "v1_5", "v2") && IsRarer(mix, Fate.RebuiltByAccident, "v2", "v1_5")),
-        ("With `rebuild_tail: held`, V2 leaves more replicas unrecovered than V1.5", true,
-            mix => IsRarer(mix.Without(RecoveryParameters.RebuildTail), Fate.NotRecovered, "v1_5", "v2")),
-        ("V2 tuned keeps several times the WAL of V2.3", true, mix => mix.WalBytes("v2_tuned") > 3 * mix.WalBytes("v2_3")),
-        ("V1.5 hardened catches up more often than V2.3", true, mix => IsRarer(mix, Fate.CaughtUp, "v2_3", _hardened)),
-        ("V2.3 catches up more often than V2, and recovers no fewer replicas", true,
-            mix => IsRarer(mix, Fate.CaughtUp, "v2", "v2_3") && !IsRarer(mix, Fate.NotRecovered, "v2", "v2_3")),
-        ("V2.3 keeps more WAL than V2", true, mix => mix.WalBytes("v2_3") > mix.WalBytes("v2")),
-        ("V2 recovers faster than V1.5", false, mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
-        ("V2.3 has a shorter median than V1.5 hardened", false, mix => mix.MedianS("v2_3") < mix.MedianS(_hardened)),
-        ("V2.3 is clearly sooner than V1.5 hardened more often than the reverse", false,
-            mix => mix.Sooner("v2_3", _hardened) > mix.Sooner(_hardened, "v2_3")),
-        ("V2.3 holds writes up for longer than V2", false, mix => mix.BlockedS("v2_3") > mix.BlockedS("v2")),
+        ("Build V2 amended: it is safer than V2", mix => IsSafe(mix, _amended) && !IsSafe(mix, "v2")),
+        ("V2 stops catching up when the missed WAL exceeds the retention",
+            mix => 2 * mix.Lifting(V2Limit.Retention).Scenarios > V2Limit.All.Sum(limit => mix.Lifting(limit).Scenarios)),
+        ("V1.5 loses acknowledged writes that V2 keeps",
+            mix => mix.Keeps("v1_5", Promise.Lost) == Kept.No && mix.Keeps("v2", Promise.Lost) is Kept.Yes or Kept.UnlessDiskDies),
+        ("Limiting the retention avoids write stalls", mix => Bought(mix, V2Limit.Retention)?.Contains(LimitMeasure.WithoutWrites)),
+        ("Stopping after 32 rounds gains nothing", mix => Bought(mix, V2Limit.Rounds)?.Count.Equals(0)),
+        ("Ending a reservation after 5 min saves no WAL", mix => !Bought(mix, V2Limit.Expiry)?.Contains(LimitMeasure.Wal)),
+        ("Refusing a copy that cannot fit saves traffic", mix => Bought(mix, V2Limit.Grant)?.Contains(LimitMeasure.Sent)),
+        ("V2 amended catches up more often than V2", mix => IsRarer(mix, Fate.CaughtUp, "v2", _amended)),
     ];
+
+    private static readonly (string Text, Func<Mix, bool?> Holds)[] _others =
+    [
+        ("V2 can break a safety promise if a disk dies",
+            mix => Promises.In(Promises.OfSafety).Any(promise => mix.Keeps("v2", promise) == Kept.UnlessDiskDies)),
+        ("V2 catches up more often than V1.5, with fewer accidents",
+            mix => IsRarer(mix, Fate.CaughtUp, "v1_5", "v2") && IsRarer(mix, Fate.RebuiltByAccident, "v2", "v1_5")),
+        ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5 and V2 amended",
+            mix => mix.Without(RecoveryParameters.RebuildTail) is var held
+                && IsRarer(held, Fate.NotRecovered, "v1_5", "v2") && IsRarer(held, Fate.NotRecovered, _amended, "v2")),
+        ("V2 amended keeps more WAL than V2", mix => mix.WalBytes(_amended) > mix.WalBytes("v2")),
+        ("Most of V1.5's losses need an outage of both replicas",
+            mix => 2 * mix.With(WeatherParameters.CorrelatedProbability, 0).Losses("v1_5") < mix.Losses("v1_5")),
+        ("The real V1.5 loses writes less often than ours", mix => mix.Losses(_built) < mix.Losses("v1_5")),
+        ("With more WAL and the safety rules, V1.5 loses no write in the sample", mix => mix.Losses(_rival) + mix.Leaks(_rival) == 0),
+        ("It then catches up more often than V2 amended", mix => IsRarer(mix, Fate.CaughtUp, _amended, _rival)),
+    ];
+
+    private static readonly (string Text, Func<Mix, bool?> Holds)[] _dropped =
+    [
+        ("V2 recovers faster than V1.5", mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
+        ("V2 amended blocks writes longer than V2", mix => mix.BlockedS(_amended) > mix.BlockedS("v2")),
+    ];
+
+    [Fact]
+    public void The_titles_are_those_of_the_published_slides()
+    {
+        static string Packed(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
+        using var deck = PdfDocument.Open(Golden.PathOf("results/published/review.pdf"));
+        Assert.Equal(_titles.Length, deck.NumberOfPages);
+        Assert.All(
+            _titles.Zip(deck.GetPages()),
+            slide => Assert.StartsWith(Packed(slide.First.Text), Packed(slide.Second.Text), StringComparison.Ordinal));
+    }
 
     [Fact]
     [Heavy]
     public void Each_claim_holds_in_nineteen_mixes_of_twenty_or_is_dropped()
     {
-        var seeds = Enumerable.Range(0, _mixes).ToList();
-        var holds = seeds.AsParallel().AsOrdered().Select(Mix.Draw)
-            .Select(mix => Array.ConvertAll(_claims, one => one.Holds(mix))).ToList();
-        var results = _claims.Select((claim, at) => (Claim: claim, Failed: seeds.FindAll(seed => !holds[seed][at]))).ToList();
-        var lines = results.Select(one => $"| {(one.Claim.IsMade ? "" : "*Dropped:* ")}{one.Claim.Text} | {_mixes - one.Failed.Count} "
-            + $"| {WhatBreaks(one.Claim.Holds, one.Failed)} |\n");
-        var table = $"| claim | holds in | what breaks it |\n|---|--:|---|\n{string.Concat(lines)}";
-        Golden.Check(_page, Table().Replace(Golden.Read(_page), table));
-        Assert.Contains(table, Golden.Read(_page), StringComparison.Ordinal);
-        Assert.All(results, one => Assert.True(one.Claim.IsMade == one.Failed.Count <= _mixes / 20, one.Claim.Text));
+        (string Text, Func<Mix, bool?> Holds)[] claims = [.. _titles, .. _others, .. _dropped];
+        var byMix = Enumerable.Range(0, _mixes).AsParallel().Select(seed => Mix.Draw(Sweep, seed))
+            .Select(mix => Array.ConvertAll(claims, claim => claim.Holds(mix))).ToList();
+        var results = claims.Select((claim, at) => (
+            Text: at < _titles.Length ? $"Slide {at + 1}: {claim.Text}" : claim.Text, IsMade: !_dropped.Contains(claim),
+            Holding: byMix.Count(holds => holds[at] == true), Reaching: byMix.Count(holds => holds[at] is not null))).ToList();
+        var lines = results.Select(one => $"| {(one.IsMade ? "" : "*Not claimed:* ")}{one.Text} | {one.Holding} of {one.Reaching} |");
+        DerivedTable.Check(_page, "## The claims", ["| claim | holds in |", "|---|--:|", .. lines]);
+        Assert.All(results, one => Assert.True(one.Reaching > 0 && one.IsMade == (20 * one.Holding >= 19 * one.Reaching), one.Text));
     }
+
+    private static bool IsSafe(Mix mix, string version) =>
+        Promises.In(Promises.OfSafety).All(promise => mix.Keeps(version, promise) == Kept.Yes);
 
     private static bool IsRarer(Mix mix, Fate fate, string under, string than) => mix.Share(under, fate) < mix.Share(than, fate);
 
-    /// <summary>The change that most often lets a failed claim hold again when it alone is taken back.</summary>
-    private static string WhatBreaks(Func<Mix, bool> holds, List<int> failed) => failed.Take(_explainedMixes).Select(Mix.Draw)
-        .SelectMany(mix => mix.Changed.AsParallel().AsOrdered()
-            .Where(change => mix.Without(change) is { IsValid: true } undone && holds(undone)).Select(mix.Describe))
-        .CountBy(change => change).OrderByDescending(count => count.Value).Select(count => count.Key)
-        .FirstOrDefault(failed.Count == 0 ? "" : "no single number");
-
-    [GeneratedRegex(@"^\| claim .*\n(\|.*\n)*", RegexOptions.Multiline)]
-    private static partial Regex Table();
+    /// <summary>What clearly gets worse without a limit; null if it decides too few scenarios for a report to judge it.</summary>
+    private static List<LimitMeasure>? Bought(Mix mix, V2Limit limit) =>
+        mix.Lifting(limit) is { Scenarios: >= 30 } some ? some.Prices : null;
 }

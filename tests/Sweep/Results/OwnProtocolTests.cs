@@ -168,9 +168,9 @@ public sealed class OwnProtocolTests
         var reportFolder = Path.GetDirectoryName(page)!;
         Dictionary<string, string> FromCounts() => TemporaryFolder.HashesOf(reportFolder)
             .Where(file => Path.GetExtension(file.Key) is ".csv" or ".svg" && file.Key.Split('-')[0] is not ("cluster" or "lost"))
-            .Append(new("verdict", JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString()))
             .ToDictionary();
-        var written = FromCounts();
+        string Verdict() => JsonNode.Parse(File.ReadAllText($"{reportFolder}/verdict.json"))!["verdict"]!.ToJsonString();
+        var (written, verdict) = (FromCounts(), Verdict());
 
         // The folder alone is enough to rebuild all that needs no simulation, byte for byte.
         Directory.Delete(reportFolder, recursive: true);
@@ -193,6 +193,8 @@ public sealed class OwnProtocolTests
         (exitCode, _, errors) = Run("run", config);
         Assert.Equal(ExitCode.Usage, exitCode);
         Assert.Contains("unknown version \"patient\"", errors, StringComparison.Ordinal);
+
+        MessageAssert.Fits(verdict, Verdict());
     }
 
     [Fact]

@@ -14,6 +14,9 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
     /// <summary>Where its scenarios come from.</summary>
     internal string Origin { get; init; } = "";
 
+    /// <summary>Whether it shows a limit lifted, and not just the sweep's counts.</summary>
+    internal bool IsOfLimit { get; private init; }
+
     /// <summary>Whether its curves get near a ratio of 1.</summary>
     internal bool ReachesBoundary => Charts.SelectMany(chart => chart.Curves).Any(curve => curve.Points[^1].Ratio >= 0.9);
 
@@ -23,13 +26,14 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
     /// <summary>What a limit buys, and what it costs. Null if it is not reached, or if its ratio hardly varies.</summary>
     internal static BoundaryRow? Of(LimitStudy study, LimitFinding found)
     {
-        if (found.Advice == LimitAdvice.NotReached || found.Points.Length < 3)
+        // Beyond 1 the progress check stops nearly every replay first, and the few that are left are not typical.
+        List<LimitPoint> points = [.. found.Points.Where(point => found.Limit != V2Limit.Rounds || point.Ratio < 1)];
+        if (found.Advice == LimitAdvice.NotReached || points.Count < 3)
         {
             return null;
         }
 
         var (limit, v2, v15) = (found.Limit, study.Version, ProtocolVersion.V15);
-        List<LimitPoint> points = [.. found.Points];
         if (points.FindIndex(point => point.Ratio > 1) is > 0 and var beyond)
         {
             // No range straddles 1. A sloping line would show the effect on the wrong side of the limit.
@@ -58,7 +62,8 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
             [
                 Chart(found.Buys is null ? "No drop in the" : "It cuts the", found.Buys, purpose),
                 Chart(found.Costs is null ? "No rise in the" : "It raises the", found.Costs, risk),
-            ]);
+            ])
+        { IsOfLimit = true };
     }
 
     /// <summary>The sweep's versions side by side, from its counts.</summary>

@@ -45,9 +45,6 @@ public static class PageWriter
                 Html.Of(
                     "header",
                     page.Finding is null ? null : Html.Of("p", page.Title, ("class", "title"), ("dir", "auto")),
-                    page.Finding is null || (page.Question ?? page.Title) == page.Title
-                        ? null
-                        : Html.Of("p", page.Question, ("class", "question"), ("dir", "auto")),
                     Html.Of("h1", page.Finding ?? page.Title, ("dir", "auto")),
                     page.Cautions.Count == 0 ? null : Html.Of("p", string.Join(' ', page.Cautions), ("class", "cautions")),
                     page.Warning is null ? null : Html.Of("p", page.Warning, ("class", "warning"))),
@@ -114,27 +111,19 @@ public static class PageWriter
             Html.Own("style", dark, ("id", "dark"), ("media", "screen and (prefers-color-scheme:dark)")));
     }
 
-    /// <summary>The first screen below the heading. A tall figure follows the table, or it would push that off the screen.</summary>
+    /// <summary>The first screen below the heading.</summary>
     private static XElement Opening(ReportPage page)
     {
-        const double TallPx = 480;
         var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
-        var figure = lead is null ? null : SectionWriter.Lead(lead);
-        var isTall = page.Beside is null && lead is { Wide.HeightPx: > TallPx, Views: null };
-        var hasOwnSection = page.Sections.Any(section => section.Tables.Contains(page.Numbers));
-        var (table, remarks) = page.Beside is { } beside ? (beside.Table, beside.After)
-            : hasOwnSection ? (null, [])
-            : (page.Numbers, [.. page.Opening.Except(page.Cautions)]);
+        List<string> remarks = [.. page.Opening.Except(page.Cautions)];
         return Html.Of(
             "div", ("class", "opening"),
             Html.Of(
-                "div", ("class", page.Beside is null ? "stacked" : "beside"),
-                isTall ? null : figure,
-                Html.Of(
-                    "div", ("class", "numbers"),
-                    table is null ? null : TableWriter.Write(table),
-                    remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks"))),
-                isTall ? figure : null),
+                "div", ("class", "form"),
+                page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
+                page.SmallTables.Count == 0 ? null : Html.Of("div", ("class", "small"), page.SmallTables.Select(TableWriter.Write))),
+            lead is null ? null : SectionWriter.Lead(lead),
+            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
             page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
             page.Note.Split('\n').Where(line => line.Trim().Length > 0)
                 .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),

@@ -21,23 +21,17 @@ public sealed record ReportPage(
     /// <summary>The answer in a sentence or two, which is the page's heading; null to use the title instead.</summary>
     public string? Finding { get; init; }
 
-    /// <summary>The question that <see cref="Finding"/> answers; null if that is the title.</summary>
-    internal string? Question { get; init; }
-
     /// <summary>The part of <see cref="Opening"/> that a terminal prints with the answer.</summary>
     internal IReadOnlyList<string> Cautions { get; init; } = [];
 
     /// <summary>Warnings about the config, shown below the numbers.</summary>
     internal IReadOnlyList<string> Advice { get; init; } = [];
 
-    /// <summary>The key numbers; null if none. They are on the first screen, unless a section has them. This table has no file.</summary>
+    /// <summary>The key numbers; null if none. They are on the first screen. This table has no file.</summary>
     public ReportTable? Numbers { get; init; }
 
-    /// <summary>The table beside the first screen's picture, in place of <see cref="Numbers"/>; null for none.</summary>
-    internal StoryPart? Beside { get; init; }
-
-    /// <summary>The report in short, as a terminal prints it.</summary>
-    internal IReadOnlyList<StoryPart> Story { get; init; } = [];
+    /// <summary>The tables beside <see cref="Numbers"/>.</summary>
+    internal IReadOnlyList<ReportTable> SmallTables { get; init; } = [];
 
     /// <summary>The content of verdict.json; null for a page without a verdict.</summary>
     internal JsonObject? Verdict { get; init; }
@@ -45,6 +39,3 @@ public sealed record ReportPage(
     /// <summary>A warning at the top, such as that the sweep is unfinished; null if none.</summary>
     public string? Warning { get; init; }
 }
-
-/// <summary>A question, and its answer as a table with sentences before and after it. <c>Table</c> may be null.</summary>
-internal sealed record StoryPart(string Question, IReadOnlyList<string> Before, ReportTable? Table, IReadOnlyList<string> After);

@@ -44,6 +44,14 @@ internal static class TableCells
         Number(logP / DeterministicMath.Log(10), ""),
     ];
 
+    /// <summary>A share of harmful trials. None in a sample does not mean never, so it comes with the size of the sample.</summary>
+    internal static ReportCell Harm((long Count, long Trials) harm) => harm.Trials == 0
+        ? new("not tested", "")
+        : Share(harm.Count, harm.Trials) with
+        {
+            Text = harm.Count == 0 ? $"none in {NumberText.Count(harm.Trials)}" : NumberText.RarePercent((double)harm.Count / harm.Trials),
+        };
+
     /// <summary>A share of scenarios, with its count and interval on hover.</summary>
     internal static ReportCell Share(long count, long trials) => trials == 0
         ? new ReportCell("–", "")

@@ -30,15 +30,15 @@ internal static class UnworkableClusters
             .Any(breach => breach.Concerned.Contains(RecoveryParameters.VolumeBytes));
         if (tooLong >= _leastShare && !isKnown)
         {
-            var orReservation = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec ? "" : " or V2's reservation";
+            var orReservation = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec ? "" : " or the reservation";
             warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit the WAL device{orReservation}. "
-                + "V2 refuses such a copy, and V1 and V1.5 block writes when the device is full.");
+                + "Such a copy is refused, or holds writes up.");
         }
 
         if (slow >= _leastShare)
         {
             var unless = config.Protocols.Any(version => version.Retention == RetentionRule.ReservationsFromBreak)
-                ? " unless writes are slowed, as under V2.3"
+                ? " unless writes are slowed"
                 : "";
             warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers{unless}. "
                 + _liveStream);

@@ -163,7 +163,7 @@ internal sealed class ClusterMap
         var kept = views.ConvertAll(view => NumberText.Bytes(view.Map.RetentionBytes));
         return rows[^1] with
         {
-            Title = last.Marked(ClusterTitle.OfRetentions(views.ConvertAll(view => view.Panels), kept, last.Part, last.PartName)),
+            Title = last.Marked(ClusterTitle.OfRetentions(views.ConvertAll(view => view.Panels), last.Part, last.PartName)),
             Subtitle = last.Describe([.. last.Axes, VolumeParameters.RetentionBytes]),
             Panels = [.. rows.SelectMany((row, index) => row.Panels.Select(map => map with { Detail = kept[index], IsInTitle = true }))],
             GroupSize = views[0].Panels.Count,

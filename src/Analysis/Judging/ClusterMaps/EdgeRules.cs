@@ -70,7 +70,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
         {
             RetentionBytes, WalCapacityBytes, WalSlowBytes, ReservationBytes, ReservationTtl, RebuildReservationTtl,
             MaxCatchupEntries, MaxCatchupTime, MinWriteShare, Horizon,
-        }.Select(limit => new EdgeRule(limit, $"limit: {limit.Key}", $"it reaches {limit.Key}")),
+        }.Select(limit => new EdgeRule(limit, $"limit: {SettingNames.Of(limit)}", $"it reaches the {SettingNames.Of(limit)}")),
     ];
 
     private static readonly EdgeRule _copyIsFaster = new(RebuildRate, "replay time = copy time", "a copy is faster");

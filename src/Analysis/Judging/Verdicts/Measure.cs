@@ -60,7 +60,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         Lost with { Name = "test_losses", Heading = Lost.Heading + _ifPrimaryFails, Condition = _ifPrimaryFails };
 
     internal static Measure LeakedInTest { get; } =
-        Leaked with { Name = "test_leaks", Heading = $"· {Leaked.Heading}", Condition = _ifPrimaryFails };
+        Leaked with { Name = "test_leaks", Heading = "discarded writes after a failover", Condition = _ifPrimaryFails };
 
     internal static Measure NotRecovered { get; } =
         new("not_recovered", "not recovered", Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered")
@@ -68,10 +68,6 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
-
-    /// <summary>The median, for a sentence in which the recovery time is both a gain and a price.</summary>
-    internal static Measure PreciseMedian { get; } =
-        Median with { Less = "has a shorter median recovery time", More = "has a longer median recovery time", Statistic = "" };
 
     /// <summary>Over the replicas that recover. Only a study of settings uses it, where every scenario runs with every value.</summary>
     internal static Measure Mean { get; } = Median with { Name = "recovery_s_mean", Heading = "recovery time, mean", Statistic = "mean" };
@@ -97,8 +93,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
         { Statistic = "mean" };
 
-    internal static Measure WithoutWritesInTest { get; } =
-        WithoutWrites with { Name = "test_without_writes_s_mean", Heading = $"· {WithoutWrites.Heading}", Condition = _ifPrimaryFails };
+    internal static Measure WithoutWritesInTest { get; } = WithoutWrites with
+    { Name = "test_without_writes_s_mean", Heading = "write pause in a failover, mean", Condition = _ifPrimaryFails };
 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =

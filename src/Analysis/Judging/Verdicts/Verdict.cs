@@ -28,12 +28,13 @@ internal sealed class Verdict
     /// <param name="compare">All measures of an alternative against a rival.</param>
     /// <param name="cheapestFirst">Whether later ones cost more, as sizes do. Then the first that nothing beats is the answer.</param>
     /// <param name="usual">The default, if there is one. Sentences prefer it as the rival.</param>
+    /// <param name="eligible">Those that may be chosen; null for all. The others still count as rivals.</param>
     internal Verdict(
         IReadOnlyList<Alternative> alternatives, Func<Alternative, Alternative, IEnumerable<Contrast>> compare, bool cheapestFirst = false,
-        Alternative? usual = null)
+        Alternative? usual = null, IReadOnlyList<Alternative>? eligible = null)
     {
         (Alternatives, _compare) = (alternatives, compare);
-        var unbeaten = Unbeaten(alternatives);
+        var unbeaten = Unbeaten(eligible ?? alternatives);
         Choice = cheapestFirst ? unbeaten[0] : Leader(unbeaten);
         var contenders = cheapestFirst ? [Choice] : unbeaten.FindAll(one => !Beats(Choice, one));
         Equal = contenders.FindAll(one => Differences(Choice, one).Count == 0);
@@ -71,15 +72,6 @@ internal sealed class Verdict
 
     /// <summary>What any other does better than the choice, by topic.</summary>
     internal List<Contrast> Prices { get; }
-
-    /// <summary><see cref="CatchOf"/> the deciding gain.</summary>
-    internal Contrast? Catch => Gains is [var gain, ..] ? CatchOf(Choice, gain) : null;
-
-    /// <summary>A price in safety that would reverse the verdict, but may still be chance; null if there is none.</summary>
-    internal Contrast? UnprovenRisk => Alternatives
-        .Where(rival => !Differences(Choice, rival).Exists(found => found.Measure.Topic == Topic.Safety))
-        .SelectMany(rival => _compare(Choice, rival).Select(found => found with { Rival = rival, IsSignificant = true }))
-        .FirstOrDefault(found => found is { IsGain: false, Weight: Weight.Safety });
 
     /// <summary>The differences that a sentence must name.</summary>
     internal IEnumerable<Contrast> Named => Gains.Take(1).Concat(Prices);

@@ -25,9 +25,6 @@ internal static class VerdictText
     /// <summary>Differences against a rival that needs no name, such as "recovers faster (median 1 s vs 4 s)".</summary>
     internal static string Clauses(IEnumerable<Contrast> differences) => DisplayText.Listed(differences.Select(one => Clause(one, "")));
 
-    /// <summary>A gain in safety without its shares.</summary>
-    internal static string Brief(Contrast gain) => $"{gain.Measure.Less} than {gain.Rival.Label}{Under(gain)}";
-
     /// <summary>Both values, such as "median 1 s vs 4 s".</summary>
     internal static string Values(Contrast one) =>
         $"{one.Measure.Statistic} {Text(one.Measure, one.Value)} vs {Text(one.Measure, one.RivalValue)}{Under(one)}".TrimStart();

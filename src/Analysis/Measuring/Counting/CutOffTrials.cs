@@ -4,6 +4,16 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 
+/// <summary>How a trial ends without recovery. Giving up and refusing a copy are decisions by a rule; stalling is not.</summary>
+internal enum Stranding
+{
+    Stalled,
+    GivenUp,
+    Refused,
+    NoPrimary,
+    CutOff,
+}
+
 /// <summary>
 /// Which part of a version's unrecovered trials a limit of the simulator cut off. That is no failure of the protocol. Saved counts do not
 /// say how a trial ended, so the first scenarios run again.
@@ -15,10 +25,16 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     /// <summary>The least share of all scenarios that is worth a remark, as for any other share.</summary>
     internal const double LeastShare = 0.001;
 
+    /// <summary>The share of all scenarios from which they can move a median, and "none lost" says nothing.</summary>
+    internal const double ManyShare = 0.05;
+
     /// <summary>Enough unrecovered trials to know their parts to within five points. Each can take a millisecond.</summary>
     private const int _mostFailures = 400;
 
     private const double _liftedHorizonS = 3650 * 86_400.0;
+
+    /// <summary>The most frequent end of the unrecovered trials; null if none was seen.</summary>
+    internal Stranding? Usual { get; private init; }
 
     internal double All => ByEvents + ByHorizon;
 
@@ -42,9 +58,9 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     {
         var state = default(TrialState);
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[ParameterSpace.Slots]);
-        var (failures, byEvents, byHorizon, events) = (0, 0.0, 0.0, 0L);
+        var (failures, byEvents, byHorizon, events) = (new List<Stranding>(), 0.0, 0.0, 0L);
         var most = Math.Min(scenarios, SafetyTest.MostScenarios);
-        for (var index = 0; index < most && failures < _mostFailures && events < WorkBudget.Events; index++)
+        for (var index = 0; index < most && failures.Count < _mostFailures && events < WorkBudget.Events; index++)
         {
             stop.ThrowIfCancellationRequested();
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
@@ -55,12 +71,39 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
             }
 
             var ended = Run(in parameters);
-            failures += ended == Ending.Completed ? 0 : 1;
+            if (ended == Ending.Completed)
+            {
+                continue;
+            }
+
+            var stranding = StrandingOf(in state);
+            var needsTime = ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable
+                && Run(parameters with { HorizonS = Math.Max(parameters.HorizonS, _liftedHorizonS) }) == Ending.Completed;
+            failures.Add(needsTime ? Stranding.CutOff : stranding);
             byEvents += ended == Ending.EventBudget ? 1 : 0;
-            byHorizon += ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable
-                && Run(parameters with { HorizonS = Math.Max(parameters.HorizonS, _liftedHorizonS) }) == Ending.Completed ? 1 : 0;
+            byHorizon += needsTime ? 1 : 0;
         }
 
-        return failures == 0 ? default : new(byEvents / failures, byHorizon / failures);
+        return failures.Count == 0 ? default : new(byEvents / failures.Count, byHorizon / failures.Count)
+        {
+            Usual = failures.CountBy(one => one).MaxBy(same => same.Value).Key,
+        };
+    }
+
+    private static Stranding StrandingOf(in TrialState trial)
+    {
+        var isRefused = false;
+        for (var node = 0; node <= trial.ReplicaCount; node++)
+        {
+            isRefused |= trial.ReplicaOf(node) is { State: ReplicaState.NeedsRebuild, RefusedAtS: >= 0 };
+        }
+
+        return trial.Result.Ended switch
+        {
+            Ending.EventBudget => Stranding.CutOff,
+            Ending.Failed => Stranding.GivenUp,
+            Ending.Unavailable => Stranding.NoPrimary,
+            _ => isRefused ? Stranding.Refused : Stranding.Stalled,
+        };
     }
 }

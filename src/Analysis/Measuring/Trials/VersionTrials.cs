@@ -11,16 +11,20 @@ internal sealed class VersionTrials(SweepConfig config, ProtocolVersion version,
     private readonly double[] _varied = new double[ParameterSpace.Slots];
     private ScenarioParameters _parameters;
     private TrialState _state;
+    private int _faults;
 
     /// <summary>Those of the latest scenario.</summary>
     public ref readonly ScenarioParameters Parameters => ref _parameters;
+
+    /// <summary>Whether the latest scenario loses a disk.</summary>
+    public bool LosesDisk => _timeline.Take(_faults).Any(fault => fault.Kind == FaultKind.DiskLoss);
 
     /// <summary>The finished trial. It is valid until the next call.</summary>
     public ref readonly TrialState Run(long scenario)
     {
         stop.ThrowIfCancellationRequested();
-        var faults = _source.Draw(scenario, out _parameters, _timeline, _varied, out _);
-        var drawn = new Scenario(in _parameters, _timeline.AsSpan(0, faults));
+        _faults = _source.Draw(scenario, out _parameters, _timeline, _varied, out _);
+        var drawn = new Scenario(in _parameters, _timeline.AsSpan(0, _faults));
         version.Base.Run(in drawn, Scopes.ForOutcomeOf(in drawn), ref _state);
         return ref _state;
     }

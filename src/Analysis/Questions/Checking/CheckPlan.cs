@@ -31,6 +31,9 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Undecided trials are slow, and a search that has one can no longer show that a promise holds.</summary>
     public bool EndsIfUndecided { get; init; }
 
+    /// <summary>Whether every random sequence gets one more step, in which the first primary loses its disk.</summary>
+    public bool EndsWithLostDisk { get; init; }
+
     /// <summary>The kinds of fault that can occur.</summary>
     public StepKinds TriedKinds =>
         Kinds & ~(LostDisks == 0 ? StepKinds.Disk : 0) & ~(ClusterSpace.HasPayloadsOutsideWal ? 0 : StepKinds.Payload)

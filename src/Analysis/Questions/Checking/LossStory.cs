@@ -8,8 +8,12 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     public IEnumerable<SequenceStory> Stories => Rival is null ? [Loser] : [Loser, Rival];
 
     /// <summary>The claim of the picture.</summary>
-    public string Title => $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {Loser.Version.Label} {Loser.Result()}"
-        + (Rival is null ? "" : $", and {Rival.Version.Label} {(Rival.LostWrites == 0 ? "none" : NumberText.Count(Rival.LostWrites))}");
+    public string Title => Rival switch
+    {
+        null => $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {Loser.Version.Label} {Loser.Result()}",
+        { LostWrites: 0 } => $"{Loser.Version.Label} loses acknowledged writes that {Rival.Version.Label} keeps",
+        _ => $"{Loser.Version.Label} and {Rival.Version.Label} both lose acknowledged writes",
+    };
 
     /// <summary>A shallow check has tried every sequence of two steps, but only some of three.</summary>
     public string Setting => $"Simulated under {Spelling.Of(Sequence.Space.Parameters.Durability)}, with writes at "

@@ -52,7 +52,7 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
     private void Round(List<VersionSearch> subjects, long first, int count)
     {
         var pieces = new List<Piece>[count];
-        InParallel.For(count, options, () => new RandomSequences(plan.ClusterSpace.Seed), (sequences, index) =>
+        InParallel.For(count, options, () => new RandomSequences(plan.ClusterSpace.Seed, plan.EndsWithLostDisk), (sequences, index) =>
         {
             var cluster = plan.ClusterSpace.Random(first + index);
             pieces[index] = subjects.ConvertAll(subject => Try(sequences, subject, cluster));

@@ -6,7 +6,7 @@ namespace WalSweep.Analysis.Checking;
 /// Draws and judges long sequences of faults, on one thread and without allocating. Each has its own subset of the kinds of fault, as in
 /// TigerBeetle's VOPR, because a flaw that needs three lost links rarely shows among all kinds.
 /// </summary>
-internal sealed class RandomSequences(ulong seed)
+internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
 {
     public const int FewestSteps = 2, MostSteps = 10;
 
@@ -94,6 +94,11 @@ internal sealed class RandomSequences(ulong seed)
             {
                 Take(step, atS, in p);
             }
+        }
+
+        if (endsWithLostDisk)
+        {
+            Take(new(0, FaultKind.DiskLoss, 0), atS + dice.LogUniform(1, _longestGapS), in p);
         }
     }
 

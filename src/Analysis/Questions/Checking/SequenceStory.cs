@@ -100,13 +100,13 @@ internal sealed class SequenceStory
             var (node, isInPlace) = (after.Primary, before.Primary == after.Primary);
             if (isInPlace && after.Term > before.Term && after.Epoch == before.Epoch && _end.Result.LeakedEntries > 0)
             {
-                sentences.Add($"Node {node} restarts in its old epoch, and gives new writes LSNs that the replicas already hold. "
-                    + "They acknowledge those writes, but keep their older entries.");
+                sentences.Add($"Node {node} restarts in its old epoch (its term as primary), and reuses LSNs (positions in the WAL). "
+                    + "The replicas acknowledge the new writes, but keep their older entries.");
             }
             else if (isInPlace && (before.Roles[node], after.Roles[node]) == (NodeRole.Down, NodeRole.WaitingPrimary)
                 && Version.Rules?[Rule.EpochOnRestart] == Behaviour.V2)
             {
-                sentences.Add($"Node {node} takes no write until it gets a new epoch.");
+                sentences.Add($"Node {node} takes no write until it gets a new epoch, so no old entry can pass for a new one.");
             }
         }
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
@@ -102,7 +103,7 @@ internal sealed class GrowingSample
     /// <summary>Says what "writes lost" counts.</summary>
     internal string AboutLostWrites()
     {
-        var modes = SafetyRemarks.Modes(VersionMeasure.ModesOf(Config, _totals[0]));
+        var modes = VersionMeasure.ModesText(VersionMeasure.ModesOf(Config, _totals[0]));
         return $"“Writes lost” is the share of scenarios that lose acknowledged writes under {modes}"
             + (_failovers is null ? ", if the primary fails too." : ".");
     }
@@ -125,8 +126,8 @@ internal sealed class GrowingSample
     {
         var (totals, modes) = (_totals[version], VersionMeasure.ModesOf(Config, _totals[version]));
         var test = _safetyTest?.CountsOf(Config.Protocols[version], modes);
-        return _failovers is not null ? SafetyRemarks.Cell((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
-            : test is not null ? SafetyRemarks.Cell(test.ShareOf(test.Losses)).Text
+        return _failovers is not null ? TableCells.Harm((modes.Sum(totals.LossCountOf), modes.Sum(totals.CountOf))).Text
+            : test is not null ? TableCells.Harm(test.ShareOf(test.Losses)).Text
             : "…";
     }
 
@@ -139,8 +140,9 @@ internal sealed class GrowingSample
                    let trials = _cutOff[version.Index] ??= CutOffTrials.Of(Config, version.Item, Math.Min(Count, _checkedForCutOff), stop)
                    where trials.Matter(failed)
                    select (version.Item.Label, trials.All * failed, trials.Key)).ToList();
-        var (keys, fact) = CutOffRemarks.Words(cut);
-        return cut.Count == 0 ? [] : [$"Raise {keys}: {fact}. They count as not recovered here."];
+        return cut.Count > 0 && AnswerWarnings.Words(cut) is var (keys, fact)
+            ? [$"Raise {keys}: {fact}. They count as not recovered here."]
+            : [];
     }
 
     private void Write(TrialBatch batch, int first, DotAxis x, DotAxis y, Span<byte> dots)

@@ -66,7 +66,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             var folded = await PageLayout.FaultsAsync(opened);
             await opened.UnfoldAsync();
-            const string Cut = "() => [...document.querySelectorAll(':is(.beside, #promises, #build, #safety) .scroll')]"
+            const string Cut = "() => [...document.querySelectorAll(':is(.form, #promises, #build, #safety) .scroll')]"
                 + ".some(box => box.scrollWidth > box.clientWidth)";
             Assert.False(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut), $"a main table of {path} is cut off");
             await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-view]').forEach(view => { view.hidden = false; })");

@@ -21,7 +21,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
-        Assert.Equal(["Versions", "Theme", "Fault", "Retention"], await opened.Page.Locator("legend").AllInnerTextsAsync());
+        Assert.Equal(["Fault", "Retention", "Versions", "Theme"], await opened.Page.Locator("legend").AllInnerTextsAsync());
     }
 
     /// <summary>Compares with the standalone SVG file, which uses neither the script nor its data.</summary>
@@ -50,7 +50,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await map.ClickAsync();
         string? card = await opened.CardAsync();
         Assert.StartsWith("V2", card, StringComparison.Ordinal);
-        await map.HoverAsync(new LocatorHoverOptions { Position = new Position { X = 5, Y = 5 } });
+        await map.HoverAsync(new() { Position = new() { X = (await map.BoundingBoxAsync())!.Width / 2, Y = 5 } });
         Assert.Equal(card, await opened.CardAsync());
         await opened.Page.Locator("h1").ClickAsync();
         Assert.Null(await opened.CardAsync());
@@ -161,7 +161,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                ((string[])["lost-writes", "cluster-map", "regions", "boundary-retention", "recovery"])
+                ((string[])["cluster-map", "lost-writes", "boundary-retention", "regions", "recovery"])
                     .Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 

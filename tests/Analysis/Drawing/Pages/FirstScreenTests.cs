@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using WalSweep.Tests.Slides;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Pages;
@@ -10,10 +12,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
-    public Task The_overnight_page_answers_on_its_first_screen_and_is_short() => CheckAsync("overnight", 100_000, 4_000, boundaries: 5);
+    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 6_000, boundaries: 3);
 
     [BrowserFact]
-    public Task The_quickstart_page_answers_on_its_first_screen_and_is_short() => CheckAsync("quickstart", 50_000, 3_400, boundaries: 1);
+    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 3_400, boundaries: 1);
 
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
@@ -25,51 +27,39 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(
             ExitCode.Done,
             CommandLine.Run(
-                ["run", "--no-slides", Golden.PathOf($"configs/{name}.json"), "--count", $"{count}", "--out", folder["out"]],
-                new Streams(terminal, terminal, false, false, 300, true)));
+                ["run", Golden.PathOf($"configs/{name}.json"), "--count", $"{count}", "--out", folder["out"]],
+                new Streams(terminal, terminal, false, false, 100, true)));
         var path = Path.Combine(folder["out"], "report", "index.html");
         Assert.DoesNotMatch(EqualEnds(), await File.ReadAllTextAsync(path));
         await using var opened = await browser.OpenAsync(path);
         var page = opened.Page;
         await page.SetViewportSizeAsync(1280, _screenPx);
 
-        // These follow each other on the screen, except that the table and its remarks are beside the picture.
         var bottomPx = 0f;
-        string[] parts = ["header .title", "h1", ".cautions", ".opening .wide:visible", ".opening table", ".opening .remarks"];
-        foreach (var part in parts)
+        foreach (var part in (string[])["header .title", "h1", ".opening .form", ".opening .wide:visible .panel"])
         {
-            var box = (await page.Locator(part).BoundingBoxAsync())!;
+            var box = (await page.Locator(part).First.BoundingBoxAsync())!;
             Assert.True(box.Y >= bottomPx - 1 && box.Y + box.Height <= _screenPx, $"{part} spans {box.Y} to {box.Y + box.Height} px");
-            bottomPx = part == ".opening .wide:visible" ? bottomPx : box.Y + box.Height;
+            bottomPx = box.Y + box.Height;
         }
 
-        var answer = await page.InnerTextAsync("h1");
-        Assert.Equal(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")).Title, await page.InnerTextAsync("header .title"));
-        Assert.Matches(
-            @"^Build V[\d.]+: it loses acknowledged writes less often than V1\.5 .*under sync_quorum\)?\. It also .+\)\.$", answer);
-        Assert.Contains("keeps more WAL", await page.InnerTextAsync(".cautions"), StringComparison.Ordinal);
-        var claim = await page.Locator(".opening .wide .title").First.TextContentAsync();
-        Assert.StartsWith("In 3 steps, V1.5 loses ", claim, StringComparison.Ordinal);
-        Assert.InRange(await page.Locator(".opening tbody tr").CountAsync(), 3, 6);
-
-        // The terminal tells the same story in the same order, and says each thing once.
-        string[] story = ["Is it safe?", "Where does catch-up end?", "What should we build, and what does it cost?"];
-        Assert.Equal(story, await page.Locator("section>h2").AllInnerTextsAsync());
-        var printed = Plain(terminal.ToString());
-        MessageAssert.InOrder(printed, [.. story, Plain(answer)]);
-        var rows = await page.Locator("#build tbody th").AllInnerTextsAsync();
-        Assert.Equal(
-            [
-                "caught up", "rebuilt", "· by accident", "not recovered", "recovery time, median", "writes blocked, mean",
-                "most WAL kept, mean", "acknowledged writes lost if the primary fails too (sync_quorum)",
-                "· discarded writes come back (sync_quorum)", "· time without writes, mean",
-            ],
-            rows.Where(row => row != "recovery time, p99" && !row.StartsWith("recovers clearly later", StringComparison.Ordinal)));
-        Assert.All(rows, text => Assert.Single(Regex.Matches(printed, $"\n{Regex.Escape(Plain(text))}  ")));
-        Assert.Equal(2, printed.Split(Plain(answer)).Length);
+        // The page, the terminal, the first slide and verdict.json give the same answer.
+        var verdict = JsonNode.Parse(await File.ReadAllTextAsync(folder["out/report/verdict.json"]))!;
+        string[] sentences = [((string)verdict["answer"]!).TrimEnd('.'), .. verdict["remarks"]!.AsArray().GetValues<string>()];
+        MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
+        var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .form tr").AllInnerTextsAsync());
+        var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
+        Assert.All(
+            [ReviewTests.Packed(printed), slide],
+            text => MessageAssert.Names(text, [.. sentences.Concat(rows).Select(ReviewTests.Packed)]));
+        Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
+        var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
+        Assert.True(lines.Length <= 28 && lines.All(line => line.Length <= 100), printed);
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
-        Assert.InRange(await page.Locator(".verdict").CountAsync(), boundaries, 5);
 
+        string[] story = [PromiseSection.Id, BoundarySection.Id, .. boundaries > 1 ? [ChangeSection.Id] : Array.Empty<string>()];
+        Assert.Equal(story, await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
+        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 4);
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(
             await page.EvaluateAsync<double>(

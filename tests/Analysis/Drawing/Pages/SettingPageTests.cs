@@ -22,6 +22,7 @@ public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(ExitCode.Done, CommandLine.Run(
             ["run", "--no-slides", config, "--out", folder["out"]], new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
         await using var opened = await browser.OpenAsync(Path.Combine(folder["out"], "report", "index.html"));
+        await opened.Page.ClickAsync("#knobs>details>summary");
         foreach (int widthPx in (int[])[1280, 360])
         {
             string suffix = widthPx == 360 ? "-narrow" : "";

@@ -55,7 +55,7 @@ public sealed class OwnClusterTests
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
         var figure = ClusterSection.Build(new SimulatedFindings(config, 1).Findings).Figures[0];
-        MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 do not differ", "always catches up");
+        MessageAssert.InOrder(figure.Wide.Title, "V1.5 and V2 agree", "always catches up");
         Assert.All(figure.Views!.Others, other => Assert.StartsWith("What if", other.Wide.Title, StringComparison.Ordinal));
         var labels = figure.Views.Switches.SelectMany(one => one.Positions).Select(at => at.Label).Distinct();
         Assert.Equal(["disconnect", "3\u00a0GiB"], labels.Where(label => !label.EndsWith("(what if)", StringComparison.Ordinal)));

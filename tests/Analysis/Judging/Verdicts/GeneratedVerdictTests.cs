@@ -33,7 +33,6 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("no sentence gives")]
     [InlineData("the rows give")]
     [InlineData("a large price of v2_2 is missing")]
     [InlineData("clearly better than v1")]
@@ -45,9 +44,6 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
         var verdict = sweep.Json["verdict"]!;
         switch (fault)
         {
-            case "no sentence gives":
-                sweep.Json["answer"] = sweep.Answer.Replace("45 %", "47 %", StringComparison.Ordinal);
-                break;
             case "the rows give":
                 verdict["prices"]![0]!["value"] = 1.05 * (double)verdict["prices"]![0]!["value"]!;
                 break;

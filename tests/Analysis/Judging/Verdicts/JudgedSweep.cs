@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using WalSweep.Analysis.Checking;
 using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Row = System.Collections.Generic.Dictionary<string, string>;
@@ -23,32 +25,33 @@ internal sealed class JudgedSweep : IDisposable
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
-        Opening = Opening.Of(Findings);
+        Opening = SweepAnswer.Of(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
-        Table = Opening.Numbers;
+        Table = Opening.Table!;
     }
 
     public SweepFindings Findings { get; }
 
-    public Opening Opening { get; }
+    public SweepAnswer Opening { get; }
 
     /// <summary>The content of verdict.json.</summary>
     public JsonNode Json { get; }
 
     /// <summary>The opening's table. A test can plant a fault in it.</summary>
-    public ReportTable? Table { get; set; }
+    public ReportTable Table { get; set; }
 
     public string Answer => (string)Json["answer"]!;
 
     public string Remarks => string.Join(' ', Json["remarks"]!.AsArray().GetValues<string>());
 
-    /// <summary>The answer and the remarks.</summary>
-    public string Text => $"{Answer} {Remarks}";
+    /// <summary>What a terminal shows, with single spaces.</summary>
+    public string Text => string.Join(' ', string.Join('\n', Opening.Lines(300, isTerminal: false))
+        .Split([' ', '\u00a0'], StringSplitOptions.RemoveEmptyEntries));
 
     public void Dispose() => _folder.Dispose();
 
-    public string Cell(string version, string column) => Opening.Numbers!.Rows.Single(row => row.Version == version)
-        .Cells[Opening.Numbers.Columns.ToList().FindIndex(one => one.Name == column)].Text.Replace('\u00a0', ' ');
+    public string Cell(string version, string column) => Table.Rows.Single(row => row.Version == version)
+        .Cells[Table.Columns.ToList().FindIndex(one => one.Name == column)].Text.Replace('\u00a0', ' ');
 
     /// <summary>Where <see cref="Json"/> and <see cref="Table"/> disagree with the rows.</summary>
     public List<string> Faults()
@@ -61,8 +64,33 @@ internal sealed class JudgedSweep : IDisposable
         return
         [
             .. checkers.SelectMany(checker => checker.Faults()), .. new OpeningChecker(Json, Table, versions).Faults(),
-            .. SettingFaults(versions, test),
+            .. SettingFaults(versions, test), .. WalFaults(rows), .. ScreenFaults(),
         ];
+    }
+
+    /// <summary>The WAL beside the advised retention is that of its own scenarios. The report looks at the first ones only.</summary>
+    private IEnumerable<string> WalFaults(ILookup<string, Row> rows) =>
+        from best in Opening.SmallTables.SelectMany(table => table.Rows)
+        where best.Cells[^1].Text == "best" && Json["versions"] is not null
+        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(SafetyTest.MostScenarios)
+            .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
+        where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
+        select $"the advised retention keeps {bytes} bytes, not {best.Cells[^2].Text}";
+
+    private IEnumerable<string> ScreenFaults()
+    {
+        var (lines, listed) = (Opening.Lines(100, isTerminal: true), Findings.Config.Shown);
+        if (listed.Count <= 4 && (lines.Count > 28 || lines.Exists(line => line.Length > 100)))
+        {
+            yield return $"the answer does not fit the screen:\n{string.Join('\n', lines)}";
+        }
+
+        var rest = listed.OrderBy(one => -one.Label.Length)
+            .Aggregate(Text, (text, one) => Regex.Replace(text, $@"{Regex.Escape(one.Label)}(?!\.\d)", ""));
+        if (rest.Contains("V1", StringComparison.Ordinal) || rest.Contains("V2", StringComparison.Ordinal))
+        {
+            yield return $"a version that is not listed is named: {Text}";
+        }
     }
 
     /// <summary>A setting that the balance depends on must help the version that is behind, if it is four times lower or higher.</summary>
@@ -88,14 +116,9 @@ internal sealed class JudgedSweep : IDisposable
             ILookup<string, Row> Again(SweepConfig sweep) =>
                 Run(sweep.Sample("-again", "again", sweep.Count, Changes(changed)), $"{Guid.NewGuid()}");
             var after = Recounts(Again(config), test is null ? null : Again(test));
-            double Of(Recount one, string ahead, string measure) => measure switch
-            {
-                "clearly_later" => one.LaterThan(before[ahead]) - before[ahead].LaterThan(one),
-                "caught_up" => before[ahead].Measures[measure].Value - one.Measures[measure].Value,
-                _ => one.Measures[measure].Value - before[ahead].Measures[measure].Value,
-            };
             return sides.Where(side => side.Measure != Recount.TwoPrimaries).Any(side =>
-                Of(after[side.Behind], side.Ahead, side.Measure) < 0.9 * Of(before[side.Behind], side.Ahead, side.Measure));
+                after[side.Behind].Behind(before[side.Ahead], side.Measure)
+                    < 0.9 * before[side.Behind].Behind(before[side.Ahead], side.Measure));
         }
 
         double[] values = key == "min_write_share" ? [0, 1] : [value / 4, value * 4];
@@ -111,6 +134,10 @@ internal sealed class JudgedSweep : IDisposable
         .ToDictionary(version => version.Name, version => new Recount([.. rows[version.Name]], [.. testRows?[version.Name] ?? []])
         {
             LacksLease = version.Rules?[Rule.Fencing] < Behaviour.V2,
+            Label = version.Label,
+            CanLoseDisk = SweepTally.CanLoseDisk(Findings.SafetyTest?.Config ?? Findings.Config),
+            Flaws = [.. Promises.In(Promises.OfSafety).Select(promise => (promise, Kept: Findings.Keeps(version, promise)))
+                .Where(one => one.Kept != Kept.Yes)],
         });
 
     private ILookup<string, Row> Run(SweepConfig config, string name)

@@ -8,11 +8,11 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [InlineData("small_volume", "less often than V1", "For V2, keep 256 MiB – 512 MiB", "shorter p99 recovery time than with")]
-    [InlineData("retention", "For V2.2, keep 64 MiB – 128 MiB", "more does not clearly help")]
-    [InlineData("bigvol_rare", "build V2.2", "than V2.1", "but leaves more replicas unrecovered than V1.5")]
-    [InlineData("blips", "build V2.2", "p99", "7.41 s vs 56.8 min")]
-    [InlineData("rare_burst", "A trade-off: V2.2", "sooner", "45 %", "blocks writes longer", "12.8 min", "min_write_share")]
+    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "p99", "64 MiB", "256 MiB – 512 MiB", "best", "64 GiB")]
+    [InlineData("retention", "V2.2 by retention", "64 MiB – 128 MiB", "best", "128 MiB – 256 MiB")]
+    [InlineData("bigvol_rare", "V2.2 leaves fewer replicas unrecovered than V2.1")]
+    [InlineData("blips", "V2.2", "p99", "56.8 min", "7.41 s")]
+    [InlineData("rare_burst", "V2.2", "blocks writes longer", "12.8 min")]
     public void The_sentence_agrees_with_the_rows(string name, params string[] facts)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(name));
@@ -28,7 +28,7 @@ public sealed class MisleadingConfigTests
             { "name": "syncs", "count": 120, "protocols": ["v1_5", "v2"], "parameters": { "sync_interval": "10ms" },
               "weather": { "outage": "3s" } }
             """);
-        MessageAssert.InOrder(sweep.Answer, "Raise event_budget", "with a failing primary", "under V1.5");
+        MessageAssert.InOrder(sweep.Text, "Raise event_budget", "With a failing primary", "under V1.5");
         Assert.Equal(("not tested", "none in 120"), (sweep.Cell("v1_5", "test_losses"), sweep.Cell("v2", "test_losses")));
         Assert.Equal("""["event_budget"]""", sweep.Json["raise"]!.ToJsonString());
     }
@@ -44,37 +44,20 @@ public sealed class MisleadingConfigTests
               "weather": { "outage": { "log_uniform": ["10s", "15min"] }, "primary_losses": 1, "primary_loss": "3h",
                 "primary_loss_delay": { "uniform": ["0s", "4min"] } } }
             """);
-        MessageAssert.InOrder(sweep.Answer, "build V2");
+        MessageAssert.InOrder(sweep.Answer, "V2 is safer than V1.5");
         Assert.Equal([Recount.Wal], sweep.Json["verdict"]!["prices"]!.AsArray().Select(price => $"{price!["measure"]}"));
         Assert.Contains("without_writes_s_mean", sweep.Json["verdict"]!["gains"]!.AsArray().Select(gain => $"{gain!["measure"]}"));
         Assert.Empty(sweep.Faults());
     }
 
-    [Fact]
-    public void Advice_for_a_replaced_version_names_its_successor()
-    {
-        using var sweep = new JudgedSweep(MisleadingConfigs.Of("two"), "--count", "500");
-        MessageAssert.InOrder($"{sweep.Answer} {sweep.Remarks}", "build V2.2", "V2.3 fixes that");
-    }
-
-    [Fact]
-    public void The_table_of_retentions_has_six_rows_with_the_choice_and_both_ends()
-    {
-        using var sweep = new JudgedSweep(MisleadingConfigs.Of("small_volume"), "--count", "3k");
-        var rows = sweep.Table!.Columns.Skip(1).Select(column => column.Heading!.Replace('\u00a0', ' ')).ToList();
-        var choice = sweep.Answer.Split("keep ")[1].Split(" of WAL")[0];
-        Assert.Equal(6, rows.Count);
-        Assert.Contains(rows, row => row.EndsWith(choice, StringComparison.Ordinal));
-        MessageAssert.InOrder(string.Join('\n', rows), "with 64 MiB", "64 GiB", "acknowledged writes lost");
-    }
-
     [Theory]
-    [InlineData("small_volume", "count=1000", "Too few scenarios to tell: each range")]
-    [InlineData("never", "parameters.retention_bytes={'choice':['64MiB','1GiB']}", "No version recovers any replica")]
+    [InlineData("small_volume", "count=1000", "V2.2 ")]
+    [InlineData("never", "parameters.retention_bytes={'choice':['64MiB','1GiB']}", "No replica recovers")]
     public void No_retention_is_advised_without_evidence(string name, string setting, string start)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(name), "--protocols", "v2,v2_2", "--set", "count=400", "--set", setting);
         Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
+        Assert.DoesNotContain("by retention", sweep.Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -92,10 +75,18 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
+    public void A_version_that_can_overwrite_the_last_replica_is_not_called_safe()
+    {
+        using var sweep = new JudgedSweep(MisleadingConfigs.Of("bigvol_rare"), "--count", "500");
+        Assert.DoesNotContain("Build", sweep.Answer, StringComparison.Ordinal);
+        MessageAssert.InOrder(sweep.Text, "can overwrite the last replica");
+    }
+
+    [Fact]
     public void In_a_sweep_of_rules_safety_comes_first()
     {
         using var sweep = new JudgedSweep("ablations-failover", "--count", "1k");
-        MessageAssert.InOrder($"{sweep.Answer} {sweep.Remarks}", "V2 needs promotion by lineage for safety", "For recovery, V2 needs");
+        MessageAssert.InOrder(sweep.Text, "V2 needs promotion by lineage for safety", "ends worse");
     }
 
     [Fact]
@@ -106,29 +97,17 @@ public sealed class MisleadingConfigTests
     });
 
     [Fact]
-    public void The_deciding_measure_is_in_the_table()
-    {
-        using var blips = new JudgedSweep(MisleadingConfigs.Of("blips"));
-        Assert.Equal("7.41 s", blips.Cell("v2_2", "recovery_s_p99"));
-
-        using var seaweed = new JudgedSweep("seaweedfs", "--count", "2k", "--protocols", "v1,v1_5,v2,v2_1,v2_2");
-        var (choice, deciding) = ((string)seaweed.Json["verdict"]!["choice"]!, seaweed.Json["verdict"]!["gains"]![0]!);
-        Assert.NotEqual("v1", choice);
-        Assert.Contains(seaweed.Cell(choice, (string)deciding["measure"]!), seaweed.Answer, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void If_nothing_recovers_that_is_the_answer()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("never"), "--count", "200");
-        Assert.Equal("No version recovers any replica: replay is no faster than writes.", sweep.Answer);
+        Assert.Equal("No replica recovers.", sweep.Answer);
     }
 
     [Fact]
     public void A_recovery_that_outlasts_the_horizon_is_not_called_never()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("pace_hours"), "--count", "200");
-        Assert.Equal(("cut off", "100 %"), (sweep.Cell("v1", "recovery_s_median"), sweep.Cell("v1", "cut_off")));
+        Assert.Equal(("cut off", "is cut off"), (sweep.Cell("v1", "recovery_s_median"), sweep.Cell("v1", "otherwise")));
         MessageAssert.InOrder(sweep.Remarks, "cut off", "under V1", "horizon");
     }
 
@@ -136,17 +115,16 @@ public sealed class MisleadingConfigTests
     public void An_event_budget_that_could_change_the_answer_comes_first()
     {
         using var sweep = new JudgedSweep("overnight", "--count", "300", "--set", "parameters.sync_interval=100ms");
-        MessageAssert.InOrder(sweep.Answer, "Raise event_budget", "cut off", "under V1.5");
+        MessageAssert.InOrder(sweep.Text, "Raise event_budget", "cut off", "under 4 versions");
         Assert.Equal("event_budget", (string)Assert.Single(sweep.Json["raise"]!.AsArray())!);
     }
 
     [Fact]
-    public void Redirected_output_ends_with_the_verdict_and_its_exception_for_best_effort()
+    public void Redirected_output_has_the_verdict_and_its_exception_for_best_effort()
     {
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "3k", "--out", folder.Path, "--no-slides");
         var answer = (string)JsonNode.Parse(File.ReadAllText(folder["report/verdict.json"]))!["answer"]!;
-        MessageAssert.InOrder(output, "not recovered", answer, "Compared with V1.5, V2 loses acknowledged writes less often");
         MessageAssert.InOrder(output, answer, "Under best_effort, every version can lose writes");
         Assert.DoesNotContain(answer[..20], errors, StringComparison.Ordinal);
     }

@@ -4,116 +4,100 @@ using System.Text.RegularExpressions;
 namespace WalSweep.Tests.Analysis.Verdicts;
 
 /// <summary>Holds an opening's headline and table against each version's <see cref="Recount"/>. It uses no code of the report.</summary>
-internal sealed partial class OpeningChecker(JsonNode file, ReportTable? table, Dictionary<string, Recount> versions)
+internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionary<string, Recount> versions)
 {
-    private const string _later = "clearly_later_";
+    private const string _later = "clearly_later";
+
+    private static readonly (string Measure, string Gain, string Price)[] _words =
+    [
+        ("losses", "writes less often", "writes more often"), ("leaks", "back less often", "back more often"),
+        ("not_recovered", "fewer replicas", "more replicas"), ("recovery_s_median", "faster", "more slowly"),
+        (_later, "recovers sooner", "recovers later"), ("recovery_s_p99", "shorter p99", "longer p99"),
+        ("blocked_s_mean", "for less time", "writes longer"), ("without_writes_s_mean", "writes sooner", "writes later"),
+        ("caught_up", "up more often", "up less often"), (Recount.Wal, "less WAL", "more WAL"),
+    ];
 
     private string Answer => (string)file["answer"]!;
 
-    private bool IsOfSetting => file["verdict"]?["version"] is not null;
+    private List<string> Sentences => [Answer, .. file["remarks"]!.AsArray().GetValues<string>()];
 
-    public IEnumerable<string> Faults() => [.. HeadlineFaults(), .. ModeFaults(), .. table is null ? [] : TableFaults(table)];
+    public IEnumerable<string> Faults() => FormRules().Concat(ClaimRules()).Where(rule => !rule.Holds).Select(rule => rule.Fault);
 
-    private IEnumerable<string> HeadlineFaults()
+    private bool Says(string pattern) => Regex.IsMatch(Answer, pattern);
+
+    private bool Mentions(string pattern) => Sentences.Exists(sentence => Regex.IsMatch(sentence, pattern));
+
+    private IEnumerable<(bool Holds, string Fault)> FormRules()
     {
-        // A warning about the sweep itself comes before any answer, and so do the losses of a sweep about dying disks.
-        if (Warning().IsMatch(Answer))
+        yield return (Answer.Split(' ').Length <= 14 && !Says(@"\. "), "the headline is not one short sentence");
+        yield return (Sentences.Count <= 3, "more than two warnings");
+        yield return (table.Rows.Select(row => row.Version!).ToHashSet().SetEquals(versions.Keys), "a version has no column");
+        yield return (table.Columns.Any(column => column.Name == Recount.Wal), "the table has no row for the WAL");
+        var modes = versions.Values.First().Modes;
+        foreach (var mode in modes is [_] || modes.Contains(Recount.BestEffort) ? modes : [])
+        {
+            yield return (table.Columns[0].Heading == $"Under {mode}" || Mentions(mode), $"{mode} is not named");
+        }
+
+        foreach (var (row, (column, cell)) in table.Rows.SelectMany(row => table.Columns.Zip(row.Cells).Skip(1).Select(one => (row, one))))
+        {
+            var text = cell.Text.Replace('\u00a0', ' ');
+            yield return (IsTrue(versions[row.Version!], column.Name, text), $"{column.Name} under {row.Version} is not {text}");
+        }
+    }
+
+    private IEnumerable<(bool Holds, string Fault)> ClaimRules()
+    {
+        if (!versions.TryGetValue((string?)(file["versions"] ?? file["verdict"])?["choice"] ?? "", out var choice) || Says("^Raise "))
         {
             yield break;
         }
 
-        var choice = (string?)(IsOfSetting ? file["versions"] : file["verdict"])?["choice"];
-        var safer = from one in versions
-                    where choice is null || one.Key == choice
-                    from rival in versions
-                    from measure in (string[])["losses", "test_losses"]
-                    where rival.Value.Measures[measure].Low > (1.1 * one.Value.Measures[measure].High) + 0.001
-                    select $"{rival.Key} loses writes more often than {one.Key}";
-        if (Claim().Match(Answer).Value != "loses acknowledged writes less often" && safer.FirstOrDefault() is { } fact)
+        var (allLose, stranded) = (versions.Values.All(one => one.CanLose), choice.Measures["not_recovered"].Value);
+        yield return (allLose || !choice.CanLose, "the choice can lose writes, and another version cannot");
+        yield return (Says(allLose ? "every version can lose" : $"^(Build )?{Regex.Escape(choice.Label)}[: ]"), "the subject is wrong");
+        yield return (!Says("^Build") || (choice.Flaws.Count == 0 && !choice.LacksLease), "an unsafe version is to be built");
+        var least = Says("(all|most) replicas") ? 0.5 : Says("many replicas") ? 0.2 : Says("some replicas") ? 0.01 : 0;
+        yield return (stranded >= least, "fewer replicas are unrecovered");
+        if (versions.Values.FirstOrDefault(one => Says($@"(than|as well as) {Regex.Escape(one.Label)}(, but|\.$)")) is not { } rival)
         {
-            yield return $"lost writes do not come first: {fact}";
+            yield return (allLose || Says("not safe either"), "the headline names no rival");
+            yield break;
         }
 
-        // Only a trade-off, or a gain with a catch, may need a fourth line.
-        if (Answer.Length > 330)
+        yield return (!Says("is safer") || rival.Flaws.Except(choice.Flaws).Any(), "the choice is not safer");
+        foreach (var (measure, gain, price) in _words)
         {
-            yield return $"the headline has {Answer.Length} characters";
+            var shown = table.Columns.Select(column => column.Name.StartsWith(_later, StringComparison.Ordinal) ? _later : column.Name)
+                .Append("not_recovered").Intersect([measure, $"test_{measure}"]).Select(name => choice.Behind(rival, name));
+            yield return (!Says(gain) || shown.Any(gap => gap < 0), $"no row shows a gain in {measure}");
+            yield return (!Says(price) || shown.Any(gap => gap > 0), $"no row shows a price in {measure}");
         }
+
+        // One measure of the recovery time must not hide that another says the opposite. The median always has a row.
+        yield return (!Says("faster") || choice.LaterThan(rival) < 0.1 || Mentions("later"), "the median hides many later recoveries");
     }
 
-    private IEnumerable<string> ModeFaults()
+    private bool IsTrue(Recount recount, string name, string text) => name switch
     {
-        var (sentences, any) = (VerdictChecker.SentencesOf(file), versions.Values.First());
-        var headings = table?.Columns.Where(column => column.Name is "losses" or "leaks" or "test_losses" or "test_leaks") ?? [];
-        foreach (var text in sentences.Where(sentence => Safety().IsMatch(sentence)).Concat(headings.Select(column => column.Heading!)))
+        "safe" or "stays_out" => recount.Allows(name == "safe" ? "losses" : "leaks", text),
+        "recovered" => VerdictChecker.Reads(name, text, 1 - recount.Measures["not_recovered"].Value),
+        "explicit" => VerdictChecker.Reads(name, text, recount.Explicit),
+        "otherwise" => text switch
         {
-            if (!any.Modes.TrueForAll(mode => text.Contains(mode, StringComparison.Ordinal)))
-            {
-                yield return $"no durability mode is named in: {text}";
-            }
-        }
-
-        if (versions.Values.Any(version => version.LostUnderBestEffort > 0) && !any.Modes.Contains(Recount.BestEffort)
-            && !sentences.Exists(sentence => sentence.Contains(Recount.BestEffort, StringComparison.Ordinal)))
-        {
-            yield return "the losses under best_effort are not mentioned";
-        }
-    }
-
-    private IEnumerable<string> TableFaults(ReportTable numbers)
-    {
-        foreach (var version in versions.Keys.Except(numbers.Rows.Select(row => row.Version)))
-        {
-            yield return $"{version} has no column";
-        }
-
-        if (IsOfSetting ? numbers.Columns.Count - 1 > 6 : !numbers.Columns.Any(column => column.Name == Recount.Wal))
-        {
-            yield return IsOfSetting ? "the table has more than six rows" : "the table has no row for the WAL";
-        }
-
-        foreach (var row in numbers.Rows)
-        {
-            foreach (var (column, cell) in numbers.Columns.Zip(row.Cells))
-            {
-                var text = cell.Text.Replace('\u00a0', ' ');
-                if (cell.Bar is not null || !IsTrue(row.Version!, column.Name, text))
-                {
-                    yield return $"the cell for {column.Name} under {row.Version} is wrong: {text}";
-                }
-            }
-        }
-    }
-
-    private bool IsTrue(string version, string name, string text)
-    {
-        var recount = versions[version];
-        if (name.StartsWith(_later, StringComparison.Ordinal))
-        {
-            var rival = name[_later.Length..];
-            return rival == version ? text == "–" : VerdictChecker.Reads(name[.._later.Length], text, recount.LaterThan(versions[rival]));
-        }
-
-        if (name.EndsWith(Recount.BestEffort, StringComparison.Ordinal))
-        {
-            return VerdictChecker.Reads(name, text, recount.LostUnderBestEffort);
-        }
-
-        if (name.StartsWith("test_", StringComparison.Ordinal) && text.StartsWith("none in ", StringComparison.Ordinal))
-        {
-            return recount.Measures[name].Value == 0 && text == FormattableString.Invariant($"none in {recount.Tested:#,0}");
-        }
-
-        return !recount.Measures.TryGetValue(name, out var measure) || !double.IsFinite(measure.Value) || text == "cut off"
-            || VerdictChecker.Reads(name, text, measure.Value);
-    }
-
-    [GeneratedRegex("^(Raise |Run more scenarios: .* may be safer|When disks die)")]
-    private static partial Regex Warning();
-
-    [GeneratedRegex(@"loses acknowledged writes less often|\b(recovers|has a|leaves|blocks|resumes|catches|keeps?|brings)\b")]
-    private static partial Regex Claim();
-
-    [GeneratedRegex("loses (no )?acknowledged|discarded writes back|may be safer")]
-    private static partial Regex Safety();
+            "–" => recount.Measures["not_recovered"].Value < 0.001,
+            "gives up" => recount.OftenEnds("failed"),
+            "has no primary" => recount.OftenEnds("unavailable"),
+            "is cut off" => recount.OftenEnds("stalled", "degraded", "unavailable", "event_budget"),
+            _ => text is "stalls" or "refuses the copy" && recount.OftenEnds("stalled", "degraded"),
+        },
+        Recount.TwoPrimaries => text == (recount.LacksLease ? "yes" : "no"),
+        _ when name.Split($"{_later}_") is [_, var rival] =>
+            versions[rival] == recount ? text == "–" : VerdictChecker.Reads(_later, text, recount.LaterThan(versions[rival])),
+        "test_losses" or "test_leaks" when text.StartsWith("none in ", StringComparison.Ordinal) =>
+            recount.Measures[name].Value == 0 && text == FormattableString.Invariant($"none in {recount.Tested:#,0}"),
+        _ when text is "never" or "cut off" or "not tested" or "–" =>
+            !double.IsFinite(recount.Measures[name].Value) || recount.OftenEnds("event_budget"),
+        _ => VerdictChecker.Reads(name, text, recount.Measures[name].Value),
+    };
 }

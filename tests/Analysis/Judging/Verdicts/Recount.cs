@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Tests.Sweep.Rows;
 using Row = System.Collections.Generic.Dictionary<string, string>;
 
@@ -11,7 +12,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public static readonly string[] Columns =
     [
         "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
-        "leaked_entries", "wal_peak_bytes",
+        "leaked_entries", "wal_peak_bytes", "explicit",
     ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
@@ -35,11 +36,18 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     /// <summary>Rows do not show two primaries. Only a lease prevents them.</summary>
     public bool LacksLease { get; init; }
 
-    /// <summary>The modes that a statement on safety is about.</summary>
-    public List<string> Modes => [.. Promising(rows).Select(row => row["durability"]).Distinct()];
+    public string Label { get; init; } = "";
 
-    /// <summary>The share of lost writes under best effort, with a failing primary; NaN without such trials.</summary>
-    public double LostUnderBestEffort => Share((testRows.Count > 0 ? testRows : rows).FindAll(IsBestEffort), Loses).Item1;
+    /// <summary>The safety promises that the search for harmful faults broke. A sample's rows can miss these.</summary>
+    public List<(Promise Promise, Kept Kept)> Flaws { get; init; } = [];
+
+    public bool CanLose => Flaws.Contains((Promise.Lost, Kept.No));
+
+    public bool CanLoseDisk { get; init; }
+
+    public List<string> Modes => [.. rows.Select(row => row["durability"]).Distinct()];
+
+    public double Explicit => rows.Average(row => row["explicit"] == "true" ? 1 : 0);
 
     /// <summary>How many trials of the safety test ran to their end.</summary>
     public int Tested => Promising(testRows).Count(row => row["ended"] != "event_budget");
@@ -48,6 +56,26 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     /// <summary>The share of scenarios in which it recovers clearly later than another version.</summary>
     public double LaterThan(Recount other) => TimesS.Zip(other.TimesS).Average(pair => pair.First > (1.1 * pair.Second) + 2 ? 1 : 0);
+
+    /// <summary>Positive if it is worse than another version.</summary>
+    public double Behind(Recount other, string measure) => measure == "clearly_later"
+        ? LaterThan(other) - other.LaterThan(this)
+        : (Measures[measure].Value - other.Measures[measure].Value) * (measure == "caught_up" ? -1 : 1);
+
+    /// <summary>Whether a third of the unrecovered trials end in one of these ways.</summary>
+    public bool OftenEnds(params string[] endings) => 3 * rows.Count(row => endings.Contains(row["ended"])) > rows.Count(Fails);
+
+    /// <summary>Whether an answer on safety agrees with the search, and admits every harm in the rows.</summary>
+    public bool Allows(string harm, string answer)
+    {
+        var isSeen = Measures[harm].Value > 0 || Measures[$"test_{harm}"].Value > 0;
+        return Flaws.Find(flaw => flaw.Promise == (harm == "losses" ? Promise.Lost : Promise.CameBack)).Kept switch
+        {
+            Kept.No => answer == "no",
+            Kept.UnlessDiskDies => answer == "unless a disk dies" && (!isSeen || CanLoseDisk),
+            _ => answer is "yes" or "undecided" && !isSeen,
+        };
+    }
 
     private static bool IsBestEffort(Row row) => row["durability"] == BestEffort;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 using WalSweep.Tests.Sweep.Running;
@@ -35,8 +34,7 @@ public sealed class ReviewedConfigTests
     public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Answer, "build V2: it loses acknowledged writes less often than V1.5", "sync_quorum", "keep 16 GiB");
-        Assert.StartsWith("With 16 GiB, V2 catches up more often than with 1 GiB", sweep.Remarks, StringComparison.Ordinal);
+        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "best");
         Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
         Assert.Empty(sweep.Faults());
 
@@ -46,24 +44,35 @@ public sealed class ReviewedConfigTests
     }
 
     [Theory]
-    [InlineData("v1_5,v2", "Of V1.5 and V2, build V2: it loses acknowledged writes less often")]
-    [InlineData("v1_5", "If the primary fails too, V1.5 loses acknowledged writes in")]
+    [InlineData("v1_5,v2", "V2 is safer than V1.5")]
+    [InlineData("v1_5", "V1.5 can lose acknowledged writes")]
     public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start)
     {
         using var sweep = new JudgedSweep(
             _restarts, "--protocols", versions, "--set", "parameters.retention_bytes=1GiB",
             "--set", "parameters.promotion_hold={'choice':['1s','1min']}");
         Assert.StartsWith(start, sweep.Answer, StringComparison.Ordinal);
-        Assert.Equal(SettingSection.Id, sweep.Opening.NextSection);
-        Assert.InRange(sweep.Table!.ShownColumns().Length - 1, 1, Opening.MostRows);
+        MessageAssert.InOrder(sweep.Text, "Are acknowledged writes safe?", "by promotion hold");
+    }
+
+    [Theory]
+    [InlineData("1GiB", "gives up")]
+    [InlineData("4TiB", "refuses the copy")]
+    public void Ending_by_a_rule_is_told_apart_from_stalling(string volume, string ending)
+    {
+        using var sweep = new JudgedSweep($$"""
+            { "name": "slow", "count": 100, "protocols": ["v1_5", "v2"], "weather": { "outage": "1min" },
+              "parameters": { "write_rate": "2k/s", "catchup_rate": "1k/s", "volume_bytes": "{{volume}}" } }
+            """);
+        MessageAssert.InOrder(sweep.Text, $"if not, it mostly stalls {ending}");
+        Assert.Empty(sweep.Faults());
     }
 
     [Fact]
     public void A_single_version_that_loses_writes_opens_with_that()
     {
         using var sweep = new JudgedSweep(_mixed, "--protocols", "v1_5");
-        MessageAssert.InOrder(sweep.Answer, "If the primary fails too, V1.5 loses acknowledged writes", "under sync_quorum");
-        MessageAssert.InOrder(sweep.Remarks, "V1.5 catches up in", "Under best_effort");
+        MessageAssert.InOrder(sweep.Text, "V1.5 can lose acknowledged writes", "sync_quorum", "Under best_effort");
     }
 
     [Fact]
@@ -87,10 +96,9 @@ public sealed class ReviewedConfigTests
                 VersionMeasure.Compare(run.Findings, own, version, rival)));
         }
 
-        Assert.Equal(report.Cell("v2", "test_losses_best_effort"), run.Cell("v2", "losses_best_effort"));
         Assert.All((JudgedSweep[])[report, run], sweep =>
         {
-            MessageAssert.InOrder(sweep.Text, "less often", "under sync_quorum", "Under best_effort", "V2 does in");
+            MessageAssert.InOrder(sweep.Text, "V2 is safer", "sync_quorum", "Under best_effort");
             Assert.Empty(sweep.Faults());
         });
     }
@@ -115,7 +123,7 @@ public sealed class ReviewedConfigTests
             { "name": "syncs", "count": 400, "protocols": ["v1_5", "v2"], "weather": { "outage": "3s" },
               "parameters": { "sync_interval": { "choice": { "values": ["10ms", "10s"], "weights": [1, 49] } } } }
             """);
-        MessageAssert.InOrder(sweep.Remarks, "cut off", "under V1.5", "can hide a loss");
+        MessageAssert.InOrder(sweep.Remarks, "failing primary", "cut off", "under V1.5");
         var table = SafetyTestSection.Build(sweep.Findings)!.Tables[0];
         var column = table.Columns.ToList().FindIndex(one => one.Name == "loss_high");
         var limits = table.Rows.Select(row => double.Parse(row.Cells[column].Value, CultureInfo.InvariantCulture)).ToList();
@@ -125,13 +133,11 @@ public sealed class ReviewedConfigTests
 
     [Fact]
     [Heavy]
-    public void Every_listed_version_has_a_column_and_a_number_against_every_other()
+    public void Every_listed_version_has_a_column()
     {
         using var sweep = new JudgedSweep(_tuned);
         Assert.Equal(
-            ["v1_5", "tuned", "v2", "v2_shared_control", "v2_no_promotion_hold", "v2_3"], sweep.Table!.Rows.Select(row => row.Version));
-        Assert.Matches(@"^[\d.]+ %$", sweep.Cell("tuned", "clearly_later_v2"));
-        Assert.Equal("–", sweep.Cell("v2", "clearly_later_v2"));
+            ["v1_5", "tuned", "v2", "v2_shared_control", "v2_no_promotion_hold", "v2_3"], sweep.Table.Rows.Select(row => row.Version));
         Assert.Empty(sweep.Faults());
     }
 
@@ -140,11 +146,9 @@ public sealed class ReviewedConfigTests
     {
         var config = Configs.Parse(_tuned);
         config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 12", "counts 11", StringComparison.Ordinal));
-        var opening = Opening.Of(new Reports.SimulatedFindings(config, 500).Findings);
-        var text = string.Join(' ', opening.Cautions.Prepend(opening.Heading));
-        Assert.DoesNotContain("no clear downside", text, StringComparison.Ordinal);
-        MessageAssert.InOrder(text, "leaves out the WAL kept", "earlier release");
-        Assert.Contains(opening.Numbers!.Rows.Single(row => row.Version == "tuned").Cells, cell => cell.Text == "not counted");
+        var opening = SweepAnswer.Of(new Reports.SimulatedFindings(config, 500).Findings);
+        MessageAssert.InOrder(opening.Notes[^1], "leaves out the WAL kept", "earlier release");
+        Assert.DoesNotContain(opening.Table!.Columns, column => column.Name == Recount.Wal);
     }
 
     /// <summary>V1.5 waits for the control plane. A longer hold would close the gap too, but only by slowing V2 down.</summary>
@@ -178,32 +182,16 @@ public sealed class ReviewedConfigTests
         Assert.DoesNotMatch("still behind|first recovery +recovered *\n", output);
     }
 
-    [Theory]
-    [InlineData("lost writes do not come first")]
-    [InlineData("no durability mode is named")]
-    [InlineData("has a downside: wal_peak_bytes_mean")]
-    [InlineData("v2_shared_control has no column")]
-    [InlineData("the cell for clearly_later_v2 under tuned is wrong")]
+    [Fact]
     [Heavy]
-    public void The_checker_finds_a_planted_fault_in_the_opening(string fault)
+    public void The_checker_finds_a_fault_planted_in_the_headline_or_in_any_cell()
     {
-        using var sweep = new JudgedSweep(_tuned);
-        var table = sweep.Table!;
-        var later = table.Columns.ToList().FindIndex(column => column.Name == "clearly_later_v2");
-        ReportRow Dashed(ReportRow row) => row with { Cells = [.. row.Cells.Select((cell, at) => at == later ? new("–", "") : cell)] };
-        sweep.Json["answer"] = (JsonNode)(fault.Split(' ')[0] switch
-        {
-            "lost" => $"V2.3 recovers faster. {sweep.Answer}",
-            "no" => sweep.Answer.Replace(" under sync_quorum", "", StringComparison.Ordinal),
-            "has" => $"{sweep.Answer[..^1]}, with no clear downside.",
-            _ => sweep.Answer,
-        });
-        sweep.Table = fault.Split(' ')[0] switch
-        {
-            "the" => table with { Rows = [.. table.Rows.Select(Dashed)] },
-            "v2_shared_control" => table with { Rows = [.. table.Rows.Where(row => row.Version != "v2_shared_control")] },
-            _ => table,
-        };
-        Assert.Contains(sweep.Faults(), found => found.Contains(fault, StringComparison.Ordinal));
+        using var sweep = new JudgedSweep(_restarts);
+        var (table, older) = (sweep.Table, sweep.Table.Rows[0]);
+        sweep.Json["answer"] = "Build V2: it leaves fewer replicas unrecovered than V1.5. It loses writes more often than V1.5.";
+        sweep.Table = table with { Rows = [older with { Cells = [.. older.Cells.Select(_ => ReportCell.Of("12.34 %"))] }] };
+        var faults = string.Join('\n', sweep.Faults());
+        MessageAssert.Names(faults, "one short sentence", "no column", "unsafe version", "gain in not_recovered", "price in losses");
+        MessageAssert.Names(faults, [.. table.Columns.Skip(1).Select(column => $"{column.Name} under v1_5 is not")]);
     }
 }

@@ -5,12 +5,11 @@ using Row = System.Collections.Generic.Dictionary<string, string>;
 
 namespace WalSweep.Tests.Analysis.Verdicts;
 
-/// <summary>Holds the sentences and numbers of a verdict.json against a <see cref="Recount"/>. It uses no code of the report.</summary>
+/// <summary>Holds the choice and numbers of a verdict.json against a <see cref="Recount"/>. It uses no code of the report.</summary>
 internal sealed partial class VerdictChecker
 {
     private readonly JsonNode _verdict;
     private readonly Dictionary<string, Recount> _recounts;
-    private readonly List<string> _sentences;
 
     /// <summary>How far a counted time may be off. Ranges of a setting have coarser histograms than versions.</summary>
     private readonly double _timeError;
@@ -19,7 +18,6 @@ internal sealed partial class VerdictChecker
     public VerdictChecker(JsonNode file, string key, ILookup<string, Row> rows, Dictionary<string, Recount> versions)
     {
         _verdict = file[key]!;
-        _sentences = SentencesOf(file);
         var names = _verdict["alternatives"]!.AsArray().GetValues<string>().ToList();
         if (_verdict["version"] is not { } version)
         {
@@ -27,8 +25,6 @@ internal sealed partial class VerdictChecker
             return;
         }
 
-        static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, ..] ends
-            && row.Number("retention_bytes") is var bytes && (bytes == from || (bytes > from && bytes < ends[^1]));
         _recounts = names.ToDictionary(name => name, name => new Recount([.. rows[(string)version!].Where(row => IsIn(name, row))], []));
         _timeError = 0.14;
         foreach (var range in _recounts.Values)
@@ -40,11 +36,12 @@ internal sealed partial class VerdictChecker
 
     private bool IsOfVersions => _verdict["version"] is null;
 
-    public static List<string> SentencesOf(JsonNode file) => [(string)file["answer"]!, .. file["remarks"]!.AsArray().GetValues<string>()];
+    public static bool IsIn(string range, Row row) => range.Split('=')[1].Split("..").Select(Parse).ToList() is [var from, ..] ends
+        && row.Number("retention_bytes") is var bytes && (bytes == from || (bytes > from && bytes < ends[^1]));
 
     /// <summary>Whether a text starts with a number that is the counted one, as far as its digits tell.</summary>
     public static bool Reads(string measure, string text, double counted) =>
-        Number().Match(text) is { Success: true } number && Reads(measure, number, counted, timeError: 0.01);
+        Number().Match(text) is { Success: true } number && Reads(measure, number, counted);
 
     public IEnumerable<string> Faults()
     {
@@ -53,48 +50,9 @@ internal sealed partial class VerdictChecker
             from rival in _recounts.Keys
             where WorseIn(choice, rival, large: false).Any() && !MayBeWorse(rival, choice)
             select $"{rival} is clearly better than {choice} in {WorseIn(choice, rival, large: false).First()}, and no worse");
-        if (!IsOfVersions)
-        {
-            return faults.Concat(SizeFaults(choice));
-        }
-
-        faults = faults.Concat(DownsideFaults(choice, _recounts.Keys, _sentences.Where(sentence => !IsOfV2(sentence))))
-            .Concat(CatchFaults(choice, _verdict["gains"]!.AsArray().Take(1), _sentences.Where(sentence => !IsOfV2(sentence))));
-        if (_recounts.Count > 2 && _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5") && _verdict.GetPropertyName() == "verdict")
-        {
-            var claims = _verdict["v2_against_v1_5"]!;
-            return faults.Concat(Of("v2", claims, ["v1_5"])).Concat(DownsideFaults("v2", ["v1_5"], _sentences.Where(IsOfV2)))
-                .Concat(_sentences.Exists(IsOfV2) ? CatchFaults("v2", claims["gains"]!.AsArray(), _sentences.Where(IsOfV2)) : []);
-        }
-
-        return faults;
-    }
-
-    private static bool IsOfV2(string sentence) => sentence.StartsWith("Compared with V1.5, V2 ", StringComparison.Ordinal);
-
-    private IEnumerable<string> DownsideFaults(string subject, IEnumerable<string> rivals, IEnumerable<string> sentences) =>
-        from rival in rivals
-        where sentences.Any(sentence => sentence.Contains("no clear downside", StringComparison.Ordinal))
-        from measure in WorseIn(subject, rival, large: false)
-        select $"{subject} has a downside: {measure} against {rival}";
-
-    /// <summary>One measure of the recovery time must not hide that another says the opposite.</summary>
-    private IEnumerable<string> CatchFaults(string subject, IEnumerable<JsonNode?> gains, IEnumerable<string> sentences)
-    {
-        bool Says(string words) => sentences.Any(sentence => sentence.Contains(words, StringComparison.Ordinal));
-        foreach (var (measure, rival) in gains.Select(gain => ((string)gain!["measure"]!, (string)gain["rival"]!)))
-        {
-            if (measure == "recovery_s_median" && _recounts[subject].LaterThan(_recounts[rival]) >= 0.1
-                && (!Says("clearly later") || Says("recovers faster")))
-            {
-                yield return $"the median hides that {subject} often recovers later than {rival}";
-            }
-
-            if (TopicOf(measure) == "time" && WorseIn(subject, rival, large: false).Contains("recovery_s_median") && !Says("longer median"))
-            {
-                yield return $"{measure} hides that the median of {rival} is better";
-            }
-        }
+        return faults.Concat(!IsOfVersions ? SizeFaults(choice)
+            : _recounts.ContainsKey("v2") && _recounts.ContainsKey("v1_5") ? Of("v2", _verdict["v2_against_v1_5"]!, ["v1_5"])
+            : []);
     }
 
     /// <summary>A reason against a smaller size must also speak against the next smaller one.</summary>
@@ -130,10 +88,9 @@ internal sealed partial class VerdictChecker
             var (measure, one, rival) = ((string)claim!["measure"]!, _recounts[subject], _recounts[(string)claim["rival"]!]);
             if (measure == Recount.TwoPrimaries)
             {
-                if (((double)claim["value"]! == 1, (double)claim["rival_value"]! == 1) != (one.LacksLease, rival.LacksLease)
-                    || !_sentences.Exists(sentence => sentence.Contains("two primaries", StringComparison.Ordinal)))
+                if (((double)claim["value"]! == 1, (double)claim["rival_value"]! == 1) != (one.LacksLease, rival.LacksLease))
                 {
-                    yield return $"the leases or the sentences contradict {claim.ToJsonString()}";
+                    yield return $"the leases contradict {claim.ToJsonString()}";
                 }
 
                 continue;
@@ -146,13 +103,6 @@ internal sealed partial class VerdictChecker
                 || !Agrees(measure, (double)claim["rival_value"]!, theirs, 0, _timeError))
             {
                 yield return $"the rows give {mine} and {theirs} for {claim.ToJsonString()}";
-            }
-
-            var (first, second) = measure == "clearly_later" ? (Math.Max(mine, theirs), Math.Min(mine, theirs)) : (mine, theirs);
-            if (!_sentences.Select(sentence => Number().Matches(sentence)).SelectMany(numbers => numbers.Zip(numbers.Skip(1)))
-                .Any(pair => Reads(measure, pair.First, first, _timeError) && Reads(measure, pair.Second, second, _timeError)))
-            {
-                yield return $"no sentence gives {measure} as {first} and {second}";
             }
         }
 
@@ -188,7 +138,7 @@ internal sealed partial class VerdictChecker
     }
 
     private bool MayBeWorse(string one, string rival) =>
-        (_recounts[one].LacksLease && !_recounts[rival].LacksLease)
+        (_recounts[one].LacksLease && !_recounts[rival].LacksLease) || _recounts[one].Flaws.Except(_recounts[rival].Flaws).Any()
         || (IsOfVersions && _recounts[one].LaterThan(_recounts[rival]) > 0.05 + _recounts[rival].LaterThan(_recounts[one]))
         || (WorseIn(rival, one, large: false).All(measure => measure == Recount.Wal)
             && _recounts[one].Measures["caught_up"].Value <= _recounts[rival].Measures["caught_up"].Value - 0.0099)
@@ -198,9 +148,9 @@ internal sealed partial class VerdictChecker
     private static bool Agrees(string measure, double said, double counted, double rounding, double timeError) =>
         Math.Abs(said - counted) <= rounding + (IsTime(measure) ? (timeError * counted) + 0.008 : measure == Recount.Wal ? 1 : 1e-9);
 
-    private static bool Reads(string measure, Match number, double counted, double timeError)
+    private static bool Reads(string measure, Match number, double counted)
     {
-        if (number.Value == "none" || number.Value == "none seen")
+        if (number.Value == "none")
         {
             return counted == 0;
         }
@@ -218,9 +168,9 @@ internal sealed partial class VerdictChecker
             var bytes => Math.Pow(1024, "BKMGTP".IndexOf(bytes[0], StringComparison.Ordinal)),
         };
         var step = Math.Pow(10, -digits.SkipWhile(letter => letter != '.').Skip(1).Count());
-        return Agrees(measure, Parse(digits) * unit, counted, unit * step * (number.Value[0] is '<' or '>' ? 1 : 0.5), timeError);
+        return Agrees(measure, Parse(digits) * unit, counted, unit * step * (number.Value[0] is '<' or '>' ? 1 : 0.5), timeError: 0.01);
     }
 
-    [GeneratedRegex(@"none( seen)?|[<>]?(?<digits>[\d.,]+) (?<unit>%|(µs|ms|s|min|h|d|([KMGTP]i)?B)\b)")]
+    [GeneratedRegex(@"none|[<>]?(?<digits>[\d.,]+) (?<unit>%|(µs|ms|s|min|h|d|([KMGTP]i)?B)\b)")]
     private static partial Regex Number();
 }

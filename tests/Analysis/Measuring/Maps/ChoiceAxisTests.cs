@@ -93,11 +93,10 @@ public sealed class ChoiceAxisTests
             }
             """);
         var findings = new SimulatedFindings(config, 4000).Findings;
-        var opening = Opening.Of(findings);
-        MessageAssert.InOrder(opening.Heading, "V2", "keep 800 MiB", "faster than with 64 MiB");
+        var opening = SweepAnswer.Of(findings);
+        MessageAssert.InOrder(opening.Headline, "V2 recovers best with retention 800 MiB");
         Assert.Equal(
-            ["V2", "1.2\u00a0min", "1.2\u00a0min", "11\u00a0s", "11\u00a0s", "none in 4,000", "none in 4,000"],
-            opening.Numbers!.Rows[0].Cells.Select(cell => cell.Text));
+            ["1.2\u00a0min", "1.2\u00a0min", "11\u00a0s", "11\u00a0s"], opening.SmallTables[0].Rows.Select(row => row.Cells[3].Text));
         var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
         Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));
@@ -108,7 +107,7 @@ public sealed class ChoiceAxisTests
     public void A_limit_is_compared_with_none()
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
-        MessageAssert.InOrder(Opening.Of(findings).Heading, "Keep the defaults", "max catchup time");
+        MessageAssert.InOrder(SweepAnswer.Of(findings).Headline, "Keep the default catch-up time limit");
         var rows = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs").Rows;
         Assert.Equal(
             [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));

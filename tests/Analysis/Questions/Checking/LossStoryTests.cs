@@ -16,7 +16,8 @@ public sealed class LossStoryTests
     public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
     {
         var story = LossStory.Of(_overnight.Value.Result)!;
-        Assert.Equal("In 3 steps, V1.5 loses 86 acknowledged writes, and V2 none", story.Title);
+        Assert.Equal("V1.5 loses acknowledged writes that V2 keeps", story.Title);
+        Assert.Equal((3, "loses 86 acknowledged writes"), (story.Sequence.Steps.Length, story.Loser.Result()));
         var phases = story.Phases();
         Assert.Equal(
             ["start", "node 0 crashes", "node 0 restarts", "node 0 is cut off from the control plane", "failover", "repairs", "end"],
@@ -66,10 +67,6 @@ public sealed class LossStoryTests
                 "V2 | broken if a disk dies | holds | holds | broken if a disk dies | broken",
             ],
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
-        Assert.Equal(
-            "Under sync_quorum, V2 can leave a replica unrecovered, and can lose acknowledged writes or be left without a primary "
-                + "if a disk dies.",
-            PromiseSection.Caution(_overnight.Value, "v2"));
     }
 
     /// <summary>Its fast replay rules out the three steps that break V1.5 elsewhere.</summary>
@@ -86,7 +83,7 @@ public sealed class LossStoryTests
         var safety = SafetyCase.Of(new SimulatedFindings(config, 300).Findings);
         Assert.True(safety.Check!.Result.Versions[0].Shortest[(int)Promise.Lost] is null or { IsRandom: true });
         Assert.Equal("broken", PromiseSection.Table(safety.Check).Rows[0].Cells[1].Text);
-        Assert.StartsWith("In 4 steps, V1.5 loses ", safety.Loss!.Title, StringComparison.Ordinal);
+        Assert.Equal((4, ProtocolVersion.V15), (safety.Loss!.Sequence.Steps.Length, safety.Loss.Loser.Version));
         Assert.DoesNotContain("shortest", safety.Loss.Setting, StringComparison.Ordinal);
     }
 

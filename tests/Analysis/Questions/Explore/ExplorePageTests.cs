@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using WalSweep.Tests.Analysis.Pages;
+using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 using Browser = WalSweep.Tests.Analysis.Pages.Browser;
 
@@ -53,7 +54,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task An_invalid_value_shows_the_config_error_and_keeps_the_picture() =>
-        UseAsync(["--set", "count=2000"], async (page, _) =>
+        UseAsync(["quickstart", "--set", "count=2000"], async (page, _) =>
     {
         var (map, own) = (await MapAsync(page), await page.InputValueAsync("#wal_capacity_bytes"));
         await TypeAsync(page, "wal_capacity_bytes", "1MiB");
@@ -70,7 +71,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task A_bad_URL_shows_the_unchanged_maps_and_a_visible_error() =>
-        UseAsync(["--set", "count=2000"], async (page, server) =>
+        UseAsync(["quickstart", "--set", "count=2000"], async (page, server) =>
     {
         var numbers = await NumbersAsync(page);
         await page.SetViewportSizeAsync(390, 900);
@@ -87,14 +88,14 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
 
     [BrowserFact]
     public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() =>
-        ReproduceAsync("failover", "time without writes, mean", "acknowledged writes lost (");
+        ReproduceAsync("failover", "time without writes, mean");
 
     [BrowserFact]
     public Task Where_no_primary_fails_the_lost_writes_are_those_of_the_safety_test() =>
-        ReproduceAsync("quickstart", "writes blocked, mean", "acknowledged writes lost if the primary fails too (sync_quorum)");
+        ReproduceAsync("quickstart", "writes blocked, mean");
 
     [BrowserFact]
-    public Task Everything_works_by_keyboard() => UseAsync(["--set", "count=2000"], async (page, _) =>
+    public Task Everything_works_by_keyboard() => UseAsync(["quickstart", "--set", "count=2000"], async (page, _) =>
     {
         async Task<string> PressAsync(params string[] keys)
         {
@@ -150,7 +151,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         await SettleAsync(page);
     }
 
-    private Task ReproduceAsync(string config, string withoutWritesRow, string lostRow) =>
+    private Task ReproduceAsync(string config, string withoutWritesRow) =>
         UseAsync([config, "--set", "count=3000", "--set", "seed=7"], async (page, server) =>
     {
         using var folder = new TemporaryFolder();
@@ -167,12 +168,20 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(ExitCode.Done, TestCli.Run([.. await CommandAsync("run"), "--no-slides"]).ExitCode);
 
         // The report's table of versions has a row for each number, and a column for each version.
-        string table = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)id=\"build\".*?</table>").Value;
+        string table = Regex.Match(File.ReadAllText(folder["out/report/index.html"]), "(?s)class=\"numbers\".*?</table>").Value;
         var rows = Regex.Matches(table, "(?s)<tr.*?</tr>").Select(row => Regex.Matches(row.Value, "(?s)<t[hd].*?</t[hd]>")
             .Select(cell => WebUtility.HtmlDecode(Regex.Replace(cell.Value, "<.*?>", "")).Trim()).ToArray()).ToList();
-        string[] names = ["caught up", "rebuilt", "not recovered", "recovery time, median", withoutWritesRow, lostRow];
+        string[] names = ["Catch-up", "rebuilt", "not recovered", "Recovery time, median", withoutWritesRow, "· lost"];
         var versions = (await page.Locator(".map h2").AllTextContentsAsync()).Select(label => Array.IndexOf(rows[0], label)).ToList();
-        string Cell(string name, int version) => rows.First(row => row[0].StartsWith(name, StringComparison.Ordinal))[version];
+        var (keys, summary) = (Regex.Matches(table, "(?<=data-versions=\")[^\"]+"), File.ReadAllText(folder["out/report/summary.csv"]));
+        double Count(int version, string column) =>
+            StoredRows.OfCsv(summary).Single(line => line["protocol"] == keys[version - 1].Value).Number(column);
+        string Cell(string name, int version) => name switch
+        {
+            "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
+            "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
+            _ => rows.First(row => row[0].StartsWith(name, StringComparison.OrdinalIgnoreCase))[version],
+        };
         Assert.Equal(versions.SelectMany(version => names.Select(name => Cell(name, version))), await NumbersAsync(page));
 
         string? source = await page.Locator("#timelines img[src$='protocol=v2']").GetAttributeAsync("src");

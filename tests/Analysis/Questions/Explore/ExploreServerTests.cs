@@ -19,7 +19,7 @@ public sealed class ExploreServerTests
     {
         using var server = new ExploreProcess();
         Assert.Matches(@"^http://127\.0\.0\.1:\d+/[0-9a-f]{32}/$", server.Address.AbsoluteUri);
-        Assert.Contains("\"name\":\"quickstart\"", (await server.SendAsync("setup")).Text, StringComparison.Ordinal);
+        Assert.Contains("\"name\":\"regions\"", (await server.SendAsync("setup")).Text, StringComparison.Ordinal);
         async Task<HttpStatusCode> Status(string path, Action<HttpRequestMessage>? change = null) =>
             (await server.SendAsync(path, change)).Status;
 
@@ -210,7 +210,7 @@ public sealed class ExploreServerTests
     [Heavy]
     public void A_frame_warns_of_trials_that_the_simulator_cut_off() => MessageAssert.InOrder(
         (string)Frame(Of("overnight").Explorer, "from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
-        "Raise event_budget", "under V1.5");
+        "Raise event_budget", "under 4 versions");
 
     [Theory]
     [InlineData("64GiB", true)]

@@ -18,6 +18,8 @@ internal sealed record LimitMeasure(int Index, string Name, string Label, AxisUn
 {
     public const int Count = 6;
 
+    private static readonly string[] _shortLabels = ["lost writes", "unrecovered", "write stalls", "typical time", "traffic", "WAL"];
+
     public static LimitMeasure Lost { get; } =
         new(0, "loss_share", "share losing writes", AxisUnit.None, 0.001, "loses writes less often", "loses writes more often");
 
@@ -39,6 +41,9 @@ internal sealed record LimitMeasure(int Index, string Name, string Label, AxisUn
 
     /// <summary>The most important first.</summary>
     public static IReadOnlyList<LimitMeasure> All { get; } = [Lost, NotRecovered, WithoutWrites, Recovery, Sent, Wal];
+
+    /// <summary>Its name where a line must hold two of them.</summary>
+    public string ShortLabel => _shortLabels[Index];
 
     public bool IsShare => Unit == AxisUnit.None;
 

@@ -95,6 +95,11 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, L
             return found with { Advice = LimitAdvice.Raise, Remedy = higher };
         }
 
+        if (limit == V2Limit.Retention && search.RaiseRetention(counts) is { } larger)
+        {
+            return found with { Advice = LimitAdvice.Raise, Remedy = larger };
+        }
+
         if (found is { Buys: not null, IsWorthItsCost: true } && search.Lower(limit) is { } lower)
         {
             return found with { Advice = LimitAdvice.Lower, Remedy = lower };

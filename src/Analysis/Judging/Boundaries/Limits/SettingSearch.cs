@@ -13,7 +13,7 @@ internal readonly record struct Move(ParameterDefinition Setting, double Value, 
 /// <summary>Settings to change, and what that does to a measure on scenarios that had no part in choosing them.</summary>
 internal sealed record Remedy(List<Move> Moves, LimitMeasure Measure, PairedMeans Confirmed)
 {
-    /// <summary>The same for only those scenarios in which the measure changes.</summary>
+    /// <summary>The same for only the affected scenarios: the first that a raised limit decides, or else those that change.</summary>
     public PairedMeans Changed { get; init; }
 
     public bool IsSameAs(Remedy? other) => other?.Measure == Measure && other.Moves.SequenceEqual(Moves);
@@ -66,12 +66,32 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
         {
             if (Confirm(Aligned(Least(highest, keepsFirst: true, counts.Cases, cost)), cost, share) is { } raise)
             {
-                _raises.Add(raise);
-                return raise;
+                _raises.Add(raise with { Changed = Compare(raise.Moves, counts.Cases) });
+                return _raises[^1];
             }
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// That no limit at all is worse does not make today's retention right. Null if the config varies it, or if a larger one costs more
+    /// than WAL, or does not clearly help.
+    /// </summary>
+    public Remedy? RaiseRetention(LimitCounts counts)
+    {
+        var measure = counts.Decided.Gains.Contains(LimitMeasure.NotRecovered) ? LimitMeasure.NotRecovered : LimitMeasure.Recovery;
+        var halfDevice = _specs.Support(WalCapacityBytes).Min / 2;
+        List<Move> highest = [.. Raises(RetentionBytes).Where(move => move.Value <= halfDevice && Suits([move])).TakeLast(1)];
+        if (_specs[RetentionBytes] is not ConstantSpec || highest.Count == 0)
+        {
+            return null;
+        }
+
+        var raise = Confirm(Least(highest, keepsFirst: true, counts.Cases, measure), measure, (double)counts.Decided.Scenarios / scenarios);
+        var costsOnlyWal = raise?.Confirmed.Prices.TrueForAll(price => price == LimitMeasure.Wal) == true;
+        var helps = costsOnlyWal && raise!.Changed.Gains.Contains(measure);
+        return helps ? raise! with { Changed = Compare(raise.Moves, counts.Cases) } : null;
     }
 
     /// <summary>A quarter of the value, if that is clearly better and costs nothing. Saving WAL alone is not enough.</summary>

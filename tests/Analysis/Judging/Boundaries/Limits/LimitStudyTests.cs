@@ -11,7 +11,7 @@ public sealed class LimitStudyTests
         var study = StudyOf(""" "catchup_rate": "2k/s", "max_rounds": 3 """, "6s");
         var rounds = Assert.Single(study.Limits, found => found.Advice != LimitAdvice.NotReached);
         Assert.Equal("raise to 8", LimitText.Advice(rounds));
-        MessageAssert.InOrder(LimitText.Title(study, rounds), "Stopping after 3 rounds strands replicas that would have recovered");
+        MessageAssert.InOrder(LimitText.Title(study, rounds), "Stopping after 3 rounds gains nothing");
         Assert.DoesNotContain("our default", LimitText.Evidence(study, rounds), StringComparison.Ordinal);
     }
 
@@ -43,8 +43,8 @@ public sealed class LimitStudyTests
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "10min");
         MessageAssert.InOrder(
-            Assert.Single(LimitText.Cure(study)), "Set max_rounds to", "and wal_capacity_bytes to", "falls from 100 % to 0 %",
-            "Both must move: max_rounds alone leaves 100 % and wal_capacity_bytes alone leaves 100 %");
+            Assert.Single(LimitText.Cure(study)), "Set the round limit to", "and the WAL device to", "falls from 100 % to 0 %",
+            "Both must move: the round limit alone leaves 100 % and the WAL device alone leaves 100 %");
     }
 
     [Fact]

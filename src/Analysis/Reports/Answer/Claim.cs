@@ -1,0 +1,203 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// A report's headline: what one version gains, and its worst flaw. It has no numbers, because the table does. It says "build" only of a
+/// version that keeps the safety promises and recovers its replicas.
+/// </summary>
+internal sealed record Claim(string Headline)
+{
+    /// <summary>It is also the title of a slide.</summary>
+    internal const int MostWords = 14;
+
+    private const double _notableShare = 0.01;
+
+    /// <summary>The version that it speaks of; null if there is none.</summary>
+    internal ProtocolVersion? Subject { get; private init; }
+
+    /// <summary>What belongs to the headline but does not fit it, as a sentence; null if all fits.</summary>
+    internal string? Rest { get; private init; }
+
+    /// <summary>Sentences on other flaws that are large, or that the table does not show.</summary>
+    internal IReadOnlyList<string> OtherFlaws { get; private init; } = [];
+
+    /// <summary>The differences that the headline names, which the table must show.</summary>
+    internal IReadOnlyList<(ProtocolVersion Better, Measure Measure)> Named { get; private init; } = [];
+
+    /// <summary>Whether it is known to hold even if the trials that the simulator cut off had recovered.</summary>
+    internal bool SurvivesCutOff { get; private init; }
+
+    /// <summary>Null unless the sweep is too small, too calm or too hard to tell anything apart.</summary>
+    internal static Claim? IfNothingToChoose(SweepFindings findings)
+    {
+        var totals = findings.Versions.ConvertAll(findings.TotalsOf);
+        if (findings.Scenarios < Sample.Least)
+        {
+            return new($"Too few scenarios to tell: run at least {Sample.Least}.");
+        }
+
+        if (findings.Versions.Exists(version => VersionMeasure.HiddenInTest(findings, version) >= CutOffTrials.ManyShare))
+        {
+            return Raise(findings);
+        }
+
+        if (findings.Summary.TellsSafety)
+        {
+            return null;
+        }
+
+        if (totals.TrueForAll(one => one.CountOf(Fate.NotRecovered) == one.TrialCount))
+        {
+            return findings.Versions.Exists(findings.IsCutOff) ? Raise(findings) : new("No replica recovers.");
+        }
+
+        var isCalm = totals.TrueForAll(one => one.CountOf(Fate.CaughtUp) == one.TrialCount && one.RecoveryS.Count == 0);
+        return isCalm ? new("No replica falls behind.") : null;
+    }
+
+    internal static Claim Of(SweepFindings findings, VersionVerdict verdict)
+    {
+        // A trial that outlasts the horizon is slow. One that uses up its events might have been the fastest.
+        var isUnknown = findings.Versions.Exists(version => findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare);
+        var claim = Compare(findings, verdict);
+        return isUnknown || (findings.Versions.Exists(findings.IsCutOff) && claim.Headline != Compare(findings, verdict.Hopeful()).Headline)
+            ? Raise(findings)
+            : claim with { SurvivesCutOff = true };
+    }
+
+    /// <summary>For a sweep of one version. Lost writes come before the <paramref name="advice"/> on its settings.</summary>
+    internal static Claim OfOne(SweepFindings findings, ProtocolVersion version, string? advice)
+    {
+        var flaws = FlawsOf(findings, version);
+        if (findings.Keeps(version, Promise.Lost) == Kept.No)
+        {
+            return Of(version, $"{version.Label} {flaws[0].Words}", null, flaws[1..]) with { Rest = advice is null ? null : $"{advice}." };
+        }
+
+        var share = 1 - VersionMeasure.Of(findings, Measure.CaughtUp, version).Value;
+        var gain = share == 0 ? $"{version.Label} never catches up" : $"{version.Label} catches up in {HowMany(share)} scenarios";
+        return advice is null && share > 0
+            ? Of(version, gain, flaws.FirstOrDefault(), flaws.Skip(1))
+            : Of(version, advice ?? gain, null, flaws.Select(flaw => flaw with { IsUrgent = true }));
+    }
+
+    private static Claim Raise(SweepFindings findings) =>
+        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
+
+    private static Claim Compare(SweepFindings findings, VersionVerdict verdict)
+    {
+        var (choice, rival) = (verdict.Choice, verdict.RunnerUp);
+        var (gains, prices) = verdict.Between(choice, rival);
+        var isSafer = verdict.IsSafer(choice, rival);
+        var gain = isSafer ? null : gains.FirstOrDefault();
+        var gained = isSafer ? $"is safer than {rival.Label}"
+            : gain is null ? $"does about as well as {rival.Label}"
+            : $"{WordsOf(gain)} than {rival.Label}";
+
+        // The WAL kept is a mean over retentions that nobody would all choose. The small table has it for each.
+        var variesRetention = findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
+        var flaws = FlawsOf(findings, choice);
+        var stranding = flaws.FindIndex(flaw => flaw.IsStranding);
+        if (stranding >= 0 && !prices.Exists(price => price.Measure == Measure.NotRecovered))
+        {
+            // The rival does no better.
+            flaws[stranding] = flaws[stranding] with { Words = $"still {flaws[stranding].Words}" };
+        }
+
+        var isSound = flaws.Count == 0 && Promises.In(Promises.OfSafety).All(promise => findings.Keeps(choice, promise) == Kept.Yes);
+        flaws.AddRange(
+            from price in prices.Append(verdict.CatchOf(gain)).OfType<Contrast>()
+            where price.Measure != Measure.TwoPrimariesPossible && !(variesRetention && price.Measure == Measure.WalKept)
+            where price.Measure != Measure.NotRecovered || price.Value < _notableShare
+            where !isSafer || price.Weight >= Weight.Large
+            let isMixed = price.Measure == Measure.Median && gain?.Measure.IsRecoveryTime == true
+            select new Flaw(isMixed ? "has a longer median" : WordsOf(price), price.Weight >= Weight.Large, price));
+
+        Claim claim;
+        if (findings.Versions.TrueForAll(version => findings.Keeps(version, Promise.Lost) == Kept.No))
+        {
+            var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort];
+            var who = isBestEffort ? "Under best_effort, every version" : "Each of these versions";
+            claim = Of(choice, $"{who} can lose acknowledged writes", null, flaws[1..]);
+            claim = claim with { Rest = isSafer ? null : $"{choice.Label} {gained}." };
+        }
+        else if (isSafer && prices.Exists(price => price.Measure.IsLostWrites))
+        {
+            var harm = FlawsOf(findings, rival).First(flaw => !flaw.IsStranding).Words;
+            claim = Of(choice, $"{choice.Label} loses writes more often here, but {rival.Label} is not safe either", null, []);
+            claim = claim with { Rest = $"With other faults, {rival.Label} {harm}." };
+        }
+        else
+        {
+            var isClear = isSafer || (gain is not null && verdict.Verdict.Kind != VerdictKind.TradeOff);
+            var start = isSound && isClear ? $"Build {choice.Label}: it" : choice.Label;
+            claim = Of(choice, $"{start} {gained}", flaws.FirstOrDefault(), flaws.Skip(1));
+            if (isSafer && Promises.In(Promises.OfWrites).All(one => findings.Keeps(choice, one) == findings.Keeps(rival, one)))
+            {
+                // The table does not show why it is safer.
+                var reason = FlawsOf(findings, rival).Except(flaws).First(flaw => flaw.IsUrgent);
+                claim = claim with { OtherFlaws = [$"{rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
+            }
+        }
+
+        var named = new[] { gain, flaws.FirstOrDefault()?.Price }.OfType<Contrast>();
+        return claim with { Named = [.. named.Select(one => (one.IsGain ? choice : rival, one.Measure))] };
+    }
+
+    private static Claim Of(ProtocolVersion subject, string gain, Flaw? worst, IEnumerable<Flaw> others)
+    {
+        string Sentence(Flaw flaw) => $"{subject.Label} {(flaw.Price is null ? flaw.Words : VerdictText.Clauses([flaw.Price], ""))}.";
+        var whole = $"{gain}, but {worst?.Words}.";
+        var fits = worst is not null && whole.Split(' ').Length <= MostWords;
+        return new(fits ? whole : $"{gain}.")
+        {
+            Subject = subject,
+            Rest = fits || worst is null ? null : Sentence(worst),
+            OtherFlaws = [.. others.Where(flaw => flaw.IsUrgent).OrderBy(flaw => flaw.Price is null).Select(Sentence)],
+        };
+    }
+
+    /// <summary>What is wrong with a version whatever its rivals do, the worst first.</summary>
+    private static List<Flaw> FlawsOf(SweepFindings findings, ProtocolVersion version)
+    {
+        IEnumerable<Flaw> Broken(Kept how, string condition) =>
+            from promise in Promises.In(Promises.OfSafety)
+            where findings.Keeps(version, promise) == how
+            select new Flaw($"can {CheckText.Harm(promise)}{condition}", IsUrgent: !Promises.Has(Promises.OfWrites, promise));
+
+        var share = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value - findings.ShareCutOff(version);
+        Flaw[] stranding =
+            share >= _notableShare ? [new($"leaves {HowMany(share)} replicas unrecovered", false) { IsStranding = true }] : [];
+
+        // A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
+        Flaw[] known = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22
+            ? [new("can overwrite the last replica and lose the volume", IsUrgent: true)]
+            : [];
+        return [.. Broken(Kept.No, ""), .. stranding, .. known, .. Broken(Kept.UnlessDiskDies, " if a disk dies")];
+    }
+
+    private static string WordsOf(Contrast one) =>
+        one.Measure == Measure.Later ? $"often recovers {(one.IsGain ? "sooner" : "later")}"
+        : one.IsGain ? one.Measure.Less
+        : one.Measure.More;
+
+    private static string HowMany(double share) => share switch
+    {
+        1 => "all",
+        > 0.5 => "most",
+        >= 0.2 => "many",
+        _ => "some",
+    };
+
+    /// <summary>An urgent one gets a warning if it is not in the headline. <c>Price</c> is null unless it is relative to a rival.</summary>
+    private sealed record Flaw(string Words, bool IsUrgent, Contrast? Price = null)
+    {
+        internal bool IsStranding { get; init; }
+    }
+}

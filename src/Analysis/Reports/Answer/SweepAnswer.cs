@@ -1,0 +1,123 @@
+using System.Text.Json.Nodes;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>
+/// The fixed form that opens every report: a headline, at most two warnings, the proposal's five questions as a table, and small tables for
+/// a varied setting and for V2's limits. The terminal, the page, the first slide and verdict.json all show this one value.
+/// </summary>
+internal sealed record SweepAnswer(string Question, string Headline)
+{
+    internal const int MostWarnings = 2;
+
+    /// <summary>With up to four versions. It leaves room for the paths of the report and the slides on a screen of 30 lines.</summary>
+    private const int _mostLines = 28;
+
+    internal IReadOnlyList<string> Warnings { get; private init; } = [];
+
+    /// <summary>Null without results.</summary>
+    internal ReportTable? Table { get; private init; }
+
+    internal IReadOnlyList<ReportTable> SmallTables { get; private init; } = [];
+
+    /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
+    internal IReadOnlyList<string> Notes { get; private init; } = [];
+
+    /// <summary>The section that backs the headline up, if that is about settings or rules; otherwise null.</summary>
+    internal string? OwnSection { get; private init; }
+
+    /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
+    internal VersionVerdict? Versions { get; private init; }
+
+    private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
+
+    private JsonObject? SettingVerdict { get; init; }
+
+    internal static SweepAnswer Of(SweepFindings findings)
+    {
+        if (findings.Scenarios == 0)
+        {
+            return new(findings.Config.Title, "No results yet");
+        }
+
+        if (Claim.IfNothingToChoose(findings) is { } moot)
+        {
+            return Of(findings, "How do replicas recover?", moot, small: null);
+        }
+
+        if (RuleWorth.Of(findings) is { } rules)
+        {
+            return Of(findings, "Which rule of V2 matters most?", new(rules.Sentence), rules.Table) with
+            {
+                OwnSection = AblationSection.Id,
+            };
+        }
+
+        var versions = VersionVerdict.Of(findings);
+        var subject = versions?.Choice ?? findings.Versions[0];
+        var setting = SettingChoice.Of(findings, subject);
+        var answer = versions is null
+            ? Of(findings, $"How does {subject.Label} do?", Claim.OfOne(findings, subject, setting?.Sentence), setting?.Table)
+            : Of(findings, "Which version should we build?", Claim.Of(findings, versions), setting?.Table);
+        return answer with
+        {
+            Versions = versions,
+            OwnSection = versions is null && findings.Settings is not null ? SettingSection.Id : null,
+            SettingVerdict = IsAboutVersions(findings) ? null : setting?.Json,
+        };
+    }
+
+    /// <summary>The form for a terminal.</summary>
+    internal List<string> Lines(int width, bool isTerminal)
+    {
+        List<string> lines = [.. Warnings.Prepend(Headline).SelectMany(text => isTerminal ? TerminalLayout.Wrap(text, width) : [text])];
+        foreach (var table in SmallTables.Prepend(Table).OfType<ReportTable>())
+        {
+            var (headings, rows, _) = TableText.Shown(table);
+            headings[0] = table.Columns[0].Heading!;
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+        }
+
+        var dense = lines.FindAll(line => line.Length > 0);
+        return lines.Count > _mostLines && dense.Count <= _mostLines ? dense : lines;
+    }
+
+    /// <summary>The content of verdict.json.</summary>
+    internal JsonObject Json()
+    {
+        static JsonNode Plain(string text) => text.Replace('\u00a0', ' ');
+        return new()
+        {
+            ["format"] = 1,
+            ["question"] = Plain(Question),
+            ["answer"] = Plain(Headline),
+            ["remarks"] = new JsonArray([.. Warnings.Select(Plain)]),
+            ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
+            ["verdict"] = SettingVerdict?.DeepClone() ?? Versions?.Json(),
+            ["versions"] = SettingVerdict is null ? null : Versions?.Json(),
+        };
+    }
+
+    private static SweepAnswer Of(SweepFindings findings, string question, Claim claim, ReportTable? small)
+    {
+        List<string> warnings = [.. AnswerWarnings.Of(findings, claim)];
+        var limits = findings.Scenarios < Sample.Least ? null : LimitTable.Brief(findings);
+        return new(question, claim.Headline)
+        {
+            Warnings = [.. warnings.Take(MostWarnings)],
+            Table = AnswerTable.Of(findings, claim.Named),
+            SmallTables = [.. new[] { small, limits }.OfType<ReportTable>()],
+            Notes = [.. warnings.Skip(MostWarnings), .. AnswerWarnings.Assumptions(findings)],
+            SettingsToRaise = claim.SurvivesCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
+        };
+    }
+
+    /// <summary>In such sweeps, scripts find the choice of a version under "verdict", even if a setting varies.</summary>
+    private static bool IsAboutVersions(SweepFindings findings) => findings.Config.Protocols is [_, _, ..] all
+        && (all.Any(version => version.IsVariant) || findings.Verdicts.Count >= 3
+            || (findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null && all.Any(one => one.ComparedWith == ProtocolVersion.V2)));
+}
