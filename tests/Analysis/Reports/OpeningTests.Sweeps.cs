@@ -13,7 +13,7 @@ public sealed partial class OpeningTests
     [Theory]
     [InlineData(false, 10, "V2 recovers worse without the registration of new addresses.")]
     [InlineData(false, 400, "V2 recovers worse without its promotion hold.")]
-    [InlineData(true, 10, "V2 needs PromotionHold for safety.")]
+    [InlineData(true, 10, "V2 needs its promotion hold for safety.")]
     public void A_sweep_of_rules_opens_with_the_one_that_matters_most(bool hasFailover, int worseWithoutHold, string worst)
     {
         const int Count = 1_000;
