@@ -5,7 +5,7 @@ import re
 import time
 
 from servers import wait_for
-from steps import advise, ask, bytes_of, cut, line_of, measure_rate, say, sleep, third_of, wait_until_level
+from steps import advise, ask, bytes_of, cut, line_of, measure, say, sleep, third_of, wait_until_level
 
 KEYS, VALUE_BYTES = 5000, 4000
 
@@ -14,7 +14,7 @@ def steady_writes(pair, with_history=False):
     """The cuts stay seconds away from the outage that was asked about, so timing decides nothing."""
     pair.rate = 300_000 if pair.name == "galera" else 1_000_000
     sleep(1)
-    line = advise(pair, 10, "--write-rate", measure_rate(pair))
+    line = advise(pair, 10, *measure(pair, 10))
     if not cut(pair, line, 8).caught_up:
         yield "the advised size was too small"
         return
@@ -56,7 +56,7 @@ def maxmemory(redis):
     wait_until_level(redis)
     redis.rate = 1_000_000
     sleep(1)
-    answer = ask(redis, 10, "--write-rate", measure_rate(redis))
+    answer = ask(redis, 10, *measure(redis, 10))
     line, more = line_of(answer, "repl-backlog-size"), bytes_of(re.search(r"[Rr]aise maxmemory by (\w+)", answer)[1])
     before = redis.stat("used_memory") + (1 << 20)
     redis.paste("maxmemory-policy allkeys-lru")
@@ -86,7 +86,7 @@ def full_copy(redis):
     wait_until_level(redis)
     redis.rate = 20_000_000
     sleep(1)
-    answer = ask(redis, 2, "--write-rate", measure_rate(redis), "--volume", f"{volume}B", "--rebuild-rate", f"{volume // copy_s}B/s")
+    answer = ask(redis, 2, *measure(redis, 2), "--volume", f"{volume}B", "--rebuild-rate", f"{volume // copy_s}B/s")
     line = line_of(answer, "client-output-buffer-limit replica")
     redis.paste(line_of(answer, "repl-backlog-size"))
     redis.link.slow_rate, redis.link.slow_bytes = volume / copy_s, volume
@@ -112,3 +112,18 @@ def full_copy(redis):
         yield "the advised buffer limit was too small"
     if finishes(third_of(line)):
         yield "a third of the buffer limit was enough"
+
+
+def restarts_and_expiry(redis):
+    """The two cases in which the answer says that a large backlog does not help."""
+    redis.rate = 10_000
+    sleep(2)
+    for appendonly, expected in (("no", 0), ("yes", 1)):
+        before = redis.failures()
+        redis.restart_replica(appendonly)
+        say(redis, f"a clean restart with appendonly {appendonly}: {redis.failures() - before} full copies")
+        if redis.failures() - before != expected:
+            yield f"the warning about restarts is wrong for appendonly {appendonly}"
+    redis.paste("repl-backlog-ttl 2")
+    if cut(redis, "repl-backlog-size 10mb", 6).caught_up:
+        yield "the backlog outlived repl-backlog-ttl"

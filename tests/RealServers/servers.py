@@ -152,7 +152,7 @@ class Postgres(Pair):
         self._serve("primary", self.primary)
 
     def start(self):
-        # The measuring line runs for one checkpoint cycle. This is the shortest that the server allows.
+        # The measuring line runs for two checkpoint cycles. This is the shortest that the server allows.
         self._start_primary("checkpoint_timeout = 30s")
         self.query("create table load (data text)")
         self._run("pg_basebackup", *self._address(self.link.port), "-c", "fast", "-N", "-R", "-D", "replica", *self._backup_options)
@@ -216,7 +216,7 @@ class Postgres(Pair):
 class PostgresWithSlot(Postgres):
     """Only the slot keeps WAL for the standby: wal_keep_size stays 0."""
 
-    setting, retention = "max_slot_wal_keep_size", "-1"
+    setting, retention = "max_slot_wal_keep_size", "max_slot_wal_keep_size=0"
     _backup_options = ("--create-slot", "--slot", "standby")
 
     def failures(self):
@@ -249,7 +249,8 @@ class Redis(Pair):
         common = ["--bind", LOOPBACK, "--save", "", "--repl-diskless-sync-delay", "0", "--rdbcompression", "no"]
         self.spawn("primary", ["redis-server", "--port", str(self.primary), *common], 9)
         wait_for("the primary", lambda: self._ask(self.primary, "ping") == "PONG")
-        self.spawn("replica", ["redis-server", "--port", str(self.replica), *common, "--replicaof", LOOPBACK, str(self.link.port)], 9)
+        self._replica_command = ["redis-server", "--port", str(self.replica), *common, "--replicaof", LOOPBACK, str(self.link.port)]
+        self._replica_process = self.spawn("replica", self._replica_command, 9)
         wait_for("the replica", self.is_replica_online)
         self._client = self.enter_context(socket.create_connection((LOOPBACK, self.primary)))
         self._client.sendall(b"client reply off\r\n")
@@ -277,6 +278,15 @@ class Redis(Pair):
         self._ask(self.replica, "replicaof", "no", "one")
         wait_for("the replica to leave", lambda: self.stat("connected_slaves") == 0)
         self._ask(self.replica, "replicaof", LOOPBACK, str(self.link.port))
+
+    def restart_replica(self, appendonly):
+        """A clean restart, with a fresh RDB dump."""
+        self._ask(self.replica, "config", "set", "appendonly", appendonly)
+        wait_for("the AOF", lambda: self._info(self.replica, "aof_rewrite_in_progress") == "0")
+        self._ask(self.replica, "shutdown", "save")
+        self._replica_process.wait(60)
+        self._replica_process = self.spawn("replica", [*self._replica_command, "--appendonly", appendonly], 9)
+        wait_for("the replica", self.is_replica_online)
 
     def is_replica_online(self):
         return self._info(self.replica, "master_link_status") == "up"

@@ -1,6 +1,7 @@
 """What an operator does: measures the rate, asks `walsweep size`, and pastes its line. Then the link is cut."""
 
 import dataclasses
+import json
 import multiprocessing
 import re
 import signal
@@ -43,21 +44,21 @@ def say(pair, text):
     print(f"{type(pair).__name__}: {text}", flush=True)
 
 
-def measuring_line(pair):
-    """The line that `size` prints when it has no rate. A minute that no setting of the server shortens becomes a few seconds."""
-    hint = subprocess.run(["walsweep", "size", "--system", pair.name], capture_output=True, text=True, check=False).stderr
-    line = hint.split("peak load:", 1)[1].strip()
-    return line if "checkpoint_timeout" in line else re.sub(r"\b60\b", str(MEASURED_S), line)
+def measure(pair, outage_s):
+    """Runs the command that `size` prints when it has no rate, and returns the options that pass on the result.
 
-
-def measure_rate(pair):
-    """If a busy machine held the clients up, the result is not their peak load, so it measures again."""
-    command = pair.aim(measuring_line(pair))
+    If a busy machine held the clients up, the result is not their peak load, so it measures again."""
+    question = ["walsweep", "size", "--system", pair.name, "--outage", f"{outage_s:.2f}s"]
+    hint, line = subprocess.run(question, capture_output=True, text=True, check=False).stderr.split("peak load:", 1)
+    history = re.search(r"--writes (\S+csv)", hint)
+    command = pair.aim(line.strip() if history else re.sub(r"\b60\b", str(MEASURED_S), line.strip()))
     for _ in range(4):
-        rate = subprocess.run(command, shell=True, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
-        if int(rate.removesuffix("B/s")) >= 0.97 * pair.rate:
-            return rate
-        say(pair, f"measured {rate}, but the clients should write {pair.rate:.0f}B/s")
+        rate = subprocess.run(command, shell=True, check=True, stdout=subprocess.PIPE, text=True, cwd=pair.folder).stdout.strip()
+        options = ["--writes", f"{pair.folder}/{history[1]}"] if history else ["--write-rate", rate]
+        per_s = json.loads(ask(pair, outage_s, "--json", *options))["writes"]["mean_bytes_per_s"] if history else int(rate[:-3])
+        if per_s >= 0.97 * pair.rate:
+            return options
+        say(pair, f"measured {per_s:.0f}B/s, but the clients should write {pair.rate:.0f}B/s")
     raise RuntimeError(f"the clients of {pair.name} cannot keep their rate: this machine is too busy")
 
 

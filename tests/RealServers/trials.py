@@ -13,9 +13,10 @@ import time
 import traceback
 
 import checks
+import two_settings
 from galera import Galera
 from servers import Postgres, PostgresUnderPgbench, PostgresWithSlot, Redis
-from steps import advise, cut, leave_signals_to_parent, measure_rate, say, sleep, stopping
+from steps import advise, cut, leave_signals_to_parent, measure, say, sleep, stopping
 
 SHORT_S, LONG_S = (3, 10), (40, 50)
 MOST_RATIO = 1.5
@@ -24,6 +25,11 @@ TRANSACTIONS_PER_S = 100
 QUICK_CHECKS = {
     "postgres": (functools.partial(Postgres, segment_mb=1), checks.steady_and_varying_writes),
     "slot": (functools.partial(PostgresWithSlot, segment_mb=1), checks.steady_writes),
+    "ceilings": (two_settings.QuietWithSlot, two_settings.ceilings),
+    "floor": (two_settings.Quiet, two_settings.floor),
+    "bulk": (two_settings.Quiet, two_settings.bulk_load),
+    "idle": (functools.partial(two_settings.NearlyIdle, segment_mb=16), two_settings.forced_switches),
+    "restart": (Redis, checks.restarts_and_expiry),
     "redis": (Redis, checks.steady_and_varying_writes),
     "maxmemory": (Redis, checks.maxmemory),
     "copy": (Redis, checks.full_copy),
@@ -48,7 +54,7 @@ def pair_for(name, lane):
 
 
 def measure_and_advise(pair, outage_s):
-    return advise(pair, outage_s, "--write-rate", measure_rate(pair))
+    return advise(pair, outage_s, *measure(pair, outage_s))
 
 
 def steady_trial(pair, number, draw):

@@ -119,6 +119,12 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             ? $" That is thanks to the checkpoint window of {SizeText.Exact(kept)}, which is always kept (--checkpoint-window)."
             : "";
         var time = $"{(lastsS == LongestS ? "at least " : "")}{SizeText.Duration(lastsS)}";
+        if (System?.TimeLimit is var (limit, defaultS) && lastsS > defaultS)
+        {
+            return $"{Subject(today)} lasts {time} while another replica is connected. "
+                + $"Otherwise {limit} frees it, by default after {SizeText.Duration(defaultS)}.";
+        }
+
         var setting = trials.SizesDevice ? "a WAL device" : "a retention";
         return lastsS == 0 ? $"With {setting} of {today.Text}, even a brief outage may need a full copy."
             : kept >= neededBytes ? $"{Subject(today)} lasts {time}.{window}"

@@ -27,18 +27,25 @@ internal sealed class ClusterAnswer
     private ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, SizeAnswer? outages, KeptToday? today)
     {
         (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? " to add a new standby.");
-        Disk = advice.Trials.Cluster.DiskBytes is { } free ? new(advice, free, today) : null;
-        var needed = outages is null ? advice.NewStandbyBytes : outages.Deciding?.Bytes ?? double.PositiveInfinity;
-        var decision = needed is { } bytes ? SizeDecision.Of(advice, bytes, today, Disk?.RoomBytes ?? double.PositiveInfinity) : null;
+        var (settings, free) = (advice.Trials.Cluster.Settings, advice.Trials.Cluster.DiskBytes);
+        DiskAdvice? DiskWith(KeptToday? kept) => free is null ? null : new(advice, free.Value, kept);
+        Disk = DiskWith(settings.ReliesOnSlots ? null : today);
 
-        // A size for a copy alone says nothing about outages, so nothing is lowered to it.
-        Decision = outages is null && decision?.Action == SizeAction.Lower ? null : decision;
+        var needed = outages is null ? advice.NewStandbyBytes : outages.Deciding?.Bytes ?? double.PositiveInfinity;
+        Slots = settings.SlotLimit is null ? null : new(advice, needed, settings.IsAmbiguous ? DiskWith(null) : Disk);
+        if (needed is { } bytes)
+        {
+            Decision = settings.ReliesOnSlots
+                ? Slots!.Decision
+                : SizeDecision.Of(advice, bytes, today, Disk?.RoomBytes ?? double.PositiveInfinity);
+        }
+
         ForSystem = advice.System is { } system
-            ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes }
+            ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes, Slots = Slots }
             : null;
 
         // A size that fills the disk covers nothing.
-        var fillsDisk = today is not null && advice.Kept(today) > Disk?.RoomBytes;
+        var fillsDisk = Disk?.IsFilledToday == true || (Slots?.FillsDisk == true && (settings.ReliesOnSlots || settings.IsAmbiguous));
         _sentences = outages?.Today is { } covered && !fillsDisk ? [.. sentences, covered] : sentences;
     }
 
@@ -49,6 +56,11 @@ internal sealed class ClusterAnswer
 
     public SystemAdvice? ForSystem { get; }
 
+    public SlotAdvice? Slots { get; }
+
+    /// <summary>Whether the advice depends on which setting the user's value is.</summary>
+    public bool HasTwoCases => Advice.Trials.Cluster.Settings.IsAmbiguous && Slots!.Sentence(_purpose) is not null;
+
     public DiskAdvice? Disk { get; }
 
     /// <summary>What was understood of the user's files. It follows the size, where a misreading is seen at once.</summary>
@@ -58,51 +70,62 @@ internal sealed class ClusterAnswer
 
     public IReadOnlyList<string> Lines()
     {
+        List<string> actions =
+        [
+            .. Opening(), .. ForSystem?.LinesOf(ForSystem.Change) ?? [],
+            .. Slots?.Sentence(_purpose) is { } forSlots ? ForSystem!.LinesOf(Slots.Change).Prepend(forSlots) : [],
+        ];
         List<string> prose =
         [
-            .. Opening(), .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(_today),
+            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(_today),
             .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes) },
         ];
-        string[] paste = [.. ForSystem?.LinesToPaste() ?? []], assumed = [.. Advice.Assumptions()];
-        if (Understood is not null)
+        if (actions.Count == 0)
         {
-            prose.Insert(Math.Min(1, prose.Count), Understood);
+            (actions, prose) = ([.. prose.Take(1)], [.. prose.Skip(1)]);
         }
 
-        while (paste.Length + prose.Count + assumed.Length > _mostLines)
+        actions.AddRange(ForSystem?.OtherLines ?? []);
+        prose.InsertRange(0, Understood is null ? [] : [Understood]);
+        prose.AddRange(HasTwoCases ? ["For one answer, name your setting: --retention NAME=VALUE."] : []);
+
+        // A second setting adds its own lines.
+        string[] assumed = [.. Advice.Assumptions()];
+        var mostLines = _mostLines + (Slots is null ? 0 : 2);
+        while (actions.Count + prose.Count + assumed.Length > mostLines)
         {
-            // Nothing is left out: the two shortest neighbours share a line. The first sentence stays on its own.
-            var at = Enumerable.Range(1, prose.Count - 2).MinBy(index => prose[index].Length + prose[index + 1].Length);
+            // Nothing is left out: the two shortest neighbours share a line.
+            var at = Enumerable.Range(0, prose.Count - 1).MinBy(index => prose[index].Length + prose[index + 1].Length);
             prose[at] += $" {prose[at + 1]}";
             prose.RemoveAt(at + 1);
         }
 
-        var count = paste.Length + prose.Count + assumed.Length;
-        string[] gap = count == _mostLines || (count == _shortLines && ForSystem is null) ? [] : [""];
-        return [.. prose.Take(1), .. paste, .. prose.Skip(1), .. gap, .. assumed];
+        var count = actions.Count + prose.Count + assumed.Length;
+        string[] gap = count == mostLines || (count == _shortLines && ForSystem is null) ? [] : [""];
+        return [.. actions, .. prose, .. gap, .. assumed];
     }
 
     /// <summary>The action and its reason. Where more log does not help, the sentences about the outages say so.</summary>
     private string[] Opening()
     {
-        if (Decision is not { NeededBytes: < double.PositiveInfinity } decision)
+        if (Decision is not { NeededBytes: < double.PositiveInfinity } decision || Advice.Trials.Cluster.Settings.ReliesOnSlots)
         {
             return [];
         }
 
         var (size, needed) = (Advice.Unit.Text(decision.Bytes), Advice.Unit.Text(decision.NeededBytes));
+        var subject = new SettingSubject(Setting, HasTwoCases ? _today!.Text : null);
         var today = ForSystem?.Today ?? $"today's {_today?.Text}";
         var floor = decision.Bytes > decision.NeededBytes && Advice.System is { } system
             ? $" Only {needed} is needed, but less than {system.HighestDefault.Name} is not advised."
             : "";
         var opening = decision.Action switch
         {
-            SizeAction.NoSize =>
-                $"No size will do: {Disk!.Space} is too little{Disk.Lacks(decision.Bytes)} It takes {size}{_purpose}{floor}",
-            SizeAction.Lower when Advice.Trials.Cluster.HasUnlimitedSlots =>
-                $"Lower {Advice.System!.SlotSetting} to {size}: an unlimited slot can fill the disk. At least {needed} is needed{_purpose}",
+            SizeAction.NoSize => subject.Say($"no size will do: {Disk!.TooLittleFor(decision.Bytes)} It takes {size}{_purpose}{floor}"),
             SizeAction.Lower => $"Lower {Setting} to {size}: {today} can fill {Disk!.Space}. At least {needed} is needed{_purpose}",
+            SizeAction.Keep when HasTwoCases => $"{subject.Do("keep")}. Only {needed} is needed{_purpose}",
             SizeAction.Keep => $"Keep {Setting} as it is: {today} is enough. Only {needed} is needed{_purpose}",
+            _ when HasTwoCases => $"{subject.Do("raise")} to {size}{_purpose}",
             _ when _today is not null => $"Raise {Setting} from {_today.Text} to {size}{_purpose}{floor}",
             _ when Advice.System is not null => $"Raise {Setting} to {size}{_purpose}{floor} If yours is higher already, leave it.",
             _ when Advice.Trials.SizesDevice => $"The WAL device must hold {size}{_purpose}",

@@ -44,8 +44,8 @@ internal sealed record ClusterNumbers
     /// <summary>The free space for the log.</summary>
     public double? DiskBytes { get; init; }
 
-    /// <summary>Whether the user said that replication slots have no limit today.</summary>
-    public bool HasUnlimitedSlots { get; init; }
+    /// <summary>The real server's settings today.</summary>
+    public ServerSettings Settings { get; init; } = new();
 
     /// <summary>Ignored for a real server.</summary>
     public ProtocolVersion Protocol { get; init; } = ProtocolVersion.V2;

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Text;
+
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>How long the free space for the log lasts, and which sizes fit in it.</summary>
@@ -8,13 +10,11 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 
     public double FreeBytes => freeBytes;
 
-    /// <summary>The largest size that fits. A ring file exists already, so only its growth takes free space.</summary>
-    public double RoomBytes => advice.System?.Store switch
-    {
-        LogStore.Segments => freeBytes - _maxWalBytes,
-        LogStore.RingFile when today is not null => freeBytes + advice.Kept(today),
-        _ => freeBytes,
-    };
+    /// <summary>The largest size that fits.</summary>
+    public double RoomBytes => UsedBytes + freeBytes - (advice.System?.Store == LogStore.Segments ? _maxWalBytes : 0);
+
+    /// <summary>Whether today's size is too large. That of a real server never is, since it takes none of the free space.</summary>
+    public bool IsFilledToday => advice.System is null && today is not null && advice.Kept(today) > RoomBytes;
 
     /// <summary>The shortest time in which that much is written.</summary>
     public double FillsInS
@@ -37,43 +37,64 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 
     private string Besides => advice.System?.Store == LogStore.Segments ? ", counting 1GB for the default max_wal_size" : "";
 
-    /// <summary>The end of a sentence about a size that is too large.</summary>
-    public string Lacks(double bytes) => $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, isDecimal: true)}.";
+    /// <summary>What a real server has on its disk already.</summary>
+    private double UsedBytes => advice.System is not null && today is not null ? advice.Kept(today) : 0;
 
-    /// <summary>Whether the advised size fits, or that of a new standby if it is larger; null if there is no such size.</summary>
+    /// <summary>The end of a sentence about a size that is too large.</summary>
+    public string TooLittleFor(double bytes) => $"{Space} is too little{Lacks(bytes)}";
+
+    /// <summary>
+    /// A limit on slots that protects the disk, and covers <paramref name="neededBytes"/> if that fits. Null if it would be below
+    /// max_wal_size: an ordinary bulk transaction would then invalidate the slot of a connected consumer.
+    /// </summary>
+    public double? SlotLimit(double neededBytes)
+    {
+        var roomy = advice.Unit.RoundUp(Math.Max(_maxWalBytes, UsedBytes + (SizeDecision.ShareOfRoom * (RoomBytes - UsedBytes))));
+        return roomy > RoomBytes ? null : Math.Max(roomy, neededBytes <= RoomBytes ? neededBytes : 0);
+    }
+
+    /// <summary>Whether the needed size fits, or that of a new standby if it is larger; null if there is no such size.</summary>
     public bool? Fits(SizeDecision? decision, double? standbyBytes) => (decision, standbyBytes) switch
     {
         (_, { } standby) => standby <= RoomBytes,
         (null or { NeededBytes: double.PositiveInfinity }, _) => null,
-        _ => decision.Action != SizeAction.NoSize,
+        _ => decision.Action == SizeAction.Keep || (decision.SetsSize && decision.NeededBytes <= RoomBytes),
     };
 
     /// <summary><paramref name="standbyBytes"/> is what a new standby needs, if that is more than the advised size.</summary>
     public string Line(SizeDecision? decision, double? standbyBytes)
     {
-        var time = SizeText.Duration(FillsInS);
-        var fills = advice.System?.Store switch
-        {
-            LogStore.RingFile => $"The {SizeText.Exact(freeBytes)} of free space holds {time} of writes.",
-            LogStore.Segments => $"With an unlimited slot, an absent standby fills {Space} in {time}.",
-            _ => $"If nothing limits the WAL, an absent replica fills {Space} in {time}.",
-        };
-        var tooLarge = today is not null && advice.Kept(today) > RoomBytes ? $" {TooLarge(today)}" : "";
+        var tooLarge = IsFilledToday ? $" {advice.Subject(today!)} can fill it: at most {SizeText.Exact(RoomBytes)} fits." : "";
         var fit = decision?.Action switch
         {
-            SizeAction.NoSize when standbyBytes > RoomBytes => $"{tooLarge} A new standby needs even more{Lacks(standbyBytes.Value)}",
+            SizeAction.NoSize when standbyBytes > RoomBytes => $" A new standby needs even more{Lacks(standbyBytes.Value)}",
             null or SizeAction.NoSize => tooLarge,
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",
             _ when standbyBytes is not null => $" The size for the new standby fits{Besides}.",
-            SizeAction.Keep => $" Today's size fits{Besides}.",
-            _ => $" The advised size fits{Besides}.",
+            _ when advice.System?.Store == LogStore.Segments => "",
+            SizeAction.Keep => " Today's size fits.",
+            _ => " The advised size fits.",
         };
-        return fills + fit;
+        var used = UsedBytes > 0 && advice.System is { Store: LogStore.Segments } system
+            ? $" A {system.Setting} of {today!.Text} takes none of it, provided that pg_wal has already grown that large."
+            : "";
+        return HowSoonItFills(decision) + fit + used;
     }
 
-    private string TooLarge(KeptToday kept)
+    private string HowSoonItFills(SizeDecision? decision)
     {
-        var most = advice.System is { } system ? system.ValueFor(system.Keeps(Math.Max(0, RoomBytes))) : SizeText.Exact(RoomBytes);
-        return $"{advice.Subject(kept)} can fill it: at most {most} fits{Besides}.";
+        var time = SizeText.Duration(FillsInS);
+        if (advice.System is not { } system)
+        {
+            return $"If nothing limits the WAL, an absent replica fills {Space} in {time}.";
+        }
+
+        var isLimitUnknown = system.SlotSetting is not null && advice.Trials.Cluster.Settings.SlotLimit is null;
+        return isLimitUnknown && SlotLimit(decision?.NeededBytes ?? 0) is { } limit
+            ? $"An unlimited slot, the default, can fill the disk. A {system.SlotSetting} of {system.ValueFor(limit)} prevents that. "
+                + $"{DisplayText.Capital(Space)} holds {time} of writes."
+            : $"{DisplayText.Capital(Space)} holds {time} of writes.";
     }
+
+    private string Lacks(double bytes) => $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, isDecimal: true)}.";
 }

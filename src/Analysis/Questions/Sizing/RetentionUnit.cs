@@ -27,7 +27,7 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
             InJson = ("retention_entries", entryBytes),
         };
 
-    public static RetentionUnit Of(SystemProfile system) => new(bytes => Finite(bytes, system.ValueFor), system.RoundUp);
+    public static RetentionUnit Of(SystemProfile system) => new(bytes => Finite(bytes, system.TextFor), system.RoundUp);
 
     private static RetentionUnit Counting(double bytesEach, Func<double, string> text, Func<double, double> roundUp) =>
         new(bytes => Finite(bytes / bytesEach, text), bytes => roundUp(bytes / bytesEach) * bytesEach);
@@ -36,4 +36,17 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
 }
 
 /// <summary>The current retention, in bytes and in the user's unit.</summary>
-internal sealed record KeptToday(double Bytes, string Text);
+internal sealed record KeptToday(double Bytes, string Text, bool IsInSegments = false);
+
+/// <summary>What the user said about a real server's settings. Null means unknown.</summary>
+/// <param name="Size">The log that is always kept.</param>
+/// <param name="SlotLimit">The most that a replication slot keeps; +∞ for no limit.</param>
+/// <param name="IsAmbiguous">Whether the user gave one value without a name. Both hold it then, but only one is true.</param>
+internal sealed record ServerSettings(KeptToday? Size = null, KeptToday? SlotLimit = null, bool IsAmbiguous = false)
+{
+    /// <summary>Whether the user gave only the slots' limit. The slots must then cover the outage.</summary>
+    public bool ReliesOnSlots => Size is null && SlotLimit is not null;
+
+    /// <summary>The size that has to cover the outage.</summary>
+    public KeptToday? Today => Size ?? (SlotLimit is { Bytes: < double.PositiveInfinity } ? SlotLimit : null);
+}

@@ -20,7 +20,7 @@ internal enum SizeAction
 internal sealed record SizeDecision(SizeAction Action, double NeededBytes, double Bytes)
 {
     /// <summary>How much of the free space a lowered size takes.</summary>
-    private const double _shareOfRoom = 0.75;
+    public const double ShareOfRoom = 0.75;
 
     /// <summary>Whether the setting changes.</summary>
     public bool SetsSize => Action is SizeAction.Raise or SizeAction.Lower;
@@ -38,7 +38,9 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
 
         var (system, needed) = (advice.System, advice.Unit.RoundUp(neededBytes));
         var kept = today is null ? system?.DefaultBytes ?? 0 : advice.Kept(today);
-        var fillsDisk = advice.Trials.Cluster.HasUnlimitedSlots || (today is not null && kept > roomBytes);
+
+        // A real server has today's size on its disk already.
+        var fillsDisk = system is null && kept > roomBytes;
         if (neededBytes <= kept && !fillsDisk)
         {
             return new(SizeAction.Keep, needed, kept);
@@ -55,7 +57,7 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
         }
 
         // Lowering gives up no more than it must: the next outage may be longer.
-        var roomy = double.IsFinite(roomBytes) ? advice.Unit.RoundUp(_shareOfRoom * roomBytes) : 0;
+        var roomy = advice.Unit.RoundUp(ShareOfRoom * roomBytes);
         return new(SizeAction.Lower, needed, roomy <= roomBytes ? Math.Max(size, roomy) : size);
     }
 }

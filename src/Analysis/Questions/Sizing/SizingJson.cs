@@ -70,19 +70,28 @@ internal static class SizingJson
             json["copy"] = new JsonObject { ["wal_bytes"] = Bytes(bytes), ["time_s"] = timeS };
         }
 
-        if (answer.Decision is { } decision)
+        if ((answer.ForSystem?.SafeAction ?? answer.Decision?.Action) is { } action)
         {
-            json["action"] = Spelling.Of(decision.Action);
+            json["action"] = Spelling.Of(action);
         }
 
         if (answer.ForSystem is { } forSystem)
         {
             AddSystem(json, forSystem, advice.NewStandbyBytes);
+            if (answer.HasTwoCases)
+            {
+                json["cases"] = new JsonObject
+                {
+                    [advice.System!.Setting] = Case(answer.Decision?.Action ?? SizeAction.Keep, forSystem.LinesOf(forSystem.Change)),
+                    [advice.System.SlotSetting!] = Case(answer.Slots!.Decision.Action, forSystem.LinesOf(answer.Slots.Change)),
+                };
+            }
         }
 
         if (answer.Disk is { } disk)
         {
             var fits = disk.Fits(answer.Decision, answer.ForSystem?.LargerStandbyBytes);
+            fits &= answer.ForSystem?.MayNotFit != true;
             json["disk"] = new JsonObject { ["free_bytes"] = disk.FreeBytes, ["fills_in_s"] = disk.FillsInS, ["fits"] = fits };
         }
 
@@ -99,7 +108,7 @@ internal static class SizingJson
 
     private static void AddSystem(JsonObject json, SystemAdvice advice, double? newStandbyBytes)
     {
-        json["lines"] = new JsonArray([.. advice.LinesToPaste().Select(line => JsonValue.Create(line))]);
+        json["lines"] = Lines(advice.SafeLines);
         json["already_enough"] = advice.IsAlreadyEnough;
         if (advice.SlotSetting is var (slot, limit))
         {
@@ -121,6 +130,11 @@ internal static class SizingJson
             json["copy"]!["retention_bytes"] = Bytes(needed);
         }
     }
+
+    private static JsonObject Case(SizeAction action, string[] lines) =>
+        new() { ["action"] = Spelling.Of(action), ["lines"] = Lines(lines) };
+
+    private static JsonArray Lines(IEnumerable<string> lines) => new([.. lines.Select(line => JsonValue.Create(line))]);
 
     private static JsonObject Setting(string name, string value) => new() { ["name"] = name, ["value"] = value };
 

@@ -17,8 +17,12 @@ internal sealed class SystemAdvice(
     /// <summary>The largest size that fits on the disk; null if that is unknown.</summary>
     public double? RoomBytes { get; init; }
 
+    /// <summary>Null unless the user gave a value that is, or may be, the slots' limit.</summary>
+    public SlotAdvice? Slots { get; init; }
+
     /// <summary>Whether today's size, or else the default, already covers the outage.</summary>
-    public bool IsAlreadyEnough => outages?.Deciding?.Bytes <= (today is null ? system.DefaultBytes : advice.Kept(today));
+    public bool IsAlreadyEnough =>
+        outages?.Deciding?.Bytes <= ((today ?? Settings.SlotLimit) is { } kept ? advice.Kept(kept) : system.DefaultBytes);
 
     /// <summary>Today's size within a sentence.</summary>
     public string Today => today is not null ? $"today's {today.Text}"
@@ -42,21 +46,49 @@ internal sealed class SystemAdvice(
         ? system.RoundUp(_memoryOverhead * (decision.Bytes - (today is null ? 0 : advice.Kept(today))))
         : null;
 
-    /// <summary>PostgreSQL keeps the larger of its two sizes for a slot. So one line raises both, but lowering takes two.</summary>
-    private IEnumerable<(string Name, string Value)> Sizes =>
-        from name in (string?[])[HasUnlimitedSlots ? null : system.Setting, decision?.Action == SizeAction.Lower ? SlotSetting?.Name : null]
-        where name is not null && decision is { SetsSize: true }
-        select (name!, system.ValueFor(decision!.Bytes));
+    /// <summary>The new size of the log that is always kept; null if it stays.</summary>
+    public (string Name, string Value)? Change =>
+        decision is { SetsSize: true } && !Settings.ReliesOnSlots ? (system.Setting, system.ValueFor(decision.Bytes)) : null;
 
-    /// <summary>Then the size that the user gave is that of the slots, and the other one is unknown.</summary>
-    private bool HasUnlimitedSlots => advice.Trials.Cluster.HasUnlimitedSlots;
+    /// <summary>The changes that do no harm, whichever setting an ambiguous value is.</summary>
+    private List<(string Name, string Value)> SafeChanges
+    {
+        get
+        {
+            (string, string)?[] changes = [MayNotFit ? null : Change, Settings.IsAmbiguous ? null : Slots?.Change];
+            return [.. changes.OfType<(string, string)>()];
+        }
+    }
+
+    /// <summary>Whether the advised size fits only if the ambiguous value is wal_keep_size, and so is on the disk already.</summary>
+    public bool MayNotFit => Settings.IsAmbiguous && Change is not null && Slots!.Decision.Action != SizeAction.Raise;
+
+    private ServerSettings Settings => advice.Trials.Cluster.Settings;
 
     private List<NeededSetting> OtherSettings => outages?.Deciding is { } outage ? advice.SettingsFor(outage)
         : outages is null ? [.. OtherLimits.OfBuffer(system, 0, 0, advice.Copy)]
         : [];
 
-    public IEnumerable<string> LinesToPaste() =>
-        Sizes.Concat(OtherSettings.Select(setting => (setting.Name, setting.Value))).Select(line => system.Line(line.Name, line.Value));
+    public IEnumerable<string> OtherLines => OtherSettings.Select(setting => system.Line(setting.Name, setting.Value));
+
+    /// <summary>The lines that a program may apply without reading the answer.</summary>
+    public IEnumerable<string> SafeLines => SafeChanges.SelectMany(change => LinesOf(change)).Concat(OtherLines);
+
+    /// <summary>What <see cref="SafeLines"/> do. If both settings change, it is the action on the first.</summary>
+    public SizeAction? SafeAction
+    {
+        get
+        {
+            if (MayNotFit)
+            {
+                return SizeAction.NoSize;
+            }
+
+            return Change is null && SafeChanges.Count > 0 ? Slots!.Decision.Action : decision?.Action;
+        }
+    }
+
+    public string[] LinesOf((string Name, string Value)? change) => change is var (name, value) ? [system.Line(name, value)] : [];
 
     /// <summary>What pasting those lines involves.</summary>
     public IEnumerable<string> HowToPaste()
@@ -66,15 +98,22 @@ internal sealed class SystemAdvice(
             yield return "Merge the line with your other wsrep_provider_options, and restart each node in turn.";
         }
 
-        if (decision is { SetsSize: true } && system.Store == LogStore.Segments)
+        if (Change is not null && !system.CountsSegments && today?.IsInSegments == true)
         {
-            var slots = decision.Action == SizeAction.Lower
-                ? "A slot that is further behind is then invalidated, even a logical one."
-                : "That also covers slots, which have no limit by default and so can fill the disk.";
-            var options = string.Concat(Sizes.Select(line => $" --pg {line.Name}={line.Value}"));
-            yield return HasUnlimitedSlots
-                ? $"{slots} Patroni drops an absent member's slot. For its size, ask again with your {system.Setting} as --retention."
-                : $"{slots} Under Patroni, run this instead: patronictl edit-config{options}";
+            yield return "PostgreSQL 12 and older do not know that setting. "
+                + FormattableString.Invariant($"There, set {SystemProfile.SegmentsSetting} to {decision!.Bytes / system.SegmentBytes:0}.");
+        }
+
+        foreach (var caveat in Slots?.Caveats() ?? [])
+        {
+            yield return caveat;
+        }
+
+        if (system.Store == LogStore.Segments && !Settings.IsAmbiguous && SafeChanges is [_, ..] changes)
+        {
+            var cost = Change is null ? "" : $"PostgreSQL always keeps {system.Setting} on the disk, for standbys with or without a slot. ";
+            var options = string.Concat(changes.Select(change => $" --pg {change.Name}={change.Value}"));
+            yield return $"{cost}Under Patroni, run this instead: patronictl edit-config{options}";
         }
 
         if (MoreMemoryBytes is { } more)
@@ -121,10 +160,10 @@ internal sealed class SystemAdvice(
             _ when needed > RoomBytes => "",
             SizeAction.NoSize => "",
             _ when LargerStandbyBytes is not null => ": raise the size to that before you copy",
-            SizeAction.Keep => $": {Today} is enough",
+            SizeAction.Keep when today is not null => $": {Today} is enough",
             _ => "",
         };
         return $"The new standby replays it for {SizeText.Duration(replayS)} before it connects, "
-            + $"which needs {system.ValueFor(needed)} on the primary{verdict}.";
+            + $"which needs {system.TextFor(needed)} on the primary{verdict}.";
     }
 }

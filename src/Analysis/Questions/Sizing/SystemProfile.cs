@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -26,6 +27,9 @@ internal sealed record BufferLimit(string Setting, double HardBytes, double Soft
 /// </summary>
 internal sealed partial record SystemProfile
 {
+    /// <summary>What PostgreSQL had in place of wal_keep_size until version 12.</summary>
+    public const string SegmentsSetting = "wal_keep_segments";
+
     public required string Name { get; init; }
 
     public required string Label { get; init; }
@@ -79,21 +83,28 @@ internal sealed partial record SystemProfile
 
     public required string NoHelp { get; init; }
 
-    /// <summary>A shell command that prints the rate of its log.</summary>
-    public required string Measure { get; init; }
+    /// <summary>A command that prints the rate of its log, for both shells; null if it records a history instead.</summary>
+    public (string Shell, string PowerShell)? Measure { get; init; }
 
-    /// <summary>The same in PowerShell.</summary>
-    public required string MeasureInPowerShell { get; init; }
-
-    /// <summary>What to know before running <see cref="Measure"/>.</summary>
-    public string MeasureNote { get; init; } = "The following command measures it for a minute.";
-
-    /// <summary>The likely reason why <see cref="Measure"/> printed 0.</summary>
+    /// <summary>The likely reason why a measured rate is 0.</summary>
     public required string ZeroRateCause { get; init; }
 
-    public string HowToMeasure =>
-        $"Give the rate of the log, not of the clients' data. {MeasureNote} Run it at peak load"
-        + (OperatingSystem.IsWindows() ? $", in PowerShell: {MeasureInPowerShell}" : $": {Measure}");
+    public bool CountsSegments => Setting == SegmentsSetting;
+
+    /// <summary>A message that ends in a command. <paramref name="outageS"/> is 0 if the outage is unknown.</summary>
+    public string HowToMeasure(double outageS = 0)
+    {
+        const string Start = "Measure the log, not the clients' data.";
+        var run = OperatingSystem.IsWindows() ? "Run it at peak load, in PowerShell:" : "Run it at peak load:";
+        if (Measure is var (shell, powerShell))
+        {
+            return $"{Start} This command prints its rate after a minute. {run} {(OperatingSystem.IsWindows() ? powerShell : shell)}";
+        }
+
+        var seconds = (int)Math.Ceiling(Math.Min(outageS > 0 ? outageS : 600, 86_400));
+        return $"{Start} This command records it for {SizeText.Duration(seconds)} plus two checkpoints, or until Ctrl+C. "
+            + $"Then add --writes {MeasuringLines.PositionsFile}. {run} {MeasuringLines.Postgres(seconds)}";
+    }
 
     /// <summary>Rounds up to a size that the server accepts.</summary>
     public double RoundUp(double bytes)
@@ -113,9 +124,18 @@ internal sealed partial record SystemProfile
     public string ValueFor(double bytes)
     {
         var rounded = RoundUp(bytes);
+        if (CountsSegments)
+        {
+            return FormattableString.Invariant($"{rounded / SegmentBytes:0}");
+        }
+
         var (suffix, size) = Array.Find(Units, unit => rounded % unit.Bytes == 0);
         return FormattableString.Invariant($"{rounded / size:0}{suffix}");
     }
+
+    /// <summary>The same within a sentence.</summary>
+    public string TextFor(double bytes) =>
+        CountsSegments ? NumberText.Counted((long)(RoundUp(bytes) / SegmentBytes!.Value), "segment") : ValueFor(bytes);
 
     public string Line(string name, string value) => string.Format(CultureInfo.InvariantCulture, LineFormat, name, value);
 

@@ -22,9 +22,6 @@ internal static class SystemProfiles
         MaxBytes = int.MaxValue * _miB,
         Units = [("MB", _miB), ("", _miB), ("B", 1), ("kB", _kiB), ("GB", _giB), ("TB", 1024 * _giB)],
         NoHelp = "No size helps a standby that lost its data directory, or one that diverged in a failover.",
-        Measure = MeasuringLines.Postgres,
-        MeasureInPowerShell = PowerShellLines.Postgres,
-        MeasureNote = "The following command measures it for one checkpoint_timeout and reports the busiest 5s.",
         ZeroRateCause = "The primary was probably idle, or psql reached another server.",
     };
 
@@ -42,9 +39,9 @@ internal static class SystemProfiles
         Units = [("mb", _miB), ("kb", _kiB), ("", 1), ("b", 1), ("k", 1e3), ("m", 1e6), ("g", 1e9), ("gb", _giB)],
         TimeLimit = ("repl-backlog-ttl", 3600),
         BufferLimit = new("client-output-buffer-limit replica", 256 * _miB, 64 * _miB, 60),
-        NoHelp = "No size helps a replica that is killed without a recent RDB dump, or one that is away beyond repl-backlog-ttl.",
-        Measure = MeasuringLines.Redis("redis-cli"),
-        MeasureInPowerShell = PowerShellLines.Redis("redis-cli"),
+        NoHelp = "No size helps a replica that is killed without a recent RDB dump. "
+            + "With appendonly yes, a replica is copied in full after every restart, even a clean one.",
+        Measure = (MeasuringLines.Redis("redis-cli"), PowerShellLines.Redis("redis-cli")),
         ZeroRateCause = "Probably no replica has connected yet, so the offset stands still, or your command could not log in.",
     };
 
@@ -55,8 +52,7 @@ internal static class SystemProfiles
         DefaultBytes = 10 * _miB,
         DefaultSince = "Valkey 8",
         StaysAtDefault = true,
-        Measure = MeasuringLines.Redis("valkey-cli"),
-        MeasureInPowerShell = PowerShellLines.Redis("valkey-cli"),
+        Measure = (MeasuringLines.Redis("valkey-cli"), PowerShellLines.Redis("valkey-cli")),
     };
 
     public static SystemProfile Galera { get; } = new()
@@ -73,8 +69,7 @@ internal static class SystemProfiles
         Units = [("M", _miB), ("K", _kiB), ("", 1), ("G", _giB), ("T", 1024 * _giB)],
         NoHelp = "No size helps a node that lost its data, or that skips --wsrep-recover after kill -9. "
             + "Check that gcache.recover is yes: otherwise a restart of the whole cluster forces full copies.",
-        Measure = MeasuringLines.Galera,
-        MeasureInPowerShell = PowerShellLines.Galera,
+        Measure = (MeasuringLines.Galera, PowerShellLines.Galera),
         ZeroRateCause = "The cluster was probably idle, or this node is not connected to it.",
     };
 

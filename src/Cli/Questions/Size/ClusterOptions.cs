@@ -35,8 +35,11 @@ internal sealed partial class ClusterOptions
     public Option<string?> WriteRate { get; } =
         TextOption("--write-rate", "RATE", "How fast the WAL grows, such as 20MB/s, 100GB/day or 5k/s (entries).");
 
-    public Option<string?> Retention { get; } =
-        TextOption("--retention", "SIZE", "Your current retention, such as 256MiB, 3d or '10000 entries'. Shows how long it lasts.");
+    public Option<string[]> Retention { get; } = new("--retention")
+    {
+        Description = "What you keep today, such as 256MiB, 3d, '10000 entries' or wal_keep_size=1GB. Repeat it for a second setting.",
+        HelpName = "SIZE",
+    };
 
     /// <summary>The options that conflict with a config.</summary>
     public Option[] Numbers => [_system, _segmentSize, _catchupRate, _entrySize, _window, _volume, _rebuildRate, _disk, _protocol];
@@ -48,7 +51,13 @@ internal sealed partial class ClusterOptions
     /// <exception cref="UsageException">A value is wrong, or the options contradict each other.</exception>
     public ClusterNumbers Read(ParseResult result)
     {
-        var profile = ReadSystem(result);
+        var retentions = result.GetValue(Retention) ?? [];
+        var profile = ReadSystem(result) is { } named ? SettingsReader.ServerOf(named, retentions) : null;
+        if (retentions.Length > 1 && profile?.SlotSetting is null)
+        {
+            throw new UsageException("Give --retention once. Only PostgreSQL 13 and later have a second setting.");
+        }
+
         if (result.GetValue(WriteRate) is { } rate && ZeroRate().IsMatch(rate))
         {
             var cause = profile?.ZeroRateCause ?? "The cluster was probably idle.";
@@ -58,6 +67,7 @@ internal sealed partial class ClusterOptions
         var cluster = new ClusterNumbers
         {
             System = profile,
+            Settings = profile is null ? new() : SettingsReader.Read(profile, retentions),
             DiskBytes = SizeValues.Typed(result, _disk, UnitKind.Size)?.Value,
             WriteRate = SizeValues.Typed(result, WriteRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
             CatchupRate = SizeValues.Typed(result, _catchupRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
@@ -69,7 +79,7 @@ internal sealed partial class ClusterOptions
         };
         if (cluster is { System: { } system, EntrySize: null } && (IsInEntries(cluster.WriteRate) || IsInEntries(cluster.CatchupRate)))
         {
-            throw new UsageException($"{system.Label} counts its log in bytes, so give rates such as 20MB/s. {system.HowToMeasure}");
+            throw new UsageException($"{system.Label} counts its log in bytes, so give rates such as 20MB/s. {system.HowToMeasure()}");
         }
 
         return cluster;
@@ -81,9 +91,7 @@ internal sealed partial class ClusterOptions
     {
         if (trials.Cluster.System is { } system)
         {
-            double? bytes = text is null ? null : system.BytesOf(text) ?? throw new UsageException(
-                $"--retention: expected a value of {system.Setting} such as {system.ValueFor(512 << 20)}, found {QuotedText.Of(text)}");
-            return (bytes is { } given ? new(given, text!.Trim(' ', '\'')) : (KeptToday?)null, RetentionUnit.Of(system), false);
+            return (trials.Cluster.Settings.Today, RetentionUnit.Of(system), false);
         }
 
         if (text is null)
@@ -127,7 +135,7 @@ internal sealed partial class ClusterOptions
     /// <summary>A retention given as a time or in entries implies no checkpoint window.</summary>
     private string? ReadWindow(ParseResult result)
     {
-        var isOfBytes = result.GetValue(Retention) is not { } retention || SizeValues.Parse(retention, UnitKind.Size) is not null;
+        var isOfBytes = result.GetValue(Retention) is not [var retention] || SizeValues.Parse(retention, UnitKind.Size) is not null;
         return result.GetValue(_window) is "0" || (result.GetValue(_window) is null && !isOfBytes)
             ? SizeText.InConfig(VolumeParameters.CheckpointWindow.Min)
             : SizeValues.Typed(result, _window, UnitKind.Size)?.Text;

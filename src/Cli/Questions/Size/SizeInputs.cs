@@ -199,6 +199,6 @@ internal sealed record SizeInputs(ObservedValues? Log, WriteHistory? History, IR
 
     /// <summary>Where no size helps, readings are compared by the bytes missed.</summary>
     private static Answer About(OutageTrials trials, double bytes, double missedBytes) => double.IsFinite(bytes)
-        ? new($"about {trials.Cluster.System?.ValueFor(bytes) ?? SizeText.RoundedUp(bytes, isDecimal: false)}", bytes)
+        ? new($"about {trials.Cluster.System?.TextFor(bytes) ?? SizeText.RoundedUp(bytes, isDecimal: false)}", bytes)
         : new($"a backlog of {SizeText.RoundedUp(missedBytes, isDecimal: false)}, and no catch-up", missedBytes);
 }

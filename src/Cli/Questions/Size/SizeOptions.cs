@@ -31,7 +31,7 @@ internal sealed class SizeOptions
     {
         _config.Suggest(() => ShippedConfigs.Names(ShippedConfigs.Sweeps));
         command.Add(_config);
-        Array.ForEach([_cluster.WriteRate, _history, _outage, _outages, _cluster.Retention, _target], command.Add);
+        Array.ForEach<Option>([_cluster.WriteRate, _history, _outage, _outages, _cluster.Retention, _target], command.Add);
         CommandHelp.AddGroups(
             command,
             new("The cluster", _cluster.Numbers),
@@ -57,12 +57,12 @@ internal sealed class SizeOptions
             [
                 .. from given in result.CommandResult.Children.OfType<OptionResult>()
                    where !given.Implicit && !_log.All.Concat(_writes.All).Contains(given.Option)
-                   from word in given.Tokens.Select(token => token.Value).Prepend(given.Option.Name)
+                   from word in WordsOf(given)
                    select word,
             ],
             OutageText = outage?.Text,
             OutageS = outage?.Value ?? 0,
-            Retention = result.GetValue(_cluster.Retention),
+            Retention = result.GetValue(_cluster.Retention)?.FirstOrDefault(),
             Target = SizeValues.Share(result.GetValue(_target)),
             HasTarget = result.GetValue(_target) is not null,
             PerMonth = SizeValues.PerMonth(result.GetValue(_perMonth)),
@@ -77,6 +77,9 @@ internal sealed class SizeOptions
         return request;
     }
 
+    private static IEnumerable<string> WordsOf(OptionResult given) =>
+        given.Tokens.Count == 0 ? [given.Option.Name] : given.Tokens.SelectMany(token => (string[])[given.Option.Name, token.Value]);
+
     private static void RequireOneQuestion(SizeRequest request, bool hasOtherQuestion)
     {
         var (outages, writes) = (request.OutageText ?? request.Log, request.Cluster.WriteRate ?? request.WritesPath);
@@ -85,7 +88,8 @@ internal sealed class SizeOptions
             ? ((outages ?? writes) is null ? null : "Give a config, or the write rate and the outages, not both.")
             : request is { OutageText: not null, Log: not null } ? "Give --outage or --outages, not both."
             : request is { Cluster.WriteRate: not null, WritesPath: not null } ? "Give --write-rate or --writes, not both."
-            : writes is null && request.Cluster.System is { } system ? $"Add --write-rate. {system.HowToMeasure}"
+            : writes is null && request.Cluster.System is { } system
+                ? $"Add --write-rate or --writes. {system.HowToMeasure(request.OutageS)}"
             : outages is null && !hasOtherQuestion
                 ? $"Give the write rate and an outage, a log of outages, or a config. For example: {example}"
             : null;
@@ -164,4 +168,19 @@ internal sealed record SizeRequest
     public bool AsJson { get; init; }
 
     public int Threads { get; init; }
+
+    /// <summary>The same question for one outage, with a steady rate in place of the history.</summary>
+    public string CommandWithRate(string rate)
+    {
+        var words = OtherWords.ToList();
+        foreach (var needsHistory in (string[])["--writes", "--target", "--out"])
+        {
+            if (words.IndexOf(needsHistory) is >= 0 and var at)
+            {
+                words.RemoveRange(at, 2);
+            }
+        }
+
+        return CommandText.Of(["size", .. words, "--write-rate", rate]);
+    }
 }

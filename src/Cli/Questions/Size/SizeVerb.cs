@@ -89,12 +89,10 @@ internal sealed class SizeVerb : Verb
             throw new UsageException("Add the rate at which the log grows. For example: --write-rate 20MB/s");
         }
 
-        if (request.Cluster.System is { SlotSetting: { } slots } && request.Retention?.Trim(' ', '\'') == "-1")
+        if (request is { Cluster.Settings: { Today: null, SlotLimit: not null }, OutageText: null, Log: null })
         {
-            request = request.OutageText is not null || request.Log is not null
-                ? request with { Retention = null, Cluster = request.Cluster with { HasUnlimitedSlots = true } }
-                : throw new UsageException($"A {slots} of -1 sets no limit: a slot then covers any outage, until its WAL fills the disk. "
-                    + "To find a limit, add --outage or --outages.");
+            throw new UsageException($"A {request.Cluster.System!.SlotSetting} of -1 sets no limit: a slot then covers any outage, "
+                + "until its WAL fills the disk. To find a limit, give --outage and --disk.");
         }
 
         var inputs = SizeInputs.Read(request);
@@ -196,9 +194,11 @@ internal sealed class SizeVerb : Verb
         {
             if (request.OutageS > history.SpanS)
             {
+                var mean = SizeText.InConfig(SizeText.RoundedUpBytes(history.MeanPerS, isDecimal: true));
                 throw new UsageException(
                     $"{request.WritesPath} covers {SizeText.Duration(history.SpanS)}, which is too short for an outage of "
-                    + $"{SizeText.Duration(request.OutageS)}. Export a longer history, or give a steady rate with --write-rate.");
+                    + $"{SizeText.Duration(request.OutageS)}. Give a longer history. If this one shows your peak load, use its mean rate:"
+                    + $"\n    {request.CommandWithRate($"{mean}/s")}");
             }
 
             if (history.LongestBusyS > request.OutageS)

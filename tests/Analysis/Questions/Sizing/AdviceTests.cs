@@ -34,9 +34,15 @@ public sealed class AdviceTests
     [InlineData("postgres", "1024", 1 << 30)]
     [InlineData("postgres", "'1GB'", 1 << 30)]
     [InlineData("redis", "1mb", 1 << 20)]
+    [InlineData("postgres", "512segments", 8L << 30)]
+    [InlineData("postgres", "wal_keep_segments=512", 8L << 30)]
+    [InlineData("postgres", "WAL_KEEP_SIZE='2GB'\t#in_megabytes", 2L << 30)]
+    [InlineData("postgres", "max_slot_wal_keep_size=512", 512 << 20)]
+    [InlineData("galera", "gcache.size=1G", 1 << 30)]
+    [InlineData("redis", "repl-backlog-size\t1mb", 1 << 20)]
     [InlineData("redis", "1M", 1_000_000)]
     [InlineData("redis", "1048576", 1 << 20)]
-    public void A_retention_is_parsed_in_the_units_of_its_server(string system, string value, int bytes) =>
+    public void A_retention_is_parsed_in_the_units_of_its_server(string system, string value, long bytes) =>
         Assert.Equal(bytes, (double)Json($"--system {system} --write-rate 1MB/s --retention {value}")["today"]!["retention_bytes"]!);
 
     /// <summary>PostgreSQL keeps whole segments, so 31MB is 16. Redis has no checkpoint window.</summary>
@@ -47,6 +53,8 @@ public sealed class AdviceTests
     [InlineData("--system redis --write-rate 1kB/s --outage 2h", "\nrepl-backlog-ttl 8642\n")]
     [InlineData("--system redis --write-rate 1MB/s --outage 10min", "\nclient-output-buffer-limit replica 1376mb 0 0\n")]
     [InlineData("--system redis --write-rate 1kB/s --outage 1s", "No size helps a replica that is killed without a recent RDB dump")]
+    [InlineData("--system valkey --write-rate 1kB/s --outage 1s", "With appendonly yes, a replica is copied in full after every restart")]
+    [InlineData("--system redis --write-rate 50kB/s --outage 1s --retention 2gb", "repl-backlog-ttl frees it, by default after")]
     [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s", "thanks to the checkpoint window of 4 MiB")]
     [InlineData("--write-rate 200kB/s --retention 1MB --outage 8s --checkpoint-window 4KiB", "The 1 MB you keep lasts 3.96 s:")]
     [InlineData("--write-rate 1MB/s --outage 8s", "This is for WalSweep's V2.")]
@@ -76,6 +84,10 @@ public sealed class AdviceTests
     [InlineData("--system postgres --write-rate 1MB/s --outage 1s --segment-size 3MB", "a power of 2")]
     [InlineData("--system postgres --write-rate 1MB/s --outage 1s --protocol v2", "no effect with --system")]
     [InlineData("--system postgres --write-rate 1MB/s --outage 1s --retention 3d", "expected a value of wal_keep_size")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention max_wal_size=1GB", "expected the name wal_keep_size or max_slot")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention wal_keep_size=-1", "expected a value of wal_keep_size")]
+    [InlineData("--system postgres --write-rate 1MB/s --retention 1GB --retention 2GB", "each once")]
+    [InlineData("--write-rate 1MB/s --retention 1GB --retention 2GB", "Give --retention once")]
     [InlineData("--write-rate 1MB/sprint --outage 1s", "--write-rate: expected")]
     [InlineData("--write-rate 1MB/s --outage 1s --retention 5000", "--retention: expected a size")]
     public void Invalid_input_is_refused_with_a_message_that_names_the_mistake(string options, string expected) =>
@@ -155,10 +167,9 @@ public sealed class AdviceTests
     /// <summary>.ci/real runs what follows "peak load:".</summary>
     [Fact]
     public void Without_a_rate_the_answer_ends_with_the_measuring_command() =>
-        Assert.All(SystemProfiles.All, system => Assert.EndsWith(
-            OperatingSystem.IsWindows() ? $"peak load, in PowerShell: {system.MeasureInPowerShell}" : $"peak load: {system.Measure}",
-            TestCli.Run("size", "--system", system.Name).Errors.TrimEnd(),
-            StringComparison.Ordinal));
+        Assert.All(SystemProfiles.All, system => Assert.Matches(
+            "peak load(, in PowerShell)?: .*(psql .* -o wal-positions.csv|B/s.*r/60.*)$",
+            TestCli.Run("size", "--system", system.Name).Errors.TrimEnd()));
 
     /// <summary>Configs may give lower values than the first releases allowed. Their distributions must not change with that.</summary>
     [Fact]

@@ -12,7 +12,6 @@ public sealed partial class HarmlessAdviceTests
     private static readonly Dictionary<string, double> _defaults = new()
     {
         ["postgres wal_keep_size"] = 128 * _mebibyte,
-        ["postgres max_slot_wal_keep_size"] = double.PositiveInfinity,
         ["redis repl-backlog-size"] = _mebibyte,
         ["valkey repl-backlog-size"] = 10 * _mebibyte,
         ["galera gcache.size"] = 128 * _mebibyte,
@@ -28,13 +27,12 @@ public sealed partial class HarmlessAdviceTests
         {
             string system = ((string[])["postgres", "postgres", "redis", "valkey", "galera"])[random.Next(5)];
             long? today = random.Next(3) == 0 ? null : Between(1, 1e6) << 20;
-            today = system == "postgres" && random.Next(8) == 0 ? long.MaxValue : today;
             long? disk = system is "redis" or "valkey" || random.Next(3) == 0 ? null : Between(5e7, 1e12);
             actions.Add(Check(new(system, Between(1e3, 1e8), Between(5, 2e5), today, disk, HasCopy: random.Next(5) == 0)));
         }
 
         var frequent = actions.CountBy(action => action).Where(action => action.Value >= 10).Select(action => action.Key);
-        Assert.Equal(["keep", "lower", "no_size", "raise"], frequent.Order());
+        Assert.Equal(["keep", "no_size", "raise"], frequent.Order());
     }
 
     private static string Check(Cluster cluster)
@@ -46,24 +44,13 @@ public sealed partial class HarmlessAdviceTests
 
         // Every value that could be pasted counts, also in a command for Patroni.
         var sizes = SizeLine().Matches(answer).Select(line => (Name: line.Groups["name"].Value, Bytes: BytesOf(line))).ToList();
-        Assert.True(sizes.Count > 0 == action is "raise" or "lower", story);
+        Assert.True(sizes.Count > 0 == (action == "raise"), story);
         foreach (var (name, bytes) in sizes)
         {
-            var before = name.StartsWith("max_slot", StringComparison.Ordinal) ? null : cluster.Today;
-            Assert.True(action == "lower" ? bytes < cluster.Today : bytes >= (before ?? _defaults[$"{cluster.System} {name}"]), story);
+            Assert.True(bytes >= (cluster.Today ?? _defaults[$"{cluster.System} {name}"]), story);
             Assert.True(bytes >= (double)cluster.Rate * cluster.OutageS && cluster.Fits(bytes), story);
         }
 
-        if (cluster.Today == long.MaxValue)
-        {
-            // Only the slots' limit is known to be too high.
-            Assert.True(action is "lower" or "no_size" && !sizes.Exists(size => size.Name == "wal_keep_size"), story);
-            return action;
-        }
-
-        var fillsDisk = cluster.Today is { } today && !cluster.Fits(today - (16 * _mebibyte));
-        Assert.True(!fillsDisk || (action is "lower" or "no_size" && answer.Contains(" can fill ", StringComparison.Ordinal)), story);
-        Assert.True(action != "lower" || (!cluster.Fits(cluster.Today!.Value) && !cluster.Fits(1.4 * sizes[0].Bytes)), story);
         Assert.True(action != "keep" || (cluster.Today ?? 128 * _mebibyte) >= (double)cluster.Rate * cluster.OutageS, story);
         return action;
     }
@@ -77,10 +64,10 @@ public sealed partial class HarmlessAdviceTests
     private sealed record Cluster(string System, long Rate, long OutageS, long? Today, long? Disk, bool HasCopy)
     {
         public string Options => $"--system {System} --write-rate {Rate}B/s --outage {OutageS}s{(HasCopy ? " --volume 300GB" : "")}"
-            + Today switch { null => "", long.MaxValue => " --retention -1", _ => $" --retention {Today >> 20}MiB" }
+            + (Today is null ? "" : $" --retention {(System == "postgres" ? "wal_keep_size=" : "")}{Today >> 20}MiB")
             + (Disk is null ? "" : $" --disk {Disk}B");
 
-        /// <summary>PostgreSQL needs room for max_wal_size too. Galera's file exists already.</summary>
-        public bool Fits(double bytes) => !((System == "postgres" ? bytes + _gibibyte : bytes - (Today ?? 0)) > Disk);
+        /// <summary>PostgreSQL needs room for max_wal_size too. Today's size is on the disk already.</summary>
+        public bool Fits(double bytes) => !(bytes - (Today ?? 0) + (System == "postgres" ? _gibibyte : 0) > Disk);
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 
 namespace WalSweep.Tests.Analysis.Sizing;
 
@@ -14,7 +15,6 @@ public sealed class PowerShellFactAttribute : FactAttribute
 /// <summary>Runs the cases of <see cref="MeasuringLinesTests"/> in PowerShell, with a function in place of each client.</summary>
 public sealed class PowerShellLinesTests
 {
-    private const string _cycle = "-split '10|7000 9|7500 8|7600 7|7700 6|7800 5|7900 4|8000 3|8100 2|8200 1|8300 0|8800'";
     private const string _none = "No rate measured.";
 
     [PowerShellFact]
@@ -23,11 +23,9 @@ public sealed class PowerShellLinesTests
     {
         (string Line, string Client, string Expected)[] cases =
         [
-            (Line("postgres"), _cycle, "180B/s"),
+            (MeasuringLines.Postgres(40), "\"$input $args\"", Regex.Replace(MeasuringLines.Postgres(40), "^echo \"|\" \\| psql", "")),
             (Line("redis"), "'role:master'; \"master_repl_offset:$(9000000000 - 100 * $s)\"", "100B/s"),
             (Line("galera"), "\"received`t$(9000 - 100 * $s)\"; \"replicated`t$(9000 - 20 * $s)\"", "120B/s"),
-            (Line("postgres"), "", _none),
-            (Line("postgres"), $"({_cycle})[0..3]", _none),
             (Line("valkey"), "if ($s) {'master_repl_offset:5'}", _none),
             (Line("redis"), "\"master_repl_offset:$s\"", _none),
             (Line("galera"), "", _none),
@@ -44,5 +42,5 @@ public sealed class PowerShellLinesTests
         Assert.Equal(cases.Select(one => one.Expected), shell.StandardOutput.ReadToEnd().Trim().ReplaceLineEndings("\n").Split('\n'));
     }
 
-    private static string Line(string system) => SystemProfiles.Find(system)!.MeasureInPowerShell;
+    private static string Line(string system) => SystemProfiles.Find(system)!.Measure!.Value.PowerShell;
 }

@@ -14,9 +14,7 @@ public sealed class SystemAdviceTests : IDisposable
     [Theory]
     [InlineData("postgres --write-rate 20MB/s --outage 40s", "wal_keep_size = 960MB")]
     [InlineData("postgres --write-rate 20kB/s --outage 40s", "wal_keep_size = 128MB")]
-    [InlineData("postgres --write-rate 20MB/s --outage 40s --retention -1", "max_slot_wal_keep_size = 960MB")]
-    [InlineData("postgres --write-rate 150kB/s --outage 1d --retention 400GB --disk 40GB",
-        "wal_keep_size = 27856MB", "max_slot_wal_keep_size = 27856MB")]
+    [InlineData("postgres --write-rate 20MB/s --outage 40s --retention wal_keep_segments=8", "wal_keep_segments = 60")]
     [InlineData("galera --write-rate 2MB/s --outage 10min", "wsrep_provider_options=\"gcache.size=1388M\"")]
     [InlineData("valkey --write-rate 2MB/s --outage 40s", "repl-backlog-size 94mb")]
     [InlineData("galera --write-rate 10kB/s --outage 30s --retention 64K", "wsrep_provider_options=\"gcache.size=128M\"")]
@@ -46,7 +44,8 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("galera --write-rate 2MB/s --outage 10s", "Check that gcache.recover is yes")]
     [InlineData("redis --write-rate 2MB/s --outage 40s", "needs 95mb of free RAM")]
     [InlineData("redis --write-rate 1kB/s --outage 2h", "The default of repl-backlog-ttl (3600) is too low")]
-    [InlineData("postgres --write-rate 1MB/s --outage 1s --retention -1", "is then invalidated, even a logical one")]
+    [InlineData("postgres --write-rate 1MB/s --outage 1s --retention -1 --disk 9GB", "is invalidated, even a logical one")]
+    [InlineData("postgres --write-rate 20MB/s --outage 40s --retention 8segments", "There, set wal_keep_segments to 60.")]
     [InlineData("postgres --write-rate 2MB/s --volume 40GB", "at 200 MiB/s (a guess: --rebuild-rate).")]
     [InlineData("redis --write-rate 2MB/s --rebuild-rate 50MB/s", "10 GiB (a guess: --volume) at 50 MB/s.")]
     [InlineData("galera --write-rate 1MiB/s --retention 1G", "The 1G you keep lasts 14.1 min")]
@@ -109,8 +108,10 @@ public sealed class SystemAdviceTests : IDisposable
 
     [Fact]
     public void Patroni_is_given_the_same_lines() => Assert.Contains(
-        "patronictl edit-config --pg wal_keep_size=3072MB --pg max_slot_wal_keep_size=3072MB\n",
-        Answer("--system postgres --write-rate 20MB/s --outage 40s --retention 9GB --disk 5GiB"), StringComparison.Ordinal);
+        "patronictl edit-config --pg wal_keep_size=960MB --pg max_slot_wal_keep_size=3072MB\n",
+        Answer("--system postgres --write-rate 20MB/s --outage 40s --disk 5GiB",
+            "--retention", "wal_keep_size = 0", "--retention", "max_slot_wal_keep_size = 9GB"),
+        StringComparison.Ordinal);
 
     [Fact]
     public void The_JSON_has_a_Patroni_slot_timeout_only_for_a_long_outage()
@@ -157,10 +158,10 @@ public sealed class SystemAdviceTests : IDisposable
         StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("--system postgres --outage 2h", true, "fills the 200 GB of free space in 2.77 h. The advised size fits")]
+    [InlineData("--system postgres --outage 2h", true, "A max_slot_wal_keep_size of 151168MB prevents that.")]
     [InlineData("--system galera --outage 3h", false, "the 200 GB of free space is too little: add at least 59.4 GB.")]
     [InlineData("--outage 3h", false, "an absent replica fills the 200 GB of free space in 2.77 h.\n")]
-    [InlineData("--system postgres", null, "in 2.77 h.\n")]
+    [InlineData("--system postgres", null, "holds 2.77 h of writes.\n")]
     public void The_disk_fills_at_the_write_rate(string question, bool? fits, string expected)
     {
         var options = $"--write-rate 20MB/s --disk 200GB {question}";
@@ -209,7 +210,8 @@ public sealed class SystemAdviceTests : IDisposable
     public void The_fullest_answer_has_at_most_ten_lines_and_loses_nothing(string cluster, string expected)
     {
         File.WriteAllLines(_folder["outages.csv"], ["seconds", .. Enumerable.Range(1, 30).Select(at => $"{at * at}"), "7200"]);
-        var options = $"{cluster} --write-rate 2MB/s --retention 1GB --volume 1TB --per-month 3 --outages";
+        var today = cluster.Contains("postgres", StringComparison.Ordinal) ? "wal_keep_size=1GB" : "1GB";
+        var options = $"{cluster} --write-rate 2MB/s --retention {today} --volume 1TB --per-month 3 --outages";
         var lines = Lines(options, _folder["outages.csv"]);
         Assert.InRange(lines.Length, 8, 10);
         Assert.All(

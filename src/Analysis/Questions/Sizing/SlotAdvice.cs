@@ -1,0 +1,111 @@
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Sizing;
+
+/// <summary>
+/// What to do with PostgreSQL's max_slot_wal_keep_size. It is a ceiling: it costs nothing until a slot falls behind, and a slot that
+/// passes it is lost. So the disk decides it, and it is never lowered to what an outage needs.
+/// </summary>
+/// <param name="advice">The cluster, whose settings include the ceiling.</param>
+/// <param name="neededBytes">What the outages need; +∞ if no size helps, and null if none was asked about.</param>
+/// <param name="disk">Null if the free space is unknown.</param>
+internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, DiskAdvice? disk)
+{
+    private readonly SystemProfile _system = advice.System!;
+    private readonly ServerSettings _settings = advice.Trials.Cluster.Settings;
+
+    public SizeDecision Decision
+    {
+        get
+        {
+            var (kept, needed) = (advice.Kept(Today), _system.RoundUp(neededBytes ?? 0));
+            var limit = disk?.SlotLimit(needed);
+            if (FillsDisk)
+            {
+                return limit is { } lower ? new(SizeAction.Lower, needed, lower) : new(SizeAction.NoSize, needed, needed);
+            }
+
+            if (double.IsPositiveInfinity(needed))
+            {
+                return new(SizeAction.NoSize, needed, needed);
+            }
+
+            if (kept >= needed || !MustCoverOutage)
+            {
+                return new(SizeAction.Keep, needed, kept);
+            }
+
+            return needed > disk?.RoomBytes ? new(SizeAction.NoSize, needed, needed) : new(SizeAction.Raise, needed, limit ?? needed);
+        }
+    }
+
+    public bool FillsDisk => advice.Kept(Today) > Math.Max(0, disk?.RoomBytes ?? double.PositiveInfinity);
+
+    /// <summary>The setting to paste; null if it stays.</summary>
+    public (string Name, string Value)? Change => Decision.SetsSize ? (_system.SlotSetting!, _system.ValueFor(Decision.Bytes)) : null;
+
+    private KeptToday Today => _settings.SlotLimit!;
+
+    private bool IsUnlimited => double.IsPositiveInfinity(Today.Bytes);
+
+    /// <summary>Where wal_keep_size is known, that covers the outage, with or without a slot.</summary>
+    private bool MustCoverOutage => _settings.ReliesOnSlots || _settings.IsAmbiguous;
+
+    /// <summary>The action and its reason; null if there is nothing to say. <paramref name="purpose"/> ends a sentence.</summary>
+    public string? Sentence(string purpose)
+    {
+        var decision = Decision;
+        var (size, needed) = (advice.Unit.Text(decision.Bytes), advice.Unit.Text(decision.NeededBytes));
+        var subject = new SettingSubject(_system.SlotSetting!, _settings.IsAmbiguous ? Today.Text : null);
+        var danger = $"{(IsUnlimited ? "an unlimited slot" : $"today's {Today.Text}")} can fill {disk?.Space}";
+        var hasOutage = neededBytes < double.PositiveInfinity;
+
+        // Otherwise the sentence about wal_keep_size has said it.
+        var need = _settings.ReliesOnSlots && hasOutage ? $" It takes {needed}{purpose}" : "";
+        return decision.Action switch
+        {
+            SizeAction.Lower => $"{subject.Do("lower")} to {size}: {danger}.{need}",
+            SizeAction.Raise when disk is not null => $"{subject.Do("raise")} to {size}, which fits in {disk.Space}.{need}",
+            SizeAction.Raise => $"{subject.Do("raise")} to {size}{(_settings.ReliesOnSlots ? purpose : ".")}",
+            SizeAction.NoSize when FillsDisk => subject.Say($"no safe limit on slots fits, and {danger}. Add disk space.{need}"),
+            SizeAction.NoSize when hasOutage => subject.Say($"no size will do: {disk!.TooLittleFor(decision.Bytes)}{need}"),
+            SizeAction.Keep when IsUnlimited =>
+                $"{subject.Do("keep")} for now. An unlimited slot can fill the disk, so add --disk to get a limit that fits.{need}",
+            SizeAction.Keep when need.Length > 0 => $"{subject.Do("keep")} as it is: today's {Today.Text} is enough.{need}",
+            _ => null,
+        };
+    }
+
+    /// <summary>What the limit does not protect.</summary>
+    public IEnumerable<string> Caveats()
+    {
+        var decision = Decision;
+        var hasOutage = neededBytes < double.PositiveInfinity;
+        if (decision.Action == SizeAction.Lower)
+        {
+            if (hasOutage && MustCoverOutage && decision.Bytes < decision.NeededBytes)
+            {
+                yield return $"That limit keeps the primary running, but lasts only {SizeText.Duration(advice.LongestWith(decision.Bytes))}. "
+                    + $"For the whole outage, {disk!.TooLittleFor(decision.NeededBytes)}";
+            }
+
+            yield return "A slot that falls further behind than the limit is invalidated, even a logical one.";
+        }
+
+        if (_settings.ReliesOnSlots && hasOutage && !(decision.NeededBytes > disk?.RoomBytes))
+        {
+            yield return $"A standby without a slot needs a {_system.Setting} of at least {advice.Unit.Text(decision.NeededBytes)}. "
+                + "So does one under Patroni, which drops an absent member's slot.";
+        }
+    }
+}
+
+/// <summary>Starts a sentence about a setting. With an <paramref name="AmbiguousValue"/>, it holds only if that is this setting's.</summary>
+internal readonly record struct SettingSubject(string Name, string? AmbiguousValue)
+{
+    /// <summary>"Raise wal_keep_size", or "If 1GB is your wal_keep_size, raise it".</summary>
+    public string Do(string verb) => Say($"{verb} {(AmbiguousValue is null ? Name : "it")}");
+
+    public string Say(string sentence) =>
+        AmbiguousValue is null ? DisplayText.Capital(sentence) : $"If {AmbiguousValue} is your {Name}, {sentence}";
+}

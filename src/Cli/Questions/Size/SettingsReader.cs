@@ -1,0 +1,94 @@
+using System.Text.RegularExpressions;
+using WalSweep.Analysis.Sizing;
+using WalSweep.Analysis.Text;
+using WalSweep.Readers.Files;
+
+namespace WalSweep.Cli;
+
+/// <summary>Reads <c>--retention</c> for a real server: a bare value, or a line of its config.</summary>
+internal static partial class SettingsReader
+{
+    /// <summary>The server that the lines are from. Only PostgreSQL 12 and older have wal_keep_segments.</summary>
+    public static SystemProfile ServerOf(SystemProfile system, string[] lines) =>
+        system.Store == LogStore.Segments && lines.Any(line => Split(line).Name == SystemProfile.SegmentsSetting)
+            ? system with { Setting = SystemProfile.SegmentsSetting, SlotSetting = null }
+            : system;
+
+    /// <exception cref="UsageException">A name or a value is wrong.</exception>
+    public static ServerSettings Read(SystemProfile system, string[] lines)
+    {
+        var settings = new ServerSettings();
+        foreach (var (name, value) in lines.Select(Split))
+        {
+            if (name is null && lines.Length == 1)
+            {
+                return OfBareValue(system, value);
+            }
+
+            if (name == system.Setting && settings.Size is null)
+            {
+                settings = settings with { Size = ValueOf(system, name, value) };
+            }
+            else if (name is not null && name == system.SlotSetting && settings.SlotLimit is null)
+            {
+                settings = settings with { SlotLimit = ValueOf(system, name, value) };
+            }
+            else
+            {
+                var expected = system.SlotSetting is { } slots ? $"{system.Setting} or {slots}, each once" : system.Setting;
+                throw new UsageException($"--retention: expected the name {expected}; found {QuotedText.Of(name ?? value)}");
+            }
+        }
+
+        return settings;
+    }
+
+    private static ServerSettings OfBareValue(SystemProfile system, string value)
+    {
+        if (system.SlotSetting is { } slots && value == "-1")
+        {
+            return new(SlotLimit: ValueOf(system, slots, value));
+        }
+
+        // 0 is the default of wal_keep_size, and only that setting was ever counted in segments.
+        var today = ValueOf(system, system.Setting, value);
+        var isAmbiguous = system.SlotSetting is not null && today.Bytes > 0 && !today.IsInSegments;
+        return new(today, isAmbiguous ? today : null, isAmbiguous);
+    }
+
+    private static KeptToday ValueOf(SystemProfile system, string name, string value)
+    {
+        if (name == system.SlotSetting && value == "-1")
+        {
+            return new(double.PositiveInfinity, value);
+        }
+
+        var segments = Segments().Match(system.CountsSegments && value.All(char.IsAsciiDigit) ? $"{value} segments" : value);
+        if (segments.Success && system.SegmentBytes is { } segmentBytes)
+        {
+            var count = long.Parse(segments.Groups["count"].Value, CultureInfo.InvariantCulture);
+            return new(count * segmentBytes, NumberText.Counted(count, "segment"), IsInSegments: true);
+        }
+
+        if (system.BytesOf(value) is not { } bytes)
+        {
+            throw new UsageException(
+                $"--retention: expected a value of {name} such as {system.ValueFor(512 << 20)}, found {QuotedText.Of(value)}");
+        }
+
+        return new(bytes, value);
+    }
+
+    private static (string? Name, string Value) Split(string line)
+    {
+        var match = ConfigLine().Match(line);
+        var value = match.Success ? match.Groups["value"].Value : line;
+        return (match.Success ? match.Groups["name"].Value.ToLowerInvariant() : null, value.Trim().Trim('\'', '"'));
+    }
+
+    [GeneratedRegex(@"^\s*(?<name>[A-Za-z][A-Za-z_.-]*)(\s*[=:]|\s)(?<value>[^#]*)(#.*)?$")]
+    private static partial Regex ConfigLine();
+
+    [GeneratedRegex("^(?<count>[0-9]{1,10}) ?segments?$", RegexOptions.IgnoreCase)]
+    private static partial Regex Segments();
+}
