@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>A size or a rate as people and dashboards write it: MB, Gi, MiB/s, GB/day, MB/15min, Mbit/s, 512B/s.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>Numbers as configs write them: ASCII digits, a decimal point and an exponent, without a sign.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>A length of time in the name of a column, such as "hourly" or the "5m" of "sum_5m".</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>Detects a file's field delimiter.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>What tools print for the screen lacks dates, or has several tables for each time. Another command does better.</summary>

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace WalSweep.Readers;
 
 /// <summary>Reads the sizes and the write rates of a list of volumes. Rates in bytes are NaN if the size of an entry is.</summary>
