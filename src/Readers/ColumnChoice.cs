@@ -9,7 +9,7 @@ internal sealed record ColumnChoice
     public const string None = "none";
 
     public const string DayFirst = "day-first", MonthFirst = "month-first", Point = "point", Comma = "comma", Keep = "keep", Skip = "skip";
-    public const string Held = "held", AsUp = "up", AsDown = "down", Spread = "spread", Swap = "swap", Refuse = "refuse";
+    public const string Idle = "idle", Held = "held", AsUp = "up", AsDown = "down", Spread = "spread", Swap = "swap", Refuse = "refuse";
 
     /// <summary>The sheet of a workbook, or the list in a JSON file.</summary>
     public string? Sheet { get; init; }
@@ -55,7 +55,7 @@ internal sealed record ColumnChoice
     public string? Repeats { get; init; }
 
     /// <summary>
-    /// What a gap between rows counts as: "idle" or <see cref="Held"/> among writes, <see cref="AsUp"/> or
+    /// What a gap between rows counts as: <see cref="Idle"/> or <see cref="Held"/> among writes, <see cref="AsUp"/> or
     /// <see cref="AsDown"/> among checks.
     /// </summary>
     public string? Gaps { get; init; }

@@ -100,14 +100,9 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         }
 
         var share = 100.0 * gapTicks / (_all[^1].Ticks + _steps.Usual - _all[0].Ticks);
-        var counted = (gaps == 1, choice.Gaps == ColumnChoice.Held) switch
-        {
-            (true, false) => "gap counts as idle",
-            (false, false) => "gaps count as idle",
-            (true, true) => "gap keeps the rate of its row",
-            (false, true) => "gaps keep the rate of their row",
-        };
-        curve.Notes.Add(FormattableString.Invariant($"{gaps:N0} {counted}: {share:0.#} % of the history."));
+        var subject = gaps == 1 ? "gap counts" : "gaps count";
+        var counted = choice.Gaps == ColumnChoice.Held ? "at the rate of the adjacent row" : "as idle";
+        curve.GapNotes = [FormattableString.Invariant($"{gaps:N0} {subject} {counted}: {share:0.#} % of the history.")];
         if (choice.Gaps is null)
         {
             curve.Rivals.Add(Alternative.Gaps(ColumnChoice.Held, "with each rate lasting from one row to the next, even across a gap"));

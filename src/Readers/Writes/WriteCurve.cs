@@ -6,14 +6,26 @@ namespace WalSweep.Readers;
 /// <param name="stepTicks">The usual time between samples.</param>
 internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, long stepTicks)
 {
+    /// <summary>A long gap lasts more than this many usual steps.</summary>
+    private const int _gapSteps = 10;
+
+    /// <summary>Among amounts, counters and files, more long steps than this are the samples of a quiet time.</summary>
+    private const int _mostGaps = 3;
+
+    /// <summary>Where gaps were cut out, and the length of all cuts so far.</summary>
+    private readonly List<(double AtS, double TotalS)> _cuts = [];
+    private readonly List<int> _idle = [];
+
     public long FirstTicks => firstTicks;
 
-    public List<double> TimesS { get; } = new(samples.Count + 2) { 0 };
+    public List<double> TimesS { get; private set; } = new(samples.Count + 2) { 0 };
 
-    public List<double> Bytes { get; } = new(samples.Count + 2) { 0 };
+    public List<double> Bytes { get; private set; } = new(samples.Count + 2) { 0 };
 
     /// <summary>A sentence on each repair.</summary>
     public List<string> Notes { get; } = [];
+
+    public string[] GapNotes { get; set; } = [];
 
     /// <summary>The readings without each repair.</summary>
     public List<Alternative> Rivals { get; } = [];
@@ -31,8 +43,45 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
     {
         if (lengthTicks > 0)
         {
+            _idle.Add(TimesS.Count);
             AddUntil(fromTicks + lengthTicks, 0);
         }
+    }
+
+    /// <summary>Time without samples is no evidence of a low rate. If it is most of the history, only the rest is used.</summary>
+    public void CutLongGaps(SampleKind kind, ColumnChoice choice)
+    {
+        double LengthOf(int at) => TimesS[at] - TimesS[at - 1];
+        double BytesOf(int at) => Bytes[at] - Bytes[at - 1];
+        var gaps = Enumerable.Range(1, TimesS.Count - 1).Where(at => LengthOf(at) > _gapSteps * Period.SecondsOf(stepTicks)).ToHashSet();
+        gaps = kind == SampleKind.Rate ? [.. gaps.Intersect(_idle)] : [.. gaps.OrderByDescending(LengthOf).Take(_mostGaps)];
+
+        // A counter that kept rising during a gap is evidence of a high rate.
+        var sampledPerS = (Bytes[^1] - gaps.Sum(BytesOf)) / (TimesS[^1] - gaps.Sum(LengthOf));
+        gaps.RemoveWhere(at => BytesOf(at) / LengthOf(at) >= sampledPerS / 2);
+        var share = gaps.Sum(LengthOf) / TimesS[^1];
+        if (share <= 0.5)
+        {
+            return;
+        }
+
+        List<double> timesS = [0], bytes = [0];
+        for (var at = 1; at < TimesS.Count; at++)
+        {
+            if (gaps.Contains(at))
+            {
+                _cuts.Add((timesS[^1], TimesS[at] - timesS[^1]));
+                continue;
+            }
+
+            timesS.Add(timesS[^1] + LengthOf(at));
+            bytes.Add(bytes[^1] + BytesOf(at));
+        }
+
+        (TimesS, Bytes) = (timesS, bytes);
+        GapNotes = [$"Long gaps without samples are left out: {(int)(100 * share)} % of the history. "
+            + $"If the server was idle then, add {choice.Spell("gaps", ColumnChoice.Idle)}."];
+        Rivals.Insert(0, Alternative.Gaps(ColumnChoice.Idle, "with the long gaps as idle time"));
     }
 
     public WriteHistory ToHistory(Func<long, string> spell) => new(TimesS, Bytes, timeS => spell(TicksAt(timeS)))
@@ -41,7 +90,11 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         LinesBetween = (startS, endS) => (LineAt(startS), LineAt(endS)),
     };
 
-    private long TicksAt(double timeS) => Math.Min(DateTime.MaxValue.Ticks, firstTicks + (long)Math.Round(timeS * TimeSpan.TicksPerSecond));
+    private long TicksAt(double timeS)
+    {
+        var uncutS = timeS + _cuts.FindLast(cut => cut.AtS <= timeS).TotalS;
+        return Math.Min(DateTime.MaxValue.Ticks, firstTicks + (long)Math.Round(uncutS * TimeSpan.TicksPerSecond));
+    }
 
     /// <summary>The line of the last sample at or before a time.</summary>
     private int LineAt(double timeS) =>

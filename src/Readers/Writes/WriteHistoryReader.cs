@@ -20,7 +20,7 @@ internal sealed class WriteHistoryReader(string path)
         var (samples, bytesEach) = (rows.Samples, evidence.Unit?.Bytes ?? 1);
         if (meaning.Kind == SampleKind.Segments)
         {
-            samples = samples.Counted(except: rows.OtherFiles);
+            samples = samples.Counted();
             bytesEach = choice.Unit is null ? choice.SegmentBytes : bytesEach;
         }
 
@@ -28,6 +28,11 @@ internal sealed class WriteHistoryReader(string path)
         samples = samples.Joined(bytesEach / (rows.Cells.HasRates ? evidence.Unit?.PerS ?? 1 : 1), adds, meaning.PerS);
         var resolutionBytes = Math.Max(rows.Resolution.Bare * bytesEach, rows.Resolution.Bytes);
         var curve = new HistoryBuilder(samples, meaning.Kind, choice).Build(rows, resolutionBytes);
+        if (choice.Gaps is null)
+        {
+            curve.CutLongGaps(meaning.Kind, choice);
+        }
+
         var history = curve.ToHistory(rows.Spell);
         if (evidence.CheckUnit(meaning, history.Peak.BytesPerS) is { } unclear)
         {
@@ -36,7 +41,7 @@ internal sealed class WriteHistoryReader(string path)
 
         var name = QuotedText.Of(rows.Source.Name);
         var (used, joined) = (rows.Samples.Count - curve.LeftOut, rows.Samples.Count - samples.Count);
-        history.Notes = [.. rows.Notes, .. evidence.Notes, .. curve.Notes];
+        history.Notes = [.. rows.Notes, .. evidence.Notes, .. curve.Notes, .. curve.GapNotes];
         history.Rivals = [.. evidence.Rivals, .. rows.Rivals, .. curve.Rivals, .. RivalsOnRepeats(rows, meaning.Kind, choice)];
         history.Reading = $"{name} {evidence.Describe(meaning, bytesEach)}";
         history.Rows = FormattableString.Invariant($"{used:N0} rows of {rows.Source.TimeName} and {name} used")

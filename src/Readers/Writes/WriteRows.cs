@@ -28,9 +28,6 @@ internal sealed class WriteRows
 
     public RowIntervals? Intervals => _scan.Intervals;
 
-    /// <summary>The lines of the files that are not WAL segments.</summary>
-    public IReadOnlySet<int> OtherFiles => _scan.OtherFiles;
-
     /// <summary>What the last digit of a value stands for, as a bare number and as a size.</summary>
     public (double Bare, double Bytes) Resolution { get; private set; }
 

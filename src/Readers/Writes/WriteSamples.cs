@@ -134,9 +134,8 @@ internal sealed class WriteSamples
         return (usual, alike > 0.5 || kind == SampleKind.Bytes ? usual * 3 / 2 : usual * 5, alike > LogTable.Most);
     }
 
-    /// <summary>A copy in which each sample is 1, but those of some lines are 0.</summary>
-    public WriteSamples Counted(IReadOnlySet<int> except) =>
-        new() { All = All.ConvertAll(sample => sample with { Value = except.Contains(sample.Line) ? 0 : 1, IsBare = true }) };
+    /// <summary>A copy in which each sample is 1.</summary>
+    public WriteSamples Counted() => new() { All = All.ConvertAll(sample => sample with { Value = 1, IsBare = true }) };
 
     /// <summary>A copy with one sample for each time, and in one unit. Samples of one time add up, or the highest counts.</summary>
     public WriteSamples Joined(double bytesEach, bool addsUp, double perS)

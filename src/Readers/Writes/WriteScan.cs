@@ -19,9 +19,6 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
     /// <summary>The columns that the user named as hosts, and then all others that may tell series apart.</summary>
     public List<SeriesLabel> Labels { get; } = [.. LabelColumns(table, source).Select(column => new SeriesLabel(table, column))];
 
-    /// <summary>The lines of the files that are not WAL segments.</summary>
-    public HashSet<int> OtherFiles { get; } = [];
-
     /// <summary>The readings that keep the rows which this one drops.</summary>
     public HashSet<Alternative> Rivals { get; } = [];
 
@@ -40,9 +37,9 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         var (isDayFirst, last) = (times.IsDayFirst ?? true, used.Max());
         foreach (var row in table.Open([.. used, .. others]))
         {
-            if (selection.WhyFiltered(row) is { } filter)
+            if ((selection.WhyFiltered(row) ?? WhyNoSegment(row)) is { } reason)
             {
-                Remarks.LeaveOut(row.LineNumber, filter);
+                Remarks.LeaveOut(row.LineNumber, reason);
                 continue;
             }
 
@@ -80,6 +77,9 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
             .Union(source.Others.Where(column => !source.ListsFiles && source.Repeats(column, share: 0.9)));
 
     private ReadOnlySpan<char> UnitIn(LogRows row) => source.Units is { } column ? row[column] : [];
+
+    private string? WhyNoSegment(LogRows row) =>
+        source.SegmentNames is { } names && !WriteSource.IsSegment(row[names].ToString()) ? "not a WAL segment" : null;
 
     private void SkipWithoutTime(LogRows row, TimeReader times, int last)
     {
@@ -182,11 +182,6 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
         foreach (var label in Labels)
         {
             label.LookAt(row, sample);
-        }
-
-        if (source.SegmentNames is { } names && !WriteSource.IsSegment(row[names].ToString()))
-        {
-            OtherFiles.Add(row.LineNumber);
         }
     }
 }
