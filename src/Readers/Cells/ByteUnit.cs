@@ -49,9 +49,8 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
             return new(bytes, column.Groups["perSecond"].Success ? 1 : null);
         }
 
-        var words = BetweenWords().Replace(Labels().Replace(name == "1K-blocks" ? "KiB" : name, ""), " ");
-        words = Prefix().Replace(words, prefix => prefix.Value[..1] + (prefix.Groups["binary"].Success ? "i" : ""));
-        words = Octets().Replace(words, "${prefix}B");
+        // df and Proxmox's qm list mean binary units too.
+        var words = WordsIn(name switch { "1K-blocks" => "KiB", "BOOTDISK(GB)" => "GiB", _ => name });
         var found = InText().Matches(words).Select(match => Parse(
             match.Groups["prefix"].Value + (match.Groups["bits"].Success ? "bit" : "B")
             + (match.Groups["time"].Success ? $"/{match.Groups["time"].Value}" : "")));
@@ -65,6 +64,14 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
 
     /// <summary>Whether a name hints at an unclear factor: "x / 1024", "(10 kB)", or bits or bytes in "Mb/s".</summary>
     public static bool IsScaled(string name) => Scaling().IsMatch(Labels().Replace(name, ""));
+
+    /// <summary>A name as separate words, with short units: "walMegabytes" becomes "wal Mbytes".</summary>
+    private static string WordsIn(string name)
+    {
+        var words = BetweenWords().Replace(Labels().Replace(name, ""), " ");
+        words = Prefix().Replace(words, prefix => prefix.Value[..1] + (prefix.Groups["binary"].Success ? "i" : ""));
+        return Octets().Replace(words, "${prefix}B");
+    }
 
     /// <summary>The factor of a prefix such as K or MI.</summary>
     private static double SizeOf(string prefix) =>

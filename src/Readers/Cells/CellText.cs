@@ -30,6 +30,9 @@ internal static class CellText
     /// <summary>Whether a cell names a statistic such as "mean". Only reliable below a table: inside one, it may be a severity.</summary>
     public static bool IsAverage(ReadOnlySpan<char> cell) => _averages.Contains(cell.TrimEnd(" :"));
 
+    /// <summary>Whether a cell is an IPv4 address. 192.168.100.101 is also a number with separators.</summary>
+    public static bool IsAddress(string cell) => cell.Split('.') is { Length: 4 } parts && parts.All(part => byte.TryParse(part, out _));
+
     /// <summary>Classifies a cell regardless of its column's number and date format.</summary>
     public static CellKind KindOf(string cell)
     {

@@ -42,6 +42,7 @@ internal static class ColumnOffers
 
         // Beside states, 10:00:00 is a time of day. Alone it may be a duration.
         var lengths = (states.Count > 0 ? others : all).Except(states).Where(column => !finder.HasDates(column)
+            && !table.Has(column, LogTable.Most, CellText.IsAddress)
             && !table.IsNamed(column, ColumnFinder.OtherTimeWords) && table.Has(column, LogTable.Most, CellKind.Number, CellKind.Duration));
         if (table.Header.Length > 0)
         {
@@ -51,7 +52,8 @@ internal static class ColumnOffers
                 table.HeaderLine, message, timed.Concat(lengths.Select(at => Length(table, at))).Take(Doubt.MostColumns));
         }
 
-        var names = others.Except(states).Where(column => table.Has(column, LogTable.Most, CellKind.Text) && table.Repeats(column));
+        var names = others.Except(states).Where(column => table.Repeats(column) && !table.HasMeasurements(column)
+            && table.Has(column, LogTable.Most, cell => CellText.IsAddress(cell) || CellText.KindOf(cell) == CellKind.Text));
         var hosts = table.Choice.Host.Count > 0 ? [] : names.Select(column => Hosts(table, column)).ToList();
         timed = timed.SelectMany(reading => hosts.Select(reading.And).Append(reading));
         var plain = lengths.Where(column => table.Has(column, LogTable.Most, CellKind.Duration)).ToList();

@@ -48,7 +48,7 @@ internal sealed class HostColumns
 
         // Columns such as up{instance="a"} and up{instance="b"} have states, not names.
         var metrics = used.Where(column => column >= 0).Select(column => table.NameOf(column).Split('{')[0]).ToHashSet();
-        var others = table.Columns.Except(used).Where(column => !metrics.Contains(table.NameOf(column).Split('{')[0])).ToList();
+        var others = table.AllColumns.Except(used).Where(column => !metrics.Contains(table.NameOf(column).Split('{')[0])).ToList();
         _free = [.. others.Where(column => !table.IsNamed(column, _remarkWords))];
 
         // The stages of one period differ in their remarks. Among checks, even a "type" or a "version" may tell two series apart.
@@ -85,7 +85,7 @@ internal sealed class HostColumns
             hosts = [.. hosts.Union(HasRowIds ? ids : [])];
             var rest = _free.Except(hosts).Except(arePeriods ? ids : [])
                 .Where(column => !table.IsNamed(column, [.. _incidentWords, "url", "link"]));
-            _unclear = [.. (services.Length > 0 ? places : rest.Where(MayNameHost)).Union(processes).Except(hosts)];
+            _unclear = [.. (services.Length > 0 ? places : rest.Intersect(table.Columns).Where(MayNameHost)).Union(processes).Except(hosts)];
         }
 
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
@@ -123,8 +123,7 @@ internal sealed class HostColumns
 
     /// <summary>The columns that identify nothing so far, but have a few names or whole numbers that repeat.</summary>
     public IEnumerable<int> Unused() => _unused.Except(Columns).Where(column => !HasTimes(column)
-        && !MayBeState(column) && _table.Repeats(column)
-        && _table.Has(column, 1, cell => cell.All(char.IsAsciiDigit) || CellText.KindOf(cell) == CellKind.Text));
+        && !MayBeState(column) && _table.Repeats(column) && !_table.HasMeasurements(column));
 
     /// <summary>The reading that keeps apart the checks of one host, if they have a column.</summary>
     public IEnumerable<Alternative> EachSource =>
@@ -163,8 +162,8 @@ internal sealed class HostColumns
     /// <summary>Texts, and numbers that repeat under a name such as "box_id".</summary>
     private bool MayNameHost(int column) => _table.WordsOf(column) is [_, .., "id"]
         ? _table.CountValues(column) < _table.SampleCount
-        : _table.MayHaveWords(column)
-            && _table.Has(column, 0.5, cell => CellText.KindOf(cell) == CellKind.Text && !bool.TryParse(cell, out _));
+        : _table.MayHaveWords(column) && !_table.HasMeasurements(column) && _table.Has(
+            column, 0.5, cell => CellText.IsAddress(cell) || (CellText.KindOf(cell) == CellKind.Text && !bool.TryParse(cell, out _)));
 
     /// <summary>Numbers distinct values from 0. With <paramref name="fillsDown"/>, empty cells repeat those above.</summary>
     private sealed class Numbering(int[] columns, bool fillsDown)

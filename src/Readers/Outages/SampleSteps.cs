@@ -16,8 +16,10 @@ internal sealed class SampleSteps
     /// <summary>Only checks report repeatedly that a host is up.</summary>
     public bool RepeatUp => _steps.Count(step => step.From.MayBeUp && step.To.MayBeUp && step.From.State == step.To.State) >= 2;
 
+    public int Changes => _steps.Count(step => step.From.IsEnd != step.To.IsEnd);
+
     /// <summary>Whether the state changes from row to row, as between down and up events.</summary>
-    public bool Alternate => _steps.Count > 0 && 3 * _steps.Count(step => step.From.IsEnd != step.To.IsEnd) >= 2 * _steps.Count;
+    public bool Alternate => _steps.Count > 0 && 3 * Changes >= 2 * _steps.Count;
 
     /// <summary>Whether nearly all steps are equally long. Retries before an event are equally long too, but fewer.</summary>
     public bool AreRegular => _steps.Count >= _leastRegularSteps && MedianS is var medianS
@@ -29,8 +31,7 @@ internal sealed class SampleSteps
     public bool AreFrequentChecks => AreChecks && MedianS <= _longestCheckStepS;
 
     /// <summary>Whether each host's rows make sense alone: some say up, and they are regular checks or alternating events.</summary>
-    public bool AreOrderly => _steps.Exists(step => LengthOf(step) > 0) && _areAllUpAtTimes
-        && (AreRegular || _steps.TrueForAll(step => step.From.IsEnd != step.To.IsEnd));
+    public bool AreOrderly => _steps.Exists(step => LengthOf(step) > 0) && _areAllUpAtTimes && (AreRegular || Changes == _steps.Count);
 
     /// <summary>Whether durations mostly match the time to the next or previous row. Possibly only the down rows have one.</summary>
     public bool AgreeWithDurations =>

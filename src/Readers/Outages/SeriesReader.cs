@@ -205,22 +205,21 @@ internal sealed class SeriesReader
         return _times.Finish() ?? (_times.HasNoDates ? Doubt.Refuse(0, NoDates, Name) : null);
     }
 
-    /// <summary>
-    /// An unused column may tell hosts apart if each of its values has an orderly series. That is likely if the rows are not orderly
-    /// without it, and otherwise a rival.
-    /// </summary>
+    /// <summary>An unused column may name the host if its values take turns, or have orderly series, or explain a flapping state.</summary>
     private Doubt? CheckUnusedColumns()
     {
-        bool AreOrderly(int? splitBy) => SampleSteps.Of(_table, _states[0], _time, null, splitBy).AreOrderly;
-        var splitting = _hosts.Unused().Except(_selection.Columns).Where(column => AreOrderly(column)).ToList();
-        var (isLikely, hasHosts) = (splitting.Count > 0 && !AreOrderly(splitBy: null), _table.Choice.Host.Count > 0);
-        if (isLikely && !hasHosts)
+        SampleSteps StepsBy(int? column) => SampleSteps.Of(_table, _states[0], _time, null, column);
+        bool StopsFlapping(int column) => 3 * _table.CountValues(column) <= _table.SampleCount
+            && StepsBy(column).Changes is > 0 and var changes && changes < StepsBy(null).Changes;
+        var splitting = _hosts.Unused().Except(_selection.Columns)
+            .Where(column => _table.TakesTurns(column) || StepsBy(column).AreOrderly || StopsFlapping(column)).ToList();
+        if (splitting.Count > 0 && _table.Choice.Host.Count == 0)
         {
             return _hosts.Question(splitting);
         }
 
         // Hosts that the user has named are doubted only on strong evidence.
-        _rivals.AddRange(isLikely || !hasHosts ? splitting.Select(_hosts.AlsoBy) : []);
+        _rivals.AddRange(splitting.Where(_ => !StepsBy(null).AreOrderly).Select(_hosts.AlsoBy));
         return null;
     }
 

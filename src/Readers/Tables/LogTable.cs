@@ -6,6 +6,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The share of cells that determines a column's kind, tolerating a total or a typo.</summary>
     public const double Most = 0.9;
 
+    private static readonly string[] _measureWords =
+        ["cpu", "processor", "mem", "memory", "rate", "percent", "pct", "util", "usage", "load", "latency", "ping", "rtt", "lag", "queue",
+         "count", "iops", "ops", "tps", "reads", "writes", "connections", "sessions", "threads", "temp", "temperature", "hz", "mhz"];
+
     private readonly Dictionary<int, IReadOnlyList<string>> _samples = [];
     private readonly Dictionary<int, List<string>> _words = [];
     private readonly Dictionary<int, CellKind[]> _kinds = [];
@@ -54,6 +58,23 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     /// <summary>Whether a column has several values that recur, as names of hosts and states do.</summary>
     public bool Repeats(int column) => CountValues(column) is > 1 and var count && count < SampleCount;
+
+    /// <summary>Whether a column's values come round in a fixed order, as when a script polls several hosts.</summary>
+    public bool TakesTurns(int column)
+    {
+        var (cells, count) = (SampleOf(column), CountValues(column));
+        var inTurn = Enumerable.Range(count, cells.Count - count)
+            .Count(row => cells[row] == cells[row - count] && cells[row] != cells[row - 1]);
+        return inTurn >= Math.Max(count, Most * (cells.Count - count));
+    }
+
+    /// <summary>Whether a column has measured numbers, which never name a host or a series.</summary>
+    public bool HasMeasurements(int column)
+    {
+        var hasUnit = ByteUnitOf(column) is not null || TimeUnitOf(column) is not null || NameOf(column).AsSpan().ContainsAny('%', '/');
+        return Has(column, 0.2, Measurement().IsMatch)
+            || ((hasUnit || IsNamed(column, _measureWords)) && Has(column, Most, CellKind.Number));
+    }
 
     /// <summary>Whether at least this share of a column's sampled values match. False if it has none.</summary>
     public bool Has(int column, double share, Func<string, bool> isOfKind)
@@ -163,6 +184,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     [GeneratedRegex(@"\{.*|\((?!_Total)[^()]*\)\\")]
     private static partial Regex Labels();
+
+    /// <summary>A number with decimals or a unit.</summary>
+    [GeneratedRegex(@"^-?[0-9]+([.,][0-9]+|[.,0-9]* ?(%|[kKMGT]i?B|[MG]Hz|ms)( ?/.+)?)$")]
+    private static partial Regex Measurement();
 
     private sealed class SampleRows(LogTable table) : LogRows
     {

@@ -7,10 +7,12 @@ internal sealed record VolumeColumns(int Size, int? Rate)
     private static readonly string[] _writeWords = ["write", "writes", "written", "w"], _rateWords = ["rate", "iops", "ops", "throughput"];
 
     private static readonly string[] _notSizeWords =
-        ["avail", "available", "free", "id", "nr", "number", "minor", "port", "count", "replicas", "age", .. _writeWords, .. _rateWords];
+        ["avail", "available", "free", "id", "nr", "number", "minor", "port", "count", "replicas", "age", "pid", "vmid", "cpu", "cpus",
+         "mem", "memory", "maxmem", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
 
     private static readonly string[] _notRateWords =
-        ["r", "read", "reads", "latency", "error", "errors", "limit", "max", "quota", "cap", "burst", "baseline", "qos", .. _sizeWords];
+        ["r", "rk", "rd", "read", "reads", "cpu", "processor", "mem", "memory",
+         "latency", "error", "errors", "limit", "max", "quota", "cap", "burst", "baseline", "qos", .. _sizeWords];
 
     private static readonly Alternative _fromConfig =
         new("with the config's write rate", choice => choice with { Rate = ColumnChoice.None });

@@ -12,10 +12,6 @@ internal sealed class SeriesLabel(LogTable table, int column)
     private readonly Dictionary<string, Series>.AlternateLookup<ReadOnlySpan<char>> _series =
         new Dictionary<string, Series>(StringComparer.OrdinalIgnoreCase).GetAlternateLookup<ReadOnlySpan<char>>();
 
-    private readonly bool _hasWholeNumbers = table.Has(column, 1, cell => cell.All(char.IsAsciiDigit))
-        && table.ByteUnitOf(column) is null && table.TimeUnitOf(column) is null
-        && !RowIntervals.IsNamed(table, column);
-
     private Series? _last;
     private int _rows, _changes;
 
@@ -28,10 +24,12 @@ internal sealed class SeriesLabel(LogTable table, int column)
     public bool IsNamed { get; } =
         table.WordsOf(column).Except(["no", "nr", "num", "number", "index"]).ToList() is [.., var last] && _words.Contains(last);
 
-    public bool HasNames { get; } = !table.Has(column, LogTable.Most, WriteColumns.IsValue);
+    public bool HasNames { get; } = !table.Has(column, LogTable.Most, cell => WriteColumns.IsValue(cell) && !CellText.IsAddress(cell));
 
-    /// <summary>Whether it has names, or a few whole numbers that are no measurements.</summary>
-    public bool MayNameSeries => HasNames || IsNamed || (_hasWholeNumbers && 4 * Count <= _rows && Count <= 64);
+    public bool MayNameSeries => IsNamed || !(table.HasMeasurements(column) || RowIntervals.IsNamed(table, column));
+
+    /// <summary>False if one series is the total of the others, or counts reads.</summary>
+    public bool AddsUp => !_series.Dictionary.Keys.Any(name => IsOfReads(name) || name == "all" || CellText.IsTotal(name.Trim('_')));
 
     /// <summary>Whether it has a few values that repeat.</summary>
     public bool Varies => Count is > 1 and <= _mostSeries && Count < _rows;
@@ -49,8 +47,8 @@ internal sealed class SeriesLabel(LogTable table, int column)
     }
 
     /// <summary>A reading for each series, the busiest first, since that one needs the most WAL.</summary>
-    public IEnumerable<Alternative> Each =>
-        _series.Dictionary.Values.OrderByDescending(series => series.Load).Select(series => table.Only(column, series.Name));
+    public IEnumerable<Alternative> Each => _series.Dictionary.Values.Where(series => !IsOfReads(series.Name))
+        .OrderByDescending(series => series.Load).Select(series => table.Only(column, series.Name));
 
     public void LookAt(LogRows row, WriteSample sample)
     {
@@ -68,6 +66,10 @@ internal sealed class SeriesLabel(LogTable table, int column)
 
         _last!.Add(sample);
     }
+
+    /// <summary>A host may be called "read-1", so another series must be named as the writes.</summary>
+    private bool IsOfReads(string name) =>
+        WriteColumns.NamesReads(LogTable.Words(name)) && _series.Dictionary.Keys.Select(LogTable.Words).Any(WriteColumns.NamesWrites);
 
     private sealed class Series(string name, WriteSample first)
     {

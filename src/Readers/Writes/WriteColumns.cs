@@ -5,9 +5,10 @@ internal sealed class WriteColumns(LogTable table)
 {
     private static readonly string[] _timeWords = ["time", "timestamp", "ts", "t", "date", "datetime", "epoch", "clock", "zeit"];
     private static readonly string[] _writeWords =
-        ["wal", "write", "writes", "written", "writ", "wrtn", "bwrtn", "wr", "wk", "w", "wsec", "xlog"];
+        ["wal", "write", "writes", "written", "writ", "wrtn", "bwrtn", "wr", "wk", "w", "wsec", "xlog", "wbytes", "writebytes", "diskwrite"];
 
-    private static readonly string[] _readWords = ["read", "reads", "bread", "r", "rk", "rd", "rsec", "fetched", "scanned", "gelesen"];
+    private static readonly string[] _readWords =
+        ["read", "reads", "bread", "r", "rk", "rkb", "rd", "rsec", "rbytes", "readbytes", "diskread", "fetched", "scanned", "gelesen"];
 
     /// <summary>Quantities that monitors record beside the bytes written.</summary>
     private static readonly string[] _otherQuantities =
@@ -25,7 +26,7 @@ internal sealed class WriteColumns(LogTable table)
          "sent", "received", "recv", "database", "private", "virtual", "pool", "committed", "working"];
 
     private static readonly string[] _segmentWords = ["archived", "segment", "segments", "wals"];
-    private static readonly string[] _statistics = ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total"];
+    private static readonly string[] _statistics = ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total", "all", "io"];
 
     /// <summary>Galera's cache holds the write sets of this node and those of all others.</summary>
     private static readonly string[] _galeraCounters = ["wsrep_replicated_bytes", "wsrep_received_bytes"];
@@ -39,6 +40,11 @@ internal sealed class WriteColumns(LogTable table)
     public static bool IsNumber(string cell) => CellText.KindOf(cell) == CellKind.Number;
 
     public static bool IsValue(string cell) => IsNumber(cell) || WriteCells.IsValue(cell);
+
+    public static bool NamesWrites(List<string> words) => words.Exists(_writeWords.Contains) || NamesBlockIo(words, "o", "out", "output");
+
+    public static bool NamesReads(List<string> words) =>
+        !NamesWrites(words) && (words.Exists(_readWords.Contains) || NamesBlockIo(words, "i", "in", "input"));
 
     /// <summary>Whether the sample has only zeros and negative values. A lone −1 stands for a failed reading.</summary>
     public static bool HasNoPositives(LogTable table, int column) =>
@@ -86,14 +92,12 @@ internal sealed class WriteColumns(LogTable table)
         }
 
         var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
-        if (likely.Count > 0 && likely.TrueForAll(column => table.IsNamed(column, _readWords) && !table.IsNamed(column, _writeWords)))
-        {
-            return Doubt.Confirm(
-                table.HeaderLine, $"column {table.Quote(likely[0])} seems to count reads, not writes", likely.Select(From));
-        }
-
+        var reads = likely.FindAll(column => NamesReads(table.WordsOf(column)));
+        likely.RemoveAll(column => reads.Count > 0 && RankOf(column) == Rank.Other);
         return likely switch
         {
+            [] when reads is [var first, ..] => Doubt.Refuse(
+                table.HeaderLine, $"column {table.Quote(first)} seems to count reads, not writes; export the bytes written", ""),
             [] => Doubt.Refuse(table.HeaderLine, "no column has rates, bytes or a counter", ""),
             [var only] => new[] { only },
             { Count: > Doubt.MostColumns } => Doubt.Confirm(
@@ -120,6 +124,10 @@ internal sealed class WriteColumns(LogTable table)
                 + $"If it is, confirm that with {table.Choice.Spell("column", table.KeyOf(column))}.";
         }
     }
+
+    /// <summary>Docker calls reads "block input", and writes "block output". "Block I/O" is both.</summary>
+    private static bool NamesBlockIo(List<string> words, params string[] directions) =>
+        words is ["block" or "blk" or "blkio", var next, .. var rest] && directions.Contains(next) && !rest.Contains("o");
 
     private List<int> Fitting(Func<int, bool> fits) => [.. table.AllColumns.Where(fits)];
 
@@ -155,9 +163,11 @@ internal sealed class WriteColumns(LogTable table)
 
         // If a column names both the writes and a unit, only columns with a unit compete with it, unless they name something else. In a
         // wide table, only the columns of the best rank compete.
-        var isNamed = ranked.FirstOrDefault().Rank == Rank.WritesWithUnit;
-        ranked.RemoveAll(one => isNamed && one.Rank == Rank.Unit && table.IsNamed(one.Column, _otherBytes));
-        var least = ranked.FirstOrDefault().Rank switch
+        var (best, bestRank) = ranked.FirstOrDefault();
+        var isNamed = bestRank == Rank.WritesWithUnit;
+        ranked.RemoveAll(one => isNamed && one.Rank == Rank.Unit
+            && (table.IsNamed(one.Column, _otherBytes) || (table.IsNamed(one.Column, ["disk"]) && IsTotalOf(one.Column, best))));
+        var least = bestRank switch
         {
             Rank.WritesWithUnit => ranked.Count(one => one.Rank == Rank.Unit) > 3 ? Rank.WritesWithUnit : Rank.Unit,
             Rank.Other => Rank.Other,
@@ -174,7 +184,7 @@ internal sealed class WriteColumns(LogTable table)
         var rank = unit is null ? RankOf(likely[0]) : Rank.Unit;
         var parts = likely.FindAll(column => table.ByteUnitOf(column) == unit && RankOf(column) >= rank && !IsPosition(column));
         var shared = parts.Select(table.WordsOf).Aggregate(table.WordsOf(likely[0]), (words, next) => [.. words.Intersect(next)]);
-        parts.RemoveAll(column => table.IsNamed(column, _statistics.Except(shared)));
+        parts.RemoveAll(column => table.IsNamed(column, _statistics.Except(shared)) || likely.Exists(part => IsTotalOf(column, part)));
         if (parts.DistinctBy(column => string.Join(' ', table.SampleOf(column))).Count() < Math.Max(2, parts.Count))
         {
             return [];
@@ -183,6 +193,9 @@ internal sealed class WriteColumns(LogTable table)
         var key = string.Join('+', parts.Select(column => table.KeyOf(column).Contains('+') ? $"{column + 1}" : table.KeyOf(column)));
         return [new($"from the sum of {string.Join(" and ", parts.Select(table.Quote))}", choice => choice with { Column = key })];
     }
+
+    /// <summary>A part has its total's name and more, as "Disk Write Bytes/sec" has that of "Disk Bytes/sec".</summary>
+    private bool IsTotalOf(int total, int part) => table.WordsOf(total).ToHashSet().IsProperSubsetOf(table.WordsOf(part));
 
     /// <summary>Whether a column may have a spreadsheet's whole days: 46200, 46201 and so on.</summary>
     private bool HasSerialDays(int column)
@@ -209,7 +222,8 @@ internal sealed class WriteColumns(LogTable table)
     private Rank RankOf(int column)
     {
         // Beside their sizes, the names of segments are a list of files.
-        if (table.Has(column, 0.5, WriteSource.IsSegment) && table.Named("size", "length", "bytes") is [_, ..])
+        var namesFiles = table.Has(column, 0.5, WriteSource.IsSegment) && table.Named("size", "length", "bytes") is [_, ..];
+        if (namesFiles || table.Has(column, 1, CellText.IsAddress) || (NamesReads(table.WordsOf(column)) && !IsPosition(column)))
         {
             return Rank.Other;
         }
@@ -217,7 +231,8 @@ internal sealed class WriteColumns(LogTable table)
         var name = table.NameOf(column);
         var hasUnit = IsPosition(column) || ByteUnit.InName(name) is not null || ByteUnit.IsScaled(name)
             || !table.Has(column, LogTable.Most, IsNumber);
-        var isWritten = table.IsNamed(column, _writeWords) || (IsPosition(column) && table.WordsOf(column) is not ["offset" or "position"]);
+        var words = table.WordsOf(column);
+        var isWritten = NamesWrites(words) || (IsPosition(column) && words is not ["offset" or "position"]);
         if (table.IsNamed(column, _otherWords) || name.Contains('%', StringComparison.Ordinal) || RowIntervals.IsNamed(table, column))
         {
             return (isWritten && hasUnit) || table.IsNamed(column, _segmentWords) ? Rank.Hint : Rank.Other;

@@ -60,8 +60,9 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
     private bool IsOfCloudWatch => _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
 
-    /// <summary>The total of a day may rise from day to day, but Prometheus' _total is sampled more often.</summary>
-    private bool IsNamedCounter => IsNamed(_counterWords) || (IsNamed("total") && StepS < TimeSpan.SecondsPerDay);
+    /// <summary>The total of a day may rise from day to day, but Prometheus' _total is sampled more often. So is Docker's block I/O.</summary>
+    private bool IsNamedCounter => IsNamed(_counterWords) || (IsNamed("total") && StepS < TimeSpan.SecondsPerDay)
+        || (IsNamed("block") && rows.Cells.HasSizes);
 
     private double StepS => Period.SecondsOf(rows.Samples.Steps(SampleKind.Rate).Usual);
 

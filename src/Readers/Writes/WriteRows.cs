@@ -174,23 +174,25 @@ internal sealed class WriteRows
             return Doubt.Ask(0, $"column {_table.Quote(named.Column)} has several series", named.Each);
         }
 
-        var labels = _scan.Labels.Where(label => label.Varies && (shareTimes || (label.MayNameSeries && label.Column != Source.Units)))
+        var labels = _scan.Labels.Where(label => label.Varies && label.MayNameSeries && (shareTimes || label.Column != Source.Units))
             .OrderBy(label => !label.HasNames).ThenBy(label => !label.IsNamed).ToList();
         SuccessiveHosts = [.. labels.Find(label => label.IsNamed && !label.Overlaps)?.Each ?? []];
         labels.RemoveAll(label => !label.Overlaps);
-        var likely = labels.Find(label => shareTimes || label.IsNamed || (label.HasNames && (label.Alternates || isMixed)));
+        var likely = labels.Find(label => shareTimes || label.IsNamed || _table.TakesTurns(label.Column)
+            || (label.HasNames && (label.Alternates || isMixed)));
         if (likely is not null)
         {
             var message = $"column {_table.Quote(likely.Column)} may tell several series apart";
             var sum = SeriesLabel.OneSeries.And(AddedUp);
             return shareTimes
-                ? Doubt.Ask(0, message, likely.Each) with { Rivals = [sum] }
+                ? Doubt.Ask(0, message, likely.Each) with { Rivals = likely.AddsUp ? [sum] : [] }
                 : Doubt.Ask(0, message, likely.Each.Take(FileQuestion.MostOffers - 1).Append(SeriesLabel.OneSeries)
                     .Concat(likely.Each.Skip(FileQuestion.MostOffers - 1)));
         }
 
+        labels.RemoveAll(label => !label.HasNames && label.Count > Math.Min(64, Samples.Count / 4));
         var isIrregular = labels.Count > 0 && !Samples.Steps(SampleKind.Rate).AreRegular;
-        Rivals.AddRange(labels.Find(label => isIrregular || label.Alternates || isMixed)?.Each.Take(FileQuestion.MostOffers) ?? []);
+        Rivals.AddRange(labels.Find(label => isIrregular || isMixed || label.Alternates)?.Each.Take(FileQuestion.MostOffers) ?? []);
         return null;
     }
 }
