@@ -58,7 +58,21 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
     }
 
     /// <summary>A unit in a column of its own, such as MB/s, "megabytes" or CloudWatch's "Bytes/Second"; null if it is unknown.</summary>
-    public static ByteUnit? InCell(string cell) => Parse(cell) ?? (cell.Any(char.IsAsciiDigit) ? null : InName(cell));
+    public static ByteUnit? InCell(string cell) =>
+        Parse(cell) ?? (cell.Any(char.IsAsciiDigit) || PartlyNamed(cell) is [_, ..] ? null : InName(cell));
+
+    /// <summary>The units that a name may mean if its prefix stands apart, as in "K B/s" or "bytes (M)"; otherwise none.</summary>
+    public static string[] PartlyNamed(string name)
+    {
+        if (InName(name) is not { Bytes: <= 1 } unit || LoosePrefix().Match(WordsIn(name.Split('\\')[^1])) is not { Success: true } found)
+        {
+            return [];
+        }
+
+        var prefix = char.ToUpperInvariant(found.Value[0]) + (found.Value is [_, 'i'] ? "i" : "");
+        var per = unit.PerS switch { null => "", 1 => "/s", var seconds => FormattableString.Invariant($"/{seconds:0}s") };
+        return [prefix + unit.SizeName + per, unit.SizeName + per];
+    }
 
     public static bool IsOfSysstat(string name) => Sysstat().IsMatch(name);
 
@@ -94,8 +108,15 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
     private static partial Regex Prefix();
 
     [GeneratedRegex("""
+        (?<![\p{L}0-9/]|per\ )([kmg]i?|ti?(?=.b)|kilo|mega|giga|kibi|mebi|gibi|meg|gig|mio)(?![\p{L}0-9:])
+        | (?<=\b(w|wr|write|written|wal))[kmg]i?(?=bytes)
+        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex LoosePrefix();
+
+    [GeneratedRegex("""
         [*/×]\ *\(?(?>[0-9.]+)(?!\ ?(s|sec|m|min|h|d)\b) | [(\[]\ *x?\ *[0-9]+\ *(?i:[kmg]?i?b) | (?<!\p{L})(x\ ?1[0-9]{2}|[KMG]b\ ?/)
-        | (?<!\p{L})[kmg]bps | (?i:thousand|million) | [0-9]\ *\*
+        | (?<!\p{L})[kmg]bps | (?i:thousand|[mb]illion) | [0-9]\ *\* | \b10\^ | \b1e[0-9]\b | [\ (']1?000s\b
+        | (?i:[\ _](1000|1024)\ b | [0-9][\ _-]?([km]i?b|byte)[\ _](block|page|sector|segment|unit)s)
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Scaling();
 

@@ -69,11 +69,12 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
     private OrDoubt<double?> SizeOf(int column, double number, string suffix)
     {
         var (given, named) = (table.Choice.Unit, table.ByteUnitOf(column));
-        if (given is null && (suffix is "K" or "M" or "G" or "T" || (suffix.Length == 0 && named is null)))
+        var partly = ByteUnit.PartlyNamed(table.NameOf(column));
+        if (given is null && (suffix is "K" or "M" or "G" or "T" || (suffix.Length == 0 && (named is null || partly.Length > 0))))
         {
             string[] units = suffix.Length > 0 ? ["GiB", "GB"] : ["GiB", "GB", "B", "MiB", "MB", "TiB"];
             return AskForUnit(
-                column, units.Select(unit => new Alternative($"with sizes in {unit}", choice => choice with { Unit = unit })));
+                column, partly.Union(units).Select(unit => new Alternative($"with sizes in {unit}", choice => choice with { Unit = unit })));
         }
 
         var unit = suffix switch
@@ -94,7 +95,8 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         }
 
         var (name, named) = (table.NameOf(column), table.ByteUnitOf(column));
-        if (named is { PerS: { } perS } bytes)
+        var partly = named?.PerS is null ? [] : ByteUnit.PartlyNamed(name);
+        if (named is { PerS: { } perS } bytes && partly.Length == 0)
         {
             return (double?)(number * bytes.Bytes / perS / request.EntryBytes);
         }
@@ -106,7 +108,7 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
 
         string[] amounts = named is { } size ? [size.SizeName] : ["", "MB", "kB", "B"];
         string[] times = NamedPeriod.In(name) is { } period ? [period.Per, "/s"] : ["/s", "/min", "/h", "/day"];
-        var units = from time in times from amount in amounts select amount + time;
+        var units = partly.Length > 0 ? partly : from time in times from amount in amounts select amount + time;
         return AskForUnit(column, units.Take(5).Select(unit =>
             new Alternative($"with rates in {(unit[0] == '/' ? "writes" : "")}{unit}", choice => choice with { RateUnit = unit })));
     }

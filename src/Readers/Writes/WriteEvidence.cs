@@ -110,6 +110,11 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
             return Doubt.Ask(0, $"{QuotedText.Of(unclear)} may be bits or bytes", both);
         }
 
+        if (choice.Unit is null && rows.Cells.HasBareNumbers && ByteUnit.PartlyNamed(_source.UnitName) is [_, ..] units)
+        {
+            return Doubt.Confirm(0, $"cannot tell the unit of {QuotedText.Of(_source.UnitName)}", units.Select(In));
+        }
+
         if (!LacksUnit || peakPerS == 0 || meaning.Kind == SampleKind.Segments)
         {
             return null;
