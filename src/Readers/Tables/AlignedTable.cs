@@ -6,9 +6,25 @@ namespace WalSweep.Readers;
 /// </summary>
 internal static partial class AlignedTable
 {
+    private static readonly char[] _borders = ['┊', '│', '┃', '║'];
+
     /// <summary>A rule, or a footer such as "(80 rows)".</summary>
     [GeneratedRegex(@"^\s*([-+|]*(---|===)[-+=| ]*|\([0-9]+ rows?\))\s*$")]
     public static partial Regex Decoration();
+
+    /// <summary>A row between borders, as LINSTOR draws them.</summary>
+    [GeneratedRegex(@"^ *[┊│┃║].+[┊│┃║]\s*$", RegexOptions.Multiline)]
+    public static partial Regex BoxedRow();
+
+    /// <summary>Reads the rows between borders, without a terminal's colours.</summary>
+    public static LogTable ReadBoxed(IEnumerable<(int LineNumber, string Text)> lines, IReadOnlyList<string> names)
+    {
+        var rows = from line in lines
+                   where _borders.Contains(line.Text.TrimStart()[0])
+                   let cells = Regex.Replace(line.Text, @"\e\[[0-9;]*m", "").Trim().Trim(_borders)
+                   select (line.LineNumber, cells.Split(_borders, StringSplitOptions.TrimEntries));
+        return new ListedTable(rows, TableHead.Of([.. rows.Take(TableHead.SampleRows)], names)) { HasTotals = true };
+    }
 
     /// <summary>Null unless the lines have two or more columns that can be told apart.</summary>
     public static LogTable? TryRead(IEnumerable<(int LineNumber, string Text)> lines)

@@ -22,6 +22,11 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
 
         ScreenOutput.Refuse(text);
         TableFile.RequireNoSheet(choice);
+        if (AlignedTable.BoxedRow().IsMatch(text))
+        {
+            return AlignedTable.ReadBoxed(lines, names);
+        }
+
         var delimiters = Delimiter.Rank(text);
         var delimiter = delimiters.FirstOrDefault(mark => TableHead.FindNamed(ReadSample(text, mark, isWhole), names) >= 0, delimiters[0]);
         var rows = ReadSample(text, delimiter, isWhole);

@@ -5,7 +5,7 @@ internal static class TableFile
 {
     /// <summary>Runs <paramref name="read"/> on a file's table, a second time if the text turns out not to be UTF-8.</summary>
     /// <exception cref="LogException">The file is refused.</exception>
-    public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read)
+    public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read, bool mayBeServerLog = false)
     {
         OrDoubt<T> From(OrDoubt<LogTable> opened) => opened.Then(table =>
         {
@@ -31,6 +31,11 @@ internal static class TableFile
         {
             RequireNoSheet(choice);
             return From(ParquetTable.Read(path));
+        }
+
+        if (mayBeServerLog && CheckpointLog.Signature().IsMatch(Encoding.UTF8.GetString(start)))
+        {
+            return From(CheckpointLog.Read(SharedFile.ReadLines(path)));
         }
 
         var encoding = TextEncoding.Find(start);

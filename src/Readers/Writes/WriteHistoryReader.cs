@@ -98,7 +98,7 @@ internal sealed class WriteHistoryReader(string path)
         }
 
         _last = null;
-        var read = TableFile.Read(path, choice, WriteRows.Read);
+        var read = TableFile.Read(path, choice, WriteRows.Read, mayBeServerLog: choice.Column is null);
         if (read.TryGet(out var rows, out _))
         {
             _last = (KeyFor(rows), rows);
