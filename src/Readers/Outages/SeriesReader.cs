@@ -209,17 +209,23 @@ internal sealed class SeriesReader
     private Doubt? CheckUnusedColumns()
     {
         SampleSteps StepsBy(int? column) => SampleSteps.Of(_table, _states[0], _time, null, column);
-        bool StopsFlapping(int column) => 3 * _table.CountValues(column) <= _table.SampleCount
-            && StepsBy(column).Changes is > 0 and var changes && changes < StepsBy(null).Changes;
-        var splitting = _hosts.Unused().Except(_selection.Columns)
-            .Where(column => _table.TakesTurns(column) || StepsBy(column).AreOrderly || StopsFlapping(column)).ToList();
+        var merged = StepsBy(null);
+        bool MayNameHost(int column)
+        {
+            // A column that only mirrors the state leaves no changes.
+            var (apart, hasFewValues) = (StepsBy(column), 3 * _table.CountValues(column) <= _table.SampleCount);
+            var keepsChanges = apart.Changes > 0 || merged.Changes == 0;
+            return apart.AreOrderly || (keepsChanges && (_table.TakesTurns(column) || (hasFewValues && apart.Changes < merged.Changes)));
+        }
+
+        var splitting = _hosts.Unused().Except(_selection.Columns).Where(MayNameHost).ToList();
         if (splitting.Count > 0 && _table.Choice.Host.Count == 0)
         {
             return _hosts.Question(splitting);
         }
 
         // Hosts that the user has named are doubted only on strong evidence.
-        _rivals.AddRange(splitting.Where(_ => !StepsBy(null).AreOrderly).Select(_hosts.AlsoBy));
+        _rivals.AddRange(merged.AreOrderly || _table.Choice.Host is [ColumnChoice.None] ? [] : splitting.Select(_hosts.AlsoBy));
         return null;
     }
 
@@ -274,7 +280,7 @@ internal sealed class SeriesReader
     {
         var message =
             $"many rows say both up and down at the same time, such as {_times.Spell(mixedTicks)}, so they are about several hosts";
-        var others = _table.AllColumns.Except(_needed).Where(_table.Repeats);
+        var others = _table.AllColumns.Except(_needed).Where(column => _table.Repeats(column) && !_table.HasMeasurements(column));
         return _table.Choice.Host.Count > 0
             ? Doubt.RuleOut(message)
             : Doubt.Confirm(0, message, others.Select(column => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column])));

@@ -93,7 +93,7 @@ internal sealed class WriteColumns(LogTable table)
 
         var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
         var reads = likely.FindAll(column => NamesReads(table.WordsOf(column)));
-        likely.RemoveAll(column => reads.Count > 0 && RankOf(column) == Rank.Other);
+        likely.RemoveAll(column => reads.Count > 0 && RankOf(column) == Rank.Other && !NamesWrites(table.WordsOf(column)));
         return likely switch
         {
             [] when reads is [var first, ..] => Doubt.Refuse(

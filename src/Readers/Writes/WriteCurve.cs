@@ -54,7 +54,8 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         double LengthOf(int at) => TimesS[at] - TimesS[at - 1];
         double BytesOf(int at) => Bytes[at] - Bytes[at - 1];
         var gaps = Enumerable.Range(1, TimesS.Count - 1).Where(at => LengthOf(at) > _gapSteps * Period.SecondsOf(stepTicks)).ToHashSet();
-        gaps = kind == SampleKind.Rate ? [.. gaps.Intersect(_idle)] : [.. gaps.OrderByDescending(LengthOf).Take(_mostGaps)];
+        var quietStepS = gaps.Select(LengthOf).OrderDescending().ElementAtOrDefault(_mostGaps);
+        gaps = kind == SampleKind.Rate ? [.. gaps.Intersect(_idle)] : [.. gaps.Where(at => LengthOf(at) > 2 * quietStepS)];
 
         // A counter that kept rising during a gap is evidence of a high rate.
         var sampledPerS = (Bytes[^1] - gaps.Sum(BytesOf)) / (TimesS[^1] - gaps.Sum(LengthOf));
