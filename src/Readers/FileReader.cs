@@ -15,11 +15,9 @@ internal static class FileReader
         string path, ColumnChoice choice, LogRequest request, Func<ObservedValues, Answer?> answerOf) =>
         new Readings<ObservedValues>(path, new LogReader(path, request).Read, answerOf).Decide(choice);
 
-    /// <summary>Reads a history of writes.</summary>
     public static Verdict<WriteHistory> ReadWrites(string path, ColumnChoice choice, Func<WriteHistory, Answer?> answerOf) =>
         new Readings<WriteHistory>(path, new WriteHistoryReader(path).Read, answerOf).Decide(choice);
 
-    /// <summary>Reads a list with a row for each volume of a server.</summary>
     public static Verdict<ListedVolumes> ReadVolumes(
         string path, ColumnChoice choice, VolumeRequest request, Func<ListedVolumes, Answer?> answerOf)
     {

@@ -7,7 +7,7 @@ namespace WalSweep.Readers;
 /// <param name="Option">The option that does not fit the file. A config reports the problem at that key.</param>
 internal sealed record LogProblem(int LineNumber, string Message, string Column = "", string? Option = null);
 
-/// <summary>A file is refused.</summary>
+/// <summary>A file is refused. Any step of reading may throw it.</summary>
 internal sealed class LogException(IReadOnlyList<LogProblem> problems) : Exception(problems[0].Message)
 {
     public LogException(int lineNumber, string message, string column = "", string? option = null)

@@ -31,9 +31,6 @@ internal sealed record FileQuestion(LogProblem Problem, IReadOnlyList<Offer> Off
 }
 
 /// <summary>A reading that was worked out, and the choice that gives it without a question.</summary>
-/// <param name="Meaning">A phrase that follows "read", such as "in minutes".</param>
-/// <param name="Choice">The options.</param>
-/// <param name="Answer">What it leads to.</param>
 internal sealed record Offer(string Meaning, ColumnChoice Choice, Answer Answer);
 
 /// <summary>What a reading leads to, in words and in numbers. The first number says which answer is the largest.</summary>

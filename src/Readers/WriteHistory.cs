@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
-
 namespace WalSweep.Readers;
 
 /// <summary>
@@ -52,7 +49,6 @@ internal sealed class WriteHistory : IReading
     /// <summary>How many rows were used and joined.</summary>
     public string Rows { get; set; } = "";
 
-    /// <summary>The lines of the samples at two times.</summary>
     public required Func<double, double, (int First, int Last)> LinesBetween { get; init; }
 
     public IReadOnlyList<Alternative> Rivals { get; set; } = [];

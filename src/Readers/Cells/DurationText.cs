@@ -12,9 +12,6 @@ internal sealed record CellFormat(char DecimalMark, bool? IsMinutesFirst)
 /// <summary>Durations as people and programs write them: 330 s, 3m 50s, "0 hrs, 5 mins", 00:05:30, 1 day, 2:03:04, PT5M30S.</summary>
 internal static class DurationText
 {
-    private const double _secondsOfAMinute = 60;
-    private const double _minutesOfAnHour = 60;
-
     /// <summary>Parses a trimmed duration. A bare number needs a known unit.</summary>
     public static bool TryParse(ReadOnlySpan<char> text, CellFormat format, UnitWord? unit, out double seconds)
     {
@@ -135,7 +132,7 @@ internal static class DurationText
             (hours, minutes, rest) = (0, parts[0], parts[1]);
         }
 
-        seconds = days + ((((hours * _minutesOfAnHour) + minutes) * _secondsOfAMinute) + rest);
+        seconds = days + ((((hours * TimeSpan.MinutesPerHour) + minutes) * TimeSpan.SecondsPerMinute) + rest);
         return count == 3 || format.IsMinutesFirst is not null;
     }
 

@@ -6,8 +6,6 @@ internal static class LocalTimes
     private static readonly Lazy<TimeZoneInfo[]> _zones =
         new(() => [.. ZoneText.CommonPlaces.Select(place => ZoneText.PlaceOf(place.Name)).OfType<TimeZoneInfo>()]);
 
-    /// <summary>Null if no zone is given.</summary>
-    /// <exception cref="LogException">The zone is unknown.</exception>
     public static TimeZoneInfo? Find(string? name) => name is null ? null
         : name.Equals(ZoneText.Utc, StringComparison.OrdinalIgnoreCase) ? TimeZoneInfo.Utc
         : ZoneText.PlaceOf(name)

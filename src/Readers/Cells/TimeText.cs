@@ -20,7 +20,6 @@ internal static partial class TimeText
     private const int _epochDigitsOfS = 10;
     private const decimal _epochInS = 1e11m;
     private const decimal _mostEpoch = 1e20m;
-    private const decimal _thousand = 1000;
     private const int _longest = 100;
     private const string _compact = "yyyyMMddHHmmss";
 
@@ -220,7 +219,7 @@ internal static partial class TimeText
         // Unix time has ten digits in seconds, and three more for each finer unit.
         while (number >= _epochInS)
         {
-            number /= _thousand;
+            number /= 1000;
         }
 
         time = DateTime.UnixEpoch.AddTicks((long)(number * TimeSpan.TicksPerSecond));

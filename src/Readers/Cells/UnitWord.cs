@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>A unit of time as people and programs write it.</summary>
-/// <param name="Suffix">The nearest unit that a config knows: d, h, min, s, ms or us.</param>
-/// <param name="Times">The multiple of that unit.</param>
+/// <summary>A unit of time as people and programs write it. It is a multiple of a unit that configs know.</summary>
 internal readonly partial record struct UnitWord(string Suffix, double Times = 1)
 {
     private const int _longestShortWord = 3;
@@ -45,7 +43,6 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
         _spans.TryGetValue(word.EndsWith("(s)") ? word[..^"(s)".Length] : word.TrimEnd('.'), out unit);
 
     /// <summary>The unit that an option names; null if the option is not given.</summary>
-    /// <exception cref="LogException">The unit is unknown.</exception>
     public static UnitWord? OfOption(string? given) => given is null ? null
         : TryParse(given, out var unit) ? unit
         : throw new LogException(0, $"expected a unit such as s, min or h, found {QuotedText.Of(given)}", option: "unit");
@@ -65,7 +62,6 @@ internal readonly partial record struct UnitWord(string Suffix, double Times = 1
         return InWords(LogTable.Words(opened > 0 ? name[..opened] : name), isLastOnly: true);
     }
 
-    /// <summary>Offers each usual unit of time for bare numbers.</summary>
     public static IEnumerable<Alternative> Alternatives(params string[] words) =>
         words.Select(word => new Alternative($"in {word}", choice => choice with { Unit = OfOption(word)!.Value.Name }));
 

@@ -4,7 +4,6 @@ namespace WalSweep.Readers;
 internal static class ColumnComparison
 {
     /// <summary>Reads the column once, to learn how it writes its values. Rows without a value do not pass.</summary>
-    /// <exception cref="LogException">The limit or a cell cannot be compared.</exception>
     public static OrDoubt<Predicate<LogRows>> Of(LogTable table, int column, string sign, string limitText, UnitWord? givenUnit)
     {
         bool Passes(LogRows row, Scale scale)

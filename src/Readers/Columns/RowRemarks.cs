@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace WalSweep.Readers;
 
 /// <summary>Collects the rows that are left out or cannot be read, and reports each cause once.</summary>
@@ -20,7 +18,6 @@ internal sealed class RowRemarks(LogTable table)
 
     public long LeftOut { get; private set; }
 
-    /// <summary>Says how many rows were used.</summary>
     public string Account(long used) => (used, LeftOut) switch
     {
         (1, 0) => "Used the only row.",
@@ -37,7 +34,6 @@ internal sealed class RowRemarks(LogTable table)
         Add(_leftOut, reason, lineNumber);
     }
 
-    /// <summary>Records a row with unexpected content.</summary>
     public void Refuse(LogRows row, string column, string expected, string found)
     {
         _problems.TryAdd(expected, (new(row.LineNumber, $"{expected}, found {found}", column), new()));
@@ -83,7 +79,6 @@ internal sealed class RowRemarks(LogTable table)
         return false;
     }
 
-    /// <exception cref="LogException">Some rows were refused.</exception>
     public void ThrowIfRefused()
     {
         if (_problems.Count > 0)

@@ -24,7 +24,6 @@ internal sealed class RowSelection
 
     public IEnumerable<int> Columns => _filters.Select(filter => filter.Column);
 
-    /// <exception cref="LogException">A filter does not fit the table.</exception>
     public static OrDoubt<RowSelection> Of(LogTable table, IEnumerable<RowFilter> conditions, UnitWord? unit = null)
     {
         var filters = new List<Filter>();
@@ -111,7 +110,6 @@ internal sealed class RowSelection
         return hash;
     }
 
-    /// <summary>Why a row is not data; null if it is.</summary>
     public string? WhyNoData(LogRows row) => row switch
     {
         _ when IsHeader(row) => "the header is repeated",
@@ -139,7 +137,6 @@ internal sealed class RowSelection
         return null;
     }
 
-    /// <exception cref="LogException">The filters took no row.</exception>
     public void RequireSome()
     {
         if (!_hasTaken && Array.FindLastIndex(_refused, values => values.Count > 0) is >= 0 and var index)

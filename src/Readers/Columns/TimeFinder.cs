@@ -27,7 +27,6 @@ internal sealed class TimeFinder(LogTable table)
     private List<TimePair>? _pairs;
     private List<int>? _dated;
 
-    /// <summary>The columns with dates.</summary>
     public List<int> Dated => _dated ??= [.. table.Columns.Where(HasDates)];
 
     /// <summary>A reader that has scanned the sample; null if the times remain ambiguous.</summary>

@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>A column with times.</summary>
-/// <param name="Column">Its number.</param>
-/// <param name="Date">The column with the date, if it has only the time of day; otherwise −1.</param>
+/// <summary>A column with times. If they lack their dates, Date is the column with those; otherwise −1.</summary>
 internal sealed record TimeColumn(int Column, int Date = -1)
 {
     public IEnumerable<int> Columns => new[] { Column, Date }.Where(column => column >= 0);
@@ -45,7 +43,6 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
     /// <summary>Whether the times are as a clock showed them, without a zone.</summary>
     public bool AreLocal => _zones.Count == 0 && RelativeUnit is null && !table.Has(_columns[0].Column, 0.5, IsUnixTime);
 
-    /// <summary>Whether there are only times of day, without dates.</summary>
     public bool HasNoDates { get; } = columns[0].Date < 0 && table.Has(columns[0].Column, LogTable.Most, TimeText.IsTimeOfDay);
 
     /// <summary>What a time should look like, for messages.</summary>
@@ -157,12 +154,10 @@ internal sealed class TimeReader(LogTable table, IReadOnlyList<TimeColumn> colum
         return true;
     }
 
-    /// <summary>A time for messages.</summary>
     public string Spell(long ticks) => RelativeUnit is { } relative
         ? FormattableString.Invariant($"{ticks / (double)TimeSpan.TicksPerSecond / relative.Seconds:0.####} {relative.Name}")
         : TimeText.Spell(new(ticks), HasNoDates);
 
-    /// <summary>For dates whose order matters but is unknown.</summary>
     public static Doubt AskForOrder(int lineNumber) => Doubt.Ask(
         lineNumber, "the dates could be day-first or month-first",
         [

@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>A column that gives the unit of each row's number, as in <c>45,seconds</c>.</summary>
-/// <param name="Column">Its number.</param>
-/// <param name="IsMixed">Whether its cells differ. Then a unit from an option cannot be meant for all rows, and only fills in.</param>
+/// <summary>A column that gives the unit of each row's number, as in <c>45,seconds</c>. No option overrides mixed units.</summary>
 internal sealed record UnitColumn(int Column, bool IsMixed)
 {
     private static readonly string[] _names = ["unit", "units", "uom", "einheit", "unité", "unite", "unidad"];
@@ -11,10 +9,6 @@ internal sealed record UnitColumn(int Column, bool IsMixed)
     private static readonly string[] _neutral = ["time", "duration", "size", "rate", "value", "data", "of", "measure", "measurement"];
 
     /// <summary>The column for the numbers in <paramref name="values"/>, found by its name or its cells; null if there is none.</summary>
-    /// <param name="table">The table.</param>
-    /// <param name="values">The column with the numbers.</param>
-    /// <param name="isUnit">Whether a cell is a unit of the right kind.</param>
-    /// <param name="hasNamedUnit">Whether the name of that column has a unit too. Then only the next column can be meant for it.</param>
     public static UnitColumn? Find(LogTable table, int values, Func<string, bool> isUnit, bool hasNamedUnit)
     {
         var own = table.WordsOf(values);

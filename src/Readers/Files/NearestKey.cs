@@ -13,7 +13,6 @@ internal static class NearestKey
         _ => "",
     };
 
-    /// <summary>The closest candidate, or null if none is close.</summary>
     public static string? Find(string key, IReadOnlyCollection<string> candidates)
     {
         var nearest = candidates.MinBy(candidate => Distance(key, candidate));

@@ -7,7 +7,6 @@ internal static class TextEncoding
 
     public static UTF8Encoding StrictUtf8 { get; } = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <summary>The legacy encoding of Western editions of Windows.</summary>
     public static Encoding Windows1252 { get; } = CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
 
     /// <summary>The encoding of a text. The UTF-8 decoder throws <see cref="DecoderFallbackException"/> on invalid bytes.</summary>

@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>The columns that provide the values in a log of periods.</summary>
-/// <param name="Length">The column with the values; −1 if they are the times from start to end.</param>
-/// <param name="Name">Its name, or both names as "start and end".</param>
+/// <summary>The columns that provide the values in a log of periods. Length is −1 if start and end give them.</summary>
 internal sealed record ChosenColumns(int Length, string Name)
 {
     /// <summary>The unit of its bare numbers.</summary>

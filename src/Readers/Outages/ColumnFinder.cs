@@ -30,7 +30,6 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     /// <summary>The unit of time that the user gave.</summary>
     public UnitWord? GivenUnit { get; } = request.AreDurations ? UnitWord.OfOption(table.Choice.Unit) : null;
 
-    /// <exception cref="LogException">A column that the user named is missing.</exception>
     public OrDoubt<ChosenColumns> Find()
     {
         var choice = table.Choice;
@@ -63,7 +62,6 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     /// <summary>Candidate outage-length columns, those named like one first.</summary>
     public IEnumerable<int> PossibleLengths() => NamedLengths().Concat(UnnamedLengths());
 
-    /// <exception cref="LogException">The log is an availability report.</exception>
     public void RefuseTotals()
     {
         bool IsShareOfUptime(int column) => table.IsNamed(column, ["up", "uptime", "availability"])

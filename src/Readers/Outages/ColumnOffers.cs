@@ -63,7 +63,7 @@ internal static class ColumnOffers
     }
 
     /// <summary>Whether one time is before the other in at least half of the rows of the sample.</summary>
-    public static bool Precedes(LogTable table, TimeColumn start, TimeColumn end)
+    private static bool Precedes(LogTable table, TimeColumn start, TimeColumn end)
     {
         var (times, lead) = (TimeFinder.ReaderOfSample(table, [start, end], null), 0);
         using var row = table.OpenSample();

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace WalSweep.Readers;
 
 /// <summary>
@@ -83,9 +81,9 @@ internal sealed class HostColumns
                 _free.Where(column => table.WordsOf(column) is ["id" or "key" or "uuid" or "nr" or "no" or "number" or "ref"]).ToArray();
             HasRowIds = arePeriods && services.Length + incidents.Length == 0 && ids.Length > 0;
             hosts = [.. hosts.Union(HasRowIds ? ids : [])];
-            var rest = _free.Except(hosts).Except(arePeriods ? ids : [])
+            var rest = _free.Intersect(table.Columns).Except(hosts).Except(arePeriods ? ids : [])
                 .Where(column => !table.IsNamed(column, [.. _incidentWords, "url", "link"]));
-            _unclear = [.. (services.Length > 0 ? places : rest.Intersect(table.Columns).Where(MayNameHost)).Union(processes).Except(hosts)];
+            _unclear = [.. (services.Length > 0 ? places : rest.Where(MayNameHost)).Union(processes).Except(hosts)];
         }
 
         int[] known = [.. hosts.Union(arePeriods ? [] : services.Union(incidents))];
@@ -132,7 +130,6 @@ internal sealed class HostColumns
     /// <summary>The reading in which one more column tells hosts apart.</summary>
     public Alternative AlsoBy(int column) => ColumnOffers.Hosts(_table, [.. _hosts.Columns, column]);
 
-    /// <summary>Asks whether an unknown column names the host.</summary>
     public Doubt Question() =>
         Question(_unclear.Where(column => _table.CountValues(column) > 1).ToArray() is [_, ..] some ? some : _unclear);
 

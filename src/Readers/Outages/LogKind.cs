@@ -85,7 +85,7 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
         var warning = $"Warning: the rows come at regular times, like checks. If they are checks, {table.Quote(length)} is no outage: "
             + $"name the column that says up or down with {table.Choice.Spell("state", "NAME")}.";
         var possible = others.Except(new HostColumns(table, [.. time.Columns, length]).Columns)
-            .Where(column => table.Repeats(column) && table.CountValues(column) <= 4);
+            .Where(column => table.Repeats(column) && table.CountValues(column) <= 4 && !table.HasMeasurements(column));
         return _periods with { Warnings = [warning], Rivals = [.. possible.Select(AsChecks)] };
     }
 

@@ -12,7 +12,6 @@ internal sealed class LogReader(string path, LogRequest request)
     /// <summary>The last series that was read. Choices that differ only in their gaps share its rows.</summary>
     private (string Key, SeriesReader Series)? _last;
 
-    /// <exception cref="LogException">There are too many values.</exception>
     public static void RequireRoom(int count)
     {
         if (count > ObservedValues.MaxValues)
@@ -21,7 +20,6 @@ internal sealed class LogReader(string path, LogRequest request)
         }
     }
 
-    /// <exception cref="LogException">The file is refused.</exception>
     public OrDoubt<ObservedValues> Read(ColumnChoice choice)
     {
         var read = _last is var (key, series) && key == KeyOf(choice) ? series.Outages(choice.Gaps) : TableFile.Read(path, choice, Read);

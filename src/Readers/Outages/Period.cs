@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
-/// <summary>An outage, or a piece of one.</summary>
-/// <param name="LengthS">Its length, which may be more exact than its times.</param>
-/// <param name="Order">Its place in the log.</param>
+/// <summary>An outage, or a piece of one. Its length may be more exact than its times.</summary>
 internal readonly record struct Period(double LengthS, int Order)
 {
     /// <summary>Logs round times to seconds, so pieces of one outage may be this far apart.</summary>
@@ -21,7 +19,6 @@ internal readonly record struct Period(double LengthS, int Order)
 
     public long EndTicks { get; init; }
 
-    /// <summary>How many pieces it was joined from.</summary>
     public int Pieces { get; init; } = 1;
 
     /// <summary>The lines of the first and the last row that it comes from.</summary>

@@ -242,13 +242,8 @@ internal sealed class PeriodCells(LogTable table, LogRequest request, ChosenColu
             + $"to {QuotedText.Of(end.TextIn(row))}";
         if (columns.IsGuess)
         {
-            List<Alternative> all = [ColumnOffers.Span(table, start.Column, end.Column), ColumnOffers.Length(table, columns.Length)];
-            if (ColumnOffers.Precedes(table, end, start))
-            {
-                all.Add(ColumnOffers.Span(table, end.Column, start.Column));
-            }
-
-            return Doubt.Ask(row.LineNumber, fact, all);
+            var spans = ColumnOffers.Spans(table, [start, end]);
+            return Doubt.Ask(row.LineNumber, fact, [.. spans, ColumnOffers.Length(table, columns.Length)]);
         }
 
         if (!_hasContradiction)

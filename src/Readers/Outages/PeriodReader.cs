@@ -38,7 +38,6 @@ internal sealed class PeriodReader
         _repairs = new(table, columns, _needed, _remarks);
     }
 
-    /// <exception cref="LogException">The log is refused.</exception>
     public static OrDoubt<ObservedValues> Read(LogTable table, LogRequest request, ColumnFinder finder, PeriodRows rows)
     {
         if (!finder.Find().TryGet(out var columns, out var doubt))

@@ -40,11 +40,7 @@ internal sealed class SampleSteps
 
     private double MedianS => _steps.Select(LengthOf).Order().ElementAt(_steps.Count / 2);
 
-    /// <param name="table">The log.</param>
-    /// <param name="state">Its state column, if it has one.</param>
-    /// <param name="time">Its time column.</param>
-    /// <param name="length">Its column of durations, if it has one.</param>
-    /// <param name="splitBy">One more column that tells hosts apart.</param>
+    /// <summary><paramref name="splitBy"/> is one more column that tells hosts apart.</summary>
     public static SampleSteps Of(LogTable table, StateColumn? state, TimeColumn time, int? length, int? splitBy = null)
     {
         var hosts = new HostColumns(table, [.. time.Columns, length ?? -1, state?.Column ?? -1]);

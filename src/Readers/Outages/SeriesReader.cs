@@ -38,7 +38,6 @@ internal sealed class SeriesReader
     private string Name => _table.NameOf(_time.Column);
 
     /// <summary>Reads all rows. <paramref name="candidates"/> are the columns that may have the state.</summary>
-    /// <exception cref="LogException">The log is refused.</exception>
     public static OrDoubt<SeriesReader> Read(LogTable table, LogRequest request, TimeColumn time, List<StateColumn> candidates)
     {
         candidates = candidates.FindAll(state => !time.Columns.Contains(state.Column));

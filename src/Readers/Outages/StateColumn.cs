@@ -103,7 +103,6 @@ internal sealed class StateColumn
     /// <param name="all">The column with the state, or one for each host. Together they show what 1 means.</param>
     /// <param name="down">The values that the user named.</param>
     /// <param name="areChecks">Whether the rows come at regular times, so that most of them say up.</param>
-    /// <exception cref="LogException">There are too many values.</exception>
     public static Doubt? DecideForSeries(StateColumn[] all, IReadOnlyList<string> down, bool areChecks)
     {
         var bits = all.SelectMany(state => state._values.Values).Where(value => value.Bit is not null).ToList();

@@ -1,10 +1,6 @@
-using System.Runtime.InteropServices;
-
 namespace WalSweep.Readers;
 
 /// <summary>The states of one host over time, in twelve bytes a row.</summary>
-/// <param name="host">The host's number.</param>
-/// <param name="hasNestedFaults">Whether each start of a fault has an end of its own.</param>
 internal sealed class StateTrack(int host, bool hasNestedFaults)
 {
     private const int _leastSteps = 3;

@@ -1,7 +1,6 @@
 namespace WalSweep.Readers;
 
 /// <summary>The outages of all hosts, and what the user should know about them.</summary>
-/// <param name="lastTicks">The last time in the log.</param>
 internal sealed class TrackFindings(long lastTicks)
 {
     private int _unfinished, _withoutLength, _gaps;

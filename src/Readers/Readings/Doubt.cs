@@ -9,9 +9,7 @@ internal interface IReading
     IReadOnlyList<Alternative> Rivals { get; }
 }
 
-/// <summary>One way to settle a doubt.</summary>
-/// <param name="Meaning">A phrase that follows "read", such as "in minutes".</param>
-/// <param name="Apply">Adds the options that say so.</param>
+/// <summary>One way to settle a doubt. Its meaning is a phrase that follows "read", such as "in minutes".</summary>
 internal sealed record Alternative(string Meaning, Func<ColumnChoice, ColumnChoice> Apply)
 {
     public static Alternative Repeats(string keepOrSkip, string meaning) => new(meaning, choice => choice with { Repeats = keepOrSkip });

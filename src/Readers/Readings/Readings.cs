@@ -21,7 +21,6 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
     /// <summary>The options of each reading that was wanted, even after the budget was used up.</summary>
     private readonly HashSet<string> _tried = [];
 
-    /// <exception cref="LogException">No reading fits the file.</exception>
     public Verdict<T> Decide(ColumnChoice choice)
     {
         var (attempts, best) = Explore(new(choice, Meaning: "", Rank: 0));

@@ -8,7 +8,6 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
     private const int _leastHead = 64 * 1024, _mostHead = 32 << 20, _leastHeadLines = 20;
 
     /// <summary>Samples the first lines, looking for a header with the given names.</summary>
-    /// <exception cref="LogException">There is no table in it.</exception>
     public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
     {
         var (text, names) = (ReadHead(path, encoding, out var isWhole), choice.Names);

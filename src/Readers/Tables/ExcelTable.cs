@@ -13,7 +13,6 @@ internal static class ExcelTable
     /// <summary>A sheet that claims more columns probably has a formatted, empty cell far out.</summary>
     private const int _mostLikelyColumns = 50;
 
-    /// <exception cref="LogException">The file is not a workbook.</exception>
     public static OrDoubt<LogTable> Read(string path, ColumnChoice choice)
     {
         var used = new Lazy<(int, int)>(() => FindUsedRange(path));

@@ -1,11 +1,6 @@
-using System.Text.Json;
-
 namespace WalSweep.Readers;
 
-/// <summary>The records of a JSON file, one at a time.</summary>
-/// <param name="tokens">The file.</param>
-/// <param name="list">The path of the list of records; null if they are at the top.</param>
-/// <param name="columns">The columns found so far.</param>
+/// <summary>The records of a JSON file, one at a time. Without the path of a list, they are at the top level.</summary>
 internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns columns) : LogRows(tokens)
 {
     /// <summary>The column of a sample's value, and of a record that is a bare value.</summary>
@@ -20,7 +15,6 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
     private int _lineNumber, _recordDepth, _seriesCount, _timeColumn, _valueColumn;
     private bool _isInList, _hasLabels, _isInSeries;
 
-    /// <summary>Whether a Prometheus series has been read.</summary>
     public bool HasSeries => _seriesCount > 0;
 
     public override int LineNumber => _lineNumber;

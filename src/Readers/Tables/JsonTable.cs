@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace WalSweep.Readers;
 
 /// <summary>
@@ -18,7 +16,6 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         return JsonStart().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
     }
 
-    /// <exception cref="LogException">It is not valid JSON, or has no list of records.</exception>
     public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
     {
         if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path, encoding) is not { } lists)
@@ -139,10 +136,8 @@ internal sealed class JsonColumns
 
     public List<string> Names { get; } = [];
 
-    /// <summary>The names of Prometheus' metrics.</summary>
     public HashSet<string> Metrics { get; } = [];
 
-    /// <exception cref="LogException">There are too many columns.</exception>
     public int NumberOf(ReadOnlySpan<char> name)
     {
         if (!_numbers.TryGetValue(name, out var number))

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace WalSweep.Readers;
 
 /// <summary>Streams the tokens of a JSON or JSON Lines file, so that large files need little memory.</summary>
@@ -37,7 +35,6 @@ internal sealed class JsonTokens : IDisposable
     /// <summary>A name, a text, a number, true or false; empty for null.</summary>
     public ReadOnlySpan<char> Text => _text.AsSpan(_current.Start, _current.Length);
 
-    /// <exception cref="LogException">The file is not valid JSON.</exception>
     public bool MoveNext()
     {
         while (_next == _tokens.Count)

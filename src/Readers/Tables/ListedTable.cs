@@ -3,7 +3,6 @@ namespace WalSweep.Readers;
 /// <summary>A table whose format is simplest to read as a sequence of rows, which is enumerated anew for each pass.</summary>
 internal sealed class ListedTable(IEnumerable<(int LineNumber, string[] Cells)> rows, TableHead head) : LogTable(head)
 {
-    /// <summary>A table whose header is known.</summary>
     public static ListedTable Under(string[] header, int line, IEnumerable<(int LineNumber, string[] Cells)> rows, bool hasPointDecimals) =>
         new(rows, new(header, line, line + 1, header.Length, [.. rows.Take(TableHead.SampleRows).Select(row => row.Cells)]))
         {

@@ -40,12 +40,10 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The value column of a Prometheus response; otherwise null.</summary>
     public int? SampleColumn { get; init; }
 
-    /// <summary>The options with which it is read.</summary>
     public ColumnChoice Choice { get; set; } = new();
 
     protected TableHead Head { get; } = head;
 
-    /// <summary>Opens the data rows for reading the given columns.</summary>
     public abstract LogRows Open(IReadOnlyCollection<int> columns);
 
     public LogRows OpenSample() => new SampleRows(this);
@@ -105,10 +103,8 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public int[] Named(params string[] words) => _named.TryGetValue(string.Join(' ', words), out var columns) ? columns
         : _named[string.Join(' ', words)] = [.. Columns.Where(column => IsNamed(column, words))];
 
-    /// <summary>The unit of time in the column's name.</summary>
     public UnitWord? TimeUnitOf(int column) => UnitWord.InName(NameOf(column));
 
-    /// <summary>The unit of size or rate in the column's name.</summary>
     public ByteUnit? ByteUnitOf(int column) => ByteUnit.InName(NameOf(column));
 
     /// <summary>The words of a name, in lower case: "DurationMs" and "duration_ms" have two.</summary>
@@ -133,7 +129,6 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
         new($"for {Quote(column)} {QuotedText.Of(text)}", choice => choice.With(KeyOf(column), text));
 
     /// <summary>Resolves an option's column name or 1-based number.</summary>
-    /// <exception cref="LogException">There is no such column, or there are several.</exception>
     public int Require(string name, string option)
     {
         var found = Find(Header, name);
@@ -238,7 +233,6 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
         return -1;
     }
 
-    /// <summary>Copies the first rows, one at a time.</summary>
     public IEnumerable<(int LineNumber, string[] Cells)> ReadSample()
     {
         for (var count = 0; count < TableHead.SampleRows && MoveNext(); count++)

@@ -14,7 +14,6 @@ internal sealed class ParquetFile : IDisposable
 
     private readonly GuardedFile _file;
 
-    /// <exception cref="LogException">The file is damaged.</exception>
     public ParquetFile(string path)
     {
         _file = new GuardedFile(path, _timeLimit);
@@ -39,7 +38,6 @@ internal sealed class ParquetFile : IDisposable
     /// <summary>The scalar columns, without lists and structs.</summary>
     public List<DataField> Fields { get; }
 
-    /// <exception cref="LogException">The read failed (with the given message) or timed out.</exception>
     public T Guard<T>(string message, Func<T> read)
     {
         try

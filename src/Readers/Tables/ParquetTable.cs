@@ -21,7 +21,6 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
 
     private int GroupCount => file.Reader.RowGroupCount;
 
-    /// <exception cref="LogException">The file is damaged.</exception>
     public static ParquetTable Read(string path)
     {
         var file = new ParquetFile(path);

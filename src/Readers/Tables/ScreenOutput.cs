@@ -15,7 +15,6 @@ internal static partial class ScreenOutput
             + @"(echo name,size,modified; find . -type f -printf '%f,%s,%T@\n') > ~/writes.csv",
     };
 
-    /// <exception cref="LogException">The text is the plain output of such a tool.</exception>
     public static void Refuse(string text)
     {
         if (Tools().Match(text) is { Success: true } found)

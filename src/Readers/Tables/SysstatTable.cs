@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace WalSweep.Readers;
 
 /// <summary>The exports of sysstat: <c>sadf -d</c>, and the JSON of <c>iostat</c> and <c>sadf -j</c>.</summary>
@@ -31,7 +29,6 @@ internal static class SysstatTable
     }
 
     /// <summary>A row for each disk and time, or for each time if there are only the totals of <c>sar -b</c>.</summary>
-    /// <exception cref="LogException">There are neither.</exception>
     public static LogTable ReadJson(string path, Encoding encoding)
     {
         foreach (var part in (string[])["disk", "io"])

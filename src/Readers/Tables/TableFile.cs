@@ -4,7 +4,6 @@ namespace WalSweep.Readers;
 internal static class TableFile
 {
     /// <summary>Runs <paramref name="read"/> on a file's table, a second time if the text turns out not to be UTF-8.</summary>
-    /// <exception cref="LogException">The file is refused.</exception>
     public static OrDoubt<T> Read<T>(string path, ColumnChoice choice, Func<LogTable, OrDoubt<T>> read, bool mayBeServerLog = false)
     {
         OrDoubt<T> From(OrDoubt<LogTable> opened) => opened.Then(table =>
@@ -50,7 +49,6 @@ internal static class TableFile
     }
 
     /// <summary>Opens the sheet that was named, or the only one. <paramref name="plural"/> is the format's word for sheets.</summary>
-    /// <exception cref="LogException">There is no such sheet.</exception>
     public static OrDoubt<LogTable> OpenSheet(ColumnChoice choice, List<string> sheets, string plural, Func<string, LogTable> open)
     {
         if (sheets.Count == 0)
@@ -74,7 +72,6 @@ internal static class TableFile
         return Doubt.Ask(0, $"the file has several {plural} ({names})", each);
     }
 
-    /// <exception cref="LogException">A sheet was named.</exception>
     public static void RequireNoSheet(ColumnChoice choice)
     {
         if (choice.Sheet is { } given)

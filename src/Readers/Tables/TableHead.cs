@@ -1,11 +1,6 @@
 namespace WalSweep.Readers;
 
 /// <summary>The top of a table that people may have edited: titles, the names of the columns, and the first rows.</summary>
-/// <param name="Header">The names of the columns; empty if there are none.</param>
-/// <param name="HeaderLine">Their line; 0 if there are none.</param>
-/// <param name="DataLine">The line of the first row of data.</param>
-/// <param name="Width">The number of columns.</param>
-/// <param name="Rows">The first rows of data.</param>
 internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, int Width, IReadOnlyList<string[]> Rows)
 {
     public const int SampleRows = 200;

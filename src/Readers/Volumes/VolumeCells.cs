@@ -72,9 +72,9 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
         var partly = ByteUnit.PartlyNamed(table.NameOf(column));
         if (given is null && (suffix is "K" or "M" or "G" or "T" || (suffix.Length == 0 && (named is null || partly.Length > 0))))
         {
-            string[] units = suffix.Length > 0 ? ["GiB", "GB"] : ["GiB", "GB", "B", "MiB", "MB", "TiB"];
+            string[] units = suffix.Length > 0 ? ["GiB", "GB"] : [.. partly, "GiB", "GB", "B", "MiB", "MB", "TiB"];
             return AskForUnit(
-                column, partly.Union(units).Select(unit => new Alternative($"with sizes in {unit}", choice => choice with { Unit = unit })));
+                column, units.Select(unit => new Alternative($"with sizes in {unit}", choice => choice with { Unit = unit })));
         }
 
         var unit = suffix switch

@@ -13,7 +13,6 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
     /// <summary>Includes the rows that a filter drops, because totals cover them too.</summary>
     private readonly List<VolumeRow> _rows = [];
 
-    /// <exception cref="LogException">The list is refused.</exception>
     public static OrDoubt<ListedVolumes> Read(LogTable table, VolumeRequest request) =>
         VolumeColumns.Find(table).Then(columns => RowSelection.Of(table, table.Choice.Where).Then(selection =>
         {

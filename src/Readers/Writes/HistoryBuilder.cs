@@ -6,8 +6,7 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
     private readonly List<WriteSample> _all = samples.All;
     private readonly (long Usual, long Longest, bool AreRegular) _steps = samples.Steps(kind);
 
-    /// <param name="rows">Where the samples come from.</param>
-    /// <param name="resolutionBytes">What the last digit of a value stands for.</param>
+    /// <summary>The resolution is what the last digit of a value stands for.</summary>
     public WriteCurve Build(WriteRows rows, double resolutionBytes) => kind switch
     {
         SampleKind.Counter => CounterCurve.Of(samples, _steps.Usual, choice, resolutionBytes),

@@ -9,9 +9,6 @@ internal static class RoundedCounter
     private const int _leastZeros = 6;
 
     /// <summary>Spreads the steps if the counter mostly stands still. If they matter at all, the other reading is a rival.</summary>
-    /// <param name="curve">What the counter has added up to.</param>
-    /// <param name="digitBytes">What its last digit stands for.</param>
-    /// <param name="given">The user's choice.</param>
     public static void Settle(WriteCurve curve, double digitBytes, string? given)
     {
         var (bytes, smallest, largest, changes) = (curve.Bytes, double.PositiveInfinity, 0.0, 0);

@@ -1,8 +1,6 @@
 namespace WalSweep.Readers;
 
 /// <summary>Parses write history values: 500000, "20 MB/s", an LSN such as 16/B374D848, or the name of a WAL segment.</summary>
-/// <param name="choice">The options. Their unit says whether "Mb" means bits.</param>
-/// <param name="decimalMark">A point or a comma.</param>
 internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
 {
     private readonly Dictionary<string, ByteUnit?>.AlternateLookup<ReadOnlySpan<char>> _units =
@@ -38,10 +36,6 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
         && (cells.TryRead(cell.TrimStart('-').Replace(',', '.'), [], out _, out _) || cells.TryRead(cell.TrimStart('-'), [], out _, out _));
 
     /// <summary>Reads a bare number, or else bytes, or bytes a second if the unit is that of a rate.</summary>
-    /// <param name="cell">The text.</param>
-    /// <param name="rowUnit">The row's cell in a column of units, if there is one.</param>
-    /// <param name="value">The result.</param>
-    /// <param name="isBare">Whether it is a number without a unit.</param>
     public bool TryRead(ReadOnlySpan<char> cell, ReadOnlySpan<char> rowUnit, out double value, out bool isBare)
     {
         const NumberStyles Plain = NumberStyles.AllowDecimalPoint | NumberStyles.AllowExponent;

@@ -5,7 +5,8 @@ internal sealed class WriteColumns(LogTable table)
 {
     private static readonly string[] _timeWords = ["time", "timestamp", "ts", "t", "date", "datetime", "epoch", "clock", "zeit"];
     private static readonly string[] _writeWords =
-        ["wal", "write", "writes", "written", "writ", "wrtn", "bwrtn", "wr", "wk", "w", "wsec", "xlog", "wbytes", "writebytes", "diskwrite"];
+        ["wal", "write", "writes", "written", "writ", "wrtn", "bwrtn", "wr", "wk", "w", "wsec", "xlog", "wbytes",
+         "writebytes", "diskwrite"];
 
     private static readonly string[] _readWords =
         ["read", "reads", "bread", "r", "rk", "rkb", "rd", "rsec", "rbytes", "readbytes", "diskread", "fetched", "scanned", "gelesen"];
@@ -26,7 +27,8 @@ internal sealed class WriteColumns(LogTable table)
          "sent", "received", "recv", "database", "private", "virtual", "pool", "committed", "working"];
 
     private static readonly string[] _segmentWords = ["archived", "segment", "segments", "wals"];
-    private static readonly string[] _statistics = ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total", "all", "io"];
+    private static readonly string[] _statistics =
+        ["avg", "average", "mean", "min", "minimum", "max", "maximum", "peak", "total", "all", "io"];
 
     /// <summary>Galera's cache holds the write sets of this node and those of all others.</summary>
     private static readonly string[] _galeraCounters = ["wsrep_replicated_bytes", "wsrep_received_bytes"];

@@ -1,9 +1,6 @@
 namespace WalSweep.Readers;
 
 /// <summary>The bytes written until each time, while they are added up, with the repairs that this took.</summary>
-/// <param name="samples">Those that it is made of.</param>
-/// <param name="firstTicks">The time at which it begins.</param>
-/// <param name="stepTicks">The usual time between samples.</param>
 internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, long stepTicks)
 {
     /// <summary>A long gap lasts more than this many usual steps.</summary>
@@ -30,7 +27,6 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
     /// <summary>The readings without each repair.</summary>
     public List<Alternative> Rivals { get; } = [];
 
-    /// <summary>How many samples were left out.</summary>
     public int LeftOut { get; set; }
 
     public void AddUntil(long ticks, double writtenBytes)

@@ -60,13 +60,12 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
 
     private bool IsOfCloudWatch => _source.Name.EndsWith("WriteBytes", StringComparison.Ordinal) || _source.Name == "Sum";
 
-    /// <summary>The total of a day may rise from day to day, but Prometheus' _total is sampled more often. So is Docker's block I/O.</summary>
+    /// <summary>Prometheus' _total and Docker's block I/O are counters. A daily total is not, even if it rises.</summary>
     private bool IsNamedCounter => IsNamed(_counterWords) || (IsNamed("total") && StepS < TimeSpan.SecondsPerDay)
         || (IsNamed("block") && rows.Cells.HasSizes);
 
     private double StepS => Period.SecondsOf(rows.Samples.Steps(SampleKind.Rate).Usual);
 
-    /// <exception cref="LogException">An option contradicts the file, or a counter has lost its digits.</exception>
     public OrDoubt<ValueMeaning> FindMeaning()
     {
         // Prometheus' increase(x[1m]) is the bytes of one minute, whatever the step.
@@ -146,23 +145,20 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
     {
         { Window: { } window } => $"as the amount written in {window}",
         { Kind: SampleKind.Segments } => $"as WAL segments of {new ByteUnit(bytesEach, null).SizeName} each",
-        _ => MeaningOf(meaning.Kind, LacksUnit ? "bytes" : null),
+        _ => MeaningOf(meaning.Kind, namesBytes: LacksUnit),
     };
 
-    private static string MeaningOf(SampleKind kind, string? unit) => (kind, unit) switch
+    private static string MeaningOf(SampleKind kind, bool namesBytes = false) => kind switch
     {
-        (SampleKind.Rate, null) => "as rates",
-        (SampleKind.Rate, _) => $"as {unit} a second",
-        (SampleKind.Bytes, _) => $"as {unit ?? "the amount"} written in each period",
-        (SampleKind.Counter, null) => "as a running total",
-        (SampleKind.Counter, _) => $"as a running total of {unit}",
-        (SampleKind.Segments, _) => "with each file as a whole WAL segment",
-        (_, null) => "as the sizes of files",
-        _ => $"as the sizes of files in {unit}",
+        SampleKind.Rate => namesBytes ? "as bytes a second" : "as rates",
+        SampleKind.Bytes => namesBytes ? "as bytes written in each period" : "as the amount written in each period",
+        SampleKind.Counter => namesBytes ? "as a running total of bytes" : "as a running total",
+        SampleKind.Files => namesBytes ? "as the sizes of files in bytes" : "as the sizes of files",
+        _ => "with each file as a whole WAL segment",
     };
 
     private static Alternative As(SampleKind kind) =>
-        new(MeaningOf(kind, null), other => other with { Are = kind.ToString().ToLowerInvariant() });
+        new(MeaningOf(kind), other => other with { Are = kind.ToString().ToLowerInvariant() });
 
     private static Alternative In(string unit) =>
         new(char.IsAsciiDigit(unit[0]) ? $"in units of {unit}" : $"in {unit}", other => other with { Unit = unit });

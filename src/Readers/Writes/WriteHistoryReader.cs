@@ -5,7 +5,6 @@ internal sealed class WriteHistoryReader(string path)
 {
     private (string Key, WriteRows Rows)? _last;
 
-    /// <exception cref="LogException">The file is refused.</exception>
     public OrDoubt<WriteHistory> Read(ColumnChoice choice) => RowsFor(choice).Then(rows => HistoryOf(rows, choice));
 
     private static OrDoubt<WriteHistory> HistoryOf(WriteRows rows, ColumnChoice choice)

@@ -39,7 +39,6 @@ internal sealed class WriteRows
     public IEnumerable<string> Notes => _scan.Remarks.Notes.Concat(Source.Warnings)
         .Concat(Cells.HasNegatives ? ["The values are negative, as Netdata exports writes, so their signs are ignored."] : []);
 
-    /// <exception cref="LogException">The file is refused.</exception>
     public static OrDoubt<WriteRows> Read(LogTable table) =>
         WriteSource.Of(table).Then(source => RowSelection.Of(table, table.Choice.Where).Then<WriteRows>(selection =>
         {

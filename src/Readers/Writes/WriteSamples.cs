@@ -1,6 +1,3 @@
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
-
 namespace WalSweep.Readers;
 
 /// <summary>What a write history's values mean.</summary>

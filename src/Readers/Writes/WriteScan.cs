@@ -26,9 +26,7 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
 
     private static Alternative KeepTotals { get; } = Alternative.Totals(ColumnChoice.Keep, "with the rows that look like totals of a day");
 
-    /// <param name="selection">The user's filters.</param>
-    /// <param name="times">Reads the times.</param>
-    /// <param name="look">Sees each row that passes the filters.</param>
+    /// <summary><paramref name="look"/> sees each row that passes the filters.</summary>
     public void Read(RowSelection selection, TimeReader times, Action<LogRows>? look)
     {
         var others = source.ListsFiles ? source.Others : Labels.Select(label => label.Column);

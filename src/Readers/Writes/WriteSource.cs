@@ -61,7 +61,6 @@ internal sealed partial class WriteSource
     /// <summary>Whether each row is a file, with its size and the time of its last write.</summary>
     public bool ListsFiles { get; }
 
-    /// <summary>Whether the names of some files say that they are compressed.</summary>
     public bool AreCompressed { get; }
 
     public bool MayBeNegative { get; }
