@@ -34,6 +34,10 @@ public sealed class LongGapTests : IDisposable
     }
 
     [Fact]
+    public void Short_recordings_of_amounts_are_joined_too() => AssertGives(3602e6, _files.Writes(
+        Table("time,wal_mb", 200, row => $"{At((row / 20 * DayS) + (row % 20 * 15))},30"), "--outage 1800s --writes-are bytes"));
+
+    [Fact]
     public void A_counter_that_keeps_rising_covers_its_gap() => AssertGives(
         3602e6, _files.Writes(Table($"time,wal_mb_total\n{At(1)},2", 20, row => $"{At(DayS + (row * 20))},{2 * (DayS + (row * 20))}")));
 

@@ -17,7 +17,7 @@ internal static class ColumnOffers
 
     public static Alternative Hosts(LogTable table, params int[] columns) => columns.Length == 0
         ? new("as one host", choice => choice with { Host = [ColumnChoice.None] })
-        : new($"with a host for each {string.Join(" and ", columns.Select(table.Quote))}",
+        : new($"with the hosts in column {string.Join(" and ", columns.Select(table.Quote))}",
             choice => choice with { Host = [.. columns.Select(table.KeyOf)] });
 
     /// <summary>Each pair of times that may be a start and an end.</summary>

@@ -30,7 +30,7 @@ internal static partial class CheckpointLog
             }
 
             // An idle server skips checkpoints, so the WAL after a longer pause was written within the last timeout.
-            if (timeout is { } length && (index == 0 ? next.IsTimed != false : next.Start - all[index - 1].Start > 1.5 * length))
+            if (timeout is { } length && (index == 0 || next.Start - all[index - 1].Start > 1.5 * length))
             {
                 rows.Add((next.Line, [$"{next.Start - length:O}", $"{total}"]));
             }

@@ -70,7 +70,7 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public bool HasMeasurements(int column)
     {
         var hasUnit = ByteUnitOf(column) is not null || TimeUnitOf(column) is not null || NameOf(column).AsSpan().ContainsAny('%', '/');
-        return Has(column, 0.2, Measurement().IsMatch)
+        return (Has(column, 0.2, Measurement().IsMatch) && !(HeaderLine == 0 && TakesTurns(column)))
             || ((hasUnit || IsNamed(column, _measureWords)) && Has(column, Most, CellKind.Number));
     }
 

@@ -8,7 +8,7 @@ internal sealed record VolumeColumns(int Size, int? Rate)
 
     private static readonly string[] _notSizeWords =
         ["avail", "available", "free", "id", "nr", "number", "minor", "port", "count", "replicas", "age", "pid", "vmid", "cpu", "cpus",
-         "mem", "memory", "maxmem", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
+         "uptime", "ram", "vram", "rss", "swap", "read", "reads", .. _writeWords, .. _rateWords];
 
     private static readonly string[] _notRateWords =
         ["r", "rk", "rd", "read", "reads", "cpu", "processor", "mem", "memory",
@@ -37,7 +37,8 @@ internal sealed record VolumeColumns(int Size, int? Rate)
             return table.Require(name, "size");
         }
 
-        int[] possible = [.. numbers.Where(column => !table.IsNamed(column, _notSizeWords))];
+        bool IsMemory(int column) => Regex.IsMatch(table.NameOf(column), "mem(?!ber)", RegexOptions.IgnoreCase);
+        int[] possible = [.. numbers.Where(column => !table.IsNamed(column, _notSizeWords) && !IsMemory(column))];
         var named = Array.FindAll(possible, column => table.IsNamed(column, _sizeWords) || table.ByteUnitOf(column) is { PerS: null });
         if (named is [var only])
         {

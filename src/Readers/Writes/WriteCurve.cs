@@ -6,12 +6,11 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
     /// <summary>A long gap lasts more than this many usual steps.</summary>
     private const int _gapSteps = 10;
 
-    /// <summary>Among amounts, counters and files, more long steps than this are the samples of a quiet time.</summary>
+    /// <summary>More long steps than this, each with some writes, are the samples of a quiet time.</summary>
     private const int _mostGaps = 3;
 
     /// <summary>Where gaps were cut out, and the length of all cuts so far.</summary>
     private readonly List<(double AtS, double TotalS)> _cuts = [];
-    private readonly List<int> _idle = [];
 
     public long FirstTicks => firstTicks;
 
@@ -39,7 +38,6 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
     {
         if (lengthTicks > 0)
         {
-            _idle.Add(TimesS.Count);
             AddUntil(fromTicks + lengthTicks, 0);
         }
     }
@@ -51,7 +49,7 @@ internal sealed class WriteCurve(List<WriteSample> samples, long firstTicks, lon
         double BytesOf(int at) => Bytes[at] - Bytes[at - 1];
         var gaps = Enumerable.Range(1, TimesS.Count - 1).Where(at => LengthOf(at) > _gapSteps * Period.SecondsOf(stepTicks)).ToHashSet();
         var quietStepS = gaps.Select(LengthOf).OrderDescending().ElementAtOrDefault(_mostGaps);
-        gaps = kind == SampleKind.Rate ? [.. gaps.Intersect(_idle)] : [.. gaps.Where(at => LengthOf(at) > 2 * quietStepS)];
+        gaps.RemoveWhere(at => BytesOf(at) > 0 && (kind == SampleKind.Rate || LengthOf(at) <= 2 * quietStepS));
 
         // A counter that kept rising during a gap is evidence of a high rate.
         var sampledPerS = (Bytes[^1] - gaps.Sum(BytesOf)) / (TimesS[^1] - gaps.Sum(LengthOf));

@@ -127,7 +127,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
 
         var setting = trials.SizesDevice ? "a WAL device" : "a retention";
         return lastsS == 0 ? $"With {setting} of {today.Text}, even a brief outage may need a full copy."
-            : kept >= neededBytes ? $"{Subject(today)} lasts {time}.{window}"
+            : kept >= neededBytes || lastsS == LongestS ? $"{Subject(today)} lasts {time}.{window}"
             : $"{Subject(today)} lasts {time}: a longer outage may need a full copy.{window}";
     }
 

@@ -87,7 +87,7 @@ internal sealed class ClusterAnswer
 
         actions.AddRange(ForSystem?.OtherLines ?? []);
         prose.InsertRange(0, Understood is null ? [] : [Understood]);
-        prose.AddRange(HasTwoCases ? ["For one answer, name your setting: --retention NAME=VALUE."] : []);
+        prose.AddRange(HasTwoCases ? [$"For one answer, name your setting, as in --retention {Setting}=1GB."] : []);
 
         // A second setting adds its own lines.
         string[] assumed = [.. Advice.Assumptions()];

@@ -71,12 +71,14 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             null or SizeAction.NoSize => tooLarge,
             _ when standbyBytes > RoomBytes => $" The size for the new standby does not fit{Lacks(standbyBytes.Value)}",
             _ when standbyBytes is not null => $" The size for the new standby fits{Besides}.",
+            SizeAction.Raise when advice.System?.Store == LogStore.Segments && !advice.Trials.Cluster.Settings.ReliesOnSlots =>
+                $" Raising {advice.System.Setting} takes {NumberText.Percent((decision.Bytes - UsedBytes) / freeBytes)} of it for good.",
             _ when advice.System?.Store == LogStore.Segments => "",
             SizeAction.Keep => " Today's size fits.",
             _ => " The advised size fits.",
         };
         var used = UsedBytes > 0 && advice.System is { Store: LogStore.Segments } system
-            ? $" A {system.Setting} of {today!.Text} takes none of it, provided that pg_wal has already grown that large."
+            ? $" Assumed: a {system.Setting} of {today!.Text} is in pg_wal already."
             : "";
         return HowSoonItFills(decision) + fit + used;
     }
@@ -89,11 +91,16 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             return $"If nothing limits the WAL, an absent replica fills {Space} in {time}.";
         }
 
-        var isLimitUnknown = system.SlotSetting is not null && advice.Trials.Cluster.Settings.SlotLimit is null;
-        return isLimitUnknown && SlotLimit(decision?.NeededBytes ?? 0) is { } limit
-            ? $"An unlimited slot, the default, can fill the disk. A {system.SlotSetting} of {system.ValueFor(limit)} prevents that. "
-                + $"{DisplayText.Capital(Space)} holds {time} of writes."
-            : $"{DisplayText.Capital(Space)} holds {time} of writes.";
+        var holds = $"{DisplayText.Capital(Space)} holds {time} of writes.";
+        if (system.SlotSetting is null || advice.Trials.Cluster.Settings.SlotLimit is not null)
+        {
+            return holds;
+        }
+
+        var cure = SlotLimit(decision?.NeededBytes ?? 0) is { } limit
+            ? $"A {system.SlotSetting} of {system.ValueFor(limit)} prevents that."
+            : "There is too little space for a safe limit.";
+        return $"An unlimited slot, the default, can fill the disk. {cure} {holds}";
     }
 
     private string Lacks(double bytes) => $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, isDecimal: true)}.";

@@ -62,12 +62,13 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
 
         // Otherwise the sentence about wal_keep_size has said it.
         var need = _settings.ReliesOnSlots && hasOutage ? $" It takes {needed}{purpose}" : "";
+        var includes = !MustCoverOutage && _settings.Size is { Bytes: > 0 } floor ? $" That includes the {floor.Text} kept today." : "";
         return decision.Action switch
         {
-            SizeAction.Lower => $"{subject.Do("lower")} to {size}: {danger}.{need}",
+            SizeAction.Lower => $"{subject.Do("lower")} to {size}: {danger}.{need}{includes}",
             SizeAction.Raise when disk is not null => $"{subject.Do("raise")} to {size}, which fits in {disk.Space}.{need}",
             SizeAction.Raise => $"{subject.Do("raise")} to {size}{(_settings.ReliesOnSlots ? purpose : ".")}",
-            SizeAction.NoSize when FillsDisk => subject.Say($"no safe limit on slots fits, and {danger}. Add disk space.{need}"),
+            SizeAction.NoSize when FillsDisk => subject.Say($"add disk space: {danger}, and no safe limit on slots fits.{need}"),
             SizeAction.NoSize when hasOutage => subject.Say($"no size will do: {disk!.TooLittleFor(decision.Bytes)}{need}"),
             SizeAction.Keep when IsUnlimited =>
                 $"{subject.Do("keep")} for now. An unlimited slot can fill the disk, so add --disk to get a limit that fits.{need}",
@@ -85,11 +86,21 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
         {
             if (hasOutage && MustCoverOutage && decision.Bytes < decision.NeededBytes)
             {
-                yield return $"That limit keeps the primary running, but lasts only {SizeText.Duration(advice.LongestWith(decision.Bytes))}. "
+                var time = SizeText.Duration(advice.LongestWith(decision.Bytes));
+                yield return $"That limit keeps the primary running, but lasts only {time}. "
                     + $"For the whole outage, {disk!.TooLittleFor(decision.NeededBytes)}";
             }
 
             yield return "A slot that falls further behind than the limit is invalidated, even a logical one.";
+        }
+
+        var floorBytes = _settings.Size is { } floor ? advice.Kept(floor) : 0;
+        if (!MustCoverOutage && decision.Action != SizeAction.NoSize && !(neededBytes <= floorBytes)
+            && decision.Bytes > floorBytes && decision.Bytes >= decision.NeededBytes)
+        {
+            var time = SizeText.Duration(advice.LongestWith(Math.Min(decision.Bytes, LeastRetention.MostBytes)));
+            yield return $"A slot lasts {(double.IsFinite(decision.Bytes) ? time : "until the disk is full")}. "
+                + $"So {_system.Setting} matters only for a standby without a slot, or under Patroni.";
         }
 
         if (_settings.ReliesOnSlots && hasOutage && !(decision.NeededBytes > disk?.RoomBytes))
@@ -100,7 +111,7 @@ internal sealed class SlotAdvice(ClusterAdvice advice, double? neededBytes, Disk
     }
 }
 
-/// <summary>Starts a sentence about a setting. With an <paramref name="AmbiguousValue"/>, it holds only if that is this setting's.</summary>
+/// <summary>Starts a sentence about a setting. If the user's value may belong to another setting, it starts with that condition.</summary>
 internal readonly record struct SettingSubject(string Name, string? AmbiguousValue)
 {
     /// <summary>"Raise wal_keep_size", or "If 1GB is your wal_keep_size, raise it".</summary>

@@ -102,7 +102,7 @@ internal sealed partial record SystemProfile
         }
 
         var seconds = (int)Math.Ceiling(Math.Min(outageS > 0 ? outageS : 600, 86_400));
-        return $"{Start} This command records it for {SizeText.Duration(seconds)} plus two checkpoints, or until Ctrl+C. "
+        return $"{Start} This command records the WAL position, usually for {SizeText.Duration(seconds + 600)}, or until Ctrl+C. "
             + $"Then add --writes {MeasuringLines.PositionsFile}. {run} {MeasuringLines.Postgres(seconds)}";
     }
 

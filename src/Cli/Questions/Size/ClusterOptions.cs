@@ -115,7 +115,8 @@ internal sealed partial class ClusterOptions
         if (!DurationText.TryParse(text.Trim(), CellFormat.Any, null, out var seconds))
         {
             throw new UsageException(
-                $"--retention: expected a size such as 256MiB, a time such as 3d, or '10000 entries'; found {QuotedText.Of(text)}");
+                $"--retention: expected a size such as 256MiB, a time such as 3d, or '10000 entries'; found {QuotedText.Of(text)}"
+                + (text.Contains('=', StringComparison.Ordinal) ? ". To name a server's setting, add --system." : ""));
         }
 
         return trials.Cluster.History is null

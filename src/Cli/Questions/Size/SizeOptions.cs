@@ -24,7 +24,8 @@ internal sealed class SizeOptions
     private readonly Option<bool> _json = new("--json") { Description = "Prints the sizes as JSON." };
     private readonly Option<int?> _threads = SweepArguments.Threads();
     private readonly ClusterOptions _cluster = new();
-    private readonly Option<string?> _history = TextOption("--writes", "FILE", "A history of writes over time, in place of --write-rate.");
+    private readonly Option<string?> _history =
+        TextOption("--writes", "FILE", "A history of writes, or PostgreSQL's log of checkpoints, in place of --write-rate.");
     private readonly LogOptions _writes = LogOptions.OfWrites(), _log = LogOptions.OfOutages();
 
     public void AddTo(Command command)

@@ -92,7 +92,7 @@ internal sealed class SizeVerb : Verb
         if (request is { Cluster.Settings: { Today: null, SlotLimit: not null }, OutageText: null, Log: null })
         {
             throw new UsageException($"A {request.Cluster.System!.SlotSetting} of -1 sets no limit: a slot then covers any outage, "
-                + "until its WAL fills the disk. To find a limit, give --outage and --disk.");
+                + "until its WAL fills the disk. To find a limit, give both --outage and --disk.");
         }
 
         var inputs = SizeInputs.Read(request);
@@ -194,6 +194,7 @@ internal sealed class SizeVerb : Verb
         {
             if (request.OutageS > history.SpanS)
             {
+                lines.ForEach(streams.Say);
                 var mean = SizeText.InConfig(SizeText.RoundedUpBytes(history.MeanPerS, isDecimal: true));
                 throw new UsageException(
                     $"{request.WritesPath} covers {SizeText.Duration(history.SpanS)}, which is too short for an outage of "

@@ -43,9 +43,13 @@ public sealed class FloorAndCeilingTests
         line => Assert.StartsWith($"If 80GB is your {_ceiling}, lower it to 30720MB", line, StringComparison.Ordinal),
         line => Assert.Equal($"{_ceiling} = 30720MB", line));
 
-    [Fact]
-    public void An_unlimited_slot_gets_no_limit_until_the_disk_is_known() =>
-        Assert.Contains("add --disk", Lines($"{_server} --retention -1")[0], StringComparison.Ordinal);
+    [Theory]
+    [InlineData("-1", "add --disk to get a limit")]
+    [InlineData($"{_floor}=0 --retention {_ceiling}=8GB", $"So {_floor} matters only for a standby without a slot")]
+    [InlineData($"{_floor}=0 --disk 7936MiB", "of it for good")]
+    [InlineData($"{_floor}=8GB --disk 100MB", "An unlimited slot, the default, can fill the disk.")]
+    public void The_answer_names_the_cost_and_the_risk(string retention, string expected) =>
+        Assert.Contains(expected, Answer($"{_server} --retention {retention}"), StringComparison.Ordinal);
 
     [Fact]
     public void Each_case_is_the_answer_for_that_name_and_no_line_fills_the_disk()
@@ -81,7 +85,8 @@ public sealed class FloorAndCeilingTests
     public void Recorded_positions_do_not_take_a_forced_switch_for_the_rate()
     {
         using var files = new SizeFiles();
-        var positions = SizeFiles.Table("time,lsn", 4200, at => $"{1_790_000_000 + at}.25,0/{((1 + (at / 300)) << 24) + (at % 300 * 80):X}");
+        var positions =
+            SizeFiles.Table("time,lsn", 4200, at => $"{1_790_000_000 + at}.25,0/{((1 + (at / 300)) << 24) + (at % 300 * 80):X}");
 
         SizeFiles.AssertGives(240 << 20, files.Writes(positions, "--system postgres --outage 1h"));
     }
