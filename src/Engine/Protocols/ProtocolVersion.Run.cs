@@ -26,6 +26,12 @@ public abstract partial class ProtocolVersion
     internal static ProtocolVersion Mix(string name, string label, RuleSet rules, ProtocolVersion? comparedWith = null) =>
         new Simulated<MixedRules>(name, label, comparedWith, new(rules), rules);
 
+    /// <summary>The fastest version with these rules: a compiled one if there is one, and otherwise a mix.</summary>
+    internal static ProtocolVersion WithRules(string name, string label, RuleSet rules, ProtocolVersion? comparedWith = null) =>
+        rules == AmendedRules.List
+            ? new Simulated<AmendedRules>(name, label, comparedWith, default, rules)
+            : All.FirstOrDefault(version => version.Rules == rules) ?? Mix(name, label, rules, comparedWith);
+
     private static Simulated<Compiled<TProtocol>> Of<TProtocol>(
         string name, string label, Behaviour? rules, ProtocolVersion? comparedWith = null)
         where TProtocol : struct, IProtocol => new(name, label, comparedWith, default, rules is { } version ? RuleSet.Of(version) : null);

@@ -259,7 +259,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             WatchForNeed();
         }
 
-        if (_s.Estimates)
+        if (_s.Estimates && Work != _s.WatchedWork)
         {
             WatchProgress();
         }

@@ -12,10 +12,7 @@ internal sealed class Variant(
     public static readonly Variant V15AsBuilt =
         new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
-    /// <summary>V2 with one changed rule for each place where it does harm (docs/versions.md).</summary>
-    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, V2.Rules!.Value
-        .With(Rule.Retention, Behaviour.V23).With(Rule.Convergence, Behaviour.V23).With(Rule.RebuildGrant, Behaviour.V23)
-        .With(Rule.Promotion, Behaviour.Established));
+    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List);
 
     public Variant(string name, string label, ProtocolVersion of, RuleSet rules)
         : this(name, label, of, rules, new Dictionary<ParameterDefinition, ParameterSpec>())
@@ -31,7 +28,7 @@ internal sealed class Variant(
     public IEnumerable<(Rule Rule, string Word)> OwnRules =>
         rules.DifferencesFrom(Origin.Rules!.Value).Select(one => (one, rules.WordOf(one)));
 
-    public override ProtocolVersion Base { get; } = All.FirstOrDefault(version => version.Rules == rules) ?? Mix(name, label, rules, of);
+    public override ProtocolVersion Base { get; } = WithRules(name, label, rules, of);
 
     internal override RuleSet? Rules => rules;
 

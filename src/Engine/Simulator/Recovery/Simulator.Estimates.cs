@@ -17,6 +17,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         get => ref _s.Estimates ? ref _s.Believed : ref _s.Parameters;
     }
 
+    /// <summary>One bit for replays and one for copies.</summary>
+    private readonly int Work
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => (_s.Replaying != 0 ? 1 : 0) + (_s.Copying != 0 ? 2 : 0);
+    }
+
     /// <summary>What hooks take a true rate of a replica to be.</summary>
     private readonly double BelievedPerS(double replayPerS) => replayPerS * _s.ReplayEstimate;
 
@@ -57,13 +64,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void WatchProgress()
     {
-        var work = (_s.Replaying != 0 ? 1 : 0) + (_s.Copying != 0 ? 2 : 0);
-        if (work == _s.WatchedWork)
-        {
-            return;
-        }
-
-        _s.WatchedWork = work;
+        _s.WatchedWork = Work;
         _s.ReplayKnownAtS = KnownAtS(_s.Replaying, _s.ReplayEstimate, _s.ReplayKnownAtS);
         _s.CopyKnownAtS = KnownAtS(_s.Copying, _s.CopyEstimate, _s.CopyKnownAtS);
         var atS = Branchless.Min(_s.ReplayKnownAtS, _s.CopyKnownAtS);

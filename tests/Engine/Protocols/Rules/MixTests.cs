@@ -13,11 +13,12 @@ public sealed class MixTests
     [MemberData(nameof(Families))]
     public void A_mix_with_every_rule_of_a_version_gives_its_outcomes_to_the_bit(ScenarioFamily family)
     {
-        var (next, mixes) = (family.Drawing(71), Array.ConvertAll(_versions, version => RandomMixes.Version(version.Rules!.Value)));
+        ProtocolVersion[] compiled = [.. _versions, ProtocolVersion.WithRules("amended", "Amended", AmendedRules.List)];
+        var (next, mixes) = (family.Drawing(71), Array.ConvertAll(compiled, version => RandomMixes.Version(version.Rules!.Value)));
         for (var trial = 0; trial < (LongTier.IsOn ? 100_000 : 1000); trial++)
         {
             var scenario = next();
-            foreach (var (version, mix) in _versions.Zip(mixes))
+            foreach (var (version, mix) in compiled.Zip(mixes))
             {
                 Assert.Equal(OutcomeText.Of(scenario.Run(version)), OutcomeText.Of(scenario.Run(mix)));
             }
@@ -45,6 +46,11 @@ public sealed class MixTests
             }
         }
     }
+
+    [Fact]
+    public void V2_amended_is_compiled_with_every_detail_of_its_list() => Assert.All(
+        typeof(IRules).GetProperties(),
+        detail => Assert.Equal(detail.GetValue(new MixedRules(AmendedRules.List)), detail.GetValue(default(AmendedRules))));
 
     [Fact]
     public void Every_choice_of_every_rule_changes_some_outcome()
