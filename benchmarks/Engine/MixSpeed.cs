@@ -4,7 +4,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Benchmarks.Engine;
 
-/// <summary>Times each version beside the mix of rules that equals it, on the scenarios of overnight, in turns.</summary>
+/// <summary>Times each version beside the mix of rules that equals it, on the scenarios of boundaries, in turns.</summary>
 internal static class MixSpeed
 {
     /// <summary>The argument that starts it.</summary>
@@ -14,7 +14,7 @@ internal static class MixSpeed
 
     public static int Run()
     {
-        var source = ConfigReader.Load(Path.Combine(Repository.Root, "configs", "overnight.json")).CreateSource();
+        var source = ConfigReader.Load(Path.Combine(Repository.Root, "configs", "boundaries.json")).CreateSource();
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
         var scenarios = new (ScenarioParameters Parameters, Fault[] Timeline)[_scenarios];
         for (var index = 0; index < scenarios.Length; index++)
@@ -23,7 +23,7 @@ internal static class MixSpeed
         }
 
         Console.WriteLine("| version | its own, µs a trial | as a mix | ratio |\n|---|--:|--:|--:|");
-        foreach (var version in ProtocolVersion.Generations.Append(ProtocolVersion.V23))
+        foreach (var version in ProtocolVersion.Generations.Append(Variant.V2Amended.Base))
         {
             var mix = ProtocolVersion.Mix("mix", "Mix", version.Rules!.Value);
             var turns = Enumerable.Range(0, _warmingTurns + _turns).Select(_ => (Own: Time(version, scenarios), Mix: Time(mix, scenarios)))

@@ -18,13 +18,13 @@ public class TrialBenchmarks
     private readonly Fault[][] _timelines = new Fault[_trials][];
     private TrialState _state;
 
-    [Params("quickstart", "extremes", "failover")]
+    [Params("regions", "boundaries", "failover")]
     public string Config { get; set; } = "";
 
     [ParamsSource(nameof(Protocols))]
     public ProtocolVersion Protocol { get; set; } = ProtocolVersion.V1;
 
-    public static IEnumerable<ProtocolVersion> Protocols => ProtocolVersion.All;
+    public static IEnumerable<ProtocolVersion> Protocols => [.. ProtocolVersion.Generations, Variant.V2Amended.Base];
 
     [GlobalSetup]
     public void Prepare()

@@ -3,13 +3,16 @@ using System.Globalization;
 using WalSweep.Benchmarks.Probe;
 using WalSweep.Engine;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 // Times our trials beside trials of as many events in cimba and SimSharp. Those two only keep a queue, without any model.
-// The three take turns, and the median of each is printed. See docs/performance.md. It needs cimba, a C23 compiler and a SimSharp.dll:
+// They take turns, and each time is printed as a multiple of cimba's.
+// It needs cimba, a C23 compiler and a SimSharp.dll:
 //
 //     cc -O3 -std=gnu2x -DNDEBUG benchmarks/Peers/cimba_trial.c -lcimba -o results/cimba_trial
 //     taskset -c 1 dotnet run -c Release --project benchmarks/Peers -p:SimSharp=/path/to/SimSharp.dll -- \
-//       configs/quickstart.json results/cimba_trial
+//       configs/regions.json results/cimba_trial
 const int WarmUpTurns = 40;
 const int Turns = 41;
 
@@ -20,15 +23,26 @@ if (args is not [var config, var cimba])
 }
 
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-var engine = new EnginePasses(ConfigReader.Load(config).CreateSource());
-Console.WriteLine("| version | events | WalSweep | cimba | SimSharp |\n|---|---:|---:|---:|---:|");
-foreach (var version in ProtocolVersion.Generations.Concat([ProtocolVersion.V23, ProtocolVersion.V2SharedControl]))
+var source = ConfigReader.Load(config).CreateSource();
+var (engine, batch, state) = (new EnginePasses(source), new ScenarioBatch(source, 1, EnginePasses.Scenarios), default(TrialState));
+for (var number = 0; number < EnginePasses.Scenarios; number++)
+{
+    batch.Draw(number);
+}
+
+Console.WriteLine("| version | events | cimba | library call | in a sweep | SimSharp |\n|---|---:|---:|---:|---:|---:|");
+foreach (var version in ProtocolVersion.Generations.Append(Variant.V2Amended.Base))
 {
     var events = (int)Math.Round(RunOurs(version) / (double)EnginePasses.Scenarios);
-    Func<double>[] peers = [() => TimeNs(() => RunOurs(version)), () => CimbaNs(events), () => TimeNs(() => RunSimSharp(events))];
+    Func<double>[] peers =
+    [
+        () => CimbaNs(events), () => TimeNs(() => RunOurs(version)), () => TimeNs(() => RunAsSweep(version)),
+        () => TimeNs(() => RunSimSharp(events)),
+    ];
     var turns = Enumerable.Range(0, WarmUpTurns + Turns).Select(_ => Array.ConvertAll(peers, peer => peer())).ToList()[WarmUpTurns..];
-    var medians = peers.Select((_, peer) => turns.Select(turn => turn[peer]).Order().ElementAt(Turns / 2));
-    Console.WriteLine($"| {version.Label} | {events} | {string.Join(" | ", medians.Select(ns => $"{ns / 1000:0.00} µs"))} |");
+    double Median(Func<double[], double> value) => turns.Select(value).Order().ElementAt(Turns / 2);
+    var ratios = Enumerable.Range(1, peers.Length - 1).Select(peer => $"{Median(turn => turn[peer] / turn[0]):0.00}");
+    Console.WriteLine($"| {version.Label} | {events} | {Median(turn => turn[0]) / 1000:0.00} µs | {string.Join(" | ", ratios)} |");
 }
 
 return 0;
@@ -37,10 +51,22 @@ long RunOurs(ProtocolVersion version) =>
     Enumerable.Range(0, EnginePasses.Scenarios / EnginePasses.StretchLength)
         .Sum(stretch => engine.Run(version, stretch * EnginePasses.StretchLength));
 
+// A sweep sorts similar scenarios together, and checks its ranges once instead of each scenario.
+void RunAsSweep(ProtocolVersion version)
+{
+    var order = batch.OrderByGroup();
+    for (var turn = 0; turn < order.Length; turn++)
+    {
+        version.Run(batch.ScenarioOf(in order[turn]), order[turn].Scope, ref state);
+        batch.PrefetchTrial(in order[Math.Min(turn + 2, order.Length - 1)], 0);
+        batch.OutcomeAt(order[turn].Place, 0) = state.Result;
+    }
+}
+
 double CimbaNs(int events)
 {
     using var process =
-        Process.Start(new ProcessStartInfo(cimba, $"{events} {10 * EnginePasses.Scenarios}") { RedirectStandardOutput = true })!;
+        Process.Start(new ProcessStartInfo(cimba, $"{events} {2 * EnginePasses.Scenarios}") { RedirectStandardOutput = true })!;
     var output = process.StandardOutput.ReadToEnd();
     process.WaitForExit();
     return process.ExitCode == 0

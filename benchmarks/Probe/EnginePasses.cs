@@ -19,16 +19,22 @@ internal sealed class EnginePasses
     private readonly double[] _varied;
     private TrialState _state;
 
-    public EnginePasses(ScenarioSource source)
+    /// <summary>With <paramref name="needsFailover"/>, it takes only scenarios in which V2 promotes a replica.</summary>
+    public EnginePasses(ScenarioSource source, bool needsFailover = false)
     {
         _source = source;
 
         // Room for the durability mode, whether or not it is drawn: the probe is laid over revisions that do not know that it can be.
         _varied = new double[source.Varied.Count + 1];
-        for (var index = 0; index < Scenarios; index++)
+        for (int index = 0, number = 0; index < Scenarios; number++)
         {
-            var faults = source.Draw(index, out _parameters[index], _timeline, _varied, out _);
+            var faults = source.Draw(number, out _parameters[index], _timeline, _varied, out _);
             _timelines[index] = _timeline[..faults];
+            var scenario = new Scenario(in _parameters[index], _timelines[index]);
+            if (!needsFailover || Simulation.Run(ProtocolVersion.V2, scenario, ref _state).Promotions > 0)
+            {
+                index++;
+            }
         }
     }
 

@@ -7,9 +7,9 @@ using WalSweep.Sweep.Config;
 // Usage: CONFIG. Measures drawing and each protocol on the configuration's first scenarios and prints the readings as JSON. It uses as
 // little of the product as it can, because it must compile against every revision it is to compare.
 // With CONFIG FOLDER THREADS, it runs a sweep instead. Both are for the full check; Request has the arguments for the quick one.
-if (args is [Request.Versions])
+if (args is [Request.Rows])
 {
-    Console.WriteLine(string.Join(' ', ProtocolVersion.All.Select(version => version.Name)));
+    Console.WriteLine(string.Join(' ', LaterFeatures.Versions.Keys.Concat(LaterFeatures.Check is null ? [] : [Request.Check])));
     return;
 }
 

@@ -3,8 +3,8 @@ namespace WalSweep.Benchmarks.Probe;
 /// <summary>What the quick check asks of the probe.</summary>
 internal static class Request
 {
-    /// <summary>An argument: print the names of the revision's protocol versions.</summary>
-    public const string Versions = "--versions";
+    /// <summary>An argument: print the names of the revision's versions, and <see cref="Check"/> if it has that.</summary>
+    public const string Rows = "--rows";
 
     /// <summary>An argument, followed by a config and a results folder: answer the lines of the input.</summary>
     public const string TakeTurns = "--turns";
@@ -14,6 +14,12 @@ internal static class Request
 
     /// <summary>A line: print the reading of one pass of drawing. A version's name asks for one pass of its trials.</summary>
     public const string Draw = "draw";
+
+    /// <summary>A line: print the reading of one pass of V2's trials that have a failover.</summary>
+    public const string Failover = "failover";
+
+    /// <summary>A line: print the reading of one short check.</summary>
+    public const string Check = "check";
 
     /// <summary>A line: print the reading of one short sweep.</summary>
     public const string Sweep = "sweep";

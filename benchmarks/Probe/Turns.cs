@@ -22,7 +22,7 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
     private const int _pollMs = 10;
     private const int _mostPolls = 300;
 
-    private readonly EnginePasses _engine = new(config.CreateSource());
+    private readonly EnginePasses _engine = new(config.CreateSource()), _failovers = new(config.CreateSource(), needsFailover: true);
 
     public TimeSpan Interval => TimeSpan.FromHours(1);
 
@@ -39,6 +39,7 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
             {
                 [Request.WarmUp, .. var passes] => WarmUp(passes).ToString(CultureInfo.InvariantCulture),
                 [Request.Sweep] => JsonSerializer.Serialize(Sweep()),
+                [Request.Check] => JsonSerializer.Serialize(Check()),
                 _ => JsonSerializer.Serialize(Pass(line)),
             });
         }
@@ -65,7 +66,7 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
         var clock = Stopwatch.StartNew();
         for (var round = 0; round < _passesPerWarmUp; round++)
         {
-            Array.ForEach(passes, name => Pass(name));
+            Array.ForEach(passes, name => _ = name == Request.Check ? Check() : Pass(name));
             WaitForCompiler();
         }
 
@@ -77,13 +78,18 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
     /// <summary>A pass is measured in wall-clock time, because Windows reports CPU time in steps longer than a pass.</summary>
     private Reading Pass(string name)
     {
-        var version = name == Request.Draw ? null : ProtocolVersion.All.Single(version => version.Name == name);
+        var (engine, version) = name switch
+        {
+            Request.Draw => (_engine, null),
+            Request.Failover => (_failovers, ProtocolVersion.V2),
+            _ => (_engine, LaterFeatures.Versions[name]),
+        };
         var events = 0L;
         var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
         var start = Stopwatch.GetTimestamp();
         for (var first = 0; first < EnginePasses.Scenarios; first += EnginePasses.StretchLength)
         {
-            events += version is null ? _engine.Draw(first) : _engine.Run(version, first);
+            events += version is null ? engine.Draw(first) : engine.Run(version, first);
         }
 
         var timeNs = Stopwatch.GetElapsedTime(start).TotalNanoseconds / EnginePasses.Scenarios;
@@ -91,6 +97,14 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
         return version is null
             ? new Reading(name, "scenario", timeNs, Events: null, allocated)
             : new Reading(name, "trial", timeNs, events / (double)EnginePasses.Scenarios, allocated);
+    }
+
+    /// <summary>A check uses several threads, so it is measured in CPU time.</summary>
+    private static Reading Check()
+    {
+        var before = Environment.CpuUsage.TotalTime;
+        LaterFeatures.Check!();
+        return new Reading(Request.Check, "run", (Environment.CpuUsage.TotalTime - before).TotalNanoseconds, null, null);
     }
 
     /// <summary>A sweep waits for the disk, so it is measured in CPU time.</summary>

@@ -31,8 +31,6 @@ internal static class QuickCheck
     /// <summary>Leaves the rest of three minutes for the last pair, and for building the check itself.</summary>
     private static readonly TimeSpan _lastStart = TimeSpan.FromSeconds(130);
 
-    private static readonly string[] _versions = ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3"];
-
     /// <summary>Runs it.</summary>
     /// <inheritdoc cref="FullCheck.Run"/>
     public static CheckResult Run(Git git, Revision older, Revision newer, CheckOptions options, Streams streams, CancellationToken stop)
@@ -43,15 +41,16 @@ internal static class QuickCheck
         var subjects = Task.WhenAll(
             Task.Run(() => Subject.BuildCore(git, older, workspace["old"], stop), CancellationToken.None),
             Task.Run(() => Subject.BuildCore(git, newer, workspace["new"], stop), CancellationToken.None)).GetAwaiter().GetResult();
-        string[] versions = [.. _versions.Intersect(subjects[1].Versions())];
-        string[] shared = [.. versions.Intersect(subjects[0].Versions())];
-        var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"], options.Scenarios ?? DefaultScenarios, shared);
+        string[] newRows = subjects[1].Rows(), shared = [.. newRows.Intersect(subjects[0].Rows())];
+        var config = ConfigCopy.Write(git, ConfigCopy.FixedSweep, workspace["sweep.json"],
+            options.Scenarios ?? DefaultScenarios, [.. shared.Except([Request.Check])]);
+        string[] oldPasses = [Request.Draw, .. shared, Request.Failover], newPasses = [Request.Draw, .. newRows, Request.Failover];
 
         List<(Reading? Old, Reading New)> readings = [];
         for (var pairs = 1; ; pairs++)
         {
             streams.Say(string.Create(CultureInfo.InvariantCulture, $"pair {pairs}, after {clock.Elapsed.TotalSeconds:0} s"));
-            readings.AddRange(MeasurePair(subjects, config, [Request.Draw, .. shared], [Request.Draw, .. versions]));
+            readings.AddRange(MeasurePair(subjects, config, oldPasses, newPasses));
             if (pairs < (options.Pairs ?? _leastPairs))
             {
                 continue;

@@ -60,8 +60,8 @@ internal sealed class Subject
         return subject;
     }
 
-    /// <summary>The names of its protocol versions.</summary>
-    public string[] Versions() => Require("exec", Probe, Request.Versions).Output.Trim().Split(' ');
+    /// <summary>The rows that depend on the revision: its versions, and its check.</summary>
+    public string[] Rows() => Require("exec", Probe, Request.Rows).Output.Trim().Split(' ');
 
     /// <summary>Starts a probe that waits for its turns.</summary>
     public ProbeProcess StartTurns(string config) => StartProbe(Request.TakeTurns, config, Results);
