@@ -1,5 +1,4 @@
 using System.Numerics;
-using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -257,7 +256,6 @@ internal sealed class PartSimulator
     private bool TryRunTrials(ProtocolVersion version, long from, ReadOnlySpan<DrawnScenario> order, CancellationToken cancel)
     {
         var (isBuiltIn, shortcut) = (version.IsBuiltIn, _job.Shortcuts[_protocolIndex]);
-        bool hasSettings = version is Variant { Settings.Count: > 0 };
         bool exceedsTlb = order.Length > _scenariosThatFitTlb;
         for (int turn = 0; turn < order.Length; turn++)
         {
@@ -268,18 +266,15 @@ internal sealed class PartSimulator
 
             ref readonly var drawn = ref order[turn];
             _scenario = from + drawn.Place;
-
-            // A variant's settings can need a wider scope than the sweep's.
-            var scenario = hasSettings ? _batch.VariantScenarioOf(in drawn, _protocolIndex) : _batch.ScenarioOf(in drawn);
-            var scope = hasSettings ? Scopes.ForOutcomeOf(in scenario) : drawn.Scope;
             ref readonly var outcome = ref _state.Result;
-            if (shortcut.CanCopy(in scenario, scope, _batch, in drawn))
+            if (_checksInvariants)
             {
-                outcome = ref _batch.OutcomeAt(drawn.Place, shortcut.Twin);
+                _invariants.Reset();
+                Simulation.Run(version.Base, shortcut.ScenarioOf(_batch, in drawn, _protocolIndex), ref _state, ref _invariants);
             }
             else
             {
-                RunTrial(shortcut.RulesIn(scope), in scenario, scope);
+                outcome = ref shortcut.OutcomeOf(_batch, in drawn, _protocolIndex, ref _state);
             }
 
             // Prefetching here gives the trial's last stores time to finish before they are copied.
@@ -308,25 +303,11 @@ internal sealed class PartSimulator
     /// <summary>Another program's protocol might keep state between trials, which would make rows depend on the threads.</summary>
     private void RequireRepeatable(ProtocolVersion version, in DrawnScenario drawn)
     {
-        RunTrial(version, _batch.ScenarioOf(in drawn), drawn.Scope);
+        version.Run(_batch.ScenarioOf(in drawn), drawn.Scope, ref _state);
         if (!_state.Result.Equals(_batch.OutcomeAt(drawn.Place, _protocolIndex)))
         {
             throw new ModelViolationException("the same scenario had another outcome the second time; "
                 + "a protocol must decide by what it is asked, not by chance, time or static fields");
-        }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void RunTrial(ProtocolVersion version, in Scenario scenario, Scope scope)
-    {
-        if (_checksInvariants)
-        {
-            _invariants.Reset();
-            Simulation.Run(version, in scenario, ref _state, ref _invariants);
-        }
-        else
-        {
-            version.Run(in scenario, scope, ref _state);
         }
     }
 

@@ -12,9 +12,13 @@ internal sealed class Shortcut
 {
     private readonly ProtocolVersion _rules, _withoutFailover;
     private readonly Difference _difference;
+    private readonly bool _hasSettings;
 
-    private Shortcut(ProtocolVersion version, ProtocolVersion withoutFailover, int twin = -1, Difference difference = Difference.Unknown) =>
+    private Shortcut(ProtocolVersion version, ProtocolVersion withoutFailover, int twin = -1, Difference difference = Difference.Unknown)
+    {
         (_rules, _withoutFailover, Twin, _difference) = (version.Base, withoutFailover, twin, difference);
+        _hasSettings = version is Variant { Settings.Count: > 0 };
+    }
 
     /// <summary>In the order of how often a scenario leaves them unreached.</summary>
     private enum Difference
@@ -56,6 +60,27 @@ internal sealed class Shortcut
 
     /// <summary>What to run a trial under.</summary>
     public ProtocolVersion RulesIn(Scope scope) => scope == Scope.Full ? _rules : _withoutFailover;
+
+    /// <summary>A trial's outcome: its twin's if that must be the same, and otherwise simulated in <paramref name="state"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public ref readonly Outcome OutcomeOf(ScenarioBatch batch, scoped in DrawnScenario drawn, int protocolIndex, ref TrialState state)
+    {
+        // A variant's settings can need a wider scope than the sweep's.
+        var scenario = ScenarioOf(batch, in drawn, protocolIndex);
+        var scope = _hasSettings ? Scopes.ForOutcomeOf(in scenario) : drawn.Scope;
+        if (CanCopy(in scenario, scope, batch, in drawn))
+        {
+            return ref batch.OutcomeAt(drawn.Place, Twin);
+        }
+
+        RulesIn(scope).Run(in scenario, scope, ref state);
+        return ref state.Result;
+    }
+
+    /// <summary>A scenario as this version meets it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Scenario ScenarioOf(ScenarioBatch batch, in DrawnScenario drawn, int protocolIndex) =>
+        _hasSettings ? batch.VariantScenarioOf(in drawn, protocolIndex) : batch.ScenarioOf(in drawn);
 
     /// <summary>Whether a trial, on the scenario as this version meets it, has the outcome of its twin.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

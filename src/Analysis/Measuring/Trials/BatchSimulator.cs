@@ -45,7 +45,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
                 stop.ThrowIfCancellationRequested();
                 try
                 {
-                    Run(version, _shortcuts[index], index, in drawn);
+                    Run(_shortcuts[index], index, in drawn);
                 }
 #pragma warning disable CA1031 // A protocol of another program can throw anything. It is passed on with the trial's number.
                 catch (Exception failure)
@@ -61,22 +61,10 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         return _trials;
     }
 
-    private void Run(ProtocolVersion version, Shortcut shortcut, int index, in DrawnScenario drawn)
+    private void Run(Shortcut shortcut, int index, in DrawnScenario drawn)
     {
-        bool hasSettings = version is Variant { Settings.Count: > 0 };
-        var scenario = hasSettings ? _scenarios.VariantScenarioOf(in drawn, index) : _scenarios.ScenarioOf(in drawn);
-        var scope = hasSettings ? Scopes.ForOutcomeOf(in scenario) : drawn.Scope;
         ref var outcome = ref _scenarios.OutcomeAt(drawn.Place, index);
-        if (shortcut.CanCopy(in scenario, scope, _scenarios, in drawn))
-        {
-            outcome = _scenarios.OutcomeAt(drawn.Place, shortcut.Twin);
-        }
-        else
-        {
-            shortcut.RulesIn(scope).Run(in scenario, scope, ref _state);
-            outcome = _state.Result;
-        }
-
+        outcome = shortcut.OutcomeOf(_scenarios, in drawn, index, ref _state);
         Events += outcome.Events;
         _trials.IsCutShort[(drawn.Place * _trials.ProtocolCount) + index] = outcome.Ended == Ending.EventBudget;
     }
