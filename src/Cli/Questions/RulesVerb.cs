@@ -14,6 +14,8 @@ namespace WalSweep.Cli;
 internal sealed class RulesVerb : Verb
 {
     private const string _svg = "rules.svg", _png = "rules.png", _table = "rules.csv", _design = "design.json", _leftOut = "left-out.json";
+    private const string _details = "details.txt";
+    private const int _widthOfDetails = 120;
 
     /// <summary>Two faults pass designs that lose writes. Five take minutes for each design on the way.</summary>
     private const int _fewestFaults = 3, _mostFaults = 5;
@@ -32,7 +34,7 @@ internal sealed class RulesVerb : Verb
         var faults = SweepArguments.Number("--faults", "n",
             $"The most faults and repairs in a sequence that a safe design must survive. [default: {CheckPlan.DefaultFaults}]",
             $"a whole number from {_fewestFaults} to {_mostFaults}", _fewestFaults, _mostFaults);
-        var folder = SweepArguments.Out("Also writes a picture, the table and a config of the designs into this folder.");
+        var folder = SweepArguments.Out("Also writes the details, a picture, the table and a config of the designs into this folder.");
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON." };
         var threads = SweepArguments.Threads();
         var command = new Command(Name, "Says which rules to build, in what order, and which to leave out.")
@@ -43,7 +45,7 @@ internal sealed class RulesVerb : Verb
         command.SetAction(call =>
         {
             var question = QuestionOf(config.Load(call, streams), call.GetValue(from), call.GetValue(to));
-            AnswerFolder.Require(call.GetValue(folder), _svg, _png, _table, _design, _leftOut);
+            AnswerFolder.Require(call.GetValue(folder), _svg, _png, _table, _design, _leftOut, _details);
             var answer = Answer(
                 question with { Faults = call.GetValue(faults) ?? question.Faults },
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
@@ -81,7 +83,13 @@ internal sealed class RulesVerb : Verb
             new RulesStudy(question, new() { MaxDegreeOfParallelism = threads, CancellationToken = stop }) { Progress = progress }.Run());
     });
 
-    private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams)
+    private static IEnumerable<string> Lines(RulesAnswer answer, string? folder, Streams streams) =>
+    [
+        .. TextOf(answer, folder, streams.Width).Brief(streams.Fit(RouteColumn.Table(answer))), "",
+        $"For the evidence, gains and prices, {(folder is null ? "add --out DIR" : $"see {Path.Combine(folder, _details)}")}.",
+    ];
+
+    private static RulesText TextOf(RulesAnswer answer, string? folder, int width)
     {
         string CommandFor(LeftOut one)
         {
@@ -89,8 +97,7 @@ internal sealed class RulesVerb : Verb
             return CommandText.Of("compare", scenario, "--config", Path.Combine(folder!, _leftOut), "--protocols", $"{without},{with}");
         }
 
-        var text = new RulesText(answer, streams.Width, folder is null ? null : CommandFor);
-        return [.. text.Way(), .. streams.Fit(RouteColumn.Table(answer)), .. text.Rest()];
+        return new(answer, width, CommandFor);
     }
 
     private static void Write(RulesAnswer answer, string? folder, Streams streams)
@@ -101,6 +108,8 @@ internal sealed class RulesVerb : Verb
         }
 
         var (files, svg) = (new AnswerFolder(folder, streams), SvgWriter.ToBytes(new RouteFigure(answer)));
+        var text = TextOf(answer, folder, _widthOfDetails);
+        files.Write(_details, Encoding.UTF8.GetBytes(string.Join('\n', [.. text.Way(), .. text.Rest(), ""]).Replace('\u00a0', ' ')));
         files.Write(_design, RulesFiles.DesignConfig(answer));
         files.Write(_leftOut, RulesFiles.LeftOutConfig(answer));
         files.Write(_table, OutputFile.BytesOf(RouteColumn.Table(answer).WriteCsv));

@@ -10,8 +10,8 @@ namespace WalSweep.Analysis.Planning;
 /// <summary>A <see cref="RulesAnswer"/> in words.</summary>
 /// <param name="answer">The answer.</param>
 /// <param name="width">The terminal's.</param>
-/// <param name="commandFor">Spells the command that shows a rule's gain in a scenario; null if no files are written.</param>
-internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, string>? commandFor)
+/// <param name="commandFor">Spells the command that shows a rule's gain in a scenario.</param>
+internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, string> commandFor)
 {
     private const int _widestProse = 120;
 
@@ -78,8 +78,20 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         _ => $"{subject} {VerdictText.Clauses(effect.Gains.Take(2))}. But it {VerdictText.Clauses(effect.Prices.Take(2))}.",
     };
 
-    /// <summary>The parts before the table.</summary>
-    public IEnumerable<string> Way() => [.. Safety(), .. Steps()];
+    /// <summary>For the terminal: the steps, their table, and a line for each rule that is left out and for each trap.</summary>
+    public IEnumerable<string> Brief(IEnumerable<string> table)
+    {
+        var leftOut = answer.LeftOut.OrderBy(one => !one.IsExercised).GroupBy(HeadingOf, one => (Spelled(one.Rule), BriefOf(one)));
+        return
+        [
+            .. SmallestChange(), .. TargetFlaw().SelectMany(Prose), .. Steps((row, _) => WhatIs(row) + DoubtOn(row)), .. table,
+            .. leftOut.SelectMany(group => Section(group.Key, group)),
+            .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, WarningOf(trap)))),
+        ];
+    }
+
+    /// <summary>The details: the parts before the table.</summary>
+    public IEnumerable<string> Way() => [.. SmallestChange(), "", .. Remarks().SelectMany(Prose), .. Steps(TextOf)];
 
     /// <summary>The parts after it.</summary>
     public IEnumerable<string> Rest()
@@ -88,9 +100,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             + $"and measured on as many others. {SafetyColumns(Question)}";
         var groups = answer.LeftOut.OrderBy(one => !one.IsExercised).GroupBy(HeadingOf, one => (Spelled(one.Rule), TextOf(one)));
         var paying = answer.LeftOut.FindAll(one => one.InScenario is not null);
-        string[] commands = paying.Count == 0 ? []
-            : commandFor is null ? ["", "  Add --out DIR to get a command that shows each of these scenarios."]
-            : ["", "  To see these scenarios:", .. paying.Select(one => $"    {commandFor(one)}")];
+        string[] commands = paying.Count == 0 ? [] : ["", "  To see these scenarios:", .. paying.Select(one => $"    {commandFor(one)}")];
         return Question.Changes.Count == 0 ? [] :
         [
             "", .. Prose(halves),
@@ -115,7 +125,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         : one.IsExercised ? "Rules that do not earn their place here"
         : "Rules that this config does not exercise, and that you may still need";
 
-    private IEnumerable<string> Safety()
+    private List<string> SmallestChange()
     {
         List<string> lines = [.. Prose($"{Headline(answer)}{(answer.SafetySteps > 0 ? ":" : ".")}")];
         if (answer.SafetySteps > 0)
@@ -124,33 +134,42 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             lines.AddRange(List(rules.Select(one => (Spelled(new("", default) { Rules = [one] }), one.Rule.PhraseOf(one.Choice)))));
         }
 
+        return lines;
+    }
+
+    private List<string> Remarks()
+    {
         List<string> remarks = [.. answer.Route.Smallest.Skip(1).Select(other => $"An equally small alternative: {Names(other)}.")];
         remarks.AddRange(answer.Flaws.OfStart is { } own ? [$"As it is, {Start} {TextOf(own)}"] : []);
+        remarks.AddRange(TargetFlaw());
+        remarks.AddRange(Question.CanBeSafe ? [Evidence(answer)] : []);
+        return remarks;
+    }
+
+    private IEnumerable<string> TargetFlaw()
+    {
         if (answer.Flaws.OfTarget is { } flaw && Question.Changes.Count > 0)
         {
             var cure = flaw.Promise == Promise.NoPrimary && Question.To.Rules!.Value[Rule.Promotion] != Behaviour.Established
                 ? " The promotion rule \"established\" mends that, and the default target has it."
                 : "";
-            remarks.Add($"The target, {Question.To.Label}, {(flaw.IsUndecided ? "may not be" : "is not")} safe. It {TextOf(flaw)}{cure}");
+            yield return $"The target, {Question.To.Label}, {(flaw.IsUndecided ? "may not be" : "is not")} safe. It {TextOf(flaw)}{cure}";
         }
-
-        remarks.AddRange(Question.CanBeSafe ? [Evidence(answer)] : []);
-        return [.. lines, "", .. remarks.SelectMany(Prose)];
     }
 
-    private IEnumerable<string> Steps()
+    private IEnumerable<string> Steps(Func<RouteRow, RouteRow, string> textOf)
     {
         List<(int Index, RouteRow Row)> rest = [.. answer.Rows.Index().Skip(1 + answer.SafetySteps)];
         var heading = rest.Count == 0 ? "No further step gains clearly."
             : answer.SafetySteps > 0 ? "Then take these steps, in this order:" : "Take these steps, in this order:";
-        var steps = List(rest.Select(one => ($"{one.Index}.", TextOf(one.Row, answer.Rows[one.Index - 1]))));
+        var steps = List(rest.Select(one => ($"{one.Index}.", textOf(one.Row, answer.Rows[one.Index - 1]))));
         return Question.Changes.Count == 0 ? [] : ["", heading, .. steps];
     }
 
-    private static string TextOf(RouteRow row, RouteRow before)
+    private static string WhatIs(RouteRow row)
     {
         var spelled = string.Join(", ", row.Changes.Select(Spelled));
-        var what = row.Changes switch
+        return row.Changes switch
         {
             [{ Kind: ChangeKind.TakeBack } one] => $"{DisplayText.Capital(one.Name)}, which the later steps have made needless.",
             [{ Kind: ChangeKind.Tuning } one] => $"{DisplayText.Capital(one.Name)}, which needs no code: {spelled}.",
@@ -159,13 +178,33 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             [{ Rules: [var (rule, choice)] }] => $"{spelled}: {rule.PhraseOf(choice)}.",
             _ => $"{spelled}. These help only together.",
         };
+    }
+
+    private static string DoubtOn(RouteRow row) => row.Effect!.IsWorthIt || row.Changes[0].Kind == ChangeKind.TakeBack
+        ? ""
+        : " The other half of the scenarios does not confirm this step.";
+
+    private static string TextOf(RouteRow row, RouteRow before)
+    {
         var (walBytes, beforeBytes) = (row.Sample.WalBytes, before.Sample.WalBytes);
         var sizes = $"({NumberText.Bytes(walBytes)} vs {NumberText.Bytes(beforeBytes)})";
         var wal = walBytes >= 2 * beforeBytes ? $" It keeps more WAL {sizes}."
             : 2 * walBytes <= beforeBytes ? $" It keeps less WAL {sizes}." : "";
-        var doubt = row.Effect!.IsWorthIt || row.Changes[0].Kind == ChangeKind.TakeBack ? ""
-            : " So the other half of the scenarios does not confirm this step.";
-        return $"{what} {TextOf(row.Effect)}{doubt}{wal}";
+        return $"{WhatIs(row)} {TextOf(row.Effect!)}{DoubtOn(row)}{wal}";
+    }
+
+    private static string BriefOf(LeftOut one)
+    {
+        var here = one switch
+        {
+            { NeedsPayloads: true, IsExercised: false } => "It prevents lost writes if payloads are stored outside the WAL.",
+            { Flaw.Promise: { } promise } => $"With it, the design {HarmOf(promise)}.",
+            { Flaw: not null } => "With it, safety is undecided.",
+            { Effect.IsWorthIt: true } => "Its gain was not confirmed.",
+            { Effect.Prices: [var price, ..] } => $"It {price.Measure.More}.",
+            _ => TextOf(one.Effect),
+        };
+        return one is { InScenario: null, InExtremes: null } ? here : $"{here} It helps in other scenarios.";
     }
 
     private static string TextOf(LeftOut one)
@@ -194,14 +233,17 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         return string.Join(' ', sentences);
     }
 
+    private static string WarningOf(Trap trap) => $"Without {CuresOf(trap)}, it {trap.Harm?.Measure.More ?? HarmOf(trap.Promise)}.";
+
+    private static string CuresOf(Trap trap) => VerdictText.Either(trap.Cures.Select(cure => cure.Name));
+
     private string TextOf(Trap trap)
     {
         var design = trap.AfterSteps == 0 ? Start : "the design of step 1";
         var harm = trap.Harm is { } price ? VerdictText.Clauses([price]) : HarmOf(trap.Promise);
         var example = trap.Sequence is { } sequence ? $"The shortest example: {sequence.Text()}"
             : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, SafetyJudge.FewFaults)} faults shows it." : "";
-        var cures = VerdictText.Either(trap.Cures.Select(cure => cure.Name));
-        return $"Do not build it without {cures}. With it alone, {design} {harm}. {example}";
+        return $"Do not build it without {CuresOf(trap)}. With it alone, {design} {harm}. {example}";
     }
 
     private IEnumerable<string> Section(string heading, IEnumerable<(string Name, string Text)> items) =>
