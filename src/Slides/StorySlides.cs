@@ -3,6 +3,7 @@ using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Slides;

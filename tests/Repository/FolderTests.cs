@@ -35,6 +35,18 @@ public sealed partial class FolderTests
         }
     }
 
+    /// <summary>Each folder uses only earlier ones, so the top level runs one way if the page lists its folders together.</summary>
+    [Fact]
+    public void The_top_folders_of_Analysis_run_one_way_as_the_diagram_shows()
+    {
+        List<string> order = ["Measuring", "Text", "Judging", "Drawing", "Reports", "Questions"];
+        var places = ListedFolders("Analysis").Select(folder => order.IndexOf(folder.Split('/')[0])).ToList();
+
+        Assert.DoesNotContain(-1, places);
+        Assert.Equal(places.Order(), places);
+        Assert.Contains(string.Join(" → ", order), Golden.Read(Page), StringComparison.Ordinal);
+    }
+
     /// <summary>Other projects may use the types at the top of the readers' folder, and the helpers in Files and Cells.</summary>
     [Fact]
     public void Other_projects_use_the_readers_only_through_their_door()

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Timeline;
 
 namespace WalSweep.Analysis.Reports;
 

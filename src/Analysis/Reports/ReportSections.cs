@@ -51,9 +51,13 @@ internal static class ReportSections
         Func<SweepFindings, ReportSection?>[] slow = [SafetyTestSection.Build, BoundarySection.Build, ClusterSection.Build];
         var builds = findings.Scenarios == 0 ? [] : All.Except(slow).Reverse().Concat(hasMap ? slow : slow[..^1]).ToList();
         List<ReportSection> sections = [Reproduce(findings)];
-        foreach (var group in builds.Chunk(wanted is null ? All.Count : 1)
-            .TakeWhile(_ => !sections.Exists(section => section.Tables.Any(table => table.Name == wanted))))
+        foreach (var group in builds.Chunk(wanted is null ? All.Count : 1))
         {
+            if (sections.Exists(section => section.Tables.Any(table => table.Name == wanted)))
+            {
+                break;
+            }
+
             sections.AddRange(InParallel.Map(group, build => build(findings)).OfType<ReportSection>().Where(one => one.Missing is null));
         }
 

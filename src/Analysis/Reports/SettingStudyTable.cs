@@ -11,12 +11,18 @@ internal static class SettingStudyTable
     internal static ReportTable Short(SettingStudy study)
     {
         var (table, runs) = (Of(study), study.Results.Chunk(study.Settings[0].Values.Count));
-        ReportRow ForAny(ReportRow row) => row with
+
+        // Even then the values may keep different amounts of WAL.
+        ReportCell Merged(ReportRow[] rows, int column)
         {
-            Cells = [.. row.Cells.Select((cell, column) => column == study.Settings.Count ? ReportCell.Of("any") : cell)],
-        };
+            var (first, last) = (rows[0].Cells[column], rows[^1].Cells[column]);
+            var differs = first.Text != last.Text && first.Text.Length > 0;
+            return column == study.Settings.Count ? ReportCell.Of("any") : differs ? ReportCell.Of($"{first.Text} – {last.Text}") : first;
+        }
+
+        ReportRow ForAny(ReportRow[] rows) => rows[0] with { Cells = [.. rows[0].Cells.Select((_, column) => Merged(rows, column))] };
         var rows = runs.Zip(table.Rows.Chunk(study.Settings[0].Values.Count))
-            .SelectMany(run => run.First.All(run.First[0].IsSameAs) ? [ForAny(run.Second[0])] : run.Second);
+            .SelectMany(run => run.First.All(run.First[0].IsSameAs) ? [ForAny(run.Second)] : run.Second);
         return table with { Rows = [.. rows] };
     }
 
@@ -30,6 +36,8 @@ internal static class SettingStudyTable
         var hasFailover = study.Results.Any(result => result.ShareOf(Promise.Lost) > 0 || result.UnavailableS > 0);
         string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.Of(promise)!.Heading : null;
         static Func<SettingResult, ReportCell> Breaking(Promise promise) => result => TableCells.Percent(result.ShareOf(promise));
+        static Func<SettingResult, ReportCell> CellsOf(Measure measure) =>
+            result => TableCells.Number(result.Sample[measure].Value, measure.Text(result.Sample[measure].Value));
         ReportCell Share(SettingResult result, double share) =>
             TableCells.Number(share, result.Values[0] == first.Values[0] ? "" : NumberText.Percent(share));
         return new TableColumns<SettingResult>
@@ -70,6 +78,7 @@ internal static class SettingStudyTable
             { "unavailable_s_mean", hasFailover ? "time without a primary, mean" : null, one => TableCells.Time(one.UnavailableS) },
             { Measure.Leaked.Name, IfBroken(Promise.CameBack), Breaking(Promise.CameBack) },
             { Measure.TwoPrimaries.Name, IfBroken(Promise.TwoPrimaries), Breaking(Promise.TwoPrimaries) },
+            Measure.InEveryTable.Select(measure => (new ReportColumn(measure.Name, measure.Heading), CellsOf(measure))),
         }.Of("settings", study.Config.Title, study.Results, result => result.Version.Name);
     }
 }

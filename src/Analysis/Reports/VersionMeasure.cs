@@ -13,6 +13,15 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Reads each <see cref="Measure"/> of a version from a sweep's counts. NaN means that the sweep did not measure it.</summary>
 internal static class VersionMeasure
 {
+    /// <summary>Those that stored counts answer. For any other, the first scenarios run again, so it needs no new format.</summary>
+    private static readonly Measure[] _counted =
+    [
+        Measure.Lost, Measure.Leaked, Measure.NotRecovered, Measure.Blocked, Measure.WithoutWrites, Measure.CaughtUp, Measure.WalKept,
+    ];
+
+    /// <summary>A report takes two primaries from its sequences of faults, and prefers quantiles to the mean.</summary>
+    internal static List<Measure> All { get; } = [.. Measure.All.Except([Measure.TwoPrimaries, Measure.Mean])];
+
     /// <summary>The durability modes that promise to keep acknowledged writes; best effort only if the sweep has no other.</summary>
     internal static IReadOnlyList<Durability> ModesOf(SweepFindings findings) => ModesOf(findings.Config, findings.Counts.TotalsOf(0));
 
@@ -55,6 +64,7 @@ internal static class VersionMeasure
             new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS));
         return measure switch
         {
+            _ when IsSampled(measure) => SampleOf(findings, version)[measure],
             _ when measure == Measure.TwoPrimariesPossible => new(TwoPrimariesIn(findings.Safety.Check, version), Interval.Unbounded),
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
@@ -92,6 +102,7 @@ internal static class VersionMeasure
         {
             var both = measure switch
             {
+                _ when IsSampled(measure) => 0,
                 { IsOfSafetyTest: true } => HarmOf(measure, Tested(findings, one)).SharedWith(HarmOf(measure, Tested(findings, rival))),
                 { Topic: Topic.Safety } => BothHarm(findings, measure, findings.IndexOf(one), findings.IndexOf(rival)),
                 { Topic: Topic.Recovery } when pair is not null => pair.Counts.FatesOf(Fate.NotRecovered, Fate.NotRecovered),
@@ -146,12 +157,19 @@ internal static class VersionMeasure
         return new(measure.Text(value), "") { Detail = ends is null ? null : $"95 % interval {ends}" };
     }
 
+    private static bool IsSampled(Measure measure) =>
+        measure is { InTrial: not null, IsOfSafetyTest: false } && !_counted.Contains(measure);
+
+    private static TrialSample SampleOf(SweepFindings findings, ProtocolVersion version) =>
+        findings.Extra.SampleOf(version, findings.Scenarios);
+
     /// <summary>Null unless the measure is a share of one version's scenarios.</summary>
     private static (long Count, long Trials)? CountOf(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
         var totals = findings.TotalsOf(version);
         return measure switch
         {
+            _ when IsSampled(measure) => measure.Statistic is null ? SampleOf(findings, version).CountOf(measure) : null,
             _ when measure == Measure.TwoPrimariesPossible => null,
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -55,13 +56,12 @@ internal static class UnworkableClusters
 
     private static (double SlowReplay, double CopyTooLong, double Outrun) SharesOf(SweepConfig config)
     {
-        var source = config.CreateSource();
-        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
+        var drawn = new ScenarioBuffer(config.CreateSource());
         var (count, slow, tooLong, outrun) = (Math.Min(config.Count, _sampleScenarios), 0.0, 0.0, 0.0);
         for (var scenario = 0; scenario < count; scenario++)
         {
-            source.Draw(scenario, out var parameters, timeline, varied, out var weather);
-            var ratios = BoundaryRatios.Of(in parameters, parameters.WriteRatePerS * weather.FirstOutageS);
+            ref readonly var parameters = ref drawn.Draw(scenario).Parameters;
+            var ratios = BoundaryRatios.Of(in parameters, parameters.WriteRatePerS * drawn.Weather.FirstOutageS);
             slow += ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters) ? 1 : 0;
             var isRefused = !ratios.IsStreamed && ratios.WalDevice * parameters.WalCapacityBytes > parameters.RebuildReservationBytes;
             tooLong += ratios.IsCopyTooLong || isRefused ? 1 : 0;

@@ -30,7 +30,10 @@ internal enum Topic
     Wal,
 }
 
-/// <summary>Something by which alternatives are compared. Less is better.</summary>
+/// <summary>
+/// Something by which alternatives are compared. Less is better. The report, <c>settings</c> and <c>rules</c> all take their measures from
+/// <see cref="All"/>, so a new one needs no change elsewhere.
+/// </summary>
 /// <param name="Name">Its name in verdict.json and in the first table.</param>
 /// <param name="Heading">Its row in that table.</param>
 /// <param name="Topic">What it is about.</param>
@@ -41,15 +44,18 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     private const string _ifPrimaryFails = " if the primary fails too";
 
     internal static Measure Lost { get; } = new(
-        "losses", "acknowledged writes lost", Topic.Safety, "loses acknowledged writes less often", "loses acknowledged writes more often");
+        "losses", "acknowledged writes lost", Topic.Safety, "loses acknowledged writes less often", "loses acknowledged writes more often")
+    { InTrial = trial => trial.Breaks(Promise.Lost) };
 
     internal static Measure Leaked { get; } = new(
         "leaks", "discarded writes come back", Topic.Safety, "brings discarded writes back less often",
-        "brings discarded writes back more often");
+        "brings discarded writes back more often")
+    { InTrial = trial => trial.Breaks(Promise.CameBack) };
 
     internal static Measure TwoPrimaries { get; } = new(
         "two_primaries", "two primaries at once", Topic.Safety, "lets a replaced primary serve less often",
-        "lets a replaced primary serve more often");
+        "lets a replaced primary serve more often")
+    { InTrial = trial => trial.Breaks(Promise.TwoPrimaries) };
 
     /// <summary>1 or 0. A sweep does not count two primaries, so a report asks its sequences of faults.</summary>
     internal static Measure TwoPrimariesPossible { get; } = new(
@@ -64,13 +70,14 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal static Measure NotRecovered { get; } =
         new("not_recovered", "not recovered", Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered")
-        { Gaps = (0.001, 0.01) };
+        { Gaps = (0.001, 0.01), InTrial = trial => trial.Fate == Fate.NotRecovered ? 1 : 0 };
 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
 
     /// <summary>Over the replicas that recover. Only a study of settings uses it, where every scenario runs with every value.</summary>
-    internal static Measure Mean { get; } = Median with { Name = "recovery_s_mean", Heading = "recovery time, mean", Statistic = "mean" };
+    internal static Measure Mean { get; } = Median with
+    { Name = "recovery_s_mean", Heading = "recovery time, mean", Statistic = "mean", InTrial = trial => trial.Outcome.RecoveryS };
 
     /// <summary>The share of scenarios in which one recovers clearly later than the other. Quantiles hide a gain in a minority.</summary>
     internal static Measure Later { get; } =
@@ -83,7 +90,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal static Measure Blocked { get; } =
         new("blocked_s_mean", "writes blocked, mean", Topic.Writes, "blocks writes for less time", "blocks writes longer")
-        { Statistic = "mean" };
+        { Statistic = "mean", InTrial = trial => trial.Outcome.BlockedS };
 
     /// <summary>
     /// It replaces <see cref="Blocked"/> where primaries fail. The time without a primary would mislead, because a primary that is
@@ -91,18 +98,19 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// </summary>
     internal static Measure WithoutWrites { get; } =
         new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
-        { Statistic = "mean" };
+        { Statistic = "mean", InTrial = trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS };
 
     internal static Measure WithoutWritesInTest { get; } = WithoutWrites with
     { Name = "test_without_writes_s_mean", Heading = "write pause in a failover, mean", Condition = _ifPrimaryFails };
 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
-        new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often") { Gaps = (0.01, 1) };
+        new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often")
+        { Gaps = (0.01, 1), InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
 
     internal static Measure WalKept { get; } =
         new("wal_peak_bytes_mean", "most WAL kept, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
-        { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30) };
+        { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30), InTrial = trial => trial.Outcome.WalPeakBytes, IsInEveryTable = true };
 
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
@@ -111,10 +119,19 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         WithoutWrites, WithoutWritesInTest, CaughtUp, WalKept,
     ];
 
-    internal static List<Measure> OfSweeps { get; } = All.FindAll(measure => measure != TwoPrimaries);
+    internal static IEnumerable<Measure> InEveryTable => All.Where(measure => measure.IsInEveryTable);
+
+    /// <summary>
+    /// Its value in one trial: 1 or 0 for a share, bytes under <see cref="Topic.Wal"/>, and otherwise seconds. The measure is the mean of
+    /// these. Null if it is no mean, such as a median.
+    /// </summary>
+    internal Func<FinishedTrial, double>? InTrial { get; init; }
+
+    /// <summary>Whether the main tables of the report, <c>settings</c> and <c>rules</c> end with it.</summary>
+    private bool IsInEveryTable { get; init; }
 
     /// <summary>What to write before a time or a size; null for a share.</summary>
-    internal string? Statistic { get; private init; }
+    internal string? Statistic { get; init; }
 
     /// <summary>When it applies, if not in the sweep's own scenarios.</summary>
     internal string Condition { get; private init; } = "";
@@ -123,6 +140,9 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     private (double Least, double Large) Gaps { get; init; } = Topic == Topic.Safety ? (0, 0.001) : (0, 10);
 
     internal bool IsOfSafetyTest => Condition.Length > 0;
+
+    /// <summary>Whether it takes a failing primary to measure it.</summary>
+    internal bool IsOfFailovers => Topic == Topic.Safety || InTrial == WithoutWrites.InTrial;
 
     internal bool IsLostWrites => this == Lost || this == LostInTest;
 

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -60,41 +59,40 @@ internal static class TradeOffSetting
     /// </summary>
     private static bool Closes(Gap gap, ParameterDefinition setting, double factor, CancellationToken stop)
     {
-        double Between(Outcome[] worse, Outcome[] better) => Of(gap.Measure, worse, better) - Of(gap.Measure, better, worse);
+        double Between(TrialSample worse, TrialSample better)
+        {
+            var contrast = worse.Against(better, gap.Measure);
+            return contrast.Value - contrast.RivalValue;
+        }
+
         var most = (1 - _leastEffect) * Between(gap.WorseTrials, gap.BetterTrials);
         return Run(gap.Sweep, gap.Worse, setting, factor, stop) is { } worse && Between(worse, gap.BetterTrials) <= most
             && Run(gap.Sweep, gap.Better, setting, factor, stop) is { } better && Between(worse, better) <= most;
     }
 
-    private static bool Matters(Measure measure, Outcome[] worse, Outcome[] better) =>
-        measure.Weigh(Of(measure, better, worse), Of(measure, worse, better)) > Weight.None;
+    private static bool Matters(Measure measure, TrialSample worse, TrialSample better) =>
+        worse.Against(better, measure) is var contrast && measure.Weigh(contrast.RivalValue, contrast.Value) > Weight.None;
 
     /// <summary>The first scenarios with one setting multiplied; null if that makes one of them invalid.</summary>
-    private static Outcome[]? Run(
+    private static TrialSample? Run(
         SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double factor, CancellationToken stop)
     {
-        var (source, state, field) = (sweep.CreateSource(version), default(TrialState), setting.Field!.Value);
-        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[ParameterSpace.Slots]);
-        var outcomes = new Outcome[Math.Min(sweep.Count, _scenarios)];
-        for (var index = 0; index < outcomes.Length; index++)
+        var (trials, field) = (new VersionTrials(sweep, version, stop), setting.Field!.Value);
+        var count = (int)Math.Min(sweep.Count, _scenarios);
+        var sample = new TrialSample(count, skipsBestEffort: sweep.Durability.Modes.Count > 1);
+        for (var index = 0; index < count; index++)
         {
-            stop.ThrowIfCancellationRequested();
-            var faults = source.Draw(index, out var parameters, timeline, varied, out _);
+            ref var parameters = ref trials.Drawn.Draw(index).Parameters;
             field.Set(ref parameters, Multiplied(setting, field.Get(ref parameters), factor));
-            var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
-            if (scenario.Validate().Count > 0)
+            if (trials.Drawn.Scenario.Validate().Count > 0)
             {
                 return null;
             }
 
-            outcomes[index] = Simulation.Run(version.Base, in scenario, ref state);
-            if (parameters.Durability == Durability.BestEffort && sweep.Durability.Modes.Count > 1)
-            {
-                (outcomes[index].LostEntries, outcomes[index].LeakedEntries) = (0, 0);
-            }
+            sample.Add(in trials.RunDrawn());
         }
 
-        return outcomes;
+        return sample;
     }
 
     private static double Multiplied(ParameterDefinition setting, double value, double factor)
@@ -108,34 +106,8 @@ internal static class TradeOffSetting
         return setting.IsWhole ? Math.Round(changed) : changed;
     }
 
-    private static double Of(Measure measure, Outcome[] trials, Outcome[] rivals)
-    {
-        static Fate FateOf(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit);
-        static double TimeOf(Outcome trial) => Timings.TimeOf(trial.RecoveryS, FateOf(trial));
-        double Share(Func<Outcome, bool> isCounted) => (double)trials.Count(isCounted) / trials.Length;
-        double Quantile(double share)
-        {
-            // As in the report, trials that need no recovery are left out, and those that end unrecovered rank last.
-            var timesS = trials.Select(trial => FateOf(trial) == Fate.NotRecovered ? double.PositiveInfinity : trial.RecoveryS)
-                .Where(timeS => !double.IsNaN(timeS)).Order().ToList();
-            return timesS.Count == 0 ? double.NaN : timesS[(int)(share * timesS.Count)];
-        }
-
-        return measure switch
-        {
-            { IsLostWrites: true } => Share(trial => trial.LostEntries > 0),
-            { Topic: Topic.Safety } => Share(trial => trial.LeakedEntries > 0),
-            { Topic: Topic.Recovery } => Share(trial => FateOf(trial) == Fate.NotRecovered),
-            { Topic: Topic.Writes } => trials.Average(trial => trial.BlockedS + (measure == Measure.Blocked ? 0 : trial.UnavailableS)),
-            { Topic: Topic.Wal } => trials.Average(trial => trial.WalPeakBytes),
-            _ when measure == Measure.CaughtUp => Share(trial => FateOf(trial) != Fate.CaughtUp),
-            _ when measure == Measure.Later =>
-                (double)trials.Zip(rivals).Count(pair => Clearly.IsLonger(TimeOf(pair.First), TimeOf(pair.Second))) / trials.Length,
-            _ => Quantile(measure == Measure.Tail ? 0.99 : 0.5),
-        };
-    }
-
     /// <summary>One side of a trade-off, with the trials of both versions at the sweep's own settings.</summary>
     private sealed record Gap(
-        Measure Measure, SweepConfig Sweep, ProtocolVersion Worse, ProtocolVersion Better, Outcome[] WorseTrials, Outcome[] BetterTrials);
+        Measure Measure, SweepConfig Sweep, ProtocolVersion Worse, ProtocolVersion Better,
+        TrialSample WorseTrials, TrialSample BetterTrials);
 }

@@ -56,29 +56,28 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
 
     internal static CutOffTrials Of(ScenarioSource source, ProtocolVersion version, long scenarios, CancellationToken stop)
     {
-        var state = default(TrialState);
-        var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[ParameterSpace.Slots]);
+        var trials = new VersionTrials(source, version, stop);
         var (failures, byEvents, byHorizon, events) = (new List<Stranding>(), 0.0, 0.0, 0L);
         var most = Math.Min(scenarios, SafetyTest.MostScenarios);
         for (var index = 0; index < most && failures.Count < _mostFailures && events < WorkBudget.Events; index++)
         {
-            stop.ThrowIfCancellationRequested();
-            var faults = source.Draw(index, out var parameters, timeline, varied, out _);
-            Ending Run(in ScenarioParameters limits)
-            {
-                events += Simulation.Run(version.Base, new Scenario(in limits, timeline.AsSpan(0, faults)), ref state).Events;
-                return state.Result.Ended;
-            }
-
-            var ended = Run(in parameters);
+            ref readonly var trial = ref trials.Run(index);
+            var ended = trial.Result.Ended;
+            events += trial.Result.Events;
             if (ended == Ending.Completed)
             {
                 continue;
             }
 
-            var stranding = StrandingOf(in state);
-            var needsTime = ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable
-                && Run(parameters with { HorizonS = Math.Max(parameters.HorizonS, _liftedHorizonS) }) == Ending.Completed;
+            var (stranding, needsTime) = (StrandingOf(in trial), false);
+            if (ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable)
+            {
+                trials.Drawn.Parameters.HorizonS = Math.Max(trials.Parameters.HorizonS, _liftedHorizonS);
+                ref readonly var longer = ref trials.RunDrawn().Result;
+                events += longer.Events;
+                needsTime = longer.Ended == Ending.Completed;
+            }
+
             failures.Add(needsTime ? Stranding.CutOff : stranding);
             byEvents += ended == Ending.EventBudget ? 1 : 0;
             byHorizon += needsTime ? 1 : 0;

@@ -2,7 +2,6 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 
@@ -20,10 +19,9 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
     private readonly long[] _totals = new long[_totalCount];
     private readonly long[] _behind = new long[config.Protocols.Count];
     private readonly long[] _unrecoverableOfVariants = new long[config.Protocols.Any(one => one.IsVariant) ? config.Protocols.Count : 0];
-    private readonly ScenarioSource _source = config.CreateSource();
-    private readonly ScenarioSource?[] _ofVariants = [.. config.Protocols.Select(one => one.IsVariant ? config.CreateSource(one) : null)];
-    private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
-    private readonly double[] _varied = new double[ParameterSpace.Slots];
+    private readonly ScenarioBuffer _source = new(config.CreateSource());
+    private readonly ScenarioBuffer?[] _ofVariants =
+        [.. config.Protocols.Select(one => one.IsVariant ? new ScenarioBuffer(config.CreateSource(one)) : null)];
 
     public long Scenarios => _totals[_seen];
 
@@ -66,11 +64,7 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
         }
     }
 
-    private RecoveryLimit? LimitOf(ScenarioSource source, long number)
-    {
-        var faults = source.Draw(number, out var parameters, _timeline, _varied, out _);
-        return RecoveryLimit.Of(new Scenario(in parameters, _timeline.AsSpan(0, faults)));
-    }
+    private static RecoveryLimit? LimitOf(ScenarioBuffer source, long number) => RecoveryLimit.Of(source.Draw(number).Scenario);
 
     private void Add(TrialBatch batch, int scenario, RecoveryLimit limit)
     {

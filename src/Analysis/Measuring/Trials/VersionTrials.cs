@@ -4,28 +4,35 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>Simulates any scenario of a config under one version, which the config need not list. Each thread needs its own.</summary>
-internal sealed class VersionTrials(SweepConfig config, ProtocolVersion version, CancellationToken stop)
+internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion version, CancellationToken stop)
 {
-    private readonly ScenarioSource _source = config.With([version]).CreateSource(version);
-    private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
-    private readonly double[] _varied = new double[ParameterSpace.Slots];
-    private ScenarioParameters _parameters;
     private TrialState _state;
-    private int _faults;
 
-    /// <summary>Those of the latest scenario.</summary>
-    public ref readonly ScenarioParameters Parameters => ref _parameters;
+    public VersionTrials(SweepConfig config, ProtocolVersion version, CancellationToken stop)
+        : this(config.With([version]).CreateSource(version), version, stop)
+    {
+    }
 
-    /// <summary>Whether the latest scenario loses a disk.</summary>
-    public bool LosesDisk => _timeline.Take(_faults).Any(fault => fault.Kind == FaultKind.DiskLoss);
+    /// <summary>The latest scenario.</summary>
+    public ScenarioBuffer Drawn { get; } = new(source);
+
+    public ref readonly ScenarioParameters Parameters => ref Drawn.Parameters;
+
+    public bool LosesDisk => Drawn.Faults.Any(fault => fault.Kind == FaultKind.DiskLoss);
 
     /// <summary>The finished trial. It is valid until the next call.</summary>
     public ref readonly TrialState Run(long scenario)
     {
+        Drawn.Draw(scenario);
+        return ref RunDrawn();
+    }
+
+    /// <summary>Simulates <see cref="Drawn"/> as it is now. A caller who has changed it must keep it valid.</summary>
+    public ref readonly TrialState RunDrawn()
+    {
         stop.ThrowIfCancellationRequested();
-        _faults = _source.Draw(scenario, out _parameters, _timeline, _varied, out _);
-        var drawn = new Scenario(in _parameters, _timeline.AsSpan(0, _faults));
-        version.Base.Run(in drawn, Scopes.ForOutcomeOf(in drawn), ref _state);
+        var scenario = Drawn.Scenario;
+        version.Base.Run(in scenario, Scopes.ForOutcomeOf(in scenario), ref _state);
         return ref _state;
     }
 }

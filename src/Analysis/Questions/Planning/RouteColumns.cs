@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Planning;
 
@@ -14,14 +16,18 @@ internal sealed record RouteColumn(string Name, string Heading, string Brief, Fu
     /// <summary>The proposal's five measures, and then the times and the WAL.</summary>
     public static IReadOnlyList<RouteColumn> All { get; } =
     [
-        new("loss_share", "loses writes", "lost", sample => sample.ShareOf(Promise.Lost), Rare),
-        new("leak_share", "discarded writes come back", "come back", sample => sample.ShareOf(Promise.CameBack), Rare),
-        new("not_recovered_share", "not recovered", "not recovered", sample => sample.ShareOf(Promise.NotRecovered), NumberText.Percent),
-        new("rebuilt_share", "rebuilt", "rebuilt", sample => sample.RebuiltShare, NumberText.Percent),
-        new("rebuilt_by_accident_share", "rebuilt by accident", "by accident", sample => sample.AccidentShare, NumberText.Percent),
-        new("recovery_s_median", "recovery time, median", "median recovery", sample => sample.Median.Value, NumberText.DurationOrNever),
-        new("without_writes_s_mean", "time without writes, mean", "without writes", one => one.WithoutWrites.Value, NumberText.Duration),
-        new("wal_peak_bytes_mean", "most WAL kept, mean", "most WAL", sample => sample.WalBytes, NumberText.Bytes),
+        new("loss_share", "loses writes", "lost", sample => sample[Measure.Lost], Rare),
+        new("leak_share", "discarded writes come back", "come back", sample => sample[Measure.Leaked], Rare),
+        new("not_recovered_share", "not recovered", "not recovered", sample => sample[Measure.NotRecovered], NumberText.Percent),
+        new("rebuilt_share", "rebuilt", "rebuilt",
+            sample => sample.Own.ShareOf(Fate.RebuiltByDecision, Fate.RebuiltByAccident), NumberText.Percent),
+        new("rebuilt_by_accident_share", "rebuilt by accident", "by accident",
+            sample => sample.Own.ShareOf(Fate.RebuiltByAccident), NumberText.Percent),
+        new("recovery_s_median", "recovery time, median", "median recovery", sample => sample[Measure.Median], NumberText.DurationOrNever),
+        new("without_writes_s_mean", "time without writes, mean", "without writes",
+            sample => sample[Measure.WithoutWrites], NumberText.Duration),
+        .. Measure.InEveryTable.Select(measure =>
+            new RouteColumn(measure.Name, measure.Heading, measure.Heading.Split(',')[0], sample => sample[measure], measure.Text)),
     ];
 
     /// <summary>A row for each step, with what it changes.</summary>

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 

@@ -111,7 +111,8 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     {
         if (flaw.Sequence is not { } sequence)
         {
-            return flaw.Breaks(DesignSample.BrokenIn(config, design, flaw.Scenario!.Value)) ? flaw : null;
+            var again = new DesignSample(config, design, flaw.Scenario!.Value, count: 1, options.CancellationToken);
+            return again.CountOf(flaw.Promise!.Value) > 0 ? flaw : null;
         }
 
         var (version, cluster, space) = SpaceOf(design, sequence.Space.Parameters.Durability, sequence.Cluster);

@@ -47,18 +47,18 @@ internal sealed class Samples(SweepConfig config, long first, int count, Paralle
     }
 
     /// <summary>The index of the best design. Among equals it is the first.</summary>
-    public int BestOf(IReadOnlyList<Design> designs, bool cheapestFirst = false) => IndexOf(VerdictOn(designs, cheapestFirst).Choice);
-
-    private static int IndexOf(Alternative alternative) => int.Parse(alternative.Name, CultureInfo.InvariantCulture);
+    public int BestOf(IReadOnlyList<Design> designs, bool cheapestFirst = false)
+    {
+        var verdict = VerdictOn(designs, cheapestFirst);
+        return verdict.Alternatives.ToList().IndexOf(verdict.Choice);
+    }
 
     private Verdict VerdictOn(IReadOnlyList<Design> designs, bool cheapestFirst)
     {
         Prepare(designs);
-        DesignSample[] samples = [.. designs.Select(design => _samples[design])];
-        return new(
-            [.. designs.Select((_, index) => new Alternative(index.ToString(CultureInfo.InvariantCulture), ""))],
-            (one, rival) => samples[IndexOf(one)].Against(samples[IndexOf(rival)]),
-            cheapestFirst);
+        List<Alternative> alternatives = [.. designs.Select((_, index) => new Alternative($"design {index}", ""))];
+        var samples = alternatives.Zip(designs).ToDictionary(pair => pair.First, pair => _samples[pair.Second]);
+        return new(alternatives, (one, rival) => samples[one].Against(samples[rival]), cheapestFirst);
     }
 }
 

@@ -74,17 +74,25 @@ internal sealed class Traps(Samples samples, SafetyJudge? judge, CancellationTok
 
         var (plan, search) = (judge.PlanOf(harmed), new SequenceSearch(new(sizeBits: 12), stop));
         bool Breaks(SequenceSpace space, Fault[] steps) => (space.BrokenBy(steps) & Promises.Only(promise)) != 0;
-        IEnumerable<Fault[]> Sequences(SequenceSpace space, int length) => length == 0 ? [[]]
-            : from start in Sequences(space, length - 1)
-              from step in stop.IsCancellationRequested ? throw new OperationCanceledException(stop) : search.StepsAfter(space, start)
-              select (Fault[])[.. start, step];
         var found = from length in Enumerable.Range(1, Math.Min(plan.Faults, SafetyJudge.FewFaults))
                     from mode in plan.Modes
                     from cluster in plan.Clusters
                     let spaces = Array.ConvertAll([harmed, before, cured], design => plan.SpaceOf(design.AsVariant(), mode, cluster))
-                    from steps in Sequences(spaces[0], length)
+                    from steps in Sequences(search, spaces[0], length)
                     where Breaks(spaces[0], steps) && !Breaks(spaces[1], steps) && !Breaks(spaces[2], steps)
                     select new Counterexample(plan.Versions[0], promise, cluster, spaces[0], steps);
         return found.FirstOrDefault();
+    }
+
+    private IEnumerable<Fault[]> Sequences(SequenceSearch search, SequenceSpace space, int length)
+    {
+        foreach (var start in length == 1 ? [[]] : Sequences(search, space, length - 1))
+        {
+            stop.ThrowIfCancellationRequested();
+            foreach (var step in search.StepsAfter(space, start))
+            {
+                yield return [.. start, step];
+            }
+        }
     }
 }

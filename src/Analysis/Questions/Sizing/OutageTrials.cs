@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -36,8 +37,7 @@ internal sealed class OutageTrials
     public OutageTrials(ClusterNumbers cluster)
     {
         Cluster = cluster;
-        var source = cluster.ToConfig().CreateSource();
-        source.Draw(0, out _parameters, new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount], out _);
+        _parameters = new ScenarioBuffer(cluster.ToConfig().CreateSource()).Draw(0).Parameters;
 
         // At worst, a replica returns just after a reconnect attempt. Model that as one more interval away, then immediate detection.
         ReconnectS = _parameters.ReconnectIntervalS;

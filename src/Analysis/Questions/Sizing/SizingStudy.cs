@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -17,9 +18,6 @@ internal static class SizingStudy
     /// <summary>Enough for an answer with three digits.</summary>
     private const double _tolerance = 1.0 / 512;
 
-    /// <summary>Draws a scenario by number, into a reused timeline.</summary>
-    private delegate ReadOnlySpan<Fault> ScenarioFeed(int index, out ScenarioParameters parameters);
-
     private static readonly ParameterDefinition[] _limits =
         [RecoveryParameters.ReservationTtl, VolumeParameters.RetentionTime, VolumeParameters.WalCapacityBytes];
 
@@ -28,36 +26,22 @@ internal static class SizingStudy
     {
         // Each version starts from the previous version's sizes.
         var sizes = new double[scenarios];
-        return
-        [
-            .. from version in config.Protocols
-               let source = config.CreateSource(version)
-               select Curve(version, sizes, _tolerance, () => FeedOf(source), threads, stop),
-        ];
+        return [.. config.Protocols.Select(version => Curve(version, config.CreateSource(version), sizes, threads, stop))];
     }
 
-    private static ScenarioFeed FeedOf(ScenarioSource source)
-    {
-        var timeline = new Fault[ScenarioSource.TimelineCapacity];
-        var varied = new double[source.VariedCount];
-        return (int index, out ScenarioParameters parameters) =>
-            timeline.AsSpan(0, source.Draw(index, out parameters, timeline, varied, out _));
-    }
-
-    private static RetentionCurve Curve(
-        ProtocolVersion version, double[] sizes, double tolerance, Func<ScenarioFeed> createFeed, int threads, CancellationToken stop)
+    private static RetentionCurve Curve(ProtocolVersion version, ScenarioSource source, double[] sizes, int threads, CancellationToken stop)
     {
         var count = sizes.Length;
         var obstacles = new Cause[count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
         InParallel.For((count + _chunkSize - 1) / _chunkSize, options, part =>
         {
-            var feed = createFeed();
-            var search = new LeastRetention(version, tolerance);
+            var drawn = new ScenarioBuffer(source);
+            var search = new LeastRetention(version, _tolerance);
             for (var index = part * _chunkSize; index < Math.Min(count, (part + 1) * _chunkSize); index++)
             {
-                var timeline = feed(index, out var parameters);
-                sizes[index] = search.Find(in parameters, timeline, sizes[index]);
+                drawn.Draw(index);
+                sizes[index] = search.Find(in drawn.Parameters, drawn.Faults, sizes[index]);
                 obstacles[index] = search.Obstacle;
             }
         });
@@ -74,13 +58,14 @@ internal static class SizingStudy
     {
         const int Sample = 4000;
         const double Noticed = 0.01;
-        var feed = FeedOf(config.CreateSource(version));
+        var drawn = new ScenarioBuffer(config.CreateSource(version));
         var search = new LeastRetention(version, _tolerance);
         var (today, catchUpS) = (0, 0.0);
         var covered = new List<(ScenarioParameters Own, ScenarioParameters Free, Fault[] Timeline)>();
         for (var index = 0; index < Sample; index++)
         {
-            var timeline = feed(index, out var parameters);
+            drawn.Draw(index);
+            var (parameters, timeline) = (drawn.Parameters, drawn.Faults);
             today += search.GetsThrough(in parameters, timeline) ? 1 : 0;
             var free = LeastRetention.Unlimited(in parameters);
             LeastRetention.SetSize(version, ref free, Math.Max(retentionBytes, parameters.CheckpointWindowBytes));

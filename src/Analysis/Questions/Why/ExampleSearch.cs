@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
@@ -17,6 +18,9 @@ internal sealed record FoundExample(string Text, byte[] Json, NamedScenario Scen
 /// </summary>
 internal static class ExampleSearch
 {
+    /// <summary>An example must keep half of its harm, or 300 seconds or entries if that is less.</summary>
+    private const double _enoughSeverity = 300;
+
     private const int _mostCauses = 8;
     private const int _startsOfACause = 10;
     private const int _climbingSteps = 400;
@@ -40,7 +44,7 @@ internal static class ExampleSearch
         ScenarioMixer.For(starts.Length, survey.Config, options, (mixer, index) =>
         {
             Climb(mixer, question, factors, starts[index]);
-            shrunk[index] = Shrinker.Shrink(question, mixer.ToExample(question));
+            shrunk[index] = Shrink(question, mixer.ToExample(question));
         });
 
         // First the smallest of each cause, then those that need other kinds of fault.
@@ -135,5 +139,21 @@ internal static class ExampleSearch
         var causes = new[] { question.CausesOf(trials).GaveUp, question.CausesOf(trials).Stuck }.OfType<Cause>().Distinct()
             .Select(cause => CauseWords.Of(cause)).ToList();
         return $"{question.Version.Label} {what}{(causes.Count == 0 ? "" : $": {string.Join(", and then ", causes)}")}.";
+    }
+
+    /// <summary>The simplest example whose event has the same cause, and its trials; null if the original lacks the event.</summary>
+    private static (Example Example, TrialPair Trials)? Shrink(Question question, Example example)
+    {
+        var state = default(TrialState);
+        if (question.Run(example, ref state) is not { } first || question.SeverityOf(first) == 0)
+        {
+            return null;
+        }
+
+        var leastSeverity = Math.Min(question.SeverityOf(first) / 2, _enoughSeverity);
+        bool Shows(Example candidate) => question.Run(candidate, ref state) is { } trials
+            && question.SeverityOf(trials) >= leastSeverity && question.CausesOf(trials) == question.CausesOf(first);
+        var simplest = new Shrinker(example, Shows).Shrink(keepsParameters: false);
+        return (simplest, question.Run(simplest, ref state)!.Value);
     }
 }

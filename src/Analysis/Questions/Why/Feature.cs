@@ -5,7 +5,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
 
-/// <summary>A number of a scenario that a rule can use.</summary>
+/// <summary>A number of a scenario that a pattern can use.</summary>
 /// <param name="Name">What it is, as the subject of a sentence.</param>
 /// <param name="Unit">What it measures.</param>
 /// <param name="Of">Its value in the scenario that a mixer simulated last; NaN if it has none.</param>
@@ -27,7 +27,7 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
     private (string Yes, string No)? Words { get; init; }
 
     /// <summary>
-    /// Ratios such as V2's boundaries, the weather, and all varying parameters. On a tie, a rule uses the earlier feature.
+    /// Ratios such as V2's boundaries, the weather, and all varying parameters. On a tie, a pattern uses the earlier feature.
     /// </summary>
     public static List<Feature> AllOf(SweepConfig config, ProtocolVersion version)
     {
@@ -73,20 +73,6 @@ internal sealed record Feature(string Name, UnitKind Unit, Func<ScenarioMixer, W
             .. config.Specs.For(version).Varied.Select((parameter, index) =>
                 new Feature(parameter.Key, parameter.Unit, (mixer, _) => mixer.Varied[index]) { Key = parameter.Key }),
         ];
-    }
-
-    /// <summary>Rounds to significant digits in the value's display unit.</summary>
-    public static double Rounded(double value, UnitKind unit, int digits)
-    {
-        var scale = unit is UnitKind.Duration ? (value >= 2 * Units.Hour ? Units.Hour : value >= 120 ? 60 : 1) : 1.0;
-        while (unit is UnitKind.Size or UnitKind.ByteRate && double.IsFinite(value) && value >= 1000 * scale)
-        {
-            scale *= 1024;
-        }
-
-        var text = (value / scale).ToString($"E{digits - 1}", CultureInfo.InvariantCulture);
-        var rounded = scale * double.Parse(text, CultureInfo.InvariantCulture);
-        return unit is UnitKind.Size or UnitKind.Count ? Math.Round(rounded) : rounded;
     }
 
     /// <summary>Describes a lower bound, an upper bound, or both.</summary>

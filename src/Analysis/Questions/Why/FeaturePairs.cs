@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Why;
@@ -72,6 +73,6 @@ internal static class FeaturePairs
     private static double Typical(FeatureValues part)
     {
         double[] sorted = [.. part.Values.Where(value => value > 0 && double.IsFinite(value)).Take(_medianSample).Order()];
-        return sorted.Length == 0 ? 1 : Feature.Rounded(sorted[sorted.Length / 2], part.Feature.Unit, 1);
+        return sorted.Length == 0 ? 1 : Shrinker.Rounded(sorted[sorted.Length / 2], part.Feature.Unit, 1);
     }
 }

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
 
@@ -21,7 +22,7 @@ internal sealed class NeededDefaults
     {
         var (parameters, state) = (example.Resolve(), default(TrialState));
         bool Avoids(Example changed) =>
-            changed.Run(question, ref state) is { } trials && question.SeverityOf(trials) <= _negligible * severity;
+            question.Run(changed, ref state) is { } trials && question.SeverityOf(trials) <= _negligible * severity;
         IEnumerable<double> OtherValues(ParameterDefinition parameter, double value) =>
             parameter == ScriptParameters.ControlPhase ? [parameters.ControlCycleS / 2]
             : Units.Words(parameter.Unit) is [_, ..] words ? words.Select((_, index) => (double)index)

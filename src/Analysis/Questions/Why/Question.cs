@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Why;
@@ -60,6 +61,18 @@ internal sealed record Question(ProtocolVersion Version, BadEvent Event, Protoco
     /// <summary>The two scenarios differ only if a version is a variant, which has its own settings in its scenario.</summary>
     public TrialPair Run(in Scenario own, in Scenario other, ref TrialState state) =>
         new(WatchedTrial.Run(Version.Base, in own, ref state), Than is null ? default : WatchedTrial.Run(Than.Base, in other, ref state));
+
+    /// <summary>Null if the example is invalid.</summary>
+    public TrialPair? Run(Example example, ref TrialState state)
+    {
+        var (parameters, others) = (example.Resolve(Version), example.Resolve(Than));
+        var scenario = new Scenario(in parameters, example.Timeline);
+        var other = new Scenario(in others, scenario.Timeline);
+        var isInRange =
+            example.Values.All(pair => pair.Value >= pair.Key.Min && (pair.Value <= pair.Key.Max || double.IsPositiveInfinity(pair.Value)));
+        var isValid = scenario.Validate().Count == 0 && (example.Variants.IsEmpty || other.Validate().Count == 0);
+        return isInRange && isValid ? Run(in scenario, in other, ref state) : null;
+    }
 
     /// <summary>How bad the event is in a scenario; 0 if it does not happen, or does not count.</summary>
     public double SeverityOf(in TrialPair trials)

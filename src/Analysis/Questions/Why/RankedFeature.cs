@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Checking;
+
 namespace WalSweep.Analysis.Why;
 
 /// <summary>Rates a condition by the cases and the scenarios that it matches. Higher is better.</summary>
@@ -19,7 +21,7 @@ internal sealed class RankedFeature
     {
         (Feature, Position) = (feature, position);
         _thresholds =
-            [.. sample.Select(at => values[at]).Where(double.IsFinite).Select(value => Feature.Rounded(value, feature.Unit, 2))
+            [.. sample.Select(at => values[at]).Where(double.IsFinite).Select(value => Shrinker.Rounded(value, feature.Unit, 2))
                 .Distinct().Order()];
         int RankOf(double value) => double.IsNaN(value) ? -1 : Array.BinarySearch(_thresholds, value) is var at && at >= 0 ? at : ~at;
         Ranks = Array.ConvertAll(values, value => (short)RankOf(value));

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -11,9 +13,9 @@ internal sealed class ScenarioMixer
 {
     private readonly long[] _mix = new long[ParameterSpace.Slots];
     private readonly SweepConfig _config;
-    private readonly Drawn _ofSweep;
-    private readonly Dictionary<ProtocolVersion, Drawn> _ofVariants = [];
-    private Drawn _own;
+    private readonly ScenarioBuffer _ofSweep;
+    private readonly Dictionary<ProtocolVersion, ScenarioBuffer> _ofVariants = [];
+    private ScenarioBuffer _own;
     private TrialState _state;
     private long _scenario;
 
@@ -70,7 +72,7 @@ internal sealed class ScenarioMixer
             [.. question.Versions.OfType<Variant>().Select(one => Example.Fixed(one, DrawFor(one).Scenario.Parameters, _config.Specs))],
     };
 
-    private Drawn DrawFor(ProtocolVersion version)
+    private ScenarioBuffer DrawFor(ProtocolVersion version)
     {
         if (version.IsVariant && !_ofVariants.ContainsKey(version))
         {
@@ -78,28 +80,5 @@ internal sealed class ScenarioMixer
         }
 
         return (version.IsVariant ? _ofVariants[version] : _ofSweep).Draw(_scenario);
-    }
-
-    /// <summary>The scenario that a source drew last.</summary>
-    private sealed class Drawn(ScenarioSource source)
-    {
-        private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
-        private ScenarioParameters _parameters;
-        private int _faultCount;
-
-        public Scenario Scenario => new(in _parameters, _timeline.AsSpan(0, _faultCount));
-
-        public IEnumerable<Fault> Faults => _timeline.Take(_faultCount);
-
-        public double[] Varied { get; } = new double[source.VariedCount];
-
-        public WeatherSummary Weather { get; private set; }
-
-        public Drawn Draw(long scenario)
-        {
-            _faultCount = source.Draw(scenario, out _parameters, _timeline, Varied, out var weather);
-            Weather = weather;
-            return this;
-        }
     }
 }

@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Why;
 /// <summary>Simulates a config's first scenarios under two versions, and records what the questions need.</summary>
 internal sealed class Survey
 {
-    /// <summary>Half are for learning rules, and half for testing them.</summary>
+    /// <summary>Half are for learning patterns, and half for testing them.</summary>
     public const int Scenarios = 80_000;
 
     private readonly Dictionary<BadEvent, double[]> _severities;

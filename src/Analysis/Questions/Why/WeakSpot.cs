@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -27,15 +28,15 @@ public sealed class WeakSpot
     /// <summary>The share of the config's scenarios in which it happens.</summary>
     public double Share => (double)_cases / Survey.Scenarios;
 
-    /// <summary>Up to three rules in words for where it happens, each confirmed on scenarios that it was not learned from.</summary>
-    public IReadOnlyList<string> Rules => [.. FoundRules.Select(rule => rule.Text.Replace('\u00a0', ' '))];
+    /// <summary>Up to three patterns in words for where it happens, each confirmed on scenarios that it was not learned from.</summary>
+    public IReadOnlyList<string> Rules => [.. FoundPatterns.Select(pattern => pattern.Text.Replace('\u00a0', ' '))];
 
     /// <summary>The smallest example for each cause.</summary>
     public IReadOnlyList<NamedScenario> Examples => [.. FoundExamples.Select(example => example.Scenario)];
 
     internal Question Question { get; }
 
-    internal IReadOnlyList<Rule> FoundRules { get; private init; } = [];
+    internal IReadOnlyList<Pattern> FoundPatterns { get; private init; } = [];
 
     internal IReadOnlyList<Effect> Effects { get; private init; } = [];
 
@@ -75,15 +76,15 @@ public sealed class WeakSpot
 
         progress("2/4 measuring effects");
         var effects = Why.Effects.Of(survey, question, options);
-        progress("3/4 looking for rules");
+        progress("3/4 looking for patterns");
         var pairs = FeaturePairs.Of(survey.Features, survey.Values, effects);
-        var rules = new RuleFinder(
+        var patterns = new PatternFinder(
             [.. survey.Features, .. pairs.Select(pair => pair.Feature)], [.. survey.Values, .. pairs.Select(pair => pair.Values)],
             survey.CasesOf(question), options).Find();
         progress("4/4 shrinking examples");
         return new(survey, question)
         {
-            FoundRules = rules,
+            FoundPatterns = patterns,
             Effects = effects,
             FoundExamples = ExampleSearch.Find(survey, question, MostExamples, options),
         };
@@ -105,7 +106,7 @@ public sealed class WeakSpot
     internal IEnumerable<string> Lines() => _cases == 0 ? [HowOften()] :
     [
         HowOften(), "",
-        "Where:", .. RuleLines(), "",
+        "Where:", .. PatternLines(), "",
         "What matters (total effect):", .. EffectLines(), "",
         FoundExamples.Count < MostExamples ? "Smallest examples:" : "Smallest examples of the commonest causes:", .. ExampleLines(),
     ];
@@ -117,7 +118,7 @@ public sealed class WeakSpot
     internal string HowOften()
     {
         var (interval, all) = (Proportion.Of(_cases, Survey.Scenarios), NumberText.Count(Survey.Scenarios));
-        static string Percent(double share) => NumberText.ExactPercent(Feature.Rounded(share, UnitKind.Ratio, share < 0.01 ? 2 : 3));
+        static string Percent(double share) => NumberText.ExactPercent(Shrinker.Rounded(share, UnitKind.Ratio, share < 0.01 ? 2 : 3));
         return _cases == 0
             ? $"{Question.Text} in 0 of {all} scenarios of {_configName}. The true share is under {Percent(interval.High)} "
                 + "(95 % confidence)."
@@ -126,11 +127,11 @@ public sealed class WeakSpot
                 + (NumberText.Between(interval, Percent) is { } ends ? $" ({ends})." : ".");
     }
 
-    private IEnumerable<string> RuleLines() => _cases == Survey.Scenarios ? ["  Everywhere."]
-        : FoundRules.Count == 0 ? ["  No simple rule says where."]
-        : FoundRules.Select(rule =>
-            $"  - If {rule.Text}, it happens in {NumberText.Percent(rule.Precision)} of the scenarios. "
-            + $"This explains {NumberText.Percent(rule.Coverage)} of all cases.");
+    private IEnumerable<string> PatternLines() => _cases == Survey.Scenarios ? ["  Everywhere."]
+        : FoundPatterns.Count == 0 ? ["  No simple pattern says where."]
+        : FoundPatterns.Select(pattern =>
+            $"  - If {pattern.Text}, it happens in {NumberText.Percent(pattern.Precision)} of the scenarios. "
+            + $"This explains {NumberText.Percent(pattern.Coverage)} of all cases.");
 
     private IEnumerable<string> EffectLines()
     {

@@ -35,7 +35,7 @@ internal static class AnswerTable
         };
 
         List<Measure> costs = [Measure.Median, VersionMeasure.HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked];
-        costs.AddRange(findings.Counts.Find<VerdictCounts>() is null ? [] : [Measure.WalKept]);
+        costs.AddRange(Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []));
         var further = named.Select(one => one.Measure).Except([lost, Measure.NotRecovered, Measure.CaughtUp, Measure.Later]);
         foreach (var measure in costs.Union(further))
         {

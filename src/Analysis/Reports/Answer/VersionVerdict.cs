@@ -110,7 +110,7 @@ internal sealed class VersionVerdict
     /// <summary>Two primaries are left out if a measured share already shows the same version to be less safe.</summary>
     private List<Contrast> Compare(ProtocolVersion one, ProtocolVersion rival)
     {
-        var all = Measure.OfSweeps.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, one, rival));
+        var all = VersionMeasure.All.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, one, rival));
         var ofSafety = all.FindAll(found => found is { Measure.Topic: Topic.Safety, Weight: > Weight.None });
         var agree = ofSafety.Count > 1 && ofSafety.TrueForAll(found => found.IsGain == ofSafety[0].IsGain);
         return all.FindAll(found => !agree || found.Measure != Measure.TwoPrimariesPossible);

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Why;
 using WalSweep.Tests.Sweep.Running;
 
@@ -16,7 +17,7 @@ public sealed class WhyTests
 
     [Fact]
     [Heavy]
-    public void A_planted_flaw_is_found_with_its_rule_and_a_small_example()
+    public void A_planted_flaw_is_found_with_its_pattern_and_a_small_example()
     {
         var config = Config("""
             "parameters": { "write_rate": { "log_uniform": ["100/s", "10k/s"] }, "retention_bytes": { "log_uniform": ["8GiB", "16GiB"] },
@@ -30,7 +31,7 @@ public sealed class WhyTests
         var spot = WeakSpot.Find(config, flawed, "rebuilt", than: ProtocolVersion.V2);
 
         Assert.Matches("^the backlog in entries is over (49|50),000$", spot.Rules[0]);
-        Assert.All([spot.FoundRules[0].Coverage, spot.FoundRules[0].Precision], share => Assert.InRange(share, 0.97, 1));
+        Assert.All([spot.FoundPatterns[0].Coverage, spot.FoundPatterns[0].Precision], share => Assert.InRange(share, 0.97, 1));
         Assert.Equal(["outage", "write_rate"], spot.Effects.Take(2).Select(effect => effect.Name).Order());
         var (parameters, timeline) = (spot.Examples[0].Parameters, spot.Examples[0].Timeline.ToArray());
         int Rebuilds(ProtocolVersion version) => Simulation.Run(version, new Scenario(in parameters, timeline)).Rebuilds;
@@ -134,12 +135,12 @@ public sealed class WhyTests
     }
 
     [Fact]
-    public void No_rule_is_found_in_pure_noise()
+    public void No_pattern_is_found_in_pure_noise()
     {
         var random = new Random(1);
         Feature[] features = [.. Enumerable.Range(0, 20).Select(index => new Feature($"x{index}", UnitKind.Ratio, (_, _) => 0))];
         double[][] values = [.. features.Select(_ => Enumerable.Range(0, 4000).Select(_ => random.NextDouble()).ToArray())];
-        Assert.Empty(new RuleFinder(features, values, [.. Enumerable.Range(0, 4000).Select(_ => random.Next(2) == 0)], new()).Find());
+        Assert.Empty(new PatternFinder(features, values, [.. Enumerable.Range(0, 4000).Select(_ => random.Next(2) == 0)], new()).Find());
     }
 
     /// <summary>

@@ -10,8 +10,6 @@ internal struct PairedMeans
 
     private const double _leastFactor = 1.25;
 
-    private static readonly double _errorsOfInterval = Interval.StandardErrors(Interval.DefaultConfidence);
-
     private MeasureValues _counts, _before, _after, _beforeSquares, _afterSquares, _changeSquares;
 
     public readonly long Scenarios => CountOf(LimitMeasure.NotRecovered);
@@ -78,9 +76,8 @@ internal struct PairedMeans
 
     private readonly Measured MeanOf(LimitMeasure measure, double sum, double squares)
     {
-        var count = _counts[measure.Index];
-        var mean = sum / count;
-        var half = _errorsOfInterval * Math.Sqrt(Math.Max(0, (squares / count) - (mean * mean)) / count);
-        return new(measure.FromMean(mean), new(measure.FromMean(mean - half), measure.FromMean(mean + half)));
+        var (mean, interval) = new MeanSums(_counts[measure.Index], sum, squares).Mean;
+        var (low, high) = CountOf(measure) < 2 ? Interval.At(mean) : interval;
+        return new(measure.FromMean(mean), new(measure.FromMean(low), measure.FromMean(high)));
     }
 }

@@ -7,7 +7,7 @@ using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Why;
+namespace WalSweep.Analysis.Checking;
 
 /// <summary>A scenario as in a file: explicit parameters and faults, with defaults for the rest.</summary>
 internal sealed record Example(
@@ -82,18 +82,6 @@ internal sealed record Example(
 
         return defaults with { Durability = Durability };
     });
-
-    /// <summary>Null if the scenario is invalid.</summary>
-    public TrialPair? Run(Question question, ref TrialState state)
-    {
-        var (parameters, others) = (Resolve(question.Version), Resolve(question.Than));
-        var scenario = new Scenario(in parameters, Timeline);
-        var other = new Scenario(in others, scenario.Timeline);
-        var isInRange =
-            Values.All(pair => pair.Value >= pair.Key.Min && (pair.Value <= pair.Key.Max || double.IsPositiveInfinity(pair.Value)));
-        var isValid = scenario.Validate().Count == 0 && (Variants.IsEmpty || other.Validate().Count == 0);
-        return isInRange && isValid ? question.Run(in scenario, in other, ref state) : null;
-    }
 
     /// <summary>Its faults and its parameters as a sentence.</summary>
     public string Text()

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;

@@ -1,6 +1,6 @@
 using WalSweep.Sweep.Space;
 
-namespace WalSweep.Analysis.Why;
+namespace WalSweep.Analysis.Checking;
 
 /// <summary>
 /// Simplifies an example while <paramref name="stillShows"/> accepts it: drops faults, restores defaults, and shortens and rounds
@@ -10,28 +10,9 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 {
     private const int _passes = 3;
 
-    /// <summary>An example must keep half of its harm, or 300 seconds or entries if that is less.</summary>
-    private const double _enoughSeverity = 300;
-
     private static readonly double[] _roundTimesS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600];
 
     private Example _example = example;
-
-    /// <summary>The simplest example whose event has the same cause, and its trials; null if the original lacks the event.</summary>
-    public static (Example Example, TrialPair Trials)? Shrink(Question question, Example example)
-    {
-        var state = default(TrialState);
-        if (example.Run(question, ref state) is not { } first || question.SeverityOf(first) == 0)
-        {
-            return null;
-        }
-
-        var leastSeverity = Math.Min(question.SeverityOf(first) / 2, _enoughSeverity);
-        bool Shows(Example candidate) => candidate.Run(question, ref state) is { } trials
-            && question.SeverityOf(trials) >= leastSeverity && question.CausesOf(trials) == question.CausesOf(first);
-        var simplest = new Shrinker(example, Shows).Shrink(keepsParameters: false);
-        return (simplest, simplest.Run(question, ref state)!.Value);
-    }
 
     public Example Shrink(bool keepsParameters)
     {
@@ -52,9 +33,23 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         return _example;
     }
 
+    /// <summary>Rounds to significant digits in the value's display unit.</summary>
+    public static double Rounded(double value, UnitKind unit, int digits)
+    {
+        var scale = unit is UnitKind.Duration ? (value >= 2 * Units.Hour ? Units.Hour : value >= 120 ? 60 : 1) : 1.0;
+        while (unit is UnitKind.Size or UnitKind.ByteRate && double.IsFinite(value) && value >= 1000 * scale)
+        {
+            scale *= 1024;
+        }
+
+        var text = (value / scale).ToString($"E{digits - 1}", CultureInfo.InvariantCulture);
+        var rounded = scale * double.Parse(text, CultureInfo.InvariantCulture);
+        return unit is UnitKind.Size or UnitKind.Count ? Math.Round(rounded) : rounded;
+    }
+
     /// <summary>Roundings to 1…9 digits, stopping at the first that equals the value.</summary>
     private static IEnumerable<double> Rounder(double value, UnitKind unit) =>
-        Enumerable.Range(1, 9).Select(digits => Feature.Rounded(value, unit, digits))
+        Enumerable.Range(1, 9).Select(digits => Rounded(value, unit, digits))
             .TakeWhile(rounded => rounded != value && double.IsFinite(value));
 
     private bool Try(Example candidate)

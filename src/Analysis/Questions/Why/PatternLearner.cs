@@ -15,29 +15,29 @@ internal sealed record Sample(int[] Cases, int[] Others)
         return new([.. byCase[true]], [.. byCase[false]]);
     }
 
-    public Sample Matching(List<Condition> rule) => rule.Aggregate(this, (sample, condition) => sample.Where(condition.Matches));
+    public Sample Matching(List<Condition> pattern) => pattern.Aggregate(this, (sample, condition) => sample.Where(condition.Matches));
 
-    public Sample NotMatching(List<Condition> rule) => Where(scenario => !rule.TrueForAll(condition => condition.Matches(scenario)));
+    public Sample NotMatching(List<Condition> pattern) => Where(scenario => !pattern.TrueForAll(condition => condition.Matches(scenario)));
 
     private Sample Where(Predicate<int> keep) => new(Array.FindAll(Cases, keep), Array.FindAll(Others, keep));
 }
 
-/// <summary>Learns the one rule that best picks out the cases of a sample.</summary>
-internal sealed class RuleLearner(IReadOnlyList<RankedFeature> features, Sample sample, int mostConditions)
+/// <summary>Learns the one pattern that best picks out the cases of a sample.</summary>
+internal sealed class PatternLearner(IReadOnlyList<RankedFeature> features, Sample sample, int mostConditions)
 {
     /// <summary>A condition must raise the score this much to be worth reading.</summary>
     private const double _leastGain = 0.015;
 
-    /// <summary>A rule of a richer form must raise the score this much to replace a simpler one.</summary>
+    /// <summary>A pattern of a richer form must raise the score this much to replace a simpler one.</summary>
     private const double _leastGainOfForm = 0.05;
 
-    /// <summary>Within a rule, a pair's score counts this much, so a single parameter wins if it is nearly as good.</summary>
+    /// <summary>Within a pattern, a pair's score counts this much, so a single parameter wins if it is nearly as good.</summary>
     private const double _weightOfPair = 0.97;
 
     /// <summary>The same for a range. It is lower, because a second threshold easily stands in for some other condition.</summary>
     private const double _weightOfRange = 0.92;
 
-    /// <summary>What a rule may use. Each form includes those before it.</summary>
+    /// <summary>What a pattern may use. Each form includes those before it.</summary>
     private enum Form
     {
         Thresholds,
@@ -45,20 +45,20 @@ internal sealed class RuleLearner(IReadOnlyList<RankedFeature> features, Sample 
         Pairs,
     }
 
-    /// <summary>The conditions of the simplest rule that does about as well as any; none if nothing tells the cases apart.</summary>
+    /// <summary>The conditions of the simplest pattern that does about as well as any; none if nothing tells the cases apart.</summary>
     public List<Condition> Learn()
     {
-        var rule = Learn(Form.Thresholds);
+        var pattern = Learn(Form.Thresholds);
         foreach (var form in (Form[])[Form.Ranges, Form.Pairs])
         {
-            var needed = ScoreOf(rule) + _leastGainOfForm;
+            var needed = ScoreOf(pattern) + _leastGainOfForm;
             if (needed <= 1 && Learn(form) is var richer && ScoreOf(richer) >= needed)
             {
-                rule = richer;
+                pattern = richer;
             }
         }
 
-        return rule;
+        return pattern;
     }
 
     private List<Condition> Learn(Form form) => Prune(Grow(form), form);
@@ -66,39 +66,40 @@ internal sealed class RuleLearner(IReadOnlyList<RankedFeature> features, Sample 
     /// <summary>Adds the most informative conditions, by Quinlan's FOIL gain.</summary>
     private List<Condition> Grow(Form form)
     {
-        var rule = new List<Condition>();
-        while (rule.Count < mostConditions)
+        var pattern = new List<Condition>();
+        while (pattern.Count < mostConditions)
         {
-            var matched = sample.Matching(rule);
+            var matched = sample.Matching(pattern);
             var before = DeterministicMath.Log(matched.CaseShare);
             if (Best(matched, form, (cases, all) => cases * (DeterministicMath.Log((double)cases / all) - before)) is not { } next)
             {
                 break;
             }
 
-            rule.Add(next);
+            pattern.Add(next);
         }
 
-        return rule;
+        return pattern;
     }
 
     /// <summary>Chooses each condition again given the others, and drops the weak ones.</summary>
-    private List<Condition> Prune(List<Condition> rule, Form form)
+    private List<Condition> Prune(List<Condition> pattern, Form form)
     {
-        for (var step = 0; step < 2 * mostConditions && rule.Count > 0; step++)
+        for (var step = 0; step < 2 * mostConditions && pattern.Count > 0; step++)
         {
-            var others = rule[1..];
+            var others = pattern[1..];
             var best = Best(sample.Matching(others), form, Score);
-            rule = best is { } found && ScoreOf([.. others, found]) >= ScoreOf(others) + _leastGain ? [.. others, found] : others;
+            pattern = best is { } found && ScoreOf([.. others, found]) >= ScoreOf(others) + _leastGain ? [.. others, found] : others;
         }
 
-        return rule;
+        return pattern;
     }
 
     /// <summary>The F-measure, with precision counting twice as much as coverage.</summary>
     private double Score(int cases, int scenarios) => 1.25 * cases / ((0.25 * sample.Cases.Length) + scenarios);
 
-    private double ScoreOf(List<Condition> rule) => sample.Matching(rule) is var matched ? Score(matched.Cases.Length, matched.Count) : 0;
+    private double ScoreOf(List<Condition> pattern) =>
+        sample.Matching(pattern) is var matched ? Score(matched.Cases.Length, matched.Count) : 0;
 
     /// <summary>The condition with the highest positive score among some scenarios.</summary>
     private Condition? Best(Sample among, Form form, Scoring scoring)

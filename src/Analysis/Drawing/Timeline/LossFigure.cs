@@ -1,7 +1,8 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Checking;
+namespace WalSweep.Analysis.Timeline;
 
 /// <summary>
 /// A <see cref="LossStory"/> as lanes: a row for each node, and a column for each phase. Columns are equally wide, because the phases last

@@ -3,19 +3,19 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Why;
 
-/// <summary>A rule in words, with its score on the test half of the scenarios.</summary>
+/// <summary>A pattern in words, with its score on the test half of the scenarios.</summary>
 /// <param name="Text">Its conditions.</param>
 /// <param name="Coverage">The share of all cases that it covers.</param>
 /// <param name="Precision">The share of its scenarios that are cases.</param>
-internal sealed record Rule(string Text, double Coverage, double Precision);
+internal sealed record Pattern(string Text, double Coverage, double Precision);
 
 /// <summary>
-/// Finds up to three rules for where an event happens. Each is learned from the uncovered cases in the first half of the scenarios, and
+/// Finds up to three patterns for where an event happens. Each is learned from the uncovered cases in the first half of the scenarios, and
 /// kept only if the second half confirms it.
 /// </summary>
-internal sealed class RuleFinder
+internal sealed class PatternFinder
 {
-    private const int _mostRules = 3;
+    private const int _mostPatterns = 3;
     private const int _mostConditions = 3;
     private const int _leastCases = 10;
     private const double _leastPrecision = 0.6;
@@ -29,7 +29,7 @@ internal sealed class RuleFinder
     private readonly Sample _test;
 
     /// <summary>Ranks <paramref name="values"/>, which are indexed by feature and scenario.</summary>
-    public RuleFinder(IReadOnlyList<Feature> features, double[][] values, bool[] isCase, ParallelOptions options)
+    public PatternFinder(IReadOnlyList<Feature> features, double[][] values, bool[] isCase, ParallelOptions options)
     {
         var half = isCase.Length / 2;
         (_training, _test, _features) = (Sample.Of(isCase, 0, half), Sample.Of(isCase, half, half), new RankedFeature[features.Count]);
@@ -37,16 +37,17 @@ internal sealed class RuleFinder
         InParallel.For(features.Count, options, index => _features[index] = new(features[index], index, values[index], sources));
     }
 
-    /// <summary>If no short rule holds, tries one with a further condition: it is harder to read, but better than none.</summary>
-    public List<Rule> Find() => Find(_mostRules, _mostConditions) is [_, ..] rules ? rules : Find(mostRules: 1, _mostConditions + 1);
+    /// <summary>If no short pattern holds, tries one with a further condition: it is harder to read, but better than none.</summary>
+    public List<Pattern> Find() =>
+        Find(_mostPatterns, _mostConditions) is [_, ..] patterns ? patterns : Find(mostPatterns: 1, _mostConditions + 1);
 
-    private List<Rule> Find(int mostRules, int mostConditions)
+    private List<Pattern> Find(int mostPatterns, int mostConditions)
     {
-        var rules = new List<Rule>();
+        var patterns = new List<Pattern>();
         var (uncoveredTraining, uncoveredTest) = (_training, _test);
-        for (var attempt = 0; attempt < mostRules && uncoveredTraining.Cases.Length >= _leastCases; attempt++)
+        for (var attempt = 0; attempt < mostPatterns && uncoveredTraining.Cases.Length >= _leastCases; attempt++)
         {
-            var conditions = new RuleLearner(_features, uncoveredTraining, mostConditions).Learn();
+            var conditions = new PatternLearner(_features, uncoveredTraining, mostConditions).Learn();
             if (conditions.Count == 0)
             {
                 break;
@@ -55,15 +56,15 @@ internal sealed class RuleFinder
             if (IsConfirmed(added: uncoveredTest.Matching(conditions)))
             {
                 var matched = _test.Matching(conditions);
-                rules.Add(new(TextOf(conditions), (double)matched.Cases.Length / _test.Cases.Length, matched.CaseShare));
+                patterns.Add(new(TextOf(conditions), (double)matched.Cases.Length / _test.Cases.Length, matched.CaseShare));
                 uncoveredTest = uncoveredTest.NotMatching(conditions);
             }
 
-            // The scenarios of a rejected rule go too, or the next attempt would learn it again.
+            // The scenarios of a rejected pattern go too, or the next attempt would learn it again.
             uncoveredTraining = uncoveredTraining.NotMatching(conditions);
         }
 
-        return rules;
+        return patterns;
     }
 
     /// <summary>Conditions on the same feature are merged into one.</summary>
@@ -71,7 +72,7 @@ internal sealed class RuleFinder
         .GroupBy(condition => condition.Feature).OrderBy(same => same.Key.Position)
         .Select(same => same.Key.Text(same.Max(condition => condition.First), same.Min(condition => condition.Last))));
 
-    /// <summary>Judges a rule by the test scenarios that it adds to those of the earlier rules.</summary>
+    /// <summary>Judges a pattern by the test scenarios that it adds to those of the earlier patterns.</summary>
     private bool IsConfirmed(Sample added) =>
         added.Count > 0
         && Proportion.Of(added.Cases.Length, added.Count).Low > _test.CaseShare

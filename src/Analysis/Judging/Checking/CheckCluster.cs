@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;

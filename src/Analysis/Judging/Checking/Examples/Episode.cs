@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Why;
+namespace WalSweep.Analysis.Checking;
 
 /// <summary>A fault together with the one that ends it. The value of a burst is a multiple of the write rate.</summary>
 internal readonly record struct Episode(Fault Start, FaultKind? End, double LengthS)

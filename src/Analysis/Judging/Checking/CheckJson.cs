@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using WalSweep.Analysis.Why;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Checking;

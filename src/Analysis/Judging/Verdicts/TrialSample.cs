@@ -1,0 +1,176 @@
+using System.Numerics;
+using WalSweep.Analysis.Pairs;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Verdicts;
+
+/// <summary>What a <see cref="Measure"/> can see of a trial.</summary>
+internal readonly ref struct FinishedTrial(in TrialState state)
+{
+    public readonly ref readonly Outcome Outcome = ref state.Result;
+
+    public Fate Fate { get; } = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
+
+    /// <summary>A set of <see cref="Promises"/>.</summary>
+    public int Broken { get; } = Promises.BrokenIn(in state);
+
+    /// <summary>1 or 0.</summary>
+    public double Breaks(Promise promise) => Promises.Has(Broken, promise) ? 1 : 0;
+}
+
+/// <summary>Every measure of one design in some scenarios. Two samples of the same scenarios are compared trial by trial.</summary>
+/// <param name="scenarios">How many trials will be added.</param>
+/// <param name="skipsBestEffort">Whether the measures of failovers leave out best effort, which promises nothing.</param>
+/// <param name="further">Measures besides <see cref="Measure.All"/>.</param>
+internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Measure[] further)
+{
+    private readonly Column[] _columns =
+    [
+        .. Measure.All.Union(further).Where(measure => measure is { InTrial: not null, IsOfSafetyTest: false })
+            .Select(measure => new Column(measure, scenarios)),
+    ];
+
+    private readonly Fate[] _fates = new Fate[scenarios];
+    private readonly float[] _blockedS = new float[scenarios];
+    private (Measured Median, Measured Tail)? _quantiles;
+    private int _added;
+
+    /// <summary>Each scenario's first recovery time, or NaN.</summary>
+    public double[] RecoveryS { get; } = new double[scenarios];
+
+    public Measured this[Measure measure] => measure switch
+    {
+        _ when measure == Measure.Median => (_quantiles ??= FindQuantiles()).Median,
+        _ when measure == Measure.Tail => (_quantiles ??= FindQuantiles()).Tail,
+        _ => ColumnOf(measure).Sums.Mean,
+    };
+
+    /// <summary>Simulates consecutive scenarios until the sample is full.</summary>
+    public TrialSample Fill(VersionTrials trials, long first = 0)
+    {
+        while (_added < scenarios)
+        {
+            Add(in trials.Run(first + _added));
+        }
+
+        return this;
+    }
+
+    public void Add(in TrialState state)
+    {
+        var trial = new FinishedTrial(in state);
+        var isSkipped = skipsBestEffort && state.Parameters.Durability == Durability.BestEffort;
+        foreach (var column in _columns)
+        {
+            if (!(isSkipped && column.IsOfFailovers))
+            {
+                column.Add(_added, column.InTrial(trial));
+            }
+        }
+
+        (_fates[_added], RecoveryS[_added], _blockedS[_added]) = (trial.Fate, trial.Outcome.RecoveryS, (float)trial.Outcome.BlockedS);
+        _added++;
+    }
+
+    public double ShareOf(params Fate[] fates) => (double)_fates.Count(fates.Contains) / scenarios;
+
+    /// <summary>The trials that have a share's event, and all that count for it.</summary>
+    public (long Count, long Trials) CountOf(Measure share) => ((long)ColumnOf(share).Sums.Sum, (long)ColumnOf(share).Sums.Count);
+
+    /// <summary>The index of the first trial that has a share's event; null if none has.</summary>
+    public int? FirstWith(Measure share)
+    {
+        var bits = ColumnOf(share).Bits;
+        var word = bits.AsSpan().IndexOfAnyExcept(0UL);
+        return word < 0 ? null : (64 * word) + BitOperations.TrailingZeroCount(bits[word]);
+    }
+
+    /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
+    public bool IsSameAs(TrialSample other) => _fates.SequenceEqual(other._fates) && RecoveryS.SequenceEqual(other.RecoveryS)
+        && _columns.Zip(other._columns).All(pair => pair.First == ColumnOf(Measure.WalKept) || pair.First.Sums == pair.Second.Sums);
+
+    public Contrast Against(TrialSample rival, Measure measure)
+    {
+        if (measure == Measure.Later)
+        {
+            return Contrast.OfCounts(measure, LaterThan(rival), rival.LaterThan(this), scenarios);
+        }
+
+        if (measure.Statistic is null)
+        {
+            var (count, trials) = CountOf(measure);
+            var both = ColumnOf(measure).SharedWith(rival.ColumnOf(measure));
+            return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials, both);
+        }
+
+        var isPaired = measure == Measure.Mean || measure == Measure.Blocked;
+        return Contrast.OfEstimates(measure, this[measure], rival[measure], isPaired ? ExcessOver(rival, measure).Interval : null);
+    }
+
+    /// <summary>The mean difference in recovery time or blocked time, in the scenarios where both have one.</summary>
+    public Measured ExcessOver(TrialSample rival, Measure measure)
+    {
+        var (sums, isBlocked) = (default(MeanSums), measure == Measure.Blocked);
+        for (var index = 0; index < scenarios; index++)
+        {
+            sums.Add(isBlocked ? (double)_blockedS[index] - rival._blockedS[index] : RecoveryS[index] - rival.RecoveryS[index]);
+        }
+
+        return sums.Mean;
+    }
+
+    private Column ColumnOf(Measure measure) => Array.Find(_columns, column => column.InTrial == measure.InTrial)
+        ?? throw new ArgumentException($"a sample does not measure {measure.Name}", nameof(measure));
+
+    private double TimeAt(int index) => Timings.TimeOf(RecoveryS[index], _fates[index]);
+
+    private int LaterThan(TrialSample rival)
+    {
+        var count = 0;
+        for (var index = 0; index < scenarios; index++)
+        {
+            count += Clearly.IsLonger(TimeAt(index), rival.TimeAt(index)) ? 1 : 0;
+        }
+
+        return count;
+    }
+
+    /// <summary>They come from a histogram, as a sweep's do, so that both give the same number.</summary>
+    private (Measured, Measured) FindQuantiles()
+    {
+        var times = new LogHistogram();
+        times.AddEvery(1, RecoveryS);
+        var all = new AllRecoveries(times.Count, CountOf(Measure.NotRecovered).Count, scenarios)
+        {
+            WithoutTime = Enumerable.Range(0, scenarios).Count(index => double.IsPositiveInfinity(TimeAt(index))),
+        };
+        Measured Quantile(int perMille) => new(all.Quantile(perMille, times), all.QuantileInterval(perMille, times));
+        return (Quantile(500), Quantile(990));
+    }
+
+    /// <summary>The sums of one measure. A share also has a bit for each trial.</summary>
+    private sealed class Column(Measure measure, int scenarios)
+    {
+        private MeanSums _sums;
+
+        public Func<FinishedTrial, double> InTrial { get; } = measure.InTrial!;
+
+        public bool IsOfFailovers { get; } = measure.IsOfFailovers;
+
+        public ulong[] Bits { get; } = new ulong[measure.Statistic is null ? (scenarios + 63) / 64 : 0];
+
+        public MeanSums Sums => _sums;
+
+        public void Add(int index, double value)
+        {
+            _sums.Add(value);
+            if (Bits.Length > 0)
+            {
+                Bits[index / 64] |= (value > 0 ? 1UL : 0) << (index % 64);
+            }
+        }
+
+        public int SharedWith(Column other) => Bits.Zip(other.Bits, (own, its) => BitOperations.PopCount(own & its)).Sum();
+    }
+}

@@ -1,0 +1,28 @@
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Trials;
+
+/// <summary>Draws one scenario at a time, and holds it until the next. Each thread needs its own.</summary>
+internal sealed class ScenarioBuffer(ScenarioSource source)
+{
+    private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
+    private ScenarioParameters _parameters;
+    private WeatherSummary _weather;
+    private int _faultCount;
+
+    public ref ScenarioParameters Parameters => ref _parameters;
+
+    public ArraySegment<Fault> Faults => new(_timeline, 0, _faultCount);
+
+    public Scenario Scenario => new(in _parameters, Faults);
+
+    public double[] Varied { get; } = new double[source.VariedCount];
+
+    public WeatherSummary Weather => _weather;
+
+    public ScenarioBuffer Draw(long scenario)
+    {
+        _faultCount = source.Draw(scenario, out _parameters, _timeline, Varied, out _weather);
+        return this;
+    }
+}

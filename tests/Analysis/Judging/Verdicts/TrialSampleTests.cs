@@ -1,0 +1,49 @@
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Verdicts;
+
+public sealed class TrialSampleTests
+{
+    [Fact]
+    public void Its_measures_and_a_new_one_equal_a_recount_from_the_rows()
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "700", "--protocols", "v1_5", "--no-report", "--out", folder["out"]);
+        var rows = StoredRows.Of(folder["out"]);
+        var synchronous = rows.FindAll(row => row["durability"] != "best_effort");
+        var exposed = new Measure("exposed", "", Topic.Time, "", "") { Statistic = "mean", InTrial = trial => trial.Outcome.ExposedS };
+
+        var trials = new VersionTrials(ConfigReader.Load(Golden.PathOf("configs/failover.json")), ProtocolVersion.V15, default);
+        var sample = new TrialSample(rows.Count, skipsBestEffort: true, exposed).Fill(trials);
+
+        var lost = synchronous.FindAll(row => row.Number("lost_entries") > 0);
+        Assert.Equal((lost.Count, synchronous.Count), sample.CountOf(Measure.Lost));
+        Assert.Equal((int)lost[0].Number("scenario"), sample.FirstWith(Measure.Lost));
+        Assert.Equal((rows.Count(row => row["ended"] != "completed"), rows.Count), sample.CountOf(Measure.NotRecovered));
+        Assert.Equal(1, sample[exposed].Value / rows.Average(row => row.Number("exposed_s")), tolerance: 1e-6);
+        Assert.Equal(1, sample[Measure.WalKept].Value / rows.Average(row => row.Number("wal_peak_bytes")), tolerance: 1e-6);
+    }
+
+    [Fact]
+    public void A_report_simulates_a_measure_that_its_counts_lack()
+    {
+        using var sweep = new JudgedSweep("regions", "--count", "500");
+        var uncounted = Measure.Blocked with { Name = "again" };
+        double Of(Measure measure) => VersionMeasure.Of(sweep.Findings, measure, ProtocolVersion.V1).Value;
+
+        Assert.Equal(1, Of(uncounted) / Of(Measure.Blocked), tolerance: 0.01);
+    }
+
+    /// <summary>The standard error of 1, 2, 3 and 4 is 0.6455.</summary>
+    [Fact]
+    public void The_interval_of_a_mean_leaves_out_missing_values()
+    {
+        var sums = default(MeanSums);
+        Array.ForEach([1, 2, double.NaN, 3, 4], value => sums.Add(value));
+
+        Assert.Equal(2.5, sums.Mean.Value);
+        Assert.Equal(2.5 + (1.96 * 0.6455), sums.Mean.Interval.High, tolerance: 1e-3);
+    }
+}
