@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace WalSweep.Engine;
 
 /// <summary>
-/// V2.3: V2 with the six rules of docs/versions.md. An estimated rate may choose between a replay and a copy, but neither depends on it
-/// to succeed: writes are paced by progress.
+/// V2.3 (docs/other-versions.md). Each member names the rule that it belongs to. An estimated rate may choose between a replay and a
+/// copy, but neither depends on it to succeed: writes are paced by progress.
 /// </summary>
 public readonly struct ProtocolV23 : IProtocol
 {
@@ -19,10 +19,10 @@ public readonly struct ProtocolV23 : IProtocol
     // Slowed writes resume at 7/8 of the mark. Pacing must go on below that, or the two would alternate.
     private const double _nearlySlowingShare = 0.75;
 
-    /// <summary>Rule 1: the missed WAL is worth most while the replica is away, so that is when the reservation begins.</summary>
+    /// <summary><c>retention</c>: the missed WAL is worth most while the replica is away, so that is when the reservation begins.</summary>
     public static RetentionRule Retention => RetentionRule.ReservationsFromBreak;
 
-    /// <summary>Rule 1: all that fits the device, but an absent replica never slows writes.</summary>
+    /// <summary><c>retention</c>: all that fits the device, but an absent replica never slows writes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double ReserveWhileAway(in AbsenceView view)
     {
@@ -30,13 +30,15 @@ public readonly struct ProtocolV23 : IProtocol
         return _headroom * (limits.WalSlowBytes / limits.EntryBytes);
     }
 
-    /// <summary>Rule 1: only the device limits the WAL of a copy.</summary>
+    /// <summary><c>retention</c>: only the device limits the WAL of a copy.</summary>
     public static bool LimitsRebuildReservations => false;
 
-    /// <summary>Rule 1: what made the rebuilds fail may pass.</summary>
+    /// <summary><c>rebuild_retries</c>: what made the rebuilds fail may pass.</summary>
     public static bool GivesUpReplicas => false;
 
-    /// <summary>Rules 2 to 4: replays unless a copy is faster and harmless, and paces writes that would keep the replica out.</summary>
+    /// <summary>
+    /// <c>convergence</c>: replays unless a copy is faster and harmless, and paces writes that would keep the replica out.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => Converge(in view, default(Compiled<ProtocolV23>));
 
@@ -70,7 +72,7 @@ public readonly struct ProtocolV23 : IProtocol
             : new(ReplayStep.ChaseHead) { WritesPerReplayedEntry = paces ? _writesPerReplayed : 0 };
     }
 
-    /// <summary>Rules 3 to 5: grants a copy that writes are waiting for, and any other that can succeed.</summary>
+    /// <summary><c>rebuild_grant</c>: grants a copy that writes are waiting for, and any other that can succeed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static RebuildVerdict GrantsRebuild(in RebuildView view)
     {
@@ -84,25 +86,29 @@ public readonly struct ProtocolV23 : IProtocol
             : new(false, Cause.ReservationRefused);
     }
 
-    /// <summary>Rule 2: a catch-up goes on for as long as it is the faster way.</summary>
+    /// <summary><c>convergence</c>: a catch-up goes on for as long as it is the faster way.</summary>
     public static bool JudgesByGain => true;
 
-    /// <summary>Rule 2: taking turns brings the first replica back much sooner than sharing the rates, and the last no later.</summary>
+    /// <summary>
+    /// <c>turns</c>: taking turns brings the first replica back much sooner than sharing the rates, and the last no later.
+    /// </summary>
     public static bool RecoversInTurn => true;
 
-    /// <summary>Rule 2: writes may wait for a replica that missed a second, so it must not queue behind one that missed a day.</summary>
+    /// <summary>
+    /// <c>turns</c>: writes may wait for a replica that missed a second, so it must not queue behind one that missed a day.
+    /// </summary>
     public static bool ReplaysSmallestGapFirst => true;
 
-    /// <summary>Rule 2: a copy that had to wait may still be the faster way once it can start.</summary>
+    /// <summary><c>convergence</c>: a copy that had to wait may still be the faster way once it can start.</summary>
     public static bool WatchesForCopy => true;
 
-    /// <summary>Rule 3: who is needed changes as other replicas come and go.</summary>
+    /// <summary><c>convergence</c>, <c>rebuild_grant</c>: who is needed changes as other replicas come and go.</summary>
     public static bool WatchesForNeed => true;
 
-    /// <summary>Rule 4: slower writes for a while are better than a replica that never returns.</summary>
+    /// <summary><c>convergence</c>, <c>rebuild_grant</c>: slower writes for a while are better than a replica that never returns.</summary>
     public static bool PacesWrites => true;
 
-    /// <summary>Rule 6: every restarted process registers. If it cannot, the handshake checks its log just as well.</summary>
+    /// <summary><c>rejoin</c>: every restarted process registers. If it cannot, the handshake checks its log just as well.</summary>
     public static RejoinRoute RestartRejoinPolicy(in RestartView view) => RejoinRoute.RegistrationOrProbe;
 
     private static bool Outruns(double writesPerS, double replayPerS) => writesPerS > ProtocolV22.OutrunningShare * replayPerS;

@@ -3,24 +3,24 @@ using WalSweep.Tests.Engine.Search;
 
 namespace WalSweep.Tests.Engine;
 
-/// <summary>What V2.3 promises, and what each of its rules is worth (docs/v2_3.md).</summary>
+/// <summary>What V2.3 promises, and what each of its rules is worth (docs/other-versions.md).</summary>
 public sealed partial class V23Tests
 {
-    private const string Page = "docs/v2_3.md";
+    private const string Page = "docs/other-versions.md";
     private const double _gib = 1 << 30;
 
     private static readonly Flaw[] _flaws = [Flaw.LosesWrites, Flaw.BlocksForGood, Flaw.CopiesInVain];
 
     private static readonly Dictionary<V23Rule, string> _rules = new()
     {
-        [V23Rule.KeepWal] = "rule 1",
-        [V23Rule.CopyIfFaster] = "rule 2, never choosing a copy",
-        [V23Rule.SpareNeededReplicas] = "rule 3",
-        [V23Rule.PaceCopies] = "rule 4 for copies",
-        [V23Rule.PaceReplays] = "rule 4 for replays",
-        [V23Rule.CopyOnlyIfItCanSucceed] = "rule 5",
-        [V23Rule.GrantCopyThatWritesWaitFor] = "rule 5's exception",
-        [V23Rule.ProbeOldAddress] = "rule 6",
+        [V23Rule.KeepWal] = "its `retention` and `rebuild_retries`",
+        [V23Rule.CopyIfFaster] = "choosing a faster copy (`convergence`)",
+        [V23Rule.SpareNeededReplicas] = "protecting needed replicas (`convergence`)",
+        [V23Rule.PaceCopies] = "pacing during a copy (`rebuild_grant`)",
+        [V23Rule.PaceReplays] = "pacing during a replay (`convergence`)",
+        [V23Rule.CopyOnlyIfItCanSucceed] = "refusing a futile copy (`rebuild_grant`)",
+        [V23Rule.GrantCopyThatWritesWaitFor] = "granting a copy that writes wait for (`rebuild_grant`)",
+        [V23Rule.ProbeOldAddress] = "probing the old address (`rejoin`)",
     };
 
     /// <summary>For a day, clients write 25,000 entries a second. A replay manages 20,000.</summary>

@@ -1,6 +1,6 @@
 namespace WalSweep.Tests.Engine;
 
-/// <summary>The rules of V2.3 (docs/versions.md). Rules 2, 4 and 5 have two parts each.</summary>
+/// <summary>The parts of V2.3's rules that can be left out one at a time (docs/other-versions.md).</summary>
 public enum V23Rule
 {
     KeepWal,

@@ -45,7 +45,7 @@ public sealed class WeakSpotTests
     [Fact]
     public void The_V23_page_links_every_weak_spot_file()
     {
-        string page = Golden.Read("docs/v2_3.md");
+        string page = Golden.Read("docs/other-versions.md");
         Assert.All(_spots.Value.Keys, name => Assert.Contains($"](../{Folder}/{name}.json)", page, StringComparison.Ordinal));
     }
 }
