@@ -13,6 +13,7 @@ public sealed partial class GuideTests
     {
         using var folder = new TemporaryFolder();
         var pages = Directory.GetFiles(Golden.PathOf("docs/guide"), "*.md").Order(StringComparer.Ordinal);
+        Assert.All(pages, page => Assert.Matches(Command(), File.ReadAllText(page)));
         var guide = string.Concat(pages.Select(File.ReadAllText)).ReplaceLineEndings("\n");
         foreach (var file in SavedFile().Matches(guide).AsEnumerable())
         {

@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>Checks the format versions in docs/results.md, and the query in docs/columns.md.</summary>
+/// <summary>Checks the format versions in docs/results.md, and the queries in docs/columns.md and the guide.</summary>
 [Collection(RowDocumentationTests.Page)]
 [Heavy]
 public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstart quickstart)
@@ -32,15 +32,19 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
         ];
         Assert.Equal(expected, DerivedTable.Read(Page, "## Format versions").Select(row => (row[0], row[1], row[2])));
         var models = Enumerable.Range(StoredFolder.Model, Simulation.ModelVersion - StoredFolder.Model + 1).Select(Text);
-        Assert.Equal(models, DerivedTable.Read(Page, "### What changed in the model").Select(row => row[0]));
+        Assert.Equal(models, DerivedTable.Read(Page, "### Folders of another model").Select(row => row[0]));
     }
 
-    /// <summary>The tables below the queries are what DuckDB answers on the results of the quickstart.</summary>
+    /// <summary>The tables below the queries are what DuckDB answers on the results of the sweep regions.</summary>
     [NodeFact]
     public void The_documented_queries_give_the_answers_shown()
     {
-        var examples = Examples().Matches(Golden.Read(RowDocumentationTests.Page));
-        Assert.Single(examples);
+        var pages = Golden.Read(RowDocumentationTests.Page) + Golden.Read("docs/guide/4-rows.md");
+        var examples = Examples().Matches(pages);
+        Assert.NotEmpty(examples);
+        Assert.Equal(Regex.Count(pages, "```sql"), examples.Count);
+        var results = Path.Combine(quickstart.Root, "results/regions");
+        Assert.Equal(ExitCode.Done, TestCli.Run("run", Golden.PathOf("configs/regions.json"), "--out", results, "--no-report").ExitCode);
         foreach (var (answer, example) in Ask(examples.Select(example => example.Groups["query"].Value)).Zip(examples))
         {
             var lines = example.Groups["answer"].Value.TrimEnd().Split('\n');
@@ -51,7 +55,9 @@ public sealed partial class ResultsPageTests(ITestOutputHelper output, Quickstar
     [NodeFact]
     public void The_documented_outcome_query_gives_the_counts_of_the_report_for_every_version()
     {
-        var query = Examples().Match(Golden.Read(RowDocumentationTests.Page)).Groups["query"].Value;
+        // Unlike regions, the quickstart has all four outcomes.
+        var query = Examples().Match(Golden.Read(RowDocumentationTests.Page)).Groups["query"].Value
+            .Replace("results/regions", "results/quickstart", StringComparison.Ordinal);
         var summary = TestCli.Run("analyze", quickstart.Results, "--table", "summary", "--format", "csv").Output;
         string[][] lines = [.. summary.TrimEnd().Split('\n').Select(line => line.Split(','))];
         var versions = lines[1..];
