@@ -202,9 +202,10 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             { Flaw: not null } => "With it, safety is undecided.",
             { Effect.IsWorthIt: true } => "Its gain was not confirmed.",
             { Effect.Prices: [var price, ..] } => $"It {price.Measure.More}.",
+            { Effect.ChangesNothing: true } => "It changes nothing here.",
             _ => TextOf(one.Effect),
         };
-        return one is { InScenario: null, InExtremes: null } ? here : $"{here} It helps in other scenarios.";
+        return one is { InScenario: null, InExtremes: null } ? here : $"{here} It helps under other conditions.";
     }
 
     private static string TextOf(LeftOut one)
