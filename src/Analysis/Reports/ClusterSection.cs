@@ -22,7 +22,7 @@ internal sealed class ClusterSection
             + "that the config does not contain. The map's burst is always one, because it has its own start and length.",
         "A fault or retention that the config's \"map\" sets is kept.",
         "Versions with the same map share a panel. A version with the same outcome everywhere gets a sentence instead.",
-        "An edge is named after a rule only if the rule's setting moves that edge in the simulator. Otherwise it is named after the "
+        "An edge is named after a setting only if that setting moves that edge in the simulator. Otherwise it is named after the "
             + "cause that the simulator reports beyond it.",
         "Copy's WAL: the WAL that is written while the volume is copied. Writes held up: some were slowed down or blocked.",
         "The replica returns midway between two runs of the control plane. It misses WAL until the primary's next probe, which gives "

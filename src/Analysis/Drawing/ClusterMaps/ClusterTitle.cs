@@ -11,11 +11,11 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     internal static ClusterTitle Of(IReadOnlyList<ClusterPanel> panels, OwnPart part, string partName)
     {
         // V1 keeps no WAL for a replica, so it differs on nearly every map.
-        var title = OfSameOutcome([.. panels.Where(panel => panel.Version != ProtocolVersion.V1)], part) ?? OfRules(panels, part);
+        var title = OfSameOutcome([.. panels.Where(panel => panel.Version != ProtocolVersion.V1)], part) ?? OfEdges(panels, part);
         return title with { Text = At(partName, title.Text) };
     }
 
-    /// <summary>For V1.5 and V2 at several retentions, ascending: V2's rule if it is always the same, or else what more WAL does.</summary>
+    /// <summary>For V1.5 and V2 at several retentions, ascending: V2's edge if it is always the same, or else what more WAL does.</summary>
     internal static string OfRetentions(List<List<ClusterPanel>> views, OwnPart part, string partName)
     {
         var panels = views.ConvertAll(pair => pair[1]);
@@ -47,8 +47,8 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
         return new($"{who} agree: the replica {outcome}", versions.Count > 4 ? [versions[^1]] : versions);
     }
 
-    /// <summary>Names the rule that draws most of the catch-up limit, for V2 or else the last version.</summary>
-    private static ClusterTitle OfRules(IReadOnlyList<ClusterPanel> panels, OwnPart part)
+    /// <summary>Names the threshold that draws most of the catch-up limit, for V2 or else the last version.</summary>
+    private static ClusterTitle OfEdges(IReadOnlyList<ClusterPanel> panels, OwnPart part)
     {
         List<ClusterPanel> drawn = [.. panels.Where(panel => !panel.IsFlat).DefaultIfEmpty(panels[^1])];
         var named = drawn.Find(panel => panel.Version == ProtocolVersion.V2) ?? drawn[^1];
@@ -61,9 +61,9 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     {
         var limit = part.IsWhole ? panel.Outlines.Edges.Where(PointKind.EndsCatchup).Sum(edge => Polyline.Length(edge.Points)) : 0;
         var hasEdge = part.FatesOf(panel).Count > 1;
-        return panel.Rules.Where(edge => hasEdge && edge.EndsCatchup && part.Meets(edge.Points)).GroupBy(edge => edge.Rule.Clause)
+        return panel.NamedEdges.Where(edge => hasEdge && edge.EndsCatchup && part.Meets(edge.Points)).GroupBy(edge => edge.Words.Clause)
             .Select(same => (same.Key, Length: same.Sum(edge => Polyline.Length(edge.Points))))
-            .OrderByDescending(rule => rule.Length).FirstOrDefault(rule => rule.Length > 0.4 * limit).Key;
+            .OrderByDescending(edge => edge.Length).FirstOrDefault(edge => edge.Length > 0.4 * limit).Key;
     }
 
     /// <summary>The share that catches up. It is never rounded to all or none.</summary>

@@ -104,7 +104,7 @@ public sealed class ClusterViewTests
         {
             foreach (var (panel, edge) in panels.SelectMany(panel => panel.Outlines.Edges, (panel, edge) => (panel, edge)))
             {
-                var isNamed = panel.Rules.Exists(named => named.Points.TrueForAll(point =>
+                var isNamed = panel.NamedEdges.Exists(named => named.Points.TrueForAll(point =>
                     edge.Points.Zip(edge.Points.Skip(1)).Any(piece => Polyline.Distance((point, point), piece) < 0.002)));
                 Assert.True(isNamed || VisibleLength(panel.Outlines, edge) < 0.07, $"{panel.Version}: {map.Description}");
             }

@@ -35,7 +35,8 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     {
         var map = MapOf(_cluster);
         var panel = map.Trace([ProtocolVersion.Find(name, _cluster.Protocols)!], ClusterMap.FinestCells, default)[0];
-        var points = panel.Rules.Where(edge => edge.Rule.Label.Replace('\u00a0', ' ') == label).SelectMany(edge => edge.Points).ToList();
+        var points = panel.NamedEdges.Where(edge => edge.Words.Label.Replace('\u00a0', ' ') == label)
+            .SelectMany(edge => edge.Points).ToList();
         Assert.InRange(points.Count, 4, 1000);
         var (across, up) = (outages * Math.Log(8 * 3600), rates * Math.Log(500));
         Assert.All(points, point => Assert.InRange(
@@ -54,7 +55,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
         var map = MapOf(config);
         var panel = map.Trace(config.Protocols, ClusterMap.FinestCells, default)[0];
         Assert.Equal(300, map.Across.ValueAt(Assert.Single(panel.Outlines.Edges).Points[0].X), tolerance: 5);
-        Assert.Equal("missed WAL = checkpoint", Assert.Single(panel.Rules).Rule.Label);
+        Assert.Equal("missed WAL = checkpoint", Assert.Single(panel.NamedEdges).Words.Label);
     }
 
     [Fact]
@@ -62,7 +63,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     {
         var own = ProtocolVersion.Create<Sweep.Results.OwnProtocolTests.Copy>("copy", "Copy");
         var panel = MapOf(_cluster).Trace([own], ClusterMap.FinestCells, default)[0];
-        Assert.Contains(panel.Rules, edge => edge.Rule.Label.StartsWith("missed WAL = ", StringComparison.Ordinal));
+        Assert.Contains(panel.NamedEdges, edge => edge.Words.Label.StartsWith("missed WAL = ", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -9,23 +9,23 @@ namespace WalSweep.Analysis.ClusterMaps;
 /// <summary>An edge's name on the map, and what holds beyond it, to follow "when".</summary>
 internal record EdgeWords(string Label, string Clause);
 
-/// <summary>A rule that can draw an edge. In its texts, # stands for the value of its setting.</summary>
+/// <summary>What can cause an edge. In its texts, # stands for the value of its setting.</summary>
 /// <param name="Setting">The setting that moves the edge.</param>
 /// <param name="Label">Its name on the map.</param>
 /// <param name="Clause">What holds beyond the edge, to follow "when".</param>
-/// <param name="Ratio">A formula that is 1 on the edge; null if the setting alone tells the rule.</param>
-internal sealed record EdgeRule(ParameterDefinition Setting, string Label, string Clause, Func<MapPoint, double>? Ratio = null)
+/// <param name="Ratio">A formula that is 1 on the edge; null if the setting alone identifies it.</param>
+internal sealed record Threshold(ParameterDefinition Setting, string Label, string Clause, Func<MapPoint, double>? Ratio = null)
     : EdgeWords(Label, Clause);
 
 /// <summary>A stretch of an edge that has one name. <c>EndsCatchup</c> says that replicas catch up on just one side.</summary>
-internal sealed record RuledEdge(EdgeWords Rule, List<PointPx> Points, bool EndsCatchup);
+internal sealed record NamedEdge(EdgeWords Words, List<PointPx> Points, bool EndsCatchup);
 
 /// <summary>
-/// Finds which rule draws each edge of a map. It knows no protocol: a formula must hold on the edge, and changing the rule's setting must
+/// Finds which threshold draws each edge of a map. It knows no protocol: a formula must hold on the edge, and changing its setting must
 /// move the edge in the simulator. Without a formula, an edge is named only if exactly one limit causes it. Any other edge is named
 /// after the cause that the simulator reports beyond it.
 /// </summary>
-internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOnlyList<ParameterDefinition> axes)
+internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOnlyList<ParameterDefinition> axes)
 {
     /// <summary>An edge is tested at points this far apart, as a fraction of the map's side.</summary>
     private const double _step = 1.0 / 40;
@@ -41,7 +41,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
     /// <summary>On an edge that has a name, a shorter stretch without one is only a corner or a step.</summary>
     private const double _longestUnnamed = 0.2;
 
-    private static readonly EdgeRule[] _formulas =
+    private static readonly Threshold[] _formulas =
     [
         new(RetentionBytes, "missed WAL = retention", "the missed WAL exceeds the retention",
             at => at.MissedBytes / at.Settings.RetentionBytes),
@@ -61,7 +61,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
             at => at.ReplayS / (1 - at.Load) / at.Settings.ReservationTtlS),
     ];
 
-    private static readonly EdgeRule[] _limits =
+    private static readonly Threshold[] _limits =
     [
         new(MaxRounds, "replay takes # rounds", "the replay takes over # rounds"),
         new(RetentionTime, "WAL kept #", "it finds no replica for #"),
@@ -70,31 +70,31 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
         {
             RetentionBytes, WalCapacityBytes, WalSlowBytes, ReservationBytes, ReservationTtl, RebuildReservationTtl,
             MaxCatchupEntries, MaxCatchupTime, MinWriteShare, Horizon,
-        }.Select(limit => new EdgeRule(limit, $"limit: {SettingNames.Of(limit)}", $"it reaches the {SettingNames.Of(limit)}")),
+        }.Select(limit => new Threshold(limit, $"limit: {SettingNames.Of(limit)}", $"it reaches the {SettingNames.Of(limit)}")),
     ];
 
-    private static readonly EdgeRule _copyIsFaster = new(RebuildRate, "replay time = copy time", "a copy is faster");
+    private static readonly Threshold _copyIsFaster = new(RebuildRate, "replay time = copy time", "a copy is faster");
 
-    private static readonly EdgeRule _foundLate =
+    private static readonly Threshold _foundLate =
         new(RetentionBytes, "replica found too late", "the WAL is gone before the replica is found");
 
-    internal List<RuledEdge> Find() => [.. outlines.Edges.Where(edge => edge.Right != PointKind.CutOff).SelectMany(NamesOf)];
+    internal List<NamedEdge> Find() => [.. outlines.Edges.Where(edge => edge.Right != PointKind.CutOff).SelectMany(NamesOf)];
 
-    private List<RuledEdge> NamesOf(Edge edge)
+    private List<NamedEdge> NamesOf(Edge edge)
     {
         List<PointPx> line = [.. Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step)];
         var pieces = line.Zip(line.Skip(1)).Where(piece => piece.First != piece.Second).ToList();
-        var found = new List<(EdgeRule Rule, List<PointPx> Points)>();
+        var found = new List<(Threshold Threshold, List<PointPx> Points)>();
         foreach (var (from, to) in pieces)
         {
-            var rule = trials.IsExhausted ? null : RuleOf(edge, from, to);
-            if (found is [.., var last] && last.Rule == rule && Polyline.Distance(last.Points[^1], from) < _step)
+            var threshold = trials.IsExhausted ? null : ThresholdOf(edge, from, to);
+            if (found is [.., var last] && last.Threshold == threshold && Polyline.Distance(last.Points[^1], from) < _step)
             {
                 last.Points.Add(to);
             }
-            else if (rule is not null)
+            else if (threshold is not null)
             {
-                found.Add((rule, [from, to]));
+                found.Add((threshold, [from, to]));
             }
         }
 
@@ -111,13 +111,13 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
         }
 
         // Where a setting has a stretch with a formula, its other stretches need no second name.
-        var named = found.Where(one => one.Rule.Ratio is not null || one.Rule == _foundLate
-            || !found.Exists(other => other.Rule.Setting == one.Rule.Setting && other.Rule.Ratio is not null));
+        var named = found.Where(one => one.Threshold.Ratio is not null || one.Threshold == _foundLate
+            || !found.Exists(other => other.Threshold.Setting == one.Threshold.Setting && other.Threshold.Ratio is not null));
         var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? MapPicture.ShortestNamedEdge : _longestUnnamed);
         return
         [
-            .. named.Select(one => new RuledEdge(one.Rule, one.Points, endsCatchup)),
-            .. gaps.Where(gap => VisibleLength(edge, gap) >= least).Select(gap => new RuledEdge(CauseOf(edge, gap), gap, endsCatchup)),
+            .. named.Select(one => new NamedEdge(one.Threshold, one.Points, endsCatchup)),
+            .. gaps.Where(gap => VisibleLength(edge, gap) >= least).Select(gap => new NamedEdge(CauseOf(edge, gap), gap, endsCatchup)),
         ];
     }
 
@@ -129,7 +129,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
             KindAt(Beside(from, to, 1)) == edge.Left && KindAt(Beside(from, to, -1)) == edge.Right ? Polyline.Distance(from, to) : 0).Sum();
     }
 
-    /// <summary>What the simulator reports on the worse side of a stretch that no single rule explains.</summary>
+    /// <summary>What the simulator reports on the worse side of a stretch that no single threshold explains.</summary>
     private EdgeWords CauseOf(Edge edge, List<PointPx> stretch)
     {
         if (PointKind.FateOf(edge.Left) == PointKind.FateOf(edge.Right))
@@ -148,7 +148,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
     private PointPx Beside(PointPx from, PointPx to, int side) => new PointPx((from.X + to.X) / 2, (from.Y + to.Y) / 2)
         .Moved(from.DirectionTo(to).Turned, side * Math.Max(_pixel, 1.5 / outlines.Cells));
 
-    private EdgeRule? RuleOf(Edge edge, PointPx from, PointPx to)
+    private Threshold? ThresholdOf(Edge edge, PointPx from, PointPx to)
     {
         var (left, right) = (trials.PointAt(Beside(from, to, 1)), trials.PointAt(Beside(from, to, -1)));
         if (left.Kind != edge.Left || right.Kind != edge.Right)
@@ -158,10 +158,11 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
 
         // A ratio that is stuck at 1 on both sides, as with a full device, draws no edge.
         static bool Crosses(double one, double other) => (one - 1) * (other - 1) <= 0 && Math.Abs(one - other) > 1e-4;
-        bool Swaps(EdgeRule rule, double factor) =>
-            trials.KindAt(left.Place, rule.Setting, factor) == right.Kind || trials.KindAt(right.Place, rule.Setting, factor) == left.Kind;
-        bool Moves(EdgeRule rule) => Swaps(rule, 1 / _nudge) || Swaps(rule, _nudge);
-        if (Array.Find(_formulas, rule => Crosses(rule.Ratio!(left), rule.Ratio(right)) && Moves(rule)) is { } formula)
+        bool Swaps(Threshold threshold, double factor) =>
+            trials.KindAt(left.Place, threshold.Setting, factor) == right.Kind
+            || trials.KindAt(right.Place, threshold.Setting, factor) == left.Kind;
+        bool Moves(Threshold threshold) => Swaps(threshold, 1 / _nudge) || Swaps(threshold, _nudge);
+        if (Array.Find(_formulas, one => Crosses(one.Ratio!(left), one.Ratio(right)) && Moves(one)) is { } formula)
         {
             return WithValue(formula, left);
         }
@@ -174,7 +175,7 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
 
         // Lowering a nearby limit brings in its own edge. So of several limits, only one that helps when it is raised is the cause.
         var limits = Array.FindAll(_limits, Moves);
-        limits = limits.Length > 1 ? Array.FindAll(limits, rule => trials.KindAt(right.Place, rule.Setting, _nudge) == left.Kind) : limits;
+        limits = limits.Length > 1 ? Array.FindAll(limits, one => trials.KindAt(right.Place, one.Setting, _nudge) == left.Kind) : limits;
         if (limits is not [var limit] || trials.IsExhausted)
         {
             return null;
@@ -187,20 +188,20 @@ internal sealed class EdgeRules(ClusterTrials trials, Outlines outlines, IReadOn
         }
 
         // The replica goes on missing WAL until the primary finds it. After a short outage, that is most of the gap.
-        // Otherwise the rule is still the retention, although the formula leaves that wait out.
+        // Otherwise the threshold is still the retention, although the formula leaves that wait out.
         return _formulas[0].Ratio!(right) >= 0.5 ? _formulas[0] : _foundLate;
     }
 
-    private EdgeRule WithValue(EdgeRule rule, MapPoint at)
+    private Threshold WithValue(Threshold threshold, MapPoint at)
     {
         var settings = at.Settings;
-        var value = axes.Contains(rule.Setting)
-            ? rule.Setting.Key
-            : MapAxis.Text(rule.Setting.Field!.Value.Get(ref settings), rule.Setting.Unit);
-        return rule with
+        var value = axes.Contains(threshold.Setting)
+            ? threshold.Setting.Key
+            : MapAxis.Text(threshold.Setting.Field!.Value.Get(ref settings), threshold.Setting.Unit);
+        return threshold with
         {
-            Label = rule.Label.Replace("#", value, StringComparison.Ordinal),
-            Clause = rule.Clause.Replace("#", value, StringComparison.Ordinal),
+            Label = threshold.Label.Replace("#", value, StringComparison.Ordinal),
+            Clause = threshold.Clause.Replace("#", value, StringComparison.Ordinal),
         };
     }
 }

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.ClusterMaps;
 /// <summary>
 /// One version's map of a cluster, and how many trials it took. Versions that have the same trials share one <c>Outlines</c>.
 /// </summary>
-internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, List<RuledEdge> Rules, int Trials)
+internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, List<NamedEdge> NamedEdges, int Trials)
 {
     private const int _across = 32;
 
@@ -35,10 +35,10 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
             writer.WriteEach(panel.Outlines.Edges, edge => Line(edge.Left, edge.Right, edge.Points));
             writer.Write(panel.Outlines.Cells);
             writer.Write(panel.Outlines.Evaluations);
-            writer.WriteEach(panel.Rules, edge =>
+            writer.WriteEach(panel.NamedEdges, edge =>
             {
-                writer.Write(edge.Rule.Label);
-                writer.Write(edge.Rule.Clause);
+                writer.Write(edge.Words.Label);
+                writer.Write(edge.Words.Clause);
                 Line(edge.EndsCatchup ? 1 : 0, 0, edge.Points);
             });
             writer.Write(panel.Trials);
@@ -54,10 +54,10 @@ internal sealed record ClusterPanel(ProtocolVersion Version, Outlines Outlines, 
     {
         Edge Line() => new(reader.ReadInt32(), reader.ReadInt32(), [.. reader.ReadAll<PointPx>()]);
         static Outline Region(Edge line) => new(line.Left, line.Points);
-        static RuledEdge Ruled(EdgeWords words, Edge line) => new(words, line.Points, EndsCatchup: line.Left == 1);
+        static NamedEdge Named(EdgeWords words, Edge line) => new(words, line.Points, EndsCatchup: line.Left == 1);
         var distinct = reader.ReadEach(_ => new ClusterPanel(
             versions[0], new(reader.ReadEach(_ => Region(Line())), reader.ReadEach(_ => Line()), reader.ReadInt32(), reader.ReadInt32()),
-            reader.ReadEach(_ => Ruled(new(reader.ReadString(), reader.ReadString()), Line())), reader.ReadInt32()));
+            reader.ReadEach(_ => Named(new(reader.ReadString(), reader.ReadString()), Line())), reader.ReadInt32()));
         return reader.ReadEach(_ => reader.ReadEach(_ =>
             distinct[reader.ReadInt32()] with { Version = ProtocolVersion.Find(reader.ReadString(), versions)! }));
     }

@@ -138,7 +138,8 @@ internal sealed class ClusterMap
     {
         var title = panels.Count == 0 ? new("", []) : ClusterTitle.Of(panels, Part, PartName);
         MapPanel MapOf(ClusterPanel panel) =>
-            new(panel.Version, panel.Version.Label, panel.Outlines, panel.Rules.ConvertAll(one => new EdgeName(one.Rule.Label, one.Points)))
+            new(panel.Version, panel.Version.Label, panel.Outlines,
+                panel.NamedEdges.ConvertAll(one => new EdgeName(one.Words.Label, one.Points)))
             {
                 IsInTitle = title.Versions.Contains(panel.Version),
                 Detail = OwnRetention(panel.Version),
@@ -220,7 +221,7 @@ internal sealed class ClusterMap
             if (!trials.IsExhausted && (outlines.Regions.Count <= _mostRegions || cells == _coarsestCells))
             {
                 trials.Allow(events / 2);
-                return new(version, outlines, new EdgeRules(trials, outlines, Axes).Find(), trials.Count);
+                return new(version, outlines, new EdgeNamer(trials, outlines, Axes).Find(), trials.Count);
             }
 
             events /= trials.IsExhausted ? 2 : 1;

@@ -78,7 +78,7 @@ public sealed class OwnClusterTests
             "write_rate": { "log_uniform": ["1k/s", "19k/s"] }, "catchup_rate": "20k/s", "volume_bytes": "54GiB", "rebuild_rate": "200MiB/s"
             """;
         var panel = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).Views[0].Panels[^1];
-        Assert.Contains(panel.Rules, edge => !edge.EndsCatchup && edge.Rule.Label == "replay takes 32 rounds");
+        Assert.Contains(panel.NamedEdges, edge => !edge.EndsCatchup && edge.Words.Label == "replay takes 32 rounds");
     }
 
     [Fact]
