@@ -1,4 +1,3 @@
-using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Readers;
@@ -10,35 +9,31 @@ internal static class HistorySlide
 {
     private const int _parts = 800;
     private const int _timeTicks = 4;
-    private const float _yAxisPx = 230;
-    private const float _xAxisPx = 120;
     private const float _rightPx = 110;
 
     /// <summary>A narrower mark would be invisible.</summary>
     private const double _leastMarkShare = 0.004;
 
-    public static byte[] Draw(string title, string origin, WriteHistory history, (double StartS, double LengthS, string Label) outage) =>
-        new Slide(title, origin, (canvas, box) =>
+    public static byte[] Draw(string title, string origin, WriteHistory history, (double StartS, double LengthS, string Label) outage)
+    {
+        var shares = Enumerable.Range(0, _timeTicks + 1).Select(tick => (double)tick / _timeTicks);
+        var time = new ChartAxis(new Axis("time", "time", AxisUnit.None, AxisScale.Linear, 0, history.SpanS, 1))
         {
-            var area = new PixelRect(box.Left + _yAxisPx, box.Right - _rightPx, box.Bottom - _xAxisPx, box.Top);
-            var time = new Axis("time", "time", AxisUnit.None, AxisScale.Linear, 0, history.SpanS, 1);
-            var rate = new Axis("rate", "written", AxisUnit.None, AxisScale.Linear, 0, 1.2 * history.Peak.BytesPerS, 1);
-            var plot = new SlidePlot(time, rate, area);
-            SlidePlot.SetTicks(
-                plot.Plot.Axes.Left,
-                Ticks.Choose(rate, area.Height, 2.4 * SlideTheme.TextSizePx, isVertical: true)
-                    .Select(tick => (tick.AtPx / area.Height, RateLabel(tick.Label))));
-            SlidePlot.SetTicks(
-                plot.Plot.Axes.Bottom,
-                Enumerable.Range(0, _timeTicks + 1).Select(tick => (double)tick / _timeTicks).Select(at => (at, TimeLabel(history, at))));
-            DrawMark(plot, outage);
-            var steps = history.Peaks(0, history.SpanS, _parts).SelectMany((peak, part) =>
-                new Coordinates[] { new((double)part / _parts, rate.FractionOf(peak)), new((part + 1.0) / _parts, rate.FractionOf(peak)) });
-            plot.Line(steps, SlideTheme.ColourOf(2), 4, LinePattern.Solid);
-            plot.Draw(canvas);
-        }).ToPng();
-
-    private static string RateLabel(string label) => label.Length == 0 ? "" : $"{SizingSlide.WithByteUnit(label)}/s";
+            LabelOf = null,
+            OwnTicks = [.. shares.Select(share => (share * history.SpanS, TimeLabel(history, share)))],
+        };
+        var rate = new ChartAxis(new Axis("rate", "written", AxisUnit.None, AxisScale.Linear, 0, 1.2 * history.Peak.BytesPerS, 1))
+        {
+            LabelOf = tick => $"{SizingSlide.WithByteUnit(tick.Label)}/s",
+        };
+        var partS = history.SpanS / _parts;
+        var steps = history.Peaks(0, history.SpanS, _parts)
+            .SelectMany((peak, part) => new ChartPoint[] { new(part * partS, peak), new((part + 1) * partS, peak) });
+        var series = new Series("", 2, [.. steps]) { Emphasis = "history" };
+        var chart = new Chart(time, rate, [series]) { Behind = [(canvas, area) => DrawMark(canvas, area, outage)] };
+        var charts = new SlideCharts(chart) { StyleRules = ".ws .history{stroke-width:1.3px;stroke-dasharray:none}\n" };
+        return new Slide(title, origin, (canvas, box) => charts.Draw(canvas, box with { Right = box.Right - _rightPx })).ToPng();
+    }
 
     /// <summary>Seconds matter only in a short history, and the date only in a long one.</summary>
     private static string TimeLabel(WriteHistory history, double share) => history.TimeAt(share * history.SpanS) switch
@@ -48,17 +43,17 @@ internal static class HistorySlide
         var relative => relative,
     };
 
-    private static void DrawMark(SlidePlot plot, (double StartS, double LengthS, string Label) outage)
+    private static void DrawMark(ICanvas canvas, PlotArea area, (double StartS, double LengthS, string Label) outage)
     {
-        var left = Math.Min(plot.X.FractionOf(outage.StartS), 1 - _leastMarkShare);
-        var right = Math.Clamp(plot.X.FractionOf(outage.StartS + outage.LengthS), left + _leastMarkShare, 1);
-        var band = plot.Plot.Add.Rectangle(left, right, 0, 1);
-        (band.FillColor, band.LineWidth) = (SlideTheme.ColourOf(0).WithAlpha(0.3), 0);
+        var left = Math.Min(area.X.FractionOf(outage.StartS), 1 - _leastMarkShare);
+        var right = Math.Clamp(area.X.FractionOf(outage.StartS + outage.LengthS), left + _leastMarkShare, 1);
+        var box = area.Box;
+        canvas.Rectangle(box with { X = box.X + (left * box.Width), Width = (right - left) * box.Width }, VersionTheme.BandOf(0));
 
         // The label goes on the roomier side, or inside a very wide mark.
-        var (x, alignment) = Math.Max(left, 1 - right) < 0.45 ? (left + 0.01, Alignment.UpperLeft)
-            : left > 1 - right ? (left - 0.01, Alignment.UpperRight)
-            : (right + 0.01, Alignment.UpperLeft);
-        plot.Text(outage.Label, new(x, 0.975), alignment, SlideTheme.Ink, isBold: true);
+        var (x, anchor) = Math.Max(left, 1 - right) < 0.45 ? (left + 0.01, Anchor.Start)
+            : left > 1 - right ? (left - 0.01, Anchor.End)
+            : (right + 0.01, Anchor.Start);
+        canvas.Text(new(box.X + (x * box.Width), box.Y + 17), outage.Label, "region", anchor);
     }
 }

@@ -1,4 +1,4 @@
-using ScottPlot;
+using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 
@@ -27,16 +27,15 @@ internal static class MapSlide
         var maps = row.AtMost(_mostMaps * row.GroupSize) with { Title = "", Subtitle = "" };
         var (figure, scale) = Fitted(maps, box, _scale);
         (figure, scale) = figure.HasNumberedEdges && scale > _crowdedScale ? Fitted(maps, box, _crowdedScale) : (figure, scale);
-        canvas.Save();
-        canvas.Translate(box.Left - (scale * (float)Figure.MarginPx), box.Top - (1.5f * scale * (float)Figure.MarginPx));
-        canvas.Scale(scale);
-        figure.Draw(new SkiaCanvas(canvas, Theme.PageRules(isDark: false) + figure.StyleRules(isDark: false)));
-        canvas.Restore();
+        var marginPx = scale * (float)Figure.MarginPx;
+        var origin = new SKPoint(box.Left - marginPx, box.Top - (1.5f * marginPx));
+        using var page = new SkiaCanvas(canvas, figure.StyleRules(isDark: false), origin, scale);
+        figure.Draw(page);
     })
     { IsBlank = isFlat };
 
     /// <summary>Lays the maps out in one row that fills the box, at this scale or a smaller one.</summary>
-    private static (MapRowFigure Figure, float Scale) Fitted(MapRow maps, PixelRect box, float scale)
+    private static (MapRowFigure Figure, float Scale) Fitted(MapRow maps, SKRect box, float scale)
     {
         const double LeastPanelPx = 115, LeastHeightPx = 100;
         var heightPx = maps.SidePx;

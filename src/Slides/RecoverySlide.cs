@@ -1,4 +1,3 @@
-using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
@@ -11,8 +10,6 @@ internal static class RecoverySlide
 {
     /// <summary>More names do not fit beside the plot.</summary>
     private const int _mostVersions = 8, _mostCurves = 6;
-
-    private const float _xAxisPx = 120, _abovePx = 16;
 
     private static readonly double[] _roundTimesS = [0.001, 0.01, 0.1, 1, 10, 60, 600, 3600, 36_000];
 
@@ -38,40 +35,24 @@ internal static class RecoverySlide
             .. kept.GroupBy(curve => kept.Find(other => other.Points.SequenceEqual(curve.Points))).Take(_mostCurves)
                 .Select(same => same.ToList()).OrderBy(same => all.IndexOf(same[0])),
         ];
-        var (time, share) = RecoveryCurve.AxesOf(groups.Select(same => same[0]))!.Value;
-        var markS = MarkedTimeS(subject, time);
-        int StyleOf(RecoveryCurve curve) => VersionTheme.IndexOf(curve.Protocol, groups.Select(same => same[0].Protocol));
+        var chart = RecoveryCurve.ChartOf(groups.ConvertAll(same => same[0]))!;
+        var markS = MarkedTimeS(subject, chart.X.Axis);
         var title = $"After {NumberText.Duration(markS)}, {NumberText.Percent(ShareAt(subject, markS))} of the replicas have not "
             + $"recovered under {subject.Protocol.Label}";
-        return new Slide(title, MapFigures.Subtitle(findings), (canvas, box) =>
-        {
-            // The names are in the order in which their curves cross the line.
-            CurveName[] names =
-            [
-                .. groups.OrderByDescending(same => ShareAt(same[0], markS)).Select((same, place) =>
-                    new CurveName(same[0].Protocol.Label, Detail(same[0], markS), StyleOf(same[0]), place)
+
+        // The names are in the order in which their curves cross the line.
+        var names = from one in groups.Zip(chart.Series, (same, series) => (Same: same, Series: series))
+                    orderby ShareAt(one.Same[0], markS) descending
+                    select new CurveName(one.Series, Detail(one.Same[0], markS))
                     {
-                        Twins = [.. same.Skip(1).Select(curve => curve.Protocol.Label)],
-                    }),
-            ];
+                        Labels = one.Same.ConvertAll(curve => curve.Protocol.Label),
+                    };
 
-            // Headroom above 100 % for the line's width.
-            var up = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1);
-            var ticks = Ticks.InPercent(Ticks.Choose(up, box.Height - _xAxisPx - _abovePx, SlideTheme.TextSizePx, isVertical: true));
-            var left = box.Left + SlidePlot.YAxisPx(ticks.Select(tick => tick.Label));
-            var area = new PixelRect(left, box.Right - CurveNames.WidthPx(names), box.Bottom - _xAxisPx, box.Top + _abovePx);
-            var plot = new SlidePlot(time, up, area);
-            SlidePlot.SetTicks(plot.Plot.Axes.Left, ticks.Select(tick => (tick.AtPx / area.Height, tick.Label)));
-            plot.Line([new(time.FractionOf(markS), 0), new(time.FractionOf(markS), 1)], SlideTheme.Rule, 4, LinePattern.Solid);
-            foreach (var curve in groups.Select(same => same[0]))
-            {
-                var line = curve.PointsUpTo(time.Max).Select(point => plot.At(point.At, point.Share));
-                plot.Line(line, SlideTheme.ColourOf(StyleOf(curve)), SlideTheme.CurvePx, SlideTheme.DashesOf(StyleOf(curve)));
-            }
-
-            plot.Draw(canvas);
-            CurveNames.Draw(canvas, area, names);
-        });
+        // Headroom above 100 % for the line's width.
+        var share = chart.Y.Axis;
+        var up = chart.Y with { Axis = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1) };
+        var charts = new SlideCharts(chart with { Y = up, Behind = [Chart.VerticalLine(markS, "edge")] }) { Names = [.. names] };
+        return new Slide(title, MapFigures.Subtitle(findings), charts.Draw);
     }
 
     /// <summary>The first round time on the curve by which three quarters have recovered, or else the last.</summary>

@@ -1,4 +1,3 @@
-using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Server;
 using WalSweep.Analysis.Text;
@@ -47,17 +46,17 @@ internal static class ServerSlide
                 _bold.Draw(canvas, _bold.Fitting(ServerText.NameOf(study, group[0]), columnPx - _gapPx), left, topPx - 30);
                 foreach (var (row, name) in names.Index())
                 {
-                    var area = new PixelRect(left, left + columnPx - _gapPx, topPx + ((row + 1) * rowPx), topPx + (row * rowPx));
+                    var area = SKRect.Create(left, topPx + (row * rowPx), columnPx - _gapPx, rowPx);
                     DrawBar(canvas, area, group.First(result => result.Name == name), longestS, name == best);
                 }
             }
         }).ToPng();
     }
 
-    private static void DrawBar(SKCanvas canvas, PixelRect area, ServerResult result, double longestS, bool isBest)
+    private static void DrawBar(SKCanvas canvas, SKRect area, ServerResult result, double longestS, bool isBest)
     {
-        var colour = double.IsInfinity(result.MedianS) ? SlideTheme.ColourOf(0) : isBest ? SlideTheme.ColourOf(2) : SlideTheme.Rule;
-        using var paint = new SKPaint { Color = SlideTheme.Skia(colour) };
+        var colour = double.IsInfinity(result.MedianS) ? SlideTheme.ColourOf(0) : isBest ? SlideTheme.ColourOf(2) : SlideTheme.Frame;
+        using var paint = new SKPaint { Color = colour };
         var widthPx = Math.Max(3, area.Width * (float)Math.Min(1, result.MedianS / longestS));
         canvas.DrawRect(area.Left, area.Top + 38, widthPx, 36, paint);
         var (detail, degraded) = (_small with { SizePx = 24 }, NumberText.Duration(result.DegradedS));

@@ -1,5 +1,3 @@
-using ScottPlot;
-using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
@@ -14,10 +12,6 @@ namespace WalSweep.Slides;
 internal static class SettingSlide
 {
     private const int _mostPanels = 4;
-
-    private const float _defaultPx = 6;
-
-    private static readonly LinePattern _defaultDashes = new([16, 10], 0, "default");
 
     private static readonly Axis _share = new("share", "scenarios", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
 
@@ -37,47 +31,30 @@ internal static class SettingSlide
                     .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(_mostPanels),
             ];
         var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
-        return new Slide(title, MapFigures.Subtitle(findings), (canvas, box) =>
+        var outcomes = Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0)));
+        List<LegendItem> legend = [.. outcomes.Select(outcome => LegendItem.OfArea(Fates.Label(outcome), OutcomeBars.StyleOf(outcome)))];
+        if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
         {
-            var row = new PanelRow(box, panels.Count);
-            foreach (var (index, panel) in panels.Index())
-            {
-                row.DrawHeading(canvas, index, panel.Name);
-                var plot = new SlidePlot(panel.Settings.Knob.Axis, _share, row.AreaOf(index), hasYLabels: index == 0);
-                SlidePlot.SetTicks(plot.Plot.Axes.Left, new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at))));
-                plot.Plot.Axes.Left.Label.Text = found.Varied.Count == 1 ? _share.Label : $"{_share.Label} under {found.Version.Label}";
-                plot.Plot.Axes.Bottom.Label.Text = found.Varied.Count == 1 ? plot.Plot.Axes.Bottom.Label.Text
-                    : plot.X.Scale == AxisScale.Logarithmic ? "log scale" : "";
-                if (index > 0 && plot.X is { Min: 0, HasListedValues: false })
-                {
-                    // The zero would touch the previous plot's last label.
-                    var ticks = Ticks.Choose(plot.X, row.AreaOf(index).Width, SlideTheme.TextSizePx, isVertical: false).Skip(1);
-                    SlidePlot.SetTicks(plot.Plot.Axes.Bottom, ticks.Select(tick => (plot.X.FractionOf(tick.Value), tick.Label)));
-                }
+            legend.Add(LegendItem.OfLine(SettingWords.Default, "curve") with { SampleWidthPx = 18 });
+        }
 
-                var at = panel.Settings.Knob is { DefaultSetting: >= 0 } setting ? plot.X.FractionOf(setting.Default) : double.NaN;
-                var bars = new OutcomeBars(panel.Outcomes, at);
-                plot.Plot.Add.Plottable(bars);
-                if (!double.IsNaN(at))
-                {
-                    plot.Line([new(at, 0), new(at, 1)], Colors.White, 2 * _defaultPx, LinePattern.Solid);
-                    plot.Line([new(at, 0), new(at, 1)], SlideTheme.Ink, _defaultPx, _defaultDashes);
-                }
+        var charts = new SlideCharts(panels.ConvertAll(panel => ChartOf(panel, found))) { SharesY = true, Legend = legend };
+        return new Slide(title, MapFigures.Subtitle(findings), charts.Draw);
+    }
 
-                plot.Draw(canvas);
-                OutcomeNames.Draw(canvas, row.AreaOf(index), bars.Looks);
-            }
+    private static Chart ChartOf(Panel panel, SettingFindings found)
+    {
+        var setting = panel.Settings.Knob;
+        var x = new ChartAxis(setting.Axis);
+        var y = ChartAxis.InQuarters(_share);
+        if (found.Varied.Count > 1)
+        {
+            x = x with { Title = setting.Axis.Scale == AxisScale.Logarithmic ? "log scale" : "" };
+            y = y with { Title = $"{_share.Label} under {found.Version.Label}" };
+        }
 
-            var legend = OutcomeLegend.Draw(
-                canvas, row.Legend,
-                [
-                    .. Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0))),
-                ]);
-            if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
-            {
-                DrawDefault(canvas, legend);
-            }
-        });
+        var bars = new OutcomeBars(panel.Outcomes, setting.DefaultSetting >= 0 ? setting.Default : null);
+        return new(x, y, []) { Heading = panel.Name, Behind = [bars.Draw] };
     }
 
     /// <summary>Keeps the settings that get at least two bars.</summary>
@@ -89,14 +66,6 @@ internal static class SettingSlide
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>
     private static List<FateCounts> OutcomesByValue(KnobSettings settings, int version) =>
         [.. settings.Fates[version].Select(counts => counts.Total >= SettingCosts.LeastTrials ? counts : default)];
-
-    private static void DrawDefault(SKCanvas canvas, SKPoint at)
-    {
-        using var paint = Paint.NewDisposablePaint();
-        new LineStyle(_defaultPx, SlideTheme.Ink, _defaultDashes).Render(
-            canvas, new PixelLine(at.X, at.Y + 20, at.X + 68, at.Y + 20), paint);
-        SlideTheme.Text.Draw(canvas, SettingWords.Default, at.X + 82, at.Y + 32);
-    }
 
     /// <summary>
     /// The main version and the newest one, then others that the setting affects. Versions come before variants, which often have a value

@@ -1,4 +1,3 @@
-using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
@@ -21,47 +20,28 @@ public static class SizingSlide
     /// <summary>Sizes closer than this fraction of the axis are drawn as one.</summary>
     private const double _finest = 0.002;
 
-    private const float _yAxisPx = 150;
-    private const float _xAxisPx = 120;
-
     /// <summary>Draws a 1920 × 1080 PNG.</summary>
     public static byte[] Draw(SizingSlideContent content)
     {
         ArgumentNullException.ThrowIfNull(content);
-        return new Slide(content.Title, content.Origin, (canvas, box) =>
+        var wal = new ChartAxis(WalAxis(content)) { LabelOf = tick => content.HasDecimalUnits ? WithByteUnit(tick.Label) : tick.Label };
+        var share = new Axis("share", "outages that end in catch-up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
+        List<Series> series = [.. content.Curves.Select((curve, index) => new Series(curve.Label, index, PointsOf(curve, wal.Axis)))];
+        var chart = new Chart(wal, ChartAxis.InQuarters(share), series) { InFront = [(canvas, area) => DrawMarks(canvas, area, content)] };
+        var charts = new SlideCharts(chart)
         {
-            var names = CurveNames.WidthPx([.. content.Curves.Select((curve, index) => NameOf(curve, index, 0))]);
-            var area = new PixelRect(box.Left + _yAxisPx, box.Right - names, box.Bottom - _xAxisPx, box.Top);
-            var share = new Axis("share", "outages that end in catch-up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
-            var plot = new SlidePlot(WalAxis(content), share, area);
-            SlidePlot.SetTicks(
-                plot.Plot.Axes.Left, new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (share.FractionOf(at), NumberText.ExactPercent(at))));
-            if (content.HasDecimalUnits)
-            {
-                SlidePlot.SetTicks(plot.Plot.Axes.Bottom, Ticks.Choose(plot.X, area.Width, SlideTheme.TextSizePx, isVertical: false)
-                    .Select(tick => (tick.AtPx / area.Width, WithByteUnit(tick.Label))));
-            }
-
-            DrawTarget(plot, content.TargetShare);
-            var shares = content.Curves.Select((curve, index) => DrawCurve(plot, curve, index)).ToList();
-            DrawMarks(plot, content);
-            plot.Draw(canvas);
-            CurveNames.Draw(
-                canvas, area,
-                [
-                    .. content.Curves.Select((curve, index) =>
-                        NameOf(curve, index, area.Bottom - (float)(share.FractionOf(shares[index]) * area.Height))),
-                ]);
-        }).ToPng();
+            Names = [.. content.Curves.Zip(series, NameOf).OrderByDescending(name => name.At)],
+            StyleRules = ".ws .thin{stroke-width:1.2px}\n",
+        };
+        return new Slide(content.Title, content.Origin, charts.Draw).ToPng();
     }
 
     /// <summary>If no retention covers all outages, the label adds the curve's maximum.</summary>
-    private static CurveName NameOf(SizingCurve curve, int index, float atPx)
+    private static CurveName NameOf(SizingCurve curve, Series series)
     {
-        var helped = curve.LeastRetentionsBytes.Count(double.IsFinite);
-        var most = (double)helped / curve.LeastRetentionsBytes.Count;
-        return new CurveName(curve.Label, helped == curve.LeastRetentionsBytes.Count ? "" : helped == 0 ? "never"
-            : $"at most {NumberText.Percent(most)}", index, atPx);
+        var (helped, all) = (curve.LeastRetentionsBytes.Count(double.IsFinite), curve.LeastRetentionsBytes.Count);
+        var most = helped == 0 ? "never" : $"at most {NumberText.Percent((double)helped / all)}";
+        return new(series, helped == all ? "" : most, series.Points[^1].Y);
     }
 
     /// <summary>The retention axis, with a margin around the marks.</summary>
@@ -77,58 +57,42 @@ public static class SizingSlide
             ends.Min() / 1.6, ends.Max() * 1.6, 1);
     }
 
-    /// <summary>Draws a curve, in steps if they are visible.</summary>
-    /// <returns>The share at its right end.</returns>
-    private static double DrawCurve(SlidePlot plot, SizingCurve curve, int index)
+    /// <summary>A curve, in steps if they are visible.</summary>
+    private static List<ChartPoint> PointsOf(SizingCurve curve, Axis wal)
     {
         var sizes = curve.LeastRetentionsBytes;
-        List<Coordinates> points = [];
-        double share = 0, at = 0;
-        var hasSteps = sizes.Count < _manyOutages;
-        for (var outage = 0; outage < sizes.Count && sizes[outage] <= plot.X.Max; outage++)
+        List<ChartPoint> points = [];
+        double share = 0, at = wal.Min;
+        for (var outage = 0; outage < sizes.Count && sizes[outage] <= wal.Max; outage++)
         {
-            var next = Math.Clamp(plot.X.FractionOf(sizes[outage]), 0, 1);
-            if (next - at > _finest)
+            var next = sizes[outage];
+            if (wal.FractionOf(next) - wal.FractionOf(at) > _finest)
             {
-                points.AddRange(hasSteps
-                    ? [new(at, plot.Y.FractionOf(share)), new(next, plot.Y.FractionOf(share))]
-                    : [new(next, plot.Y.FractionOf(share))]);
+                points.AddRange(sizes.Count < _manyOutages ? [new(at, share), new(next, share)] : [new(next, share)]);
                 at = next;
             }
 
             share = (outage + 1.0) / sizes.Count;
         }
 
-        plot.Line([.. points, new(at, plot.Y.FractionOf(share)), new(1, plot.Y.FractionOf(share))], SlideTheme.ColourOf(index),
-            SlideTheme.CurvePx, SlideTheme.DashesOf(index));
-        return share;
+        return [.. points, new(at, share), new(wal.Max, share)];
     }
 
-    private static void DrawTarget(SlidePlot plot, double share)
+    /// <summary>Draws the target, and vertical lines with staggered labels near the bottom, away from the curves.</summary>
+    private static void DrawMarks(ICanvas canvas, PlotArea area, SizingSlideContent content)
     {
-        var y = plot.Y.FractionOf(share);
-        plot.Line([new(0, y), new(1, y)], SlideTheme.Muted, 3, new LinePattern([4, 8], 0, "target"));
-        plot.Text($"target: {NumberText.ExactPercent(share)}", new(0.01, y - 0.015), Alignment.UpperLeft, SlideTheme.Muted);
-    }
-
-    /// <summary>Draws vertical lines, with staggered labels near the bottom, away from the curves.</summary>
-    private static void DrawMarks(SlidePlot plot, SizingSlideContent content)
-    {
-        foreach (var (mark, dashes, height) in new[]
+        var (box, y) = (area.Box, area.YOf(content.TargetShare));
+        canvas.Line([new(box.X, y), new(box.Right, y)], "edge curve1");
+        canvas.Text(new(box.X + 5, y + 14), $"target: {NumberText.ExactPercent(content.TargetShare)}", "note");
+        foreach (var (mark, style, abovePx) in new[] { (content.Today, "curve thin", 9), (content.Recommended, Theme.BandStyle, 27) })
         {
-            (content.Today, new LinePattern([12, 10], 0, "today"), 0.03), (content.Recommended, LinePattern.Solid, 0.11),
-        })
-        {
-            if (mark is null)
+            if (mark is not null)
             {
-                continue;
+                var x = Math.Clamp(area.XOf(mark.Bytes), box.X, box.Right);
+                var (besidePx, anchor) = x > box.X + (0.7 * box.Width) ? (-6, Anchor.End) : (6, Anchor.Start);
+                canvas.Line([new(x, box.Y), new(x, box.Bottom)], style);
+                canvas.Text(new(x + besidePx, box.Bottom - abovePx), mark.Label, $"region {Theme.CoveringStyle}", anchor);
             }
-
-            var x = Math.Clamp(plot.X.FractionOf(mark.Bytes), 0, 1);
-            plot.Line([new(x, 0), new(x, 1)], SlideTheme.Ink, 4, dashes);
-            var isLeft = x > 0.7;
-            plot.Text(mark.Label, new(x + (isLeft ? -0.012 : 0.012), height), isLeft ? Alignment.LowerRight : Alignment.LowerLeft,
-                SlideTheme.Ink, isBold: mark == content.Recommended);
         }
     }
 

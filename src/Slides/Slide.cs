@@ -1,7 +1,5 @@
-using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
-using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
@@ -9,7 +7,7 @@ namespace WalSweep.Slides;
 /// <param name="Title">It loses its final full stop. If it needs more than two lines, it gets smaller type, and up to four.</param>
 /// <param name="Origin">The footer, which names the data. It gets one line and may be empty.</param>
 /// <param name="Body">Draws the rest into a box.</param>
-internal sealed record Slide(string Title, string Origin, Action<SKCanvas, PixelRect> Body)
+internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRect> Body)
 {
     internal const int WidthPx = 1920;
     internal const int HeightPx = 1080;
@@ -70,7 +68,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
         var origin = Analysis.Text.DisplayText.Clean(Origin);
         var footer = SlideTheme.Origin.ShrunkTo(origin, WidthPx - (2 * MarginPx), _smallestOriginPx);
         footer.Draw(canvas, footer.Fitting(origin, WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
-        Body(canvas, new PixelRect(MarginPx, WidthPx - MarginPx, HeightPx - MarginPx, top + 24));
+        Body(canvas, new SKRect(MarginPx, top + 24, WidthPx - MarginPx, HeightPx - MarginPx));
     }
 
     internal static byte[] ToPng(SKSurface surface)
@@ -85,33 +83,21 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, Pixel
 internal static class SlideTheme
 {
     internal const float TitleSizePx = 58;
-    internal const float HeadingSizePx = 40;
     internal const float TextSizePx = 34;
     internal const float OriginSizePx = 24;
-    internal const float CurvePx = 7;
 
-    internal static Color Ink { get; } = Color.FromHex(Palette.Ink(isDark: false));
+    internal static SKColor Ink { get; } = SKColor.Parse(Palette.Ink(isDark: false));
 
-    internal static Color Muted { get; } = Color.FromHex(Palette.Muted(isDark: false));
+    internal static SKColor Frame { get; } = SKColor.Parse(Palette.Frame(isDark: false));
 
-    internal static Color Rule { get; } = Color.FromHex(Palette.Rule(isDark: false));
+    internal static SKColor GridLine { get; } = SKColor.Parse(Palette.GridLine(isDark: false));
 
-    internal static Color GridLine { get; } = Color.FromHex(Palette.GridLine(isDark: false));
+    internal static SlideText Title { get; } = new(TitleSizePx, true, Ink);
 
-    internal static SlideText Title { get; } = new(TitleSizePx, true, Skia(Ink));
+    internal static SlideText Text { get; } = new(TextSizePx, false, Ink);
 
-    internal static SlideText Text { get; } = new(TextSizePx, false, Skia(Ink));
-
-    internal static SlideText Origin { get; } = new(OriginSizePx, false, Skia(Muted));
+    internal static SlideText Origin { get; } = new(OriginSizePx, false, SKColor.Parse(Palette.Muted(isDark: false)));
 
     /// <summary>As on the page.</summary>
-    internal static Color ColourOf(int version) => Color.FromHex(VersionTheme.ColourOf(version, isDark: false));
-
-    /// <summary>As on the page, scaled to the line's width.</summary>
-    internal static LinePattern DashesOf(int version) => VersionTheme.DashesOf(version) is var dashes && dashes == "none"
-        ? LinePattern.Solid
-        : new LinePattern(
-            [.. dashes.Split(' ').Select(length => 3 * float.Parse(length, System.Globalization.CultureInfo.InvariantCulture))], 0, dashes);
-
-    internal static SKColor Skia(Color colour) => new(colour.R, colour.G, colour.B, colour.A);
+    internal static SKColor ColourOf(int version) => SKColor.Parse(VersionTheme.ColourOf(version, isDark: false));
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ScottPlot;
 using SkiaSharp;
 using SkiaSharp.HarfBuzz;
 using WalSweep.Analysis.Text;
@@ -170,32 +169,17 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
 }
 
 /// <summary>The embedded Inter, with system fonts for the characters that it lacks.</summary>
-internal sealed class SlideFonts : IFontResolver
+internal static class SlideFonts
 {
-    /// <summary>The name that ScottPlot looks up.</summary>
-    internal const string Name = "Inter";
-
     private static readonly SKTypeface _regular = Load("Inter-Regular.otf");
     private static readonly SKTypeface _bold = Load("Inter-Bold.otf");
     private static readonly ConcurrentDictionary<int, SKTypeface> _others = [];
-
-    static SlideFonts()
-    {
-        // Plot.Font.Set would switch off bold type in all plots.
-        Fonts.FontResolvers.Insert(0, new SlideFonts());
-        Fonts.Default = Name;
-    }
 
     internal static SKTypeface Of(bool isBold) => isBold ? _bold : _regular;
 
     internal static SKTypeface For(int character, bool isBold) =>
         Of(isBold).ContainsGlyph(character) ? Of(isBold)
             : _others.GetOrAdd(character, Find) is var other && other == _regular ? Of(isBold) : other;
-
-    public SKTypeface? CreateTypeface(string fontName, FontWeight weight, FontSlant slant, FontSpacing spacing) =>
-        fontName == Name ? Of(weight >= FontWeight.SemiBold) : null;
-
-    public SKTypeface? CreateTypeface(string fontName, bool bold, bool italic) => fontName == Name ? Of(bold) : null;
 
     /// <summary>Skia finds a fallback font by itself only on Windows and macOS.</summary>
     private static SKTypeface Find(int character) =>

@@ -1,4 +1,3 @@
-using ScottPlot;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Checking;
@@ -28,7 +27,7 @@ internal static class StorySlides
         ? TableSlide.Of(section.Paragraphs[0], MapFigures.Subtitle(report.Findings()), section.Tables[0], section.Remarks, [])
         : null;
 
-    private static void Draw(LossStory loss, SKCanvas canvas, PixelRect box)
+    private static void Draw(LossStory loss, SKCanvas canvas, SKRect box)
     {
         // The figure's own margins may overlap the slide's.
         const float MarginPx = (float)Figure.MarginPx;
@@ -40,8 +39,8 @@ internal static class StorySlides
         }
 
         var figure = LaidOut();
-        canvas.Translate(box.Left - (scale * MarginPx), box.Top - (1.7f * scale * MarginPx));
-        canvas.Scale(scale);
-        figure.Draw(new SkiaCanvas(canvas, Theme.PageRules(isDark: false) + figure.StyleRules(isDark: false)));
+        var origin = new SKPoint(box.Left - (scale * MarginPx), box.Top - (1.7f * scale * MarginPx));
+        using var page = new SkiaCanvas(canvas, figure.StyleRules(isDark: false), origin, scale);
+        figure.Draw(page);
     }
 }

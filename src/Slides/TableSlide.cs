@@ -110,7 +110,7 @@ internal static class TableSlide
                 }
 
                 top += HeightOf(line);
-                paint.Color = SlideTheme.Skia(at == 0 ? SlideTheme.Ink : SlideTheme.GridLine);
+                paint.Color = at == 0 ? SlideTheme.Ink : SlideTheme.GridLine;
                 canvas.DrawRect(left, top - 1, _widthsPx.Sum(), 2, paint);
             }
 

@@ -107,7 +107,7 @@ public sealed class PngPicturesTests : IDisposable
             Assert.Equal(ExitCode.Done,
                 run.Invoke(null, [arguments, Activator.CreateInstance(streams, TextWriter.Null, TextWriter.Null, false, false, 80, true)]));
             Assert.Contains(apart.Assemblies, assembly => assembly.GetName().Name == "System.CommandLine");
-            Assert.DoesNotContain(apart.Assemblies, assembly => assembly.GetName().Name is "WalSweep.Slides" or "ScottPlot" or "SkiaSharp");
+            Assert.DoesNotContain(apart.Assemblies, assembly => assembly.GetName().Name is "WalSweep.Slides" or "SkiaSharp");
         }
         finally
         {

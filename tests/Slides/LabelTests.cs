@@ -75,12 +75,8 @@ public sealed class LabelTests
     {
         const string Label = "0.0000001 %";
         var axis = new Axis("share", "still recovering", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
-        var labels = DrawnLabel.Of(new Slide("Title", "", (canvas, box) =>
-        {
-            var plot = new SlidePlot(axis, axis, new(box.Left + SlidePlot.YAxisPx([Label]), 1500, 800, box.Top));
-            SlidePlot.SetTicks(plot.Plot.Axes.Left, [(0.5, Label)]);
-            plot.Draw(canvas);
-        }));
+        var chart = new Chart(new(axis), new(axis) { OwnTicks = [(0.5, Label)] }, []);
+        var labels = DrawnLabel.Of(new Slide("Title", "", new SlideCharts(chart).Draw));
         Assert.Empty(DrawnLabel.Faults(labels, Slide.WidthPx, Slide.HeightPx));
         Assert.InRange(labels.SelectMany(label => label.Corners).Min(corner => corner.X), Slide.MarginPx / 2, Slide.MarginPx);
     }

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
@@ -8,7 +6,6 @@ namespace WalSweep.Analysis.Charts;
 internal sealed class BoundaryFigure : Figure
 {
     private const double _findingStepPx = 18;
-    private const string _mainStyle = "main-curve", _faintStyle = "faint-curve";
 
     private readonly IReadOnlyList<BoundaryRow> _rows;
     private readonly HashSet<string> _named = [];
@@ -43,7 +40,7 @@ internal sealed class BoundaryFigure : Figure
         LegendItem[] legend =
         [
             .. from curve in rows.SelectMany(row => row.Named).DistinctBy(curve => curve.Label)
-               select LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, StyleOf(curve)),
+               select LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, curve.LineStyle),
         ];
 
         // A legend would only repeat the names on the curves.
@@ -52,64 +49,12 @@ internal sealed class BoundaryFigure : Figure
 
     public override string Description => string.Join(' ', _rows.Select(row => $"{row.Title}. {row.Text}"));
 
-    public override string StyleRules(bool isDark) =>
-        $"{VersionTheme.Rules(isDark)}.ws path.{_mainStyle}{{stroke-dasharray:none;stroke-width:4.5px}}\n"
-        + $".ws path.{_faintStyle}{{stroke-opacity:0.5;stroke-width:1.6px}}\n";
+    public override string StyleRules(bool isDark) => Series.StyleRules(isDark);
 
-    /// <summary>V2 is drawn first, wide and solid, so that it stays visible under an identical curve.</summary>
-    private static string StyleOf(BoundaryCurve curve) =>
-        VersionTheme.StyleOf(curve.Style) + (curve.IsMain ? $" {_mainStyle}" : "") + (curve.IsFaint ? $" {_faintStyle}" : "");
-
-    private Panel PanelOf(BoundaryChart chart, BoxPx box)
+    private Panel PanelOf(Chart chart, BoxPx box)
     {
-        var area = new PlotArea(box, chart.X, chart.Y);
-        List<PointPx> Line(BoundaryCurve curve, Func<Measured, double> valueOf) =>
-            [.. curve.Points.Select(point => new PointPx(area.XOf(point.Ratio), area.YOf(valueOf(point.Found))))];
-        List<List<PointPx>>[] lines =
-            [.. chart.Curves.Select(curve => new List<List<PointPx>> { Line(curve, estimate => estimate.Value) })];
-        var labels = new CurveLabels(box, lines);
-        var labelPlaces = chart.Curves.Select((curve, index) => curve.IsFaint ? null : labels.Place(index, curve.Label)).ToList();
-        _named.UnionWith(chart.Curves.Where((_, index) => labelPlaces[index] is not null).Select(curve => curve.Label));
-        Tick[] marks = chart.Marked is { } limit && area.XOf(limit) - box.X is var atPx
-            ? [new(limit, BoundaryVerdict.RatioText(limit), atPx, atPx)]
-            : [];
-        var ticks = new Panel(area).XTicks.Where(tick => Array.TrueForAll(marks, mark => Math.Abs(mark.AtPx - tick.LabelAtPx) > 26));
-        void Draw(ICanvas canvas, PlotArea _)
-        {
-            canvas.Line([new(area.XOf(1), box.Y), new(area.XOf(1), box.Bottom)], Theme.BandStyle);
-            foreach (var tick in marks)
-            {
-                canvas.Line([new(box.X + tick.AtPx, box.Y), new(box.X + tick.AtPx, box.Bottom)], Theme.CurveStyle(1));
-            }
-
-            foreach (var (index, curve) in chart.Curves.Index())
-            {
-                canvas.BeginGroup("version", curve.Version.Name);
-                var (lows, highs) = (Line(curve, estimate => estimate.Interval.Low), Line(curve, estimate => estimate.Interval.High));
-                if (!curve.IsFaint)
-                {
-                    canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(curve.Style));
-                }
-
-                canvas.Line([.. lines[index][0]], StyleOf(curve));
-                if (labelPlaces[index] is { } at)
-                {
-                    canvas.Text(at, curve.Label, VersionTheme.LabelOf(curve.Style));
-                }
-
-                canvas.EndGroup();
-            }
-        }
-
-        return new Panel(area)
-        {
-            Heading = chart.Y.Label,
-            HasGrid = true,
-            XTicks = [.. ticks, .. marks],
-            XTitle = chart.X.Label,
-            YTitle = "",
-            YTicks = chart.YTicks(box.Height, Theme.NoteSizePx),
-            Layers = [Draw],
-        };
+        var namesAt = chart.PlaceNames(box);
+        _named.UnionWith(chart.Series.Where((_, index) => namesAt[index] is not null).Select(curve => curve.Label));
+        return chart.PanelIn(box, namesAt);
     }
 }

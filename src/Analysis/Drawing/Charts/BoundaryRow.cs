@@ -6,7 +6,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>Two charts over one ratio, with their finding above and its evidence below. The page and the slides both draw it.</summary>
-internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title, string Text, IReadOnlyList<BoundaryChart> Charts)
+internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title, string Text, IReadOnlyList<Chart> Charts)
 {
     /// <summary>The style with the colour of text. V1.5 and V2 have others.</summary>
     private const int _liftedStyle = 4;
@@ -18,10 +18,10 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
     internal bool IsOfLimit { get; private init; }
 
     /// <summary>Whether its curves get near a ratio of 1.</summary>
-    internal bool ReachesBoundary => Charts.SelectMany(chart => chart.Curves).Any(curve => curve.Points[^1].Ratio >= 0.9);
+    internal bool ReachesBoundary => Charts.SelectMany(chart => chart.Series).Any(curve => curve.Points[^1].X >= 0.9);
 
     /// <summary>One curve for each name.</summary>
-    internal IEnumerable<BoundaryCurve> Named => Charts.SelectMany(chart => chart.Curves).DistinctBy(curve => curve.Label);
+    internal IEnumerable<Series> Named => Charts.SelectMany(chart => chart.Series).DistinctBy(curve => curve.Label);
 
     /// <summary>What a limit buys, and what it costs. Null if it is not reached, or if its ratio hardly varies.</summary>
     internal static BoundaryRow? Of(LimitStudy study, LimitFinding found)
@@ -40,18 +40,19 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
             points.InsertRange(beyond, [points[beyond - 1] with { Ratio = 1 }, points[beyond] with { Ratio = 1 }]);
         }
 
-        BoundaryChart Chart(string heading, LimitMeasure? shown, LimitMeasure otherwise)
+        Chart ChartOf(string heading, LimitMeasure? shown, LimitMeasure otherwise)
         {
             var measure = shown ?? otherwise;
-            List<(double, Measured)> Points(Func<LimitPoint, Measured> of) => [.. points.Select(point => (point.Ratio, of(point)))];
-            BoundaryCurve[] curves =
+            Series Curve(ProtocolVersion version, int style, Func<LimitPoint, Measured> of) =>
+                BoundaryChart.CurveOf(version, style, points.Select(point => (point.Ratio, of(point))));
+            Series[] curves =
             [
-                new(v2, VersionTheme.IndexOf(ProtocolVersion.V2, []), Points(point => point.Lifted.Before(measure))) { IsMain = true },
-                new(v2, _liftedStyle, Points(point => point.Lifted.After(measure))) { Label = "V2, no limit" },
-                new(v15, VersionTheme.IndexOf(v15, []), Points(point => point.OfV15.After(measure))) { IsFaint = true },
+                Curve(v2, VersionTheme.IndexOf(ProtocolVersion.V2, []), at => at.Lifted.Before(measure)) with { Emphasis = Series.Main },
+                Curve(v2, _liftedStyle, at => at.Lifted.After(measure)) with { Label = "V2, no limit" },
+                Curve(v15, VersionTheme.IndexOf(v15, []), at => at.OfV15.After(measure)) with { Emphasis = Series.Faint },
             ];
             var drawn = study.Config.Protocols.Contains(v15) ? curves : curves[..2];
-            return new(limit.Kind, $"{heading} {measure.Label}", measure.Unit, isLogarithmic: measure == LimitMeasure.Recovery, drawn);
+            return BoundaryChart.Of(limit.Kind, $"{heading} {measure.Label}", measure.Unit, measure == LimitMeasure.Recovery, drawn);
         }
 
         var name = limit.Behind is null ? BoundaryVerdict.NameOf(limit.Kind) : limit.Name;
@@ -60,8 +61,8 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
         return new(
             limit.Kind, name, LimitText.Title(study, found), LimitText.Evidence(study, found),
             [
-                Chart(found.Buys is null ? "No drop in the" : "It cuts the", found.Buys, purpose),
-                Chart(found.Costs is null ? "No rise in the" : "It raises the", found.Costs, risk),
+                ChartOf(found.Buys is null ? "No drop in the" : "It cuts the", found.Buys, purpose),
+                ChartOf(found.Costs is null ? "No rise in the" : "It raises the", found.Costs, risk),
             ])
         { IsOfLimit = true };
     }
@@ -70,21 +71,19 @@ internal sealed record BoundaryRow(BoundaryKind Kind, string Name, string Title,
     internal static BoundaryRow Of(BoundaryVerdict verdict)
     {
         var (boundary, versions) = (verdict.Boundary, verdict.Config.Protocols);
-        BoundaryChart Chart(BoundaryMeasure measure)
+        Chart ChartOf(BoundaryMeasure measure)
         {
-            BoundaryCurve Curve(int version) => new(
+            Series Curve(int version) => BoundaryChart.CurveOf(
                 versions[version], VersionTheme.IndexOf(versions[version], versions),
-                [.. boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))])
-            { IsMain = version == boundary.Main };
-            return new(
+                boundary.Points.Select(point => (point.At, measure.Of(boundary.SampleOf(version, point.Ranges))))) with
+            { Emphasis = version == boundary.Main ? Series.Main : null };
+            return BoundaryChart.Of(
                 boundary.Kind, measure.Label, measure.IsShare ? AxisUnit.None : AxisUnit.Seconds, measure == BoundaryMeasure.Recovery,
-                [.. verdict.Versions.OrderBy(version => version != boundary.Main).Select(Curve)])
-            {
-                Marked = boundary.Limit is { Value: var limit } && BoundaryVerdict.RatioText(limit) != "1" ? limit : null,
-            };
+                [.. verdict.Versions.OrderBy(version => version != boundary.Main).Select(Curve)],
+                marked: boundary.Limit is { Value: var limit } && BoundaryVerdict.RatioText(limit) != "1" ? limit : null);
         }
 
         var name = BoundaryVerdict.NameOf(boundary.Kind);
-        return new(boundary.Kind, name, verdict.Title, verdict.Effect, [.. BoundaryMeasure.ShownAt(boundary).Select(Chart)]);
+        return new(boundary.Kind, name, verdict.Title, verdict.Effect, [.. BoundaryMeasure.ShownAt(boundary).Select(ChartOf)]);
     }
 }

@@ -61,8 +61,8 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
     internal IReadOnlyList<SurvivalPoint> PointsUpTo(double endS) =>
         All.NotRecovered >= SurvivalCurve.FewestBeyond && Points is [.., var last] ? [.. Points, last with { At = endS }] : Points;
 
-    /// <summary>Axes with round ends that fit the curves; null if there is nothing to draw.</summary>
-    internal static (Axis X, Axis Y)? AxesOf(IEnumerable<RecoveryCurve> curves)
+    /// <summary>A series for each curve, over axes with round ends; null if there is nothing to draw.</summary>
+    internal static Chart? ChartOf(IReadOnlyList<RecoveryCurve> curves)
     {
         RecoveryCurve[] drawn = [.. curves.Where(curve => curve.Points.Count > 0)];
         if (drawn.Length == 0)
@@ -75,9 +75,13 @@ public sealed record RecoveryCurve(ProtocolVersion Protocol, LogHistogram Recove
         var lowest = RoundNumber.AtMost(drawn.Min(curve => curve.Points.Min(point => point.Band.Low)));
 
         // If all recoveries take the same time, both ends would be the same.
-        return (
-            new Axis(
-                "recovery_s", "time since the replica was back", AxisUnit.Seconds, AxisScale.Logarithmic, from, Math.Max(to, 2 * from), 1),
-            new Axis("share_beyond", "still recovering", AxisUnit.None, AxisScale.Logarithmic, Math.Min(lowest, 0.5), 1, 1));
+        to = Math.Max(to, 2 * from);
+        var time = new Axis("recovery_s", "time since the replica was back", AxisUnit.Seconds, AxisScale.Logarithmic, from, to, 1);
+        var share = new Axis("share_beyond", "still recovering", AxisUnit.None, AxisScale.Logarithmic, Math.Min(lowest, 0.5), 1, 1);
+        Series SeriesOf(RecoveryCurve curve) => new(
+            curve.Protocol.Label, VersionTheme.IndexOf(curve.Protocol, curves.Select(one => one.Protocol)),
+            [.. curve.PointsUpTo(to).Select(point => new ChartPoint(point.At, point.Share, point.Band))])
+        { Version = curve.Protocol };
+        return new(new(time), new(share) { LabelOf = tick => NumberText.ExactPercent(tick.Value) }, [.. curves.Select(SeriesOf)]);
     }
 }

@@ -48,7 +48,7 @@ internal sealed class RouteFigure : Figure
     public override string StyleRules(bool isDark) => $$"""
         .ws .route-better{fill:{{Palette.BlueLine(isDark)}}}
         .ws .route-worse{fill:{{Palette.Vermillion}}}
-        .ws .route-same{fill:{{Palette.Rule(isDark)}}}
+        .ws .route-same{fill:{{Palette.Frame(isDark)}}}
         .ws .route-safe{fill:{{Theme.OnGround(Palette.GreenLine(isDark), 14, isDark)}}}
         .ws .route-mark{fill:{{Palette.GreenLine(isDark)}}}
 

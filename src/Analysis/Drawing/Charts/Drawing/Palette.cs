@@ -55,7 +55,7 @@ internal static class Palette
     /// <summary>Less important text.</summary>
     internal static string Muted(bool isDark) => isDark ? "#a9b1bb" : "#565d66";
 
-    internal static string Rule(bool isDark) => isDark ? "#6b747f" : "#8a929c";
+    internal static string Frame(bool isDark) => isDark ? "#6b747f" : "#8a929c";
 
     /// <summary>Hatching for missing data.</summary>
     internal static string Hatch(bool isDark) => isDark ? "#39414a" : "#c9ced4";

@@ -121,7 +121,7 @@ public static class Theme
             .ws .ground{fill:{{ground}}}
             .ws text{fill:{{ink}}}
             .ws .subtitle,.ws .tick,.ws .note{fill:{{Palette.Muted(isDark)}}}
-            .ws .frame,.ws .edge{stroke:{{Palette.Rule(isDark)}}}
+            .ws .frame,.ws .edge{stroke:{{Palette.Frame(isDark)}}}
             .ws .{{GridStyle}}{stroke:{{Palette.GridLine(isDark)}}}
             .ws .hatch{stroke:{{Palette.Hatch(isDark)}};stroke-width:1.5px}
             .ws .curve,.ws .{{BandStyle}}{stroke:{{ink}}}

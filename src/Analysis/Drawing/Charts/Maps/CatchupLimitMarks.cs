@@ -9,7 +9,6 @@ namespace WalSweep.Analysis.Charts;
 internal static class CatchupLimitMarks
 {
     internal const double FlagSidePx = 6;
-    private const double _haloPx = 2.3;
 
     internal static void Draw(ICanvas canvas, BoundaryBand? band, BoundaryComparison? compared, PlotArea area)
     {
@@ -31,10 +30,6 @@ internal static class CatchupLimitMarks
         }
     }
 
-    /// <summary>The boxes of all bars and lines with their halos. Labels avoid them.</summary>
-    internal static BoxPx[] BoxesOf(BoundaryBand? band, PlotArea area) =>
-        [.. LinesOf(band, area).Select(line => BoxPx.Spanned(line.From, line.To, _haloPx))];
-
     internal static BoxPx[] BoxesOf(BoundaryComparison? compared, PlotArea area) =>
         [.. compared?.Disagreeing.Select(cell => FlagIn(area.CellBox(cell.X, cell.Y))) ?? []];
 
@@ -49,7 +44,7 @@ internal static class CatchupLimitMarks
 
     private static BoxPx FlagIn(BoxPx box) => BoxPx.Around(box.Middle, Math.Min(FlagSidePx, Math.Min(box.Width, box.Height) - 2));
 
-    private static IEnumerable<(PointPx From, PointPx To)> LinesOf(BoundaryBand? band, PlotArea area)
+    internal static IEnumerable<(PointPx From, PointPx To)> LinesOf(BoundaryBand? band, PlotArea area)
     {
         foreach (var (row, limit) in (band?.Rows ?? []).Index().Where(row => row.Item.IsOnMap))
         {

@@ -3,16 +3,13 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>A cell's colour and region name. A mixed cell has the better of its two outcomes in <c>Style</c>.</summary>
-internal sealed record CellLook(string Style, string? OtherStyle, string Name)
+/// <summary>A cell's colour, region name and mark. A mixed cell has the better of its two outcomes in <c>Style</c>.</summary>
+internal sealed record CellLook(string Style, string Name, Action<ICanvas, BoxPx>? Mark = null)
 {
     internal const string Mixed = "mixed";
 
     /// <summary>With fewer scenarios, the shares are too uncertain for a shade or for "mixed".</summary>
     internal const int FewScenarios = 10;
-
-    /// <summary>The names of all regions, in the order of legends.</summary>
-    internal static IEnumerable<string> Names => Fates.All.Select(Fates.Label).Append(Mixed);
 
     /// <summary>
     /// The look of a cell; null without scenarios. If chance may decide which of two outcomes leads, the cell has both
@@ -28,16 +25,17 @@ internal sealed record CellLook(string Style, string? OtherStyle, string Name)
         var dominant = cell.Dominant;
         if (cell.Total < FewScenarios)
         {
-            return new CellLook(Theme.FateStyle(dominant, 0), null, Fates.Label(dominant));
+            return new CellLook(Theme.FateStyle(dominant, 0), Fates.Label(dominant));
         }
 
         if (cell.Contender is not { } contender)
         {
-            return new CellLook(Theme.FateStyle(dominant, Theme.ShadeOf(cell[dominant], cell.Total)), null, Fates.Label(dominant));
+            return new CellLook(Theme.FateStyle(dominant, Theme.ShadeOf(cell[dominant], cell.Total)), Fates.Label(dominant));
         }
 
         var shade = Theme.ShadeOf(cell[dominant] + cell[contender], 2 * cell.Total);
         var (first, second) = dominant < contender ? (dominant, contender) : (contender, dominant);
-        return new CellLook(Theme.FateStyle(first, shade), Theme.FateStyle(second, shade), Mixed);
+        var other = Theme.FateStyle(second, shade);
+        return new CellLook(Theme.FateStyle(first, shade), Mixed, (canvas, box) => CellMap.FillHalf(canvas, box, other));
     }
 }

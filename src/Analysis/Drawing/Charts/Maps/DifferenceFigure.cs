@@ -34,11 +34,11 @@ public sealed class DifferenceFigure : Figure
     {
         _content = content;
         MapCaption[] CaptionsBy(Func<DifferencePair, string> heading) => [.. content.Pairs.Select(pair => CaptionOf(pair, heading(pair)))];
-        var rows = MapPanels.Place(CaptionsBy(_headings[0]), content.Map.Kinds.Y, TopPx, WidthPx, IsNarrow);
+        var rows = CellMap.Place(CaptionsBy(_headings[0]), content.Map.Kinds.Y, TopPx, WidthPx, IsNarrow);
         var captions = _headings.Select(CaptionsBy).FirstOrDefault(captions => captions.All(caption => caption.Fits(rows.PlotWidthPx)))
             ?? CaptionsBy(_headings[^1]);
         var isNamed = captions[0].Heading == _headings[0](content.Pairs[0]);
-        Show([.. captions.Select((caption, index) => PanelOf(index, rows, caption))], rows.BottomPx, Legend(isNamed));
+        Show([.. captions.Select((caption, index) => MapOf(index, caption).PanelIn(rows, index))], rows.BottomPx, Legend(isNamed));
     }
 
     /// <inheritdoc/>
@@ -80,66 +80,27 @@ public sealed class DifferenceFigure : Figure
             (DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]))],
         pair.Changes.Total);
 
-    private Panel PanelOf(int index, PanelRows rows, MapCaption caption)
+    private static CellLook? LookOf(Changes cell, DifferencePair pair)
     {
-        var (kinds, pair) = (_content.Map.Kinds, _content.Pairs[index]);
-        var cells = new Changes[kinds.X.CellCount, kinds.Y.CellCount];
-        var shown = new (int Kind, long Net)[kinds.X.CellCount, kinds.Y.CellCount];
-        foreach (var (x, y) in PlotArea.CellsOf(kinds.X, kinds.Y))
+        if (cell.Total == 0)
         {
-            cells[x, y] = _content.ChangesAt(pair.PairIndex, x, y);
-            shown[x, y] = cells[x, y].Shown;
+            return null;
         }
 
-        RegionNames? names = null;
-        return MapPanels.Of(
-            rows, index, $"{pair.First.Name} {pair.Second.Name}", caption, Texts(index, cells),
-            (x, y) => cells[x, y] is { Total: > 0 } cell
-                ? DifferenceTheme.StyleOf(shown[x, y].Kind, DifferenceTheme.ShadeOf(shown[x, y].Net, cell.Total))
-                : null,
-            [Crosses, Names]);
-
-        void Crosses(ICanvas canvas, PlotArea area)
-        {
-            canvas.BeginGroup("crosses");
-            foreach (var (x, y) in area.Cells)
-            {
-                DifferenceTheme.CrossOut(canvas, shown[x, y].Kind, area.CellBox(x, y));
-            }
-
-            canvas.EndGroup();
-        }
-
-        void Names(ICanvas canvas, PlotArea area)
-        {
-            string LabelOf(int kind) => kind == Changes.None ? _neutral : pair.Changes.Label(kind);
-            string? NameAt(int x, int y) => cells[x, y].Total > 0 ? LabelOf(shown[x, y].Kind) : null;
-            names ??= new RegionNames(NameAt, area).Place(_kinds.Select(LabelOf));
-            names.Draw(canvas);
-        }
+        var (kind, net) = cell.Shown;
+        var style = DifferenceTheme.StyleOf(kind, DifferenceTheme.ShadeOf(net, cell.Total));
+        var name = kind == Changes.None ? _neutral : pair.Changes.Label(kind);
+        return new(style, name, (canvas, box) => DifferenceTheme.CrossOut(canvas, kind, box));
     }
 
-    private CellGrid Texts(int index, Changes[,] cells)
+    private CellMap MapOf(int index, MapCaption caption)
     {
-        CellField[] fields =
-        [
-            new("scenarios") { JoinsLine = true },
-            .. _kinds.Select(kind => new CellField(_content.Pairs[index].Changes.Label(kind)) { JoinsLine = kind % 2 == 1 }),
-            .. _content.Notes?.Fields(index) ?? [],
-        ];
-        return new CellGrid(
-            NameOf(_content.Pairs[index]), _content.Map.Kinds.X, _content.Map.Kinds.Y, fields,
-            (x, y) => cells[x, y] is { Total: > 0 } cell
-                ? [
-                    NumberText.Count(cell.Total), .. cell.Counts.Select(count => Share(count, cell.Total)),
-                    .. _content.Notes?.ValuesAt(index, x, y) ?? [],
-                ]
-                : null,
-            RegionWords.NothingHere)
-        {
-            TooltipAt = (x, y) =>
-                cells[x, y] is { Total: > 0 } cell ? [NumberText.Count(cell.Total), .. cell.Counts.Select(NumberText.Count)] : null,
-        };
+        var (kinds, pair) = (_content.Map.Kinds, _content.Pairs[index]);
+        var cells = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => _content.ChangesAt(pair.PairIndex, x, y));
+        var looks = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => LookOf(cells[x, y], pair));
+        var texts = RegionWords.Texts(
+            NameOf(pair), kinds, _kinds.Select(pair.Changes.Label), (x, y) => [.. cells[x, y].Counts], _content.Notes, index);
+        return new($"{pair.First.Name} {pair.Second.Name}", caption, texts, looks);
     }
 
     private static string Share(long count, long total) => NumberText.Percent((double)count / total);

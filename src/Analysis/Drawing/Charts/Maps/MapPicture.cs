@@ -31,21 +31,6 @@ internal sealed record EdgeName(string Text, List<PointPx> Points)
     internal int? Band { get; init; }
 }
 
-/// <summary>One line of text on a region of some kind. It runs through <c>Middle</c> along the unit vector <c>Direction</c>.</summary>
-internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, int Kind, bool IsOfEdge)
-{
-    internal const double SizePx = 12;
-
-    /// <summary>Half the height of a line.</summary>
-    internal const double RadiusPx = 6.5;
-
-    /// <summary>The text lies within <see cref="RadiusPx"/> of this segment.</summary>
-    internal (PointPx From, PointPx To) Spine =>
-        (Middle.Moved(Direction, (RadiusPx - WidthPx) / 2), Middle.Moved(Direction, (WidthPx - RadiusPx) / 2));
-
-    internal double WidthPx { get; } = DisplayText.WidthPx(Text, IsOfEdge ? SizePx : SizePx * DisplayText.BoldFactor);
-}
-
 /// <summary>
 /// Regions in a box, with names for edges and regions. A name must fit within one region. An edge without room for its name gets a number.
 /// </summary>
@@ -63,12 +48,7 @@ internal sealed class MapPicture
     private readonly IReadOnlyList<RegionLook> _looks;
     private readonly BoxPx _box;
     private readonly List<PointPx[]> _marks;
-
-    /// <summary>The frame, the edges and the labels so far.</summary>
-    private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
-
-    /// <summary>The obstacle nearest to the last place. It is tried first, because it usually rules out the next place too.</summary>
-    private int _nearest;
+    private readonly MapLabels _labels;
 
     /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
     internal MapPicture(
@@ -77,17 +57,17 @@ internal sealed class MapPicture
     {
         (_outlines, _looks, _box) = (outlines, looks, box);
         _marks = [.. (marks ?? []).Select(line => Array.ConvertAll(line, InBox))];
-        _obstacles.AddRange(_marks.Select(line => (line[0], line[1], 0.0)));
-        foreach (var line in Edges.Append(InBox([new(0, 0), new(1, 0), new(1, 1), new(0, 1), new(0, 0)])))
+        _labels = new(box);
+        foreach (var line in Edges.Concat<IReadOnlyList<PointPx>>(_marks))
         {
-            _obstacles.AddRange(line.Zip(line.Skip(1), (from, to) => (from, to, 0.0)));
+            _labels.Avoid(line);
         }
 
         List<List<EdgeName>> unnamed = [];
         foreach (var edge in Joined(names))
         {
             var lines = edge.Select(Along).FirstOrDefault(lines => lines is not null);
-            Add(lines);
+            _labels.Add(lines);
             if (lines is null && edge[0].Band is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
             {
                 unnamed.Add(edge);
@@ -98,7 +78,7 @@ internal sealed class MapPicture
         {
             var index = numbered!.Contains(name.Text) ? numbered.IndexOf(name.Text) : numbered.Count;
             var number = Beside(name, NumberOf(index));
-            Add(number);
+            _labels.Add(number);
             if (number is not null && index == numbered.Count)
             {
                 numbered.Add(name.Text);
@@ -107,7 +87,7 @@ internal sealed class MapPicture
 
         foreach (var kind in outlines.Regions.Select(region => region.Kind).Distinct().Order())
         {
-            Add(looks[kind].Names.Select(name => Within(kind, name)).FirstOrDefault(lines => lines is not null));
+            _labels.Add(looks[kind].Names.Select(name => Within(kind, name)).FirstOrDefault(lines => lines is not null));
         }
     }
 
@@ -118,7 +98,7 @@ internal sealed class MapPicture
 
         """;
 
-    internal List<MapLabel> Labels { get; } = [];
+    internal List<MapLabel> Labels => _labels.Placed;
 
     internal IEnumerable<List<PointPx>> Edges => _outlines.Edges.Select(edge => InBox(edge.Points));
 
@@ -154,9 +134,6 @@ internal sealed class MapPicture
         }
     }
 
-    /// <summary>A text on one line, and then on two.</summary>
-    private static string[][] Breaks(string text) => MapCurves.Halves(text) is [_, _] halves ? [[text], halves] : [[text]];
-
     /// <summary>Groups the stretches that one label serves, longest first: those of one band, or neighbours with the same name.</summary>
     private static List<List<EdgeName>> Joined(IEnumerable<EdgeName> names)
     {
@@ -181,51 +158,16 @@ internal sealed class MapPicture
 
     private int KindAt(PointPx point) => _outlines.KindAt((point.X - _box.X) / _box.Width, (_box.Bottom - point.Y) / _box.Height);
 
-    private void Add(MapLabel[]? lines)
-    {
-        Labels.AddRange(lines ?? []);
-        _obstacles.AddRange((lines ?? []).Select(line => (line.Spine.From, line.Spine.To, MapLabel.RadiusPx)));
-    }
-
     private MapLabel[] EdgeLabel(string[] lines, PointPx middle, PointPx direction) =>
-    [
-        .. lines.Select((line, index) => new MapLabel(
-            line, middle.Moved(direction.Turned, MapLabel.RadiusPx * ((2 * index) + 1 - lines.Length)), direction, KindAt(middle),
-            IsOfEdge: true)),
-    ];
-
-    /// <summary>Whether some lines of text touch nothing.</summary>
-    private bool IsFree(MapLabel[] lines) => RoomPx(lines, leastPx: 0, mostPx: 0) >= 0;
-
-    /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>
-    private double RoomPx(MapLabel[] lines, double leastPx, double mostPx)
-    {
-        var room = lines[0].Kind < 0 ? -1 : mostPx;
-        foreach (var line in lines)
-        {
-            var spine = line.Spine;
-            var around = BoxPx.Spanned(spine.From, spine.To, MapLabel.RadiusPx);
-            for (var (tried, at) = (0, _nearest); tried < _obstacles.Count && room >= leastPx; tried++, at++)
-            {
-                at = at == _obstacles.Count ? 0 : at;
-                var (from, to, radiusPx) = _obstacles[at];
-                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around)
-                    && Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx is var gapPx && gapPx < room)
-                {
-                    (room, _nearest) = (gapPx, at);
-                }
-            }
-        }
-
-        return room;
-    }
+        MapLabel.Lines(lines, middle, direction, KindAt(middle), isOfEdge: true);
 
     /// <summary>Beside its edge. The far side of the text must be free too, or it could be taken for another edge's name.</summary>
     private MapLabel[]? Along(EdgeName name)
     {
         List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
         var lengthPx = Polyline.Length(line);
-        foreach (var (lines, place) in Breaks(name.Text).SelectMany(lines => _placesAlong.Select(place => (lines, place))))
+        foreach (var (lines, place) in MapLabel.Breaks(name.Text).Take(2)
+            .SelectMany(lines => _placesAlong.Select(place => (lines, place))))
         {
             // The text may stick out at each end by a sixth of its width.
             var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / lengthPx;
@@ -244,7 +186,8 @@ internal sealed class MapPicture
                 var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
                 MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
                 var label = At(offPx);
-                if (IsFree(label) && (name.Band is { } band ? label[0].Kind == band : IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
+                if (_labels.IsFree(label)
+                    && (name.Band is { } band ? label[0].Kind == band : _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
                 {
                     return label;
                 }
@@ -265,35 +208,17 @@ internal sealed class MapPicture
                       let middle = line[(int)(place * (line.Count - 1))].Moved(way, distancePx)
                       where _box.Contains(new(middle.X - 9, middle.Y - 7, 18, 14), 0)
                       select EdgeLabel([text], middle, new(1, 0))).ToList();
-        return places.Find(IsFree) ?? places.Find(label =>
+        return places.Find(label => _labels.IsFree(label)) ?? places.Find(label =>
             label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * MapLabel.RadiusPx));
     }
 
     /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
     private MapLabel[]? Within(int kind, string name)
     {
-        var (best, mostPx) = (default(MapLabel[]), 0.0);
-        foreach (var points in Regions[kind])
-        {
-            var (left, top) = (points.Min(point => point.X), points.Min(point => point.Y));
-            var (width, height) = (points.Max(point => point.X) - left, points.Max(point => point.Y) - top);
-            var label = new MapLabel(name, default, new(1, 0), kind, IsOfEdge: false);
-            for (var place = 0; place < _placesAcross * _placesAcross && width > label.WidthPx; place++)
-            {
-                var (row, column) = Math.DivRem(place, _placesAcross);
-                MapLabel[] lines =
-                    [label with { Middle = new(left + (width * column / _placesAcross), top + (height * row / _placesAcross)) }];
-
-                // Among places with equal room, the middle wins.
-                var roomPx = RoomPx(lines, mostPx, _box.Width)
-                    * (1 - (0.001 * (Math.Abs((2 * row) - _placesAcross) + Math.Abs((2 * column) - _placesAcross))));
-                if (roomPx > mostPx && KindAt(lines[0].Middle) == kind)
-                {
-                    (best, mostPx) = (lines, roomPx);
-                }
-            }
-        }
-
-        return best;
+        var label = new MapLabel(name, default, new(1, 0), kind, IsOfEdge: false);
+        var boxes = Regions[kind].Select(points => BoxPx.Spanned(
+            new(points.Min(at => at.X), points.Min(at => at.Y)), new(points.Max(at => at.X), points.Max(at => at.Y)), 0));
+        var places = boxes.Where(box => box.Width > label.WidthPx).SelectMany(box => MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
+        return _labels.Roomiest([label], places, middle => KindAt(middle) == kind);
     }
 }

@@ -29,7 +29,7 @@ internal static class MapReadingGuide
             yield return $"Cells with fewer than {CellLook.FewScenarios} scenarios are palest.";
         }
 
-        if (cells.AllCells().Any(cell => CellLook.Of(cell) is { OtherStyle: not null }))
+        if (cells.AllCells().Any(cell => CellLook.Of(cell) is { Name: CellLook.Mixed }))
         {
             yield return FormattableString.Invariant(
                 $"Mixed: chance may decide which of two outcomes leads (exact test, p ≥ {ChangeCounts.Significance}).");

@@ -100,7 +100,7 @@ internal sealed class MapShares(Axis across, Axis up, FateCounts[,] cells)
         return ((double)sum[outcome] / sum.Total, sum.Total);
     }
 
-    private static T[,] Each<T>(int columns, int rows, Func<int, int, T> valueAt)
+    internal static T[,] Each<T>(int columns, int rows, Func<int, int, T> valueAt)
     {
         var values = new T[columns, rows];
         for (var cell = 0; cell < values.Length; cell++)

@@ -15,9 +15,6 @@ public sealed class RegionFigure : Figure
 {
     private readonly RegionFigureContent _content;
 
-    /// <summary>The looks of the cells, by version, column and row.</summary>
-    private readonly CellLook?[,,] _looks;
-
     /// <summary>Lays the figure out.</summary>
     /// <exception cref="ArgumentException">The summary is not of as many protocols as the counts.</exception>
     public RegionFigure(RegionFigureContent content, FigureShape shape)
@@ -35,18 +32,9 @@ public sealed class RegionFigure : Figure
                 $"Expected a summary of {content.Regions.ProtocolCount} protocols, found {versions.Count}.", nameof(content));
         }
 
-        _looks = new CellLook?[versions.Count, content.Regions.X.CellCount, content.Regions.Y.CellCount];
-        foreach (var (x, y) in PlotArea.CellsOf(content.Regions.X, content.Regions.Y))
-        {
-            for (var version = 0; version < versions.Count; version++)
-            {
-                _looks[version, x, y] = CellLook.Of(content.Regions.CellAt(version, x, y));
-            }
-        }
-
-        MapCaption[] captions = [.. versions.Select(CaptionOf)];
-        var rows = MapPanels.Place(captions, content.Regions.Y, TopPx, WidthPx, IsNarrow);
-        Show([.. versions.Select((_, version) => PanelOf(version, rows, captions[version]))], rows.BottomPx, Legend());
+        List<CellMap> maps = [.. versions.Select(MapOf)];
+        var rows = CellMap.Place(maps.ConvertAll(map => map.Caption), content.Regions.Y, TopPx, WidthPx, IsNarrow);
+        Show(maps.Select((map, index) => map.PanelIn(rows, index)), rows.BottomPx, Legend(maps));
     }
 
     /// <inheritdoc/>
@@ -60,40 +48,20 @@ public sealed class RegionFigure : Figure
         [.. Fates.All.Select(outcome => (Theme.FateStyle(outcome, Theme.ShadeCount - 1), Fates.Label(outcome), version.Fates[outcome]))],
         version.TrialCount);
 
-    private Panel PanelOf(int version, PanelRows rows, MapCaption caption)
+    private CellMap MapOf(ProtocolSummary version, int index)
     {
-        var texts = RegionWords.Texts(
-            _content.Summary.Protocols[version].Protocol.Label, _content.Regions, version, _content.Notes, version);
-        var band = _content.Bands.ElementAtOrDefault(version);
-        var compared = _content.Compared.ElementAtOrDefault(version);
-
-        // Placing labels is slow, so it is done once, when the figure is first drawn.
-        MapCurves? curves = null;
-        RegionNames? names = null;
-        return MapPanels.Of(rows, version, _content.Summary.Protocols[version].Protocol.Name, caption, texts,
-            (x, y) => _looks[version, x, y]?.Style, [MixedCells, Lines]);
-
-        void MixedCells(ICanvas canvas, PlotArea area)
+        var cells = _content.Regions;
+        var texts = RegionWords.Texts(version.Protocol.Label, cells, index, _content.Notes, index);
+        var looks = MapShares.Each(cells.X.CellCount, cells.Y.CellCount, (x, y) => CellLook.Of(cells.CellAt(index, x, y)));
+        return new(version.Protocol.Name, CaptionOf(version), texts, looks)
         {
-            foreach (var (x, y) in area.Cells.Where(cell => _looks[version, cell.X, cell.Y]?.OtherStyle is not null))
-            {
-                MapPanels.FillHalf(canvas, area.CellBox(x, y), _looks[version, x, y]!.OtherStyle!);
-            }
-        }
-
-        void Lines(ICanvas canvas, PlotArea area)
-        {
-            curves ??= new MapCurves([.. _content.Curves.Where(curve => curve.IsOver(version))], area,
-                CatchupLimitMarks.BoxesOf(band, area), CatchupLimitMarks.BoxesOf(compared, area));
-            curves.DrawLines(canvas);
-            CatchupLimitMarks.Draw(canvas, band, compared, area);
-            curves.DrawLabels(canvas);
-            names ??= new RegionNames((x, y) => _looks[version, x, y]?.Name, area, curves).Place(CellLook.Names);
-            names.Draw(canvas);
-        }
+            Curves = [.. _content.Curves.Where(curve => curve.IsOver(index))],
+            Band = _content.Bands.ElementAtOrDefault(index),
+            Compared = _content.Compared.ElementAtOrDefault(index),
+        };
     }
 
-    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend()
+    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend(List<CellMap> maps)
     {
         List<LegendItem> marks = [];
         if (_content.Bands.Any(band => band.Rows.Any(row => row.IsOnMap)))
@@ -119,12 +87,12 @@ public sealed class RegionFigure : Figure
                 LegendItem.OfAreas(Fates.Label(outcome), [.. Theme.Shades.Select(shade => Theme.FateStyle(outcome, shade))])),
             LegendItem.Note("stronger colour: larger share"),
         ];
-        if (_looks.OfType<CellLook>().Any(look => look.OtherStyle is not null))
+        if (maps.SelectMany(map => map.Looks.OfType<CellLook>()).Any(look => look.Name == CellLook.Mixed))
         {
             colours.Add(new(CellLook.Mixed, 14, (canvas, sample) =>
             {
                 canvas.Rectangle(sample, Theme.FateStyle(Fate.RebuiltByDecision, 1));
-                MapPanels.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));
+                CellMap.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));
                 canvas.Outline(sample, "frame");
             }));
         }

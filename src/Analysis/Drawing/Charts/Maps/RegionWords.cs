@@ -24,26 +24,30 @@ internal static class RegionWords
     /// <summary>A version's hover texts: its scenarios, the shares of the outcomes in two lines, and the notes of its panel.</summary>
     internal static CellGrid Texts(string name, CellKinds cells, int version, CellNotes? notes, int panel)
     {
+        static long[] CountsOf(FateCounts cell) => [.. Fates.All.Select(outcome => cell[outcome])];
+        return Texts(name, cells, Fates.All.Select(Fates.Label), (x, y) => CountsOf(cells.CellAt(version, x, y)), notes, panel);
+    }
+
+    /// <summary>The same for any kinds of scenarios, with a count for each label.</summary>
+    internal static CellGrid Texts(
+        string name, CellKinds cells, IEnumerable<string> labels, Func<int, int, long[]> countsAt, CellNotes? notes, int panel)
+    {
         CellField[] fields =
         [
             new("scenarios") { JoinsLine = true },
-            .. Fates.All.Select((outcome, index) => new CellField(Fates.Label(outcome)) { JoinsLine = index % 2 == 1 }),
+            .. labels.Select((label, index) => new CellField(label) { JoinsLine = index % 2 == 1 }),
             .. notes?.Fields(panel) ?? [],
         ];
-        return new CellGrid(
-            name, cells.X, cells.Y, fields,
-            (x, y) => cells.CellAt(version, x, y) is { Total: > 0 } cell
-                ? [
-                    NumberText.Count(cell.Total), .. Fates.All.Select(outcome => NumberText.Percent((double)cell[outcome] / cell.Total)),
-                    .. notes?.ValuesAt(panel, x, y) ?? [],
-                ]
-                : null,
-            NothingHere)
+        string[]? SharesAt(int x, int y)
         {
-            TooltipAt = (x, y) => cells.CellAt(version, x, y) is { Total: > 0 } cell
-                ? [NumberText.Count(cell.Total), .. Fates.All.Select(outcome => cell[outcome] == 0 ? "" : NumberText.Count(cell[outcome]))]
-                : null,
-        };
+            var counts = countsAt(x, y);
+            var total = counts.Sum();
+            var shares = counts.Select(count => NumberText.Percent((double)count / total));
+            return total == 0 ? null : [NumberText.Count(total), .. shares, .. notes?.ValuesAt(panel, x, y) ?? []];
+        }
+
+        static string[]? Tooltip(long[] counts) => counts.Sum() == 0 ? null : [.. counts.Prepend(counts.Sum()).Select(NumberText.Count)];
+        return new CellGrid(name, cells.X, cells.Y, fields, SharesAt, NothingHere) { TooltipAt = (x, y) => Tooltip(countsAt(x, y)) };
     }
 
     /// <summary>Describes the axes, the share that caught up, and the catch-up limit.</summary>

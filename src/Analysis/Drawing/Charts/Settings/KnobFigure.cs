@@ -11,7 +11,6 @@ namespace WalSweep.Analysis.Charts;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class KnobFigure : Figure
 {
-    private const double _dotPx = 5;
     private const double _plotHeightPx = 96;
     private const double _rowTitlePx = 32;
     private readonly KnobFigureContent _content;
@@ -91,7 +90,7 @@ public sealed class KnobFigure : Figure
             Layers =
             [
                 (canvas, _) => DrawHead(canvas, cost, row, knob.Knob, columns.BeginsRow(knobIndex), box),
-                (canvas, _) => DrawDefault(canvas, knob.Knob, area),
+                .. knob.Knob.DefaultSetting >= 0 ? [Chart.VerticalLine(knob.Knob.Default, "curve")] : (Panel.Layer[])[],
                 .. _content.Versions.Select((_, version) => (Panel.Layer)((canvas, _) => DrawVersion(canvas, cost, knob, version, area))),
                 (canvas, _) => DrawMissing(canvas, cost, knob, area, hasAxis: axis is not null),
             ],
@@ -112,14 +111,6 @@ public sealed class KnobFigure : Figure
         canvas.Text(new PointPx(MarginPx, box.Y - 11), beginsRow ? title : "", "axis");
     }
 
-    private static void DrawDefault(ICanvas canvas, Knob knob, PlotArea area)
-    {
-        if (knob.DefaultSetting >= 0)
-        {
-            canvas.Line([new(area.XOf(knob.Default), area.Box.Y), new(area.XOf(knob.Default), area.Box.Bottom)], "curve");
-        }
-    }
-
     /// <summary>
     /// Draws a line with its band and a point in the middle of each range. A single point says nothing about the setting and is
     /// skipped.
@@ -132,27 +123,16 @@ public sealed class KnobFigure : Figure
             return;
         }
 
-        PointPx At(int setting, double value) =>
-            new(area.CellBox(setting, 0).Middle.X, area.YOf(Math.Clamp(value, area.Y.Min, area.Y.Max)));
-        canvas.BeginGroup("version", _content.Versions[version].Name);
-        var bands = settings.ConvertAll(setting => cost.BandOf(setting.Costs));
-        if (bands.TrueForAll(band => !double.IsNaN(band.Low + band.High)))
+        var label = _content.Versions[version].Label;
+        ChartPoint PointOf(int index, SettingCosts costs) => new(
+            index + 0.5, cost.Of(costs), cost.BandOf(costs),
+            $"{AxisText.Range(area.X, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
+        var series = new Series(label, StyleIndex(version), settings.ConvertAll(setting => PointOf(setting.Index, setting.Costs)))
         {
-            var lows = settings.Zip(bands, (setting, band) => At(setting.Index, band.Low));
-            var highs = settings.Zip(bands, (setting, band) => At(setting.Index, band.High));
-            canvas.Area([.. lows, .. highs.Reverse()], VersionTheme.BandOf(StyleIndex(version)));
-        }
-
-        canvas.Line([.. settings.Select(setting => At(setting.Index, cost.Of(setting.Costs)))], LineStyle(version));
-        foreach (var (index, costs) in settings)
-        {
-            canvas.Rectangle(
-                BoxPx.Around(At(index, cost.Of(costs)), _dotPx), VersionTheme.FillOf(StyleIndex(version)),
-                $"{AxisText.Range(area.X, index)}, {_content.Versions[version].Label}: "
-                    + $"{SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
-        }
-
-        canvas.EndGroup();
+            Version = _content.Versions[version],
+            Emphasis = version == _content.Main ? SettingTheme.MainLine : null,
+        };
+        series.Draw(canvas, area with { X = new Axis("range", "", AxisUnit.None, AxisScale.Linear, 0, area.X.CellCount, 1) });
     }
 
     /// <summary>Explains missing points: too few scenarios, or "never" for an infinite median.</summary>

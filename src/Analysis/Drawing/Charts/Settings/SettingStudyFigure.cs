@@ -11,7 +11,6 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal sealed class SettingStudyFigure : Figure
 {
-    private const double _dotPx = 6;
     private const double _labelGapPx = 4;
     private static readonly Measure _notRecovered =
         new("replicas that do not recover", result => result.NotRecoveredShare, _ => Interval.Unbounded, IsShare: true);
@@ -111,11 +110,6 @@ internal sealed class SettingStudyFigure : Figure
     {
         PointPx At(int value, double measured) => new(area.XOf(value + 0.5), area.YOf(Math.Clamp(measured, area.Y.Min, area.Y.Max)));
         var points = line.Results.Index().Where(point => !double.IsNaN(measure.Of(point.Item))).ToList();
-        if (points.Count > 1)
-        {
-            canvas.Line([.. points.Select(point => At(point.Index, measure.Of(point.Item)))], VersionTheme.StyleOf(index));
-        }
-
         foreach (var (value, result) in points)
         {
             var interval = measure.IntervalOf(result);
@@ -123,10 +117,11 @@ internal sealed class SettingStudyFigure : Figure
             {
                 canvas.Line([At(value, interval.Low), At(value, interval.High)], Theme.BandStyle);
             }
-
-            canvas.Rectangle(
-                BoxPx.Around(At(value, measure.Of(result)), _dotPx), VersionTheme.FillOf(index), $"{line.Name}, {TextOf(measure, result)}");
         }
+
+        ChartPoint PointOf(int value, SettingResult result) =>
+            new(value + 0.5, measure.Of(result), Tooltip: $"{line.Name}, {TextOf(measure, result)}");
+        new Series(line.Name, index, points.ConvertAll(point => PointOf(point.Index, point.Item))).Draw(canvas, area);
     }
 
     private string Describe((string Name, SettingResult[] Results) line) =>

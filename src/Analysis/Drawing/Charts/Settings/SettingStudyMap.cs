@@ -84,7 +84,7 @@ internal sealed class SettingStudyMap : Figure
             YTitle = "",
             Layers =
             [
-                MapPanels.Cells((x, y) => StyleOf(results[(y * _columns) + x]), (x, y) => TextOf(results[(y * _columns) + x])),
+                CellMap.Cells((x, y) => StyleOf(results[(y * _columns) + x]), (x, y) => TextOf(results[(y * _columns) + x])),
                 (canvas, _) => DrawLosses(canvas, results, area),
                 (canvas, _) => DrawBorder(canvas, results, area),
             ],

@@ -19,7 +19,7 @@ internal static class SettingsMap
             HasYLabels = pair.Knobs.Count > 1,
             YTicks = pair.Knobs.Count > 1 ? panel.YTicks : [],
             Texts = texts,
-            Layers = [MapPanels.Cells((x, y) => pair.At((x, y)).HasEnoughTrials ? styleOf((x, y)) : null, texts.Text), DrawGaps, marks],
+            Layers = [CellMap.Cells((x, y) => pair.At((x, y)).HasEnoughTrials ? styleOf((x, y)) : null, texts.Text), DrawGaps, marks],
         };
     }
 

@@ -1,15 +1,25 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Maps side by side, each with a caption, coloured cells and named regions, so that nothing depends on colour alone.</summary>
-internal static class MapPanels
+/// <summary>
+/// A map of coloured cells over the axes of <c>Texts</c>, with named regions so that nothing depends on colour alone. A cell without
+/// scenarios has no look.
+/// </summary>
+internal sealed record CellMap(string Versions, MapCaption Caption, CellGrid Texts, CellLook?[,] Looks)
 {
     /// <summary>Above this many cells, a figure drops tooltips and merges equal neighbours to keep the file small.</summary>
     private const int _mostCellsWithTooltips = 1500;
 
     private const double _mostPlotHeightPx = 261;
+
+    internal IReadOnlyList<ReferenceCurve> Curves { get; init; } = [];
+
+    internal BoundaryBand? Band { get; init; }
+
+    internal BoundaryComparison? Compared { get; init; }
 
     /// <summary>Places the maps. Long captions, such as those of ablations, need wider panels.</summary>
     internal static PanelRows Place(IReadOnlyList<MapCaption> captions, Axis y, double topPx, double widthPx, bool isNarrow)
@@ -28,21 +38,26 @@ internal static class MapPanels
         return rows with { PlotHeightPx = Math.Round(Math.Min(0.9 * rows.PlotWidthPx, _mostPlotHeightPx)) };
     }
 
-    /// <summary>
-    /// One map, with the axes of <paramref name="texts"/>. <paramref name="styleOf"/> is null for cells without scenarios.
-    /// </summary>
-    internal static Panel Of(
-        PanelRows rows, int index, string versions, MapCaption caption, CellGrid texts, Func<int, int, string?> styleOf,
-        IEnumerable<Panel.Layer> layers)
+    internal Panel PanelIn(PanelRows rows, int index)
     {
-        var isFine = rows.Count * texts.X.CellCount * texts.Y.CellCount > _mostCellsWithTooltips;
-        return new Panel(new PlotArea(rows[index], texts.X, texts.Y))
+        var isFine = rows.Count * Texts.X.CellCount * Texts.Y.CellCount > _mostCellsWithTooltips;
+
+        // Placing labels is slow, so it is done once, when the map is first drawn.
+        MapLabels? labels = null;
+        void DrawLabels(ICanvas canvas, PlotArea area)
         {
-            Versions = versions,
+            var flags = CatchupLimitMarks.BoxesOf(Compared, area);
+            labels ??= PlaceLabels(area, flags);
+            labels.DrawUpright(canvas, flags);
+        }
+
+        return new Panel(new PlotArea(rows[index], Texts.X, Texts.Y))
+        {
+            Versions = Versions,
             HasYLabels = rows.BeginsRow(index),
             YTitlePx = rows.LeftPx - Figure.MarginPx - 2,
-            Texts = texts,
-            Layers = [caption.Draw, Cells(styleOf, isFine ? null : texts.Text), .. layers],
+            Texts = Texts,
+            Layers = [Caption.Draw, Cells((x, y) => Looks[x, y]?.Style, isFine ? null : Texts.Text), DrawMarks, DrawLabels],
         };
     }
 
@@ -83,6 +98,50 @@ internal static class MapPanels
 
     internal static void FillHalf(ICanvas canvas, BoxPx box, string style) =>
         canvas.Area([new(box.X, box.Bottom), new(box.Right, box.Y), new(box.Right, box.Bottom)], style);
+
+    private void DrawMarks(ICanvas canvas, PlotArea area)
+    {
+        foreach (var (x, y) in area.Cells)
+        {
+            Looks[x, y]?.Mark?.Invoke(canvas, area.CellBox(x, y));
+        }
+
+        foreach (var curve in Curves)
+        {
+            foreach (var part in area.Clip(curve.Points))
+            {
+                // In a page the cells' hover texts catch the pointer, so the guide explains the limits instead.
+                canvas.Line([.. part], "halo");
+                canvas.Line([.. part], Theme.CurveStyle(curve.Dashes), canvas.TellsOfGrids ? "" : curve.Meaning);
+            }
+        }
+
+        CatchupLimitMarks.Draw(canvas, Band, Compared, area);
+    }
+
+    private MapLabels PlaceLabels(PlotArea area, BoxPx[] flags)
+    {
+        var labels = new MapLabels(area.Box);
+        foreach (var (from, to) in CatchupLimitMarks.LinesOf(Band, area))
+        {
+            labels.Avoid([from, to], radiusPx: 1);
+        }
+
+        var curves = Curves.Select(curve => (curve.Label, Parts: area.Clip(curve.Points))).ToList();
+        foreach (var part in curves.SelectMany(curve => curve.Parts))
+        {
+            labels.Avoid(Polyline.Simplified([.. part], 0.3), radiusPx: 1);
+        }
+
+        foreach (var (name, parts) in curves.Where(curve => curve.Label.Length > 0 && curve.Parts.Count > 0))
+        {
+            var others = curves.SelectMany(curve => curve.Parts).Except(parts);
+            labels.NameCurve(name, [.. parts.SelectMany(part => Polyline.Spaced(part, 3))], others, flags);
+        }
+
+        labels.NameCells(area.X.CellCount, area.Y.CellCount, (x, y) => Looks[x, y]?.Name);
+        return labels;
+    }
 }
 
 /// <summary>The caption of a map: a heading such as "V2: 24 % caught up", and a bar of shares of <c>Total</c>.</summary>

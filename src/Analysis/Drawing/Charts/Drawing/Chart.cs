@@ -1,0 +1,82 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Series over two axes. A chart has no size: the page and the slides each give it a box.</summary>
+internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Series)
+{
+    internal string Heading { get; init; } = "";
+
+    /// <summary>What is drawn behind the series.</summary>
+    internal IReadOnlyList<Panel.Layer> Behind { get; init; } = [];
+
+    internal IReadOnlyList<Panel.Layer> InFront { get; init; } = [];
+
+    internal static Panel.Layer VerticalLine(double x, string style) =>
+        (canvas, area) => canvas.Line([new(area.XOf(x), area.Box.Y), new(area.XOf(x), area.Box.Bottom)], style);
+
+    /// <summary>Where each series has room for its name; null if it has none.</summary>
+    internal List<PointPx?> PlaceNames(BoxPx box)
+    {
+        var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(new(box, X.Axis, Y.Axis)))]);
+        return [.. Series.Select((series, index) => series.IsFaint ? null : labels.Place(index, series.Label))];
+    }
+
+    internal Panel PanelIn(BoxPx box, List<PointPx?>? namesAt = null)
+    {
+        void DrawSeries(ICanvas canvas, PlotArea area)
+        {
+            foreach (var (index, series) in Series.Index())
+            {
+                series.Draw(canvas, area, namesAt?[index]);
+            }
+        }
+
+        return new(new PlotArea(box, X.Axis, Y.Axis))
+        {
+            Heading = Heading,
+            HasGrid = true,
+            XTitle = X.Title,
+            YTitle = Y.Title,
+            XTicks = X.TicksAlong(box.Width, isVertical: false),
+            YTicks = Y.TicksAlong(box.Height, isVertical: true),
+            Layers = [.. Behind, DrawSeries, .. InFront],
+        };
+    }
+}
+
+/// <summary>An axis with its title and ticks.</summary>
+internal sealed record ChartAxis(Axis Axis)
+{
+    internal string Title { get; init; } = AxisText.Title(Axis);
+
+    /// <summary>Labels the usual ticks; null leaves them out.</summary>
+    internal Func<Tick, string>? LabelOf { get; init; } = tick => tick.Label;
+
+    /// <summary>These replace the usual ticks near them.</summary>
+    internal IReadOnlyList<(double Value, string Label)> OwnTicks { get; init; } = [];
+
+    /// <summary>An axis of shares, with a tick at every 25 %.</summary>
+    internal static ChartAxis InQuarters(Axis axis) =>
+        new(axis) { LabelOf = null, OwnTicks = [.. new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at)))] };
+
+    internal List<Tick> TicksAlong(double lengthPx, bool isVertical)
+    {
+        List<Tick> ticks = [];
+        if (LabelOf is not null)
+        {
+            ticks.AddRange(Ticks.Choose(Axis, lengthPx, Theme.NoteSizePx, isVertical)
+                .Select(tick => tick.Label.Length == 0 ? tick : tick with { Label = LabelOf(tick) }));
+        }
+
+        foreach (var (value, label) in OwnTicks)
+        {
+            var atPx = Axis.DrawnAt(value) * lengthPx;
+            ticks.RemoveAll(tick => Math.Abs(tick.LabelAtPx - atPx) <= (isVertical ? 12 : 26));
+            ticks.Add(new(value, label, atPx, atPx));
+        }
+
+        return ticks;
+    }
+}

@@ -1,0 +1,220 @@
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>One line of text on a region of some kind. It runs through <c>Middle</c> along the unit vector <c>Direction</c>.</summary>
+internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, int Kind, bool IsOfEdge)
+{
+    internal const double SizePx = 12;
+
+    /// <summary>Half the height of a line.</summary>
+    internal const double RadiusPx = 6.5;
+
+    /// <summary>The text lies within <see cref="RadiusPx"/> of this segment.</summary>
+    internal (PointPx From, PointPx To) Spine =>
+        (Middle.Moved(Direction, (RadiusPx - WidthPx) / 2), Middle.Moved(Direction, (WidthPx - RadiusPx) / 2));
+
+    internal double WidthPx { get; init; } = DisplayText.WidthPx(Text, IsOfEdge ? SizePx : SizePx * DisplayText.BoldFactor);
+
+    /// <summary>A curve's name is anchored at the end near the curve, because its width is only an estimate.</summary>
+    internal Anchor Anchor { get; init; } = Anchor.Middle;
+
+    /// <summary>Lines of text below each other, around <paramref name="middle"/>.</summary>
+    internal static MapLabel[] Lines(string[] lines, PointPx middle, PointPx direction, int kind, bool isOfEdge) =>
+    [
+        .. lines.Select((line, index) =>
+            new MapLabel(line, middle.Moved(direction.Turned, RadiusPx * ((2 * index) + 1 - lines.Length)), direction, kind, isOfEdge)),
+    ];
+
+    /// <summary>A text on one line, and then on two and three of similar length.</summary>
+    internal static IEnumerable<string[]> Breaks(string text)
+    {
+        yield return [text];
+        if (Halves(text) is [var first, var second])
+        {
+            yield return [first, second];
+            yield return first.Length > second.Length ? [.. Halves(first), second] : [first, .. Halves(second)];
+        }
+    }
+
+    private static string[] Halves(string text)
+    {
+        var spaces = Enumerable.Range(0, text.Length).Where(at => text[at] == ' ');
+        var cut = spaces.DefaultIfEmpty(-1).MinBy(at => Math.Abs((2 * at) - text.Length));
+        return cut < 0 ? [text] : [text[..cut], text[(cut + 1)..]];
+    }
+}
+
+/// <summary>Finds room for the names on a map, clear of its lines and each other. A name without room is left to the legend.</summary>
+internal sealed class MapLabels
+{
+    /// <summary>The gap that keeps two texts from reading as one.</summary>
+    private const double _apartPx = 6;
+
+    /// <summary>Positions along a curve to try for its name, in percent of the length. The ends come last.</summary>
+    private static readonly int[] _placesAlong = [.. Enumerable.Range(0, 39).Select(step => 12 + (2 * step)), 92, 94, 96, 8, 6, 4];
+
+    /// <summary>Ways to name a curve, from the best. With free space beyond it, a name cannot be taken for the next curve's.</summary>
+    private static readonly (int Lines, double BesidePx, double BeyondPx)[] _ways =
+        [(1, 8, 8), (2, 8, 8), (1, 5, 0), (2, 5, 0), (3, 5, 0), (1, 14, 0), (2, 14, 0), (3, 14, 0)];
+
+    private readonly BoxPx _box;
+
+    /// <summary>The frame, the edges and the labels so far.</summary>
+    private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
+
+    /// <summary>The obstacle nearest to the last place. It is tried first, because it usually rules out the next place too.</summary>
+    private int _nearest;
+
+    internal MapLabels(BoxPx box)
+    {
+        _box = box;
+        Avoid([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)]);
+    }
+
+    internal List<MapLabel> Placed { get; } = [];
+
+    /// <summary>A grid of places. Their weights let the middle win among places with equal room.</summary>
+    internal static IEnumerable<(PointPx At, double Weight)> PlacesIn(BoxPx box, int columns, int rows)
+    {
+        for (var place = 0; place < columns * rows; place++)
+        {
+            var (row, column) = Math.DivRem(place, columns);
+            var at = new PointPx(box.X + (box.Width * column / columns), box.Y + (box.Height * row / rows));
+            yield return (at, 1 - (0.001 * (Math.Abs((2 * row) - rows) + Math.Abs((2 * column) - columns))));
+        }
+    }
+
+    internal void Avoid(IReadOnlyList<PointPx> line, double radiusPx = 0)
+    {
+        for (var at = 1; at < line.Count; at++)
+        {
+            _obstacles.Add((line[at - 1], line[at], radiusPx));
+        }
+    }
+
+    internal void Add(MapLabel[]? lines, double apartPx = 0)
+    {
+        Placed.AddRange(lines ?? []);
+        _obstacles.AddRange((lines ?? []).Select(line => (line.Spine.From, line.Spine.To, MapLabel.RadiusPx + apartPx)));
+    }
+
+    /// <summary>Whether some lines of text touch nothing, when moved by <paramref name="shift"/>.</summary>
+    internal bool IsFree(MapLabel[] lines, PointPx shift = default) => RoomPx(lines, shift, leastPx: 0, mostPx: 0) >= 0;
+
+    /// <summary>Moves lines from the origin to the allowed place with most room; null if they fit nowhere.</summary>
+    internal MapLabel[]? Roomiest(MapLabel[] lines, IEnumerable<(PointPx At, double Weight)> places, Func<PointPx, bool> isAllowed)
+    {
+        var (best, mostPx) = (default(PointPx), 0.0);
+        foreach (var (at, weight) in places)
+        {
+            var roomPx = weight * RoomPx(lines, at, mostPx, _box.Width);
+            if (roomPx > mostPx && isAllowed(at))
+            {
+                (best, mostPx) = (at, roomPx);
+            }
+        }
+
+        return mostPx > 0 ? Moved(lines, best) : null;
+    }
+
+    /// <summary>Names the regions of a map of cells. Call it last, because no later label could cross their borders.</summary>
+    internal void NameCells(int columns, int rows, Func<int, int, string?> nameOf)
+    {
+        var (width, height) = (_box.Width / columns, _box.Height / rows);
+        PointPx Corner(int x, int y) => new(_box.X + (x * width), _box.Bottom - (y * height));
+        for (var cell = 0; cell < columns * rows; cell++)
+        {
+            var (y, x) = Math.DivRem(cell, columns);
+            Avoid(x > 0 && nameOf(x, y) != nameOf(x - 1, y) ? [Corner(x, y), Corner(x, y + 1)] : []);
+            Avoid(y > 0 && nameOf(x, y) != nameOf(x, y - 1) ? [Corner(x, y), Corner(x + 1, y)] : []);
+        }
+
+        string? NameAt(PointPx at) => nameOf((int)((at.X - _box.X) / width), Math.Min(rows - 1, (int)((_box.Bottom - at.Y) / height)));
+        foreach (var places in PlacesIn(_box, 36, 36).GroupBy(place => NameAt(place.At)).Where(places => places.Key is not null))
+        {
+            Add(MapLabel.Breaks(places.Key!).Select(lines => Roomiest(Upright(lines, Anchor.Middle), places, _ => true))
+                .FirstOrDefault(lines => lines is not null));
+        }
+    }
+
+    /// <summary>Names a curve, as near its start as possible. The name covers no flag, and never lies beyond another curve.</summary>
+    internal void NameCurve(string name, List<PointPx> points, IEnumerable<List<PointPx>> others, BoxPx[] flags)
+    {
+        foreach (var (lineCount, besidePx, beyondPx) in _ways)
+        {
+            var lines = MapLabel.Breaks(name).Take(lineCount).Last();
+            var (right, left) = (Upright(lines, Anchor.Start), Upright(lines, Anchor.End));
+            var halfPx = (lines.Length * MapLabel.RadiusPx) + 2;
+            (MapLabel[], int, double)[] corners = [(right, 1, -halfPx), (left, -1, -halfPx), (right, 1, halfPx), (left, -1, halfPx)];
+            foreach (var percent in _placesAlong)
+            {
+                var point = points[(points.Count - 1) * percent / 100];
+                foreach (var (label, side, downPx) in corners)
+                {
+                    var at = new PointPx(point.X + (side * besidePx), point.Y + downPx);
+                    if (_box.Contains(BoxPx.Around(at, 0), 0) && IsFree(label, at) && IsFree(label, at.Moved(new(side, 0), beyondPx))
+                        && !Moved(label, at).Any(line => Covers(line, flags)) && !others.Any(other => Crosses(other, point, at)))
+                    {
+                        Add(Moved(label, at), _apartPx);
+                        return;
+                    }
+                }
+            }
+        }
+    }
+
+    /// <summary>Draws the names of cells and curves with a halo. The latter are in italics, to set them apart.</summary>
+    internal void DrawUpright(ICanvas canvas, BoxPx[] flags)
+    {
+        foreach (var line in Placed)
+        {
+            var at = new PointPx(line.Middle.X + ToAnchorPx(line.Anchor, line.WidthPx), line.Middle.Y + (MapLabel.SizePx / 3));
+            var style = line.IsOfEdge ? "curvelabel limit" : "region";
+            canvas.Text(at, line.Text, Covers(line, flags) ? $"{style} {Theme.CoveringStyle}" : style, line.Anchor);
+        }
+    }
+
+    private static double ToAnchorPx(Anchor anchor, double widthPx) => ((int)anchor - 1) * widthPx / 2;
+
+    private static bool Crosses(List<PointPx> line, PointPx from, PointPx to) =>
+        line.Zip(line.Skip(1)).Any(piece => Polyline.Distance(piece, (from.Moved(from.DirectionTo(to), 1), to)) == 0);
+
+    private static bool Covers(MapLabel line, BoxPx[] flags) =>
+        Array.Exists(flags, BoxPx.Spanned(line.Spine.From, line.Spine.To, MapLabel.RadiusPx).Overlaps);
+
+    private static MapLabel[] Moved(MapLabel[] lines, PointPx shift) =>
+        Array.ConvertAll(lines, line => line with { Middle = line.Middle.Moved(shift, 1) });
+
+    /// <summary>Horizontal lines with their anchor at the origin.</summary>
+    private static MapLabel[] Upright(string[] lines, Anchor anchor) =>
+    [
+        .. from line in MapLabel.Lines(lines, default, new(1, 0), kind: 0, isOfEdge: anchor != Anchor.Middle)
+           let widthPx = DisplayText.WidthPx(line.Text, Theme.LabelSizePx * DisplayText.BoldFactor) - (MapLabel.RadiusPx / 2)
+           select line with { Middle = new(-ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor },
+    ];
+
+    /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>
+    private double RoomPx(MapLabel[] lines, PointPx shift, double leastPx, double mostPx)
+    {
+        var room = lines[0].Kind < 0 ? -1 : mostPx;
+        foreach (var line in lines)
+        {
+            var spine = line.Spine;
+            spine = (spine.From.Moved(shift, 1), spine.To.Moved(shift, 1));
+            var around = BoxPx.Spanned(spine.From, spine.To, MapLabel.RadiusPx);
+            for (var (tried, at) = (0, _nearest); tried < _obstacles.Count && room >= leastPx; tried++, at++)
+            {
+                at = at == _obstacles.Count ? 0 : at;
+                var (from, to, radiusPx) = _obstacles[at];
+                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around)
+                    && Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx is var gapPx && gapPx < room)
+                {
+                    (room, _nearest) = (gapPx, at);
+                }
+            }
+        }
+
+        return room;
+    }
+}
