@@ -15,6 +15,7 @@ public sealed class RulesVerbTests : IDisposable
     {
         string output = Run("rules", "quickstart", "--from", "V2", "--to", "v2", "--faults", "3", "--out", _folder["plan"]);
         Assert.StartsWith("V2 is the same as the target, so there is nothing to build.", output, StringComparison.Ordinal);
+        Assert.Contains("As it is, V2 can ", output, StringComparison.Ordinal);
         Assert.DoesNotContain("Safe means", output, StringComparison.Ordinal);
         Assert.Contains("Safe means", File.ReadAllText(_folder["plan/details.txt"]), StringComparison.Ordinal);
         Assert.Equal([ProtocolVersion.V2], ConfigReader.Load(_folder["plan/design.json"]).Protocols);

@@ -59,7 +59,8 @@ internal static class SettingAdvice
         var setting = study.Settings[at];
         if (results.TrueForAll(results[0].IsSameAs))
         {
-            return $"the {setting.Name} changes nothing";
+            var keepsSameWal = results.DistinctBy(result => Measure.WalKept.Text(result.Sample[Measure.WalKept].Value)).Count() == 1;
+            return $"the {setting.Name} changes nothing{(keepsSameWal ? "" : " but the WAL kept")}";
         }
 
         Alternative Named(double value) => new(value.ToString("R", CultureInfo.InvariantCulture), setting.Text(value));

@@ -88,7 +88,10 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
 
     /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
     public bool IsSameAs(TrialSample other) => _fates.SequenceEqual(other._fates) && RecoveryS.SequenceEqual(other.RecoveryS)
-        && _columns.Zip(other._columns).All(pair => pair.First == ColumnOf(Measure.WalKept) || pair.First.Sums == pair.Second.Sums);
+        && _blockedS.SequenceEqual(other._blockedS) && HasSameFailoversAs(other);
+
+    public bool HasSameFailoversAs(TrialSample other) => _columns.Zip(other._columns).Where(pair => pair.First.IsOfFailovers)
+        .All(pair => pair.First.Sums == pair.Second.Sums && pair.First.Bits.SequenceEqual(pair.Second.Bits));
 
     public Contrast Against(TrialSample rival, Measure measure)
     {

@@ -42,8 +42,7 @@ internal sealed class DesignSample
     public Measure? MeasureOf(Promise promise) => Measure.Of(promise, IsTested);
 
     /// <summary>Whether every scenario went the same way.</summary>
-    public bool IsSameAs(DesignSample other) => Own.IsSameAs(other.Own) && this[Measure.WithoutWrites].Equals(other[Measure.WithoutWrites])
-        && Promises.InOrder.All(promise => CountOf(promise) == other.CountOf(promise));
+    public bool IsSameAs(DesignSample other) => Own.IsSameAs(other.Own) && _withFailover.HasSameFailoversAs(other._withFailover);
 
     /// <summary>The measures of a report's verdict, against a rival. <see cref="RouteSearch"/> weighs the WAL separately.</summary>
     public IEnumerable<Contrast> Against(DesignSample rival)

@@ -82,9 +82,20 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
     public IEnumerable<string> Brief(IEnumerable<string> table)
     {
         var leftOut = answer.LeftOut.OrderBy(one => !one.IsExercised).GroupBy(HeadingOf, one => (Spelled(one.Rule), BriefOf(one)));
+        List<string> remarks = [.. TargetFlaw()];
+        if (answer.Flaws.OfStart?.Promise is { } broken)
+        {
+            remarks.Insert(0, $"As it is, {Start} {HarmOf(broken)}.");
+        }
+
+        if (Question.CanBeSafe)
+        {
+            remarks.Add($"Safety was checked with up to {Question.Faults} faults and repairs in a row, and on random scenarios.");
+        }
+
         return
         [
-            .. SmallestChange(), .. TargetFlaw().SelectMany(Prose), .. Steps((row, _) => WhatIs(row) + DoubtOn(row)), .. table,
+            .. SmallestChange(), .. remarks.SelectMany(Prose), .. Steps((row, _) => WhatIs(row) + DoubtOn(row)), .. table,
             .. leftOut.SelectMany(group => Section(group.Key, group)),
             .. Section("Traps", answer.Traps.Select(trap => (trap.Rule.Name, WarningOf(trap)))),
         ];
@@ -182,7 +193,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
 
     private static string DoubtOn(RouteRow row) => row.Effect!.IsWorthIt || row.Changes[0].Kind == ChangeKind.TakeBack
         ? ""
-        : " The other half of the scenarios does not confirm this step.";
+        : " Fresh scenarios do not confirm this step.";
 
     private static string TextOf(RouteRow row, RouteRow before)
     {
