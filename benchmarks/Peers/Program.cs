@@ -66,7 +66,7 @@ void RunAsSweep(ProtocolVersion version)
 double CimbaNs(int events)
 {
     using var process =
-        Process.Start(new ProcessStartInfo(cimba, $"{events} {2 * EnginePasses.Scenarios}") { RedirectStandardOutput = true })!;
+        Process.Start(new ProcessStartInfo(cimba, $"{events} {10 * EnginePasses.Scenarios}") { RedirectStandardOutput = true })!;
     var output = process.StandardOutput.ReadToEnd();
     process.WaitForExit();
     return process.ExitCode == 0
