@@ -93,7 +93,7 @@ public sealed class CheckVerbTests
     {
         var (plan, progress) = (CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [])), new LastProgress());
         plan = plan with { Kinds = StepKinds.Link, Faults = 6, Versions = [ProtocolVersion.V1] };
-        var found = new CheckSearch(plan, new() { MaxDegreeOfParallelism = 2 }) { Progress = progress }.Run();
+        var found = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 2 }) { Progress = progress }.Run();
         Assert.Equal(found.Versions[0].Counts.Sequences, progress.Last.Done);
         Assert.InRange(progress.First.Count, progress.Last.Done / 2, 2 * progress.Last.Done);
     }
@@ -105,8 +105,8 @@ public sealed class CheckVerbTests
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
         using var stop = new CancellationTokenSource();
         var options = new ParallelOptions { MaxDegreeOfParallelism = 2, CancellationToken = stop.Token };
-        var interrupted = new CheckSearch(plan, options) { Announce = _ => stop.Cancel() }.Run();
-        var shorter = new CheckSearch(plan with { Faults = 3, Random = 0 }, new() { MaxDegreeOfParallelism = 2 }).Run();
+        var interrupted = new SafetyJudge(plan, options) { Announce = _ => stop.Cancel() }.Run();
+        var shorter = new SafetyJudge(plan with { Faults = 3, Random = 0 }, new() { MaxDegreeOfParallelism = 2 }).Run();
         Assert.Equal(3, interrupted.Faults);
         Assert.Equal(CheckText.Lines(shorter, 120), CheckText.Lines(interrupted, 120));
         Assert.Contains("\"interrupted\": true", CheckJson.Text(interrupted), StringComparison.Ordinal);

@@ -29,12 +29,12 @@ internal static class PromiseSection
         var config = $"{findings.UsualFolder}/config.lock.json";
         var sequences =
             from promise in Promises.InOrder
-            from same in check.Result.Versions.GroupBy(one => ShallowCheck.ExampleOf(one, promise)?.Text(), one => one.Version.Label)
+            from same in check.Versions.GroupBy(one => one.ExampleOf(promise)?.Text(), one => one.Version.Label)
             where same.Key is not null
             select $"How {DisplayText.Listed(same)} can {CheckText.Harm(promise)}: {same.Key}";
         return new(Id, Question)
         {
-            Paragraphs = [Claim(check)],
+            Paragraphs = [CheckText.Verdict(check.Versions)],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [Table(check)],
             Remarks = [Scope(check)],
@@ -48,36 +48,18 @@ internal static class PromiseSection
         };
     }
 
-    /// <summary>What the table of promises shows.</summary>
-    internal static string Claim(ShallowCheck check)
+    internal static string Scope(CheckResult check)
     {
-        var versions = check.Result.Versions;
-        List<string> keeping = [.. versions.Where(found => found.KeepsAll && !check.BreaksAny(found)).Select(found => found.Version.Label)];
-        var breaking = versions.Count(check.BreaksAny);
-        var answer = versions.Count switch
-        {
-            > 1 when keeping.Count == versions.Count => "every version keeps all five promises in these trials",
-            _ when keeping.Count > 0 => $"{(breaking > 0 && breaking + keeping.Count == versions.Count ? "only " : "")}"
-                + $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all five promises in these trials",
-            1 when breaking == 1 => $"{versions[0].Version.Label} breaks a promise",
-            _ when breaking == versions.Count => "every version breaks a promise",
-            _ => "no version is shown to keep all five promises",
-        };
-        return $"Under {Spelling.Of(check.Mode)}, {answer}.";
-    }
-
-    internal static string Scope(ShallowCheck check)
-    {
-        var (faults, anywhere) = (check.Result.Faults, Math.Min(check.Result.Faults, check.Result.Plan.FaultsOnAnyNode));
-        return $"Tried under {Spelling.Of(check.Mode)}: random faults, and every sequence of "
+        var (faults, anywhere) = (check.Faults, Math.Min(check.Faults, check.Plan.FaultsOnAnyNode));
+        return $"Tried under {Spelling.Of(check.Plan.Modes[0])}: random faults, and every sequence of "
             + (anywhere == 1 ? "1 step" : $"up to {anywhere} steps") + (faults > anywhere ? $", or of {faults} that hit no replica." : ".");
     }
 
     /// <summary>Versions that keep and break the same promises share a row. If rows are still too many, they become columns.</summary>
-    internal static ReportTable Table(ShallowCheck check)
+    internal static ReportTable Table(CheckResult check)
     {
         var promises = Promises.InOrder;
-        var groups = check.Result.Versions.GroupBy(found => string.Join('|', promises.Select(promise => Cell(check, found, promise).Text)));
+        var groups = check.Versions.GroupBy(found => string.Join('|', promises.Select(promise => Cell(found, promise).Text)));
 
         // A list of short names reads better if its lines break only between them.
         static string Unbroken(string label) => label.Length <= 11 ? label.Replace(' ', '\u00a0') : label;
@@ -87,7 +69,7 @@ internal static class PromiseSection
         };
         foreach (var promise in promises)
         {
-            columns.Add(Words(Spelling.Of(promise), CheckText.Wording(promise)), same => Cell(check, same.Last(), promise));
+            columns.Add(Words(Spelling.Of(promise), CheckText.Wording(promise)), same => Cell(same.Last(), promise));
         }
 
         var table = columns.Of(Id, "The promises that each version keeps", groups);
@@ -96,9 +78,9 @@ internal static class PromiseSection
 
     private static ReportColumn Words(string name, string heading) => new(name, heading, IsNumber: false);
 
-    private static ReportCell Cell(ShallowCheck check, VersionResult found, Promise promise)
+    private static ReportCell Cell(VersionResult found, Promise promise)
     {
-        var (example, kept) = (ShallowCheck.ExampleOf(found, promise), check.Keeps(found, promise));
+        var (example, kept) = (found.ExampleOf(promise), found.Keeps(promise));
         if (kept is Kept.Yes or Kept.Undecided)
         {
             return ReportCell.Of(kept == Kept.Yes ? "holds" : "undecided");

@@ -7,11 +7,11 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What a report finds out about safety by trying short sequences of faults, under one durability mode.</summary>
+/// <summary>The answer of the <see cref="SafetyJudge"/> for a report, together with the harms in the sweep itself.</summary>
 internal sealed record SafetyCase
 {
     /// <summary>Null if there is an <see cref="Obstacle"/>.</summary>
-    internal ShallowCheck? Check { get; init; }
+    internal CheckResult? Check { get; init; }
 
     /// <summary>Why nothing was checked, as the end of a sentence.</summary>
     internal string? Obstacle { get; private init; }
@@ -33,19 +33,18 @@ internal sealed record SafetyCase
             return new() { Obstacle = "the sweep was simulated with another model version" };
         }
 
-        var (mode, options, saved) = (ModeAmong(modes), OptionsOf(findings.Extra.Stop), findings.Extra.Saved);
+        var (saved, stop) = (findings.Extra.Saved, findings.Extra.Stop);
         try
         {
-            var check = ShallowCheck.Run(config, versions, mode, options, saved);
-            check = check with { BrokenInSample = BrokenIn(findings, check).ToDictionary() };
-            var loss = LossStory.Of(check.Result);
-            var v15 = ProtocolVersion.V15;
-            if (loss is null || (loss.Loser.Version != v15 && check.BrokenInSample.ContainsKey((v15, Promise.Lost))))
+            var check = Ask(config, CheckPlan.OfReport(config, versions, ModeAmong(modes)), saved, stop);
+            check = check with { Versions = [.. check.Versions.Select(one => one with { BrokenInSample = BrokenIn(findings, one) })] };
+            var loss = LossStory.Of(check);
+            if (LongerPlan(check, loss) is { } longer)
             {
-                loss = LossStory.Of(check.Result, check.LongerLosses(config, options, saved));
+                loss = LossStory.Of(check, Ask(config, longer, saved, stop));
             }
 
-            options.CancellationToken.ThrowIfCancellationRequested();
+            stop.ThrowIfCancellationRequested();
             return new() { Check = check, Loss = loss };
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
@@ -56,26 +55,65 @@ internal sealed record SafetyCase
     }
 
     /// <summary>Simulates what <see cref="Of"/> will most likely ask for, before the sweep has counts.</summary>
-    internal static ShallowCheck Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
+    internal static CheckResult Prepare(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         List<ProtocolVersion> versions = [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
         var mode = ModeAmong([.. config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)]);
-        return ShallowCheck.Run(config, versions, mode, OptionsOf(stop), saved);
+        return Ask(config, CheckPlan.OfReport(config, versions, mode), saved, stop);
     }
 
     private static Durability ModeAmong(IReadOnlyList<Durability> modes) =>
         modes.Contains(Durability.SyncQuorum) ? Durability.SyncQuorum : modes[0];
 
-    private static ParallelOptions OptionsOf(CancellationToken stop) =>
-        new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
+    /// <summary>Asks the judge, unless its answer is saved.</summary>
+    private static CheckResult Ask(SweepConfig config, CheckPlan plan, SavedTrials saved, CancellationToken stop)
+    {
+        void Simulate(BinaryWriter writer)
+        {
+            var result = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
+            stop.ThrowIfCancellationRequested();
+            result.Write(writer);
+        }
+
+        var versions = string.Join(',', plan.Versions.Select(version => version.Name));
+        return saved.Of(
+            "short sequences of faults", config, $"{versions} {config.Shown.Count} {plan.Modes[0]} {plan.Faults}", Simulate,
+            reader => CheckResult.Read(reader, plan));
+    }
+
+    /// <summary>
+    /// For a picture of a loss that only the sample found: four steps that cut or repair links, which is how a stale replica gets promoted.
+    /// Null if there is no such loss, or a picture already. Only V1.5's loss replaces that of another version.
+    /// </summary>
+    private static CheckPlan? LongerPlan(CheckResult check, LossStory? loss)
+    {
+        var v15 = ProtocolVersion.V15;
+        var loser = check.Versions.Where(one => one.BrokenInSample.ContainsKey(Promise.Lost)).MinBy(one => one.Version != v15)?.Version;
+        var isWanted = loss is null || (loser == v15 && loss.Loser.Version != v15);
+        if (loser is null || !isWanted || check.Faults < 3)
+        {
+            return null;
+        }
+
+        var plan = check.Plan with { Versions = [loser], Faults = 4, FaultsOnAnyNode = 4, Kinds = StepKinds.Link, Random = 0 };
+        return plan with { EndsAt = Promises.Only(Promise.Lost), EndsIfUndecided = true };
+    }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
-    private static IEnumerable<((ProtocolVersion, Promise), Kept)> BrokenIn(SweepFindings findings, ShallowCheck check) =>
-        from found in check.Result.Versions
-        from promise in Promises.In(Promises.OfWrites)
-        where VersionMeasure.Of(findings, Measure.Of(promise, isInSafetyTest: !findings.Summary.TellsSafety)!, found.Version).Value > 0
-        let needsDisk = check.Keeps(found, promise) != Kept.No && NeedsLostDisk(findings, found.Version, promise)
-        select ((found.Version, promise), needsDisk ? Kept.UnlessDiskDies : Kept.No);
+    private static Dictionary<Promise, Kept> BrokenIn(SweepFindings findings, VersionResult found)
+    {
+        Dictionary<Promise, Kept> broken = [];
+        foreach (var promise in Promises.In(Promises.OfWrites))
+        {
+            if (VersionMeasure.Of(findings, Measure.Of(promise, isInSafetyTest: !findings.Summary.TellsSafety)!, found.Version).Value > 0)
+            {
+                var needsDisk = found.Keeps(promise) != Kept.No && NeedsLostDisk(findings, found.Version, promise);
+                broken[promise] = needsDisk ? Kept.UnlessDiskDies : Kept.No;
+            }
+        }
+
+        return broken;
+    }
 
     /// <summary>Whether only scenarios that lose a disk break a promise. Counts do not tell, so the first scenarios run again.</summary>
     private static bool NeedsLostDisk(SweepFindings findings, ProtocolVersion version, Promise promise)

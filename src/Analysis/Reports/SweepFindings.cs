@@ -92,10 +92,16 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal bool IsCutOff(ProtocolVersion version) => CutOffOf(version).Matter(ShareUnrecovered(version));
 
     /// <summary>For a version that this program cannot check, only a harm in the sweep itself decides.</summary>
-    internal Kept Keeps(ProtocolVersion version, Promise promise) =>
-        Safety.Check is { } check && check.ResultOf(version) is { } found ? check.Keeps(found, promise)
-        : Promises.Has(Promises.OfWrites, promise) && VersionMeasure.Of(this, Measure.Of(promise)!, version).Value > 0 ? Kept.No
-        : Kept.Undecided;
+    internal Kept Keeps(ProtocolVersion version, Promise promise)
+    {
+        if (Safety.Check?.ResultOf(version) is { } found)
+        {
+            return found.Keeps(promise);
+        }
+
+        var isHarmed = Promises.Has(Promises.OfWrites, promise) && VersionMeasure.Of(this, Measure.Of(promise)!, version).Value > 0;
+        return isHarmed ? Kept.No : Kept.Undecided;
+    }
 
     /// <summary>The versions that the report shows, from the oldest to the newest.</summary>
     internal List<ProtocolVersion> Versions => [.. Config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];

@@ -180,7 +180,7 @@ internal static class VersionMeasure
         };
     }
 
-    private static double TwoPrimariesIn(ShallowCheck? check, ProtocolVersion version) =>
+    private static double TwoPrimariesIn(CheckResult? check, ProtocolVersion version) =>
         check?.ResultOf(version) switch
         {
             { } found when Promises.Has(found.Broken, Promise.TwoPrimaries) => 1,

@@ -115,11 +115,11 @@ internal sealed class CheckVerb : Verb
         try
         {
             return ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
-                new CheckSearch(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
+                new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads, CancellationToken = interruption.Token })
                 {
                     Progress = progress,
                     Announce = seconds => streams.Say(
-                        seconds < _longS || streams.ErrorsAreTerminal ? [] : [$"This will take about {CheckSearch.Roughly(seconds)}."]),
+                        seconds < _longS || streams.ErrorsAreTerminal ? [] : [$"This will take about {SafetyJudge.Roughly(seconds)}."]),
                 }.Run());
         }
         catch (SearchTooLongException refusal)

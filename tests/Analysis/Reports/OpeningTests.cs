@@ -12,7 +12,7 @@ public sealed partial class OpeningTests
     private static readonly RegionRow _byAccident = _byRule with { IsExplicit = false };
     private static readonly RegionRow _stalled = new(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN);
 
-    private static readonly Lazy<ShallowCheck> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).Safety.Check!);
+    private static readonly Lazy<CheckResult> _flawless = new(() => Findings(["v2_amended"], [_caughtUp]).Safety.Check!);
 
     [Theory]
     [InlineData(0, 0, "V2 catches up in all scenarios.")]
@@ -268,11 +268,12 @@ public sealed partial class OpeningTests
         }
 
         // The outcomes are made up, so the versions keep every promise but for the given flaws.
-        var kept = _flawless.Value.Result;
-        var check = new ShallowCheck(kept with { Versions = [.. config.Protocols.Select(one => kept.Versions[0] with { Version = one })] })
+        VersionResult ResultOf(ProtocolVersion version, string name) => _flawless.Value.Versions[0] with
         {
-            BrokenInSample = flaws.ToDictionary(one => (config.Protocols[versions.IndexOf(one.Version)], one.Promise), one => one.Kept),
+            Version = version,
+            BrokenInSample = flaws.Where(one => one.Version == name).ToDictionary(one => one.Promise, one => one.Kept),
         };
+        var check = _flawless.Value with { Versions = [.. config.Protocols.Zip(versions, ResultOf)] };
         var summary = counts.Summarize(config.Protocols, hasFailover: false);
         var opening = SweepAnswer.Of(new(config, 1_000, summary, counts) { Safety = new() { Check = check } });
         return string.Join('\n', opening.Warnings.Prepend(opening.Headline)).Replace('\u00a0', ' ');

@@ -8,7 +8,7 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
     private const int _scenarios = 3_000, _scenariosForLimits = 50_000;
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
-    private readonly Dictionary<string, ShallowCheck> _checks = [];
+    private readonly Dictionary<string, CheckResult> _checks = [];
     private LimitCounts[]? _limits;
 
     public bool IsValid => sweep.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
@@ -56,10 +56,11 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
         if (!_checks.TryGetValue(name, out var check))
         {
             var version = ProtocolVersion.Find(name, sweep.Protocols)!;
-            _checks[name] = check = ShallowCheck.Run(Config, [version], Durability.SyncQuorum, new() { MaxDegreeOfParallelism = 1 });
+            var plan = CheckPlan.OfReport(Config, [version], Durability.SyncQuorum);
+            _checks[name] = check = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 1 }).Run();
         }
 
-        return check.Keeps(check.Result.Versions[0], promise);
+        return check.Versions[0].Keeps(promise);
     }
 
     /// <summary>V2 with a limit and without it, in the scenarios that it decides.</summary>

@@ -54,13 +54,34 @@ internal static class CheckText
             : $"holds in {(found.Decided == all ? "all " : "")}{NumberText.Counted(found.Decided, "sequence")}";
     }
 
+    /// <summary>The results of one mode in a sentence.</summary>
+    public static string Verdict(IReadOnlyList<VersionResult> versions)
+    {
+        const string All = "all five promises in these trials";
+        List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
+        var breaking = versions.Count(found => found.Broken != 0);
+        var only = breaking > 0 && breaking + keeping.Count == versions.Count ? "only " : "";
+        var answer = versions.Count switch
+        {
+            > 1 when keeping.Count == versions.Count => $"every version keeps {All}",
+            _ when keeping.Count > 0 => $"{only}{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} {All}",
+            1 when breaking == 1 => $"{versions[0].Version.Label} breaks a promise",
+            _ when breaking == versions.Count => "every version breaks a promise",
+            _ => "no version is shown to keep all five promises",
+        };
+        return $"Under {Spelling.Of(versions[0].Mode)}, {answer}.";
+    }
+
     public static IEnumerable<string> Lines(CheckResult result, int width)
     {
         IEnumerable<string> Prose(string text) => TerminalLayout.Wrap(text, Math.Min(width, _widestProse));
         List<string> lines = [];
         foreach (var ofMode in result.Versions.GroupBy(found => found.Mode))
         {
-            lines.AddRange([.. Prose(Heading([.. ofMode])), "", .. Table([.. ofMode], width)]);
+            var excuse = ofMode.Key == Durability.BestEffort
+                ? " This mode acknowledges a write before any replica has it, so the mode itself allows losses."
+                : "";
+            lines.AddRange([.. Prose(Verdict([.. ofMode]) + excuse), "", .. Table([.. ofMode], width)]);
         }
 
         foreach (var note in Undecided(result))
@@ -89,22 +110,6 @@ internal static class CheckText
         {
             yield return $"Undecided trials that reached the horizon: {NumberText.Count(outOfTime)}. Try --set parameters.horizon=3650d";
         }
-    }
-
-    private static string Heading(List<VersionResult> versions)
-    {
-        List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
-        var answer = versions switch
-        {
-            _ when keeping.Count > 0 => $"{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} all five promises",
-            [{ Broken: not 0 } only] => $"{only.Version.Label} breaks a promise",
-            _ when versions.TrueForAll(found => found.Broken != 0) => "every version breaks a promise",
-            _ => "no version is shown to keep all five promises",
-        };
-        var heading = $"Under {Spelling.Of(versions[0].Mode)}, {answer}.";
-        return versions[0].Mode == Durability.BestEffort
-            ? $"{heading} This mode acknowledges a write before any replica has it, so the mode itself allows losses."
-            : heading;
     }
 
     /// <summary>Ends with an empty line.</summary>
@@ -158,6 +163,13 @@ internal static class CheckText
                 + $"clusters.{(more.Count > 0 ? $" They include {DisplayText.Listed(more)}." : "")} "
                 + (cut > 0 ? $"The counts leave out {NumberText.Count(cut)} that hit event_budget or horizon. " : "")
                 + "An example on a random cluster is short, but may not be the shortest.");
+        }
+
+        if (!result.IsInterrupted && plan.ForLostDisks() is { Random: { } most })
+        {
+            yield return ("  lost disk",
+                $"A version that has lost no write gets up to {NumberText.Count(most)} more random sequences. Each ends with the loss of "
+                + "the first primary's disk.");
         }
 
         if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)

@@ -31,6 +31,13 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         return steps.Length <= Steps.Length && IsBrokenBy(steps) ? this with { Steps = steps } : this;
     }
 
+    /// <summary>The same steps at the same times, under another version; null if they do no such harm there.</summary>
+    public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space)
+    {
+        var isValid = new Scenario(in space.Parameters, space.TimelineOf(Steps)).Validate().Count == 0;
+        return isValid && Promises.Has(space.BrokenBy(Steps), Promise) ? new(version, Promise, cluster, space, Steps) : null;
+    }
+
     /// <summary>The name of its files.</summary>
     public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
 

@@ -15,7 +15,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         _ => $"{Loser.Version.Label} and {Rival.Version.Label} both lose acknowledged writes",
     };
 
-    /// <summary>A shallow check has tried every sequence of two steps, but only some of three.</summary>
+    /// <summary>A report has tried every sequence of two steps, but only some of three.</summary>
     public string Setting => $"Simulated under {Spelling.Of(Sequence.Space.Parameters.Durability)}, with writes at "
         + $"{NumberText.Rate(Sequence.Space.Parameters.WriteRatePerS)}."
         + (Sequence.Steps.Length <= 3 ? " It is the shortest such sequence of faults." : "");

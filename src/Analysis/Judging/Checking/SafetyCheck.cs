@@ -30,7 +30,7 @@ public static class SafetyCheck
 
         config ??= ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []);
         var plan = CheckPlan.Of(config, [version]) with { Faults = faults, Modes = [durability] };
-        var found = new CheckSearch(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
+        var found = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
         stop.ThrowIfCancellationRequested();
         return [.. Enum.GetValues<Promise>().Select(promise => new PromiseResult(found.Versions[0], promise))];
     }

@@ -34,5 +34,14 @@ internal sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Dur
 
     public void Add(int bit, Counterexample random) => _examples[bit] ??= random;
 
+    /// <summary>Tries a sequence that another search found, unless its promise is settled.</summary>
+    public void Repeat(Counterexample found)
+    {
+        if (Promises.Has(Wanted, found.Promise))
+        {
+            _examples[(int)found.Promise] = found.Repeated(version, found.Cluster, plan.SpaceOf(version, mode, found.Cluster));
+        }
+    }
+
     public void AddRandom(in SequenceCounts counts) => _randomCounts.Add(in counts);
 }

@@ -20,8 +20,8 @@ internal sealed record Route(int Kept, List<List<Change>> Smallest, List<RouteSt
 /// <summary>Finds the smallest safe change, and then takes the step that gains most, until none gains clearly.</summary>
 /// <param name="specs">The config's parameters, which a tuning must suit.</param>
 /// <param name="samples">The scenarios on which steps are chosen.</param>
-/// <param name="judge">Null under best_effort, where nothing is safe.</param>
-internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge? judge)
+/// <param name="flaws">Null under best_effort, where nothing is safe.</param>
+internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws? flaws)
 {
     /// <summary>If no rules keep one set of promises, the search settles for the next.</summary>
     private static readonly int[] _aims =
@@ -76,7 +76,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
             var effect = samples.EffectOf(final, without);
             var isMinor = effect.Gains.TrueForAll(gain => gain is { Weight: < Weight.Large, Measure.Topic: Topic.Time or Topic.Writes });
             var isNeedless = !effect.IsWorthIt || (isMinor && samples[final].WalBytes >= MuchMoreWal * samples[without].WalBytes);
-            if (isNeedless && (kept == 0 || judge!.Judge(without, kept) is null))
+            if (isNeedless && (kept == 0 || flaws!.FlawOf(without, kept) is null))
             {
                 standing.Remove(step);
                 var name = FormattableString.Invariant($"take back step {steps.IndexOf(step) + 1}");
@@ -88,11 +88,11 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
     /// <summary>Adding a rule can break a promise, so a safe set may exist even if the target is not safe.</summary>
     private (int Kept, List<List<Change>> Sets) SmallestSafe(Design start, List<Change> rules)
     {
-        foreach (var promises in judge is null ? [] : _aims)
+        foreach (var promises in flaws is null ? [] : _aims)
         {
             for (var size = 0; size <= rules.Count; size++)
             {
-                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => judge!.IsProven(start.With(some), promises))];
+                List<List<Change>> safe = [.. Subsets(rules, size).Where(some => flaws!.IsProven(start.With(some), promises))];
                 if (safe.Count > 0)
                 {
                     var best = safe[samples.BestOf(safe.ConvertAll(some => start.With(some)))];
@@ -140,7 +140,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, SafetyJudge
         while (steps.Count > 0)
         {
             var best = steps[samples.BestOf(steps.ConvertAll(step => design.With(step)))];
-            if (kept == 0 || judge!.Judge(design.With(best), kept) is null)
+            if (kept == 0 || flaws!.FlawOf(design.With(best), kept) is null)
             {
                 return best;
             }

@@ -64,7 +64,7 @@ internal sealed class RulesStudy
     private readonly RulesQuestion _question;
     private readonly Samples _choosing, _reporting;
     private readonly Samples? _extremes;
-    private readonly SafetyJudge? _judge, _judgeWithAllDisks;
+    private readonly DesignFlaws? _flaws, _flawsWithAllDisks;
     private readonly CancellationToken _stop;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _turn = new();
@@ -76,8 +76,8 @@ internal sealed class RulesStudy
         (_question, _stop) = (question, options.CancellationToken);
         (_reporting, _choosing) = (new(config, 0, count, options, Worked), new(config, count, count, options, Worked));
         _extremes = question.Extremes is { } extremes ? new(extremes, 0, count / 4, options, Worked) : null;
-        _judge = question.CanBeSafe ? new(config, question.Faults, [_choosing, _reporting], options, Worked) : null;
-        _judgeWithAllDisks = _judge is null ? null
+        _flaws = question.CanBeSafe ? new(config, question.Faults, [_choosing, _reporting], options, Worked) : null;
+        _flawsWithAllDisks = _flaws is null ? null
             : new(config, question.Faults, [_choosing, _reporting], options, Worked) { LostDisks = 0 };
     }
 
@@ -86,13 +86,13 @@ internal sealed class RulesStudy
     /// <summary>Only the way, without what it leaves out.</summary>
     public Route FindRoute(int mostSteps = int.MaxValue)
     {
-        Route JudgedBy(SafetyJudge? judge, int steps) =>
-            new RouteSearch(_question.Config.Specs, _choosing, judge).Run(Design.Of(_question.From), _question.Changes, steps);
+        Route JudgedBy(DesignFlaws? flaws, int steps) =>
+            new RouteSearch(_question.Config.Specs, _choosing, flaws).Run(Design.Of(_question.From), _question.Changes, steps);
 
         // If no design survives a lost disk, the rules that survive all other faults are still worth building.
-        var needsAllDisks = JudgedBy(_judge, 0).Kept == 0 && _judge is { HasLossWithDisk: true }
-            && JudgedBy(_judgeWithAllDisks, 0).Kept != 0;
-        return JudgedBy(needsAllDisks ? _judgeWithAllDisks : _judge, mostSteps) with { NeedsAllDisks = needsAllDisks };
+        var needsAllDisks = JudgedBy(_flaws, 0).Kept == 0 && _flaws is { HasLossWithDisk: true }
+            && JudgedBy(_flawsWithAllDisks, 0).Kept != 0;
+        return JudgedBy(needsAllDisks ? _flawsWithAllDisks : _flaws, mostSteps) with { NeedsAllDisks = needsAllDisks };
     }
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
@@ -100,14 +100,14 @@ internal sealed class RulesStudy
     {
         // These come first, so that their sequences are shortest ones and not remembered ones.
         var (start, target) = (Design.Of(_question.From), Design.Of(_question.To));
-        var flaws = (_judge?.Explain(start, Promises.OfSafety), _judge?.Explain(target, Promises.OfSafety));
+        var flaws = (_flaws?.Explain(start, Promises.OfSafety), _flaws?.Explain(target, Promises.OfSafety));
         var route = start == target ? new Route(0, [], []) : FindRoute();
         List<RouteStep> steps = [new([], start), .. route.Steps];
         _reporting.Prepare(steps.Select(step => step.Design));
         RouteRow RowOf(RouteStep step, int index) => new(
             step.Changes, step.Design, _reporting[step.Design],
             index == 0 ? null : _reporting.EffectOf(step.Design, steps[index - 1].Design),
-            _judge is not null && _judge.Judge(step.Design, Promises.OfSafety) is null);
+            _flaws is not null && _flaws.FlawOf(step.Design, Promises.OfSafety) is null);
         var answer = new RulesAnswer(_question, route, [.. steps.Select(RowOf)]) { Flaws = flaws };
         return start == target ? answer : answer with
         {
@@ -125,7 +125,7 @@ internal sealed class RulesStudy
         return [.. study.Limits.Where(found => found.Limit != V2Limit.Progress).Select(found => (found, EffectOf(found.Remedy)))];
     }
 
-    private SafetyJudge? JudgeOf(Route route) => route.NeedsAllDisks ? _judgeWithAllDisks : _judge;
+    private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;
 
     private List<LeftOut> FindLeftOut(Design start, Design final, Route route)
     {
@@ -148,7 +148,7 @@ internal sealed class RulesStudy
         return unused.ConvertAll(rule => new LeftOut(
             rule, _reporting.EffectOf(final.With(rule), final), chance.BestScenario(PairsOf(rule)), chance.InExtremes(PairsOf(rule)))
         {
-            Flaw = route.Kept == 0 ? null : JudgeOf(route)!.QuickFlawOf(final.With(rule), route.Kept),
+            Flaw = route.Kept == 0 ? null : FlawsOf(route)!.QuickFlawOf(final.With(rule), route.Kept),
             NeedsPayloads = rule.Rules.Any(own => own.Rule == Rule.Recoverability) && !hasPayloads,
         });
     }
@@ -156,7 +156,7 @@ internal sealed class RulesStudy
     /// <summary>At the start, and after the smallest safe change. Each rule is named once.</summary>
     private List<Trap> FindTraps(List<RouteStep> steps, Route route)
     {
-        var traps = new Traps(_reporting, JudgeOf(route), _stop);
+        var traps = new Traps(_reporting, FlawsOf(route), _stop);
         var found = steps.SelectMany((step, at) => traps.Of(step.Design, at, at == steps.Count - 1 ? route.Kept : 0, _question.Changes));
         return [.. found.DistinctBy(trap => trap.Rule)];
     }
@@ -167,7 +167,7 @@ internal sealed class RulesStudy
         lock (_turn)
         {
             _work += samples;
-            var expected = (20 * _question.Changes.Count) + (5 * SafetyJudge.WorkOfSearch);
+            var expected = (20 * _question.Changes.Count) + (5 * DesignFlaws.WorkOfSearch);
             Progress?.Report(new(Math.Max(expected, _work + (_work / 20) + 1), 0, _work, _clock.Elapsed.TotalSeconds));
         }
     }

@@ -254,7 +254,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
         var design = trap.AfterSteps == 0 ? Start : "the design of step 1";
         var harm = trap.Harm is { } price ? VerdictText.Clauses([price]) : HarmOf(trap.Promise);
         var example = trap.Sequence is { } sequence ? $"The shortest example: {sequence.Text()}"
-            : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, SafetyJudge.FewFaults)} faults shows it." : "";
+            : Question.CanBeSafe ? $"No sequence of up to {Math.Min(Question.Faults, DesignFlaws.FewFaults)} faults shows it." : "";
         return $"Do not build it without {CuresOf(trap)}. With it alone, {design} {harm}. {example}";
     }
 

@@ -14,7 +14,7 @@ namespace WalSweep.Analysis.Planning;
 internal sealed record Trap(Change Rule, int AfterSteps, Promise Promise, Contrast? Harm, List<Change> Cures, Counterexample? Sequence);
 
 /// <summary>Adds each rule alone to a design, and looks for the rule that undoes its harm.</summary>
-internal sealed class Traps(Samples samples, SafetyJudge? judge, CancellationToken stop)
+internal sealed class Traps(Samples samples, DesignFlaws? flaws, CancellationToken stop)
 {
     /// <summary>The traps of one design. <paramref name="kept"/> are the promises that it is known to keep.</summary>
     public IEnumerable<Trap> Of(Design design, int afterSteps, int kept, List<Change> changes)
@@ -53,7 +53,7 @@ internal sealed class Traps(Samples samples, SafetyJudge? judge, CancellationTok
                where price.Measure == samples[changed].MeasureOf(promise)
                select (promise, price),
         ];
-        if (kept != 0 && judge!.QuickFlawOf(changed, kept) is { Sequence: { } sequence })
+        if (kept != 0 && flaws!.QuickFlawOf(changed, kept) is { Sequence: { } sequence })
         {
             harms.Add((sequence.Promise, null));
         }
@@ -67,14 +67,14 @@ internal sealed class Traps(Samples samples, SafetyJudge? judge, CancellationTok
     /// </summary>
     private Counterexample? Shortest(Promise promise, Design harmed, Design before, Design cured)
     {
-        if (judge is null)
+        if (flaws is null)
         {
             return null;
         }
 
-        var (plan, search) = (judge.PlanOf(harmed), new SequenceSearch(new(sizeBits: 12), stop));
+        var (plan, search) = (flaws.PlanOf(harmed), new SequenceSearch(new(sizeBits: 12), stop));
         bool Breaks(SequenceSpace space, Fault[] steps) => (space.BrokenBy(steps) & Promises.Only(promise)) != 0;
-        var found = from length in Enumerable.Range(1, Math.Min(plan.Faults, SafetyJudge.FewFaults))
+        var found = from length in Enumerable.Range(1, Math.Min(plan.Faults, DesignFlaws.FewFaults))
                     from mode in plan.Modes
                     from cluster in plan.Clusters
                     let spaces = Array.ConvertAll([harmed, before, cured], design => plan.SpaceOf(design.AsVariant(), mode, cluster))

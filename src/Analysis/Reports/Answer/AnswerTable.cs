@@ -61,7 +61,7 @@ internal static class AnswerTable
             Kept.No => "no",
             _ => "undecided",
         };
-        var example = findings.Safety.Check?.ResultOf(version) is { } found ? ShallowCheck.ExampleOf(found, promise) : null;
+        var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
         return new(text, "") { IsBroken = kept == Kept.No, Detail = example?.Text() };
     }
 

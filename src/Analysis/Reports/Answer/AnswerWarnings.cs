@@ -18,7 +18,7 @@ internal static class AnswerWarnings
         var ofCut = cut.Count == 0 ? null : $"{DisplayText.Capital(Words(cut).Fact)}: raise {Words(cut).Keys}.";
         var isCutUrgent = !claim.SurvivesCutOff || cut.Exists(one => one.Share >= CutOffTrials.ManyShare);
         var lucky = findings.Versions.FindLast(version => findings.Keeps(version, Promise.Lost) == Kept.No
-            && findings.Safety.Check?.BrokenInSample.ContainsKey((version, Promise.Lost)) == false);
+            && findings.Safety.Check?.ResultOf(version)?.BrokenInSample.ContainsKey(Promise.Lost) == false);
         var study = findings.Scenarios < Sample.Least ? null : findings.Limits;
         string?[] warnings =
         [

@@ -122,7 +122,7 @@ public sealed class FindingsTests
         }
     }
 
-    private static CheckResult Run(CheckPlan plan) => new CheckSearch(plan, new() { MaxDegreeOfParallelism = 2 }).Run();
+    private static CheckResult Run(CheckPlan plan) => new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 2 }).Run();
 
     private static ProtocolVersion V15With(IEnumerable<Rule> rules) =>
         ProtocolVersion.Mix("mix", "Mix", rules.Aggregate(RuleSet.Of(Behaviour.V15), (mix, rule) => mix.With(rule, Behaviour.V2)));

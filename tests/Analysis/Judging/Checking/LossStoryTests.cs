@@ -1,4 +1,6 @@
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Planning;
+using WalSweep.Analysis.Trials;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
@@ -10,12 +12,12 @@ public sealed class LossStoryTests
 {
     private static readonly ProtocolVersion _v1 = ProtocolVersion.V1, _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
 
-    private static readonly Lazy<ShallowCheck> _overnight = new(() => Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2]));
+    private static readonly Lazy<CheckResult> _overnight = new(() => Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2]));
 
     [Fact]
     public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
     {
-        var story = LossStory.Of(_overnight.Value.Result)!;
+        var story = LossStory.Of(_overnight.Value)!;
         Assert.Equal("V1.5 loses acknowledged writes that V2 keeps", story.Title);
         Assert.Equal((3, "loses 86 acknowledged writes"), (story.Sequence.Steps.Length, story.Loser.Result()));
         var phases = story.Phases();
@@ -50,7 +52,7 @@ public sealed class LossStoryTests
     {
         var durability = Enum.GetValues<Durability>().Single(one => Spelling.Of(one) == mode);
         var check = Check("overnight", durability, [ProtocolVersion.Find(version)!], $"parameters.replicas={replicas}");
-        var (sequence, loser, rival) = LossStory.Of(check.Result)!;
+        var (sequence, loser, rival) = LossStory.Of(check)!;
         var (phases, nodes) = (new LossStory(sequence, loser, rival).Phases(), Enumerable.Range(0, replicas + 1));
         var plain = Simulation.Run(sequence.Space.Version, new Scenario(in sequence.Space.Parameters, sequence.Timeline));
         Assert.Equal(((long)plain.LostEntries, replicas + 1, true), (loser.LostWrites, loser.Nodes, rival is null));
@@ -81,7 +83,7 @@ public sealed class LossStoryTests
             }
             """);
         var safety = SafetyCase.Of(new SimulatedFindings(config, 300).Findings);
-        Assert.True(safety.Check!.Result.Versions[0].Shortest[(int)Promise.Lost] is null or { IsRandom: true });
+        Assert.True(safety.Check!.Versions[0].Shortest[(int)Promise.Lost] is null or { IsRandom: true });
         Assert.Equal("broken", PromiseSection.Table(safety.Check).Rows[0].Cells[1].Text);
         Assert.Equal((4, ProtocolVersion.V15), (safety.Loss!.Sequence.Steps.Length, safety.Loss.Loser.Version));
         Assert.DoesNotContain("shortest", safety.Loss.Setting, StringComparison.Ordinal);
@@ -91,8 +93,8 @@ public sealed class LossStoryTests
     [Heavy]
     public void On_overnight_the_shallow_check_finds_what_all_sequences_of_three_steps_find()
     {
-        var shallow = Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]).Result;
-        var whole = new CheckSearch(shallow.Plan with { FaultsOnAnyNode = 3 }, new()).Run();
+        var shallow = Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]);
+        var whole = new SafetyJudge(shallow.Plan with { FaultsOnAnyNode = 3 }, new()).Run();
         static IEnumerable<(string, Promise, int)> Found(CheckResult result) =>
             result.Counterexamples.Select(one => (one.Version.Name, one.Promise, one.Steps.Length));
         Assert.Equal(Found(whole), Found(shallow));
@@ -100,16 +102,27 @@ public sealed class LossStoryTests
     }
 
     [Fact]
+    public void A_short_check_and_a_plan_find_the_rare_loss_that_the_report_finds()
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/regions.json"), []);
+        Assert.Equal(Kept.UnlessDiskDies, Check("regions", Durability.SyncQuorum, [_v2]).Versions[0].Keeps(Promise.Lost));
+        Assert.True(SafetyCheck.Run(_v2, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
+        var flaw = new DesignFlaws(config, faults: 1, [], new(), _ => { }).FlawOf(Design.Of(_v2), Promises.OfWrites);
+        Assert.True(flaw is { Promise: Promise.Lost, Sequence.LosesDisk: true });
+    }
+
+    [Fact]
     public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
     {
         var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
         Assert.Equal("Tried under sync_quorum: random faults, and every sequence of 1 step.", PromiseSection.Scope(check));
-        Assert.Null(LossStory.Of(check.Result));
+        Assert.Null(LossStory.Of(check));
     }
 
-    private static ShallowCheck Check(string name, Durability mode, ProtocolVersion[] versions, params string[] changes)
+    private static CheckResult Check(string name, Durability mode, ProtocolVersion[] versions, params string[] changes)
     {
         ConfigChange[] set = [.. changes.Select(one => one.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]))];
-        return ShallowCheck.Run(ConfigReader.LoadChanged(Golden.PathOf($"configs/{name}.json"), set), versions, mode, new());
+        var config = ConfigReader.LoadChanged(Golden.PathOf($"configs/{name}.json"), set);
+        return new SafetyJudge(CheckPlan.OfReport(config, versions, mode), new()).Run();
     }
 }

@@ -79,5 +79,5 @@ public sealed class RandomSearchTests
     { Faults = 1, Random = 10_000 };
 
     private static CheckResult Run(CheckPlan plan, int threads = 2) =>
-        new CheckSearch(plan, new() { MaxDegreeOfParallelism = threads }).Run();
+        new SafetyJudge(plan, new() { MaxDegreeOfParallelism = threads }).Run();
 }

@@ -57,6 +57,6 @@ public sealed class WideningTests(ITestOutputHelper log)
     private static VersionResult Check(string design, List<string> parameters)
     {
         var config = Configs.With($$""" "protocols": [{{design}}], "parameters": { {{string.Join(',', parameters)}} } """);
-        return new CheckSearch(CheckPlan.Of(config) with { Faults = 3 }, new() { MaxDegreeOfParallelism = 1 }).Run().Versions[0];
+        return new SafetyJudge(CheckPlan.Of(config) with { Faults = 3 }, new() { MaxDegreeOfParallelism = 1 }).Run().Versions[0];
     }
 }

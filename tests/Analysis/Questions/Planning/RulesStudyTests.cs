@@ -24,7 +24,7 @@ public sealed class RulesStudyTests
         bool IsSafe(List<Change> rules)
         {
             var variant = Design.Of(question.From).With(rules).AsVariant();
-            var counts = new CheckSearch(CheckPlan.Of(_overnight, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
+            var counts = new SafetyJudge(CheckPlan.Of(_overnight, [variant]) with { Faults = 3 }, _threads).Run().Versions[0].Counts;
             var sample = SafetyTest.Of(_overnight.With([variant]).EndingAt(2000), default)!.CountsOf(variant, Durability.SyncQuorum);
             return (counts.BrokenPromises & Promises.OfSafety) + counts.Undecided + sample.Losses.Count + sample.Leaks.Count == 0;
         }
@@ -39,10 +39,10 @@ public sealed class RulesStudyTests
     public void Remembered_sequences_spare_all_whole_searches_but_one()
     {
         var samples = new Samples(_overnight, 0, 500, _threads, _ => { });
-        var judge = new SafetyJudge(_overnight, faults: 3, [samples], _threads, _ => { });
-        var route = new RouteSearch(_overnight.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
+        var flaws = new DesignFlaws(_overnight, faults: 3, [samples], _threads, _ => { });
+        var route = new RouteSearch(_overnight.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), _usual.Changes, mostSteps: 1);
         Assert.Equal(["epoch_on_restart truncation fencing promotion"], route.Smallest.Select(Names));
-        Assert.Equal(1, judge.WholeSearches);
+        Assert.Equal(1, flaws.WholeSearches);
     }
 
     [Fact]
@@ -50,10 +50,10 @@ public sealed class RulesStudyTests
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/overnight.json"), [new("--set", "parameters.sync_interval", "1ms")]);
         var samples = new Samples(config, 0, 10, _threads, _ => { });
-        var judge = new SafetyJudge(config, faults: 2, [samples], _threads, _ => { });
+        var flaws = new DesignFlaws(config, faults: 2, [samples], _threads, _ => { });
         var rules = Only("promotion", "epoch_on_restart", "truncation");
-        Assert.Empty(new RouteSearch(config.Specs, samples, judge).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
-        Assert.Equal(1, judge.UndecidedSequences);
+        Assert.Empty(new RouteSearch(config.Specs, samples, flaws).Run(Design.Of(ProtocolVersion.V15), rules, mostSteps: 0).Smallest);
+        Assert.Equal(1, flaws.UndecidedSequences);
     }
 
     [Fact]

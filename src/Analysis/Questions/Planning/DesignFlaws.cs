@@ -16,15 +16,15 @@ internal sealed record Flaw(Promise? Promise, Counterexample? Sequence = null, l
 }
 
 /// <summary>
-/// Decides whether designs keep some promises, both in the sequences of <c>check</c> and in a sample. It remembers what broke a design
-/// and tries that first on the next, so only a design that survives it all costs a whole search.
+/// Finds the flaws of many designs, in samples and by asking the <see cref="SafetyJudge"/>. It remembers what broke a design and tries
+/// that first on the next, so only a design that survives it all costs a whole search.
 /// </summary>
 /// <param name="config">The clusters, and the modes. At least one must be synchronous.</param>
 /// <param name="faults">The most steps in a sequence.</param>
 /// <param name="samples">The scenarios that must pass too.</param>
 /// <param name="options">The threads.</param>
 /// <param name="worked">Gets the cost of each whole search, in samples.</param>
-internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samples, ParallelOptions options, Action<int> worked)
+internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samples, ParallelOptions options, Action<int> worked)
 {
     /// <summary>A whole search takes about as long as this many samples.</summary>
     public const int WorkOfSearch = 60;
@@ -53,7 +53,7 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     public bool HasLossWithDisk => _remembered.Exists(flaw => flaw is { Promise: Promise.Lost, Sequence.LosesDisk: true });
 
     /// <summary>Null if the design keeps the promises.</summary>
-    public Flaw? Judge(Design design, int promises)
+    public Flaw? FlawOf(Design design, int promises)
     {
         if (!_judged.TryGetValue((design, promises), out var flaw))
         {
@@ -78,13 +78,24 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
     }
 
     /// <summary>
-    /// Like <see cref="Judge"/>, but it also fails a design whose trial is cut short in a sequence that did so to another design. That
+    /// Like <see cref="FlawOf"/>, but it also fails a design whose trial is cut short in a sequence that did so to another design. That
     /// can be stricter, because the design's own search might time those steps differently.
     /// </summary>
-    public bool IsProven(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known is null
-        : _undecidedSearches < _mostUndecidedSearches && Recall(design, promises) is null
-            && !_undecided.Exists(one => Promises.IsUndecided(SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps)))
-            && Judge(design, promises) is null;
+    public bool IsProven(Design design, int promises)
+    {
+        if (_judged.TryGetValue((design, promises), out var known))
+        {
+            return known is null;
+        }
+
+        if (_undecidedSearches >= _mostUndecidedSearches || Recall(design, promises) is not null)
+        {
+            return false;
+        }
+
+        var isCutShort = _undecided.Exists(one => Promises.IsUndecided(SpaceOf(design, one.Mode, one.Cluster).Space.BrokenBy(one.Steps)));
+        return !isCutShort && FlawOf(design, promises) is null;
+    }
 
     /// <summary>Tries only what is remembered, and short sequences.</summary>
     public Flaw? QuickFlawOf(Design design, int promises) => _judged.TryGetValue((design, promises), out var known) ? known
@@ -116,8 +127,7 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
         }
 
         var (version, cluster, space) = SpaceOf(design, sequence.Space.Parameters.Durability, sequence.Cluster);
-        var isBroken = flaw.Breaks(space.BrokenBy(sequence.Steps));
-        return isBroken ? flaw with { Sequence = sequence with { Version = version, Cluster = cluster, Space = space } } : null;
+        return sequence.Repeated(version, cluster, space) is { } repeated ? flaw with { Sequence = repeated } : null;
     }
 
     /// <summary>A design on its cluster that has the same number as one of another design.</summary>
@@ -153,7 +163,7 @@ internal sealed class SafetyJudge(SweepConfig config, int faults, Samples[] samp
 
     private Flaw? Search(CheckPlan plan, int promises)
     {
-        var result = new CheckSearch(plan, options).Run();
+        var result = new SafetyJudge(plan, options).Run();
         options.CancellationToken.ThrowIfCancellationRequested();
         _undecided.AddRange(
             from found in result.Versions

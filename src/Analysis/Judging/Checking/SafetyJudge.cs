@@ -6,10 +6,11 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>
-/// Carries out a plan on several threads, one length after the other, so that the first sequence to break a promise is a shortest one.
-/// Random sequences follow. Pieces are added up in a fixed order, so the answer does not depend on the threads.
+/// Finds out which promises versions keep. <c>check</c>, <c>rules</c> and the report all ask it, each with its own budget. It tries one
+/// length after the other, so the first sequence to break a promise is a shortest one. Random sequences follow. Pieces are added up in a
+/// fixed order, so the answer does not depend on the threads.
 /// </summary>
-internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
+internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
 {
     /// <summary>A search that would take longer is refused.</summary>
     private const double _mostS = 24 * 3600;
@@ -57,6 +58,7 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
             }
 
             new RandomSearch(plan, options, Progress).Run(subjects);
+            ShareExamples([.. TryLostDisks(subjects), .. subjects], subjects);
         }
         catch (OperationCanceledException) when (length > 1)
         {
@@ -65,6 +67,30 @@ internal sealed class CheckSearch(CheckPlan plan, ParallelOptions options)
         }
 
         return CheckResult.Of(plan, length - 1, [.. subjects.Select(subject => subject.Result)]) with { IsInterrupted = isInterrupted };
+    }
+
+    /// <summary>Every version meets the faults that harm another, so that none looks safer by luck.</summary>
+    private static void ShareExamples(List<VersionSearch> finders, VersionSearch[] subjects)
+    {
+        var examples = finders.SelectMany(finder => finder.Result.Shortest).OfType<Counterexample>().ToList();
+        foreach (var example in examples.OrderBy(one => one.Steps.Length))
+        {
+            Array.ForEach(subjects, subject => subject.Repeat(example));
+        }
+    }
+
+    /// <summary>A further search for each version that has lost no write yet.</summary>
+    private List<VersionSearch> TryLostDisks(VersionSearch[] subjects)
+    {
+        if (plan.ForLostDisks() is not { } narrow)
+        {
+            return [];
+        }
+
+        var searches = subjects.Where(one => Promises.Has(one.Wanted, Promise.Lost))
+            .Select(one => new VersionSearch(narrow, one.Result.Version, one.Result.Mode)).ToList();
+        new RandomSearch(narrow, options, progress: null).Run(searches);
+        return searches;
     }
 
     private Effort Try(int length, VersionSearch[] subjects)
