@@ -119,6 +119,9 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         WithoutWrites, WithoutWritesInTest, CaughtUp, WalKept,
     ];
 
+    /// <summary>Those that have a value in each trial, without their twins of the safety test.</summary>
+    internal static IEnumerable<Measure> OfTrials => All.Where(measure => measure is { InTrial: not null, IsOfSafetyTest: false });
+
     internal static IEnumerable<Measure> InEveryTable => All.Where(measure => measure.IsInEveryTable);
 
     /// <summary>

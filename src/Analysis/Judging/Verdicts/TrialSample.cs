@@ -25,11 +25,7 @@ internal readonly ref struct FinishedTrial(in TrialState state)
 /// <param name="further">Measures besides <see cref="Measure.All"/>.</param>
 internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Measure[] further)
 {
-    private readonly Column[] _columns =
-    [
-        .. Measure.All.Union(further).Where(measure => measure is { InTrial: not null, IsOfSafetyTest: false })
-            .Select(measure => new Column(measure, scenarios)),
-    ];
+    private readonly Column[] _columns = [.. Measure.OfTrials.Union(further).Select(measure => new Column(measure, scenarios))];
 
     private readonly Fate[] _fates = new Fate[scenarios];
     private readonly float[] _blockedS = new float[scenarios];

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -62,13 +63,10 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
     /// </summary>
     private static ServerScenario Draw(ScenarioSource[] sources, long scenario, bool isHorizonAuto)
     {
-        var (volumes, timeline) = (new ScenarioParameters[sources.Length], new Fault[ScenarioSource.TimelineCapacity]);
-        var varied = new double[ParameterSpace.Slots];
-        for (var volume = sources.Length - 1; volume >= 0; volume--)
-        {
-            sources[volume].Draw((scenario * ServerSpec.MostVolumes) + volume, out volumes[volume], timeline, varied, out _);
-        }
-
+        var buffers = sources.Distinct().ToDictionary(source => source, source => new ScenarioBuffer(source));
+        ScenarioBuffer DrawVolume(int volume) => buffers[sources[volume]].Draw((scenario * ServerSpec.MostVolumes) + volume);
+        ScenarioParameters[] volumes = [.. sources.Select((_, volume) => DrawVolume(volume).Parameters)];
+        var timeline = DrawVolume(0).Faults;
         var phase = volumes[0].ControlPhaseS / volumes[0].ControlCycleS;
         foreach (ref var own in volumes.AsSpan(1))
         {
@@ -90,9 +88,8 @@ internal sealed record ServerScenario(Fault Down, Fault Back, ScenarioParameters
             return this;
         }
 
-        var timeline = new Fault[ScenarioSource.TimelineCapacity];
-        var count = nodeLosses.Draw(scenario * ServerSpec.MostVolumes, out _, timeline, new double[ParameterSpace.Slots], out _);
-        return Array.FindAll(timeline[..count], fault => fault.Node == 0) is [{ Kind: FaultKind.DiskLoss } loss, var restart]
+        var faults = new ScenarioBuffer(nodeLosses).Draw(scenario * ServerSpec.MostVolumes).Faults;
+        return faults.Where(fault => fault.Node == 0).ToList() is [{ Kind: FaultKind.DiskLoss } loss, var restart]
             ? this with { Down = Down with { Kind = loss.Kind }, Back = Back with { Kind = restart.Kind } }
             : this;
     }

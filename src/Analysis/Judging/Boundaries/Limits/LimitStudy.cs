@@ -30,7 +30,7 @@ internal sealed record LimitFinding(V2Limit Limit, PairedMeans Decided, LimitPoi
 
     public LimitMeasure? Costs => Decided.Gains.FirstOrDefault();
 
-    public bool IsWorthItsCost => Costs is null || (Decided.Prices.Exists(IsLarge) && Costs != LimitMeasure.Lost
+    public bool IsWorthItsCost => Costs is null || (Decided.Prices.Exists(IsLarge) && !Costs.IsOfSafety
         && Decided.Gain(LimitMeasure.NotRecovered) < _mostStranded * Decided.Scenarios);
 
     private bool IsLarge(LimitMeasure measure) =>

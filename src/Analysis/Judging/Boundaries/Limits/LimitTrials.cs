@@ -54,8 +54,8 @@ internal sealed class LimitTrials
     private void Run(long scenario, LimitCounts[] counts)
     {
         ref readonly var own = ref _own.Run(scenario);
-        var (ratios, ofOwn) = (BoundaryRatios.Of(in _own.Parameters, own.Result.BacklogEntries), LimitMeasure.Of(in own.Result));
-        var ofV15 = _v15 is null ? ofOwn : LimitMeasure.Of(in _v15.Run(scenario).Result);
+        var (ratios, ofOwn) = (BoundaryRatios.Of(in _own.Parameters, own.Result.BacklogEntries), LimitMeasure.Of(in own));
+        var ofV15 = _v15 is null ? ofOwn : LimitMeasure.Of(in _v15.Run(scenario));
         for (var index = 0; index < counts.Length; index++)
         {
             var (limit, (runWith, runWithout), with) = (V2Limit.All[index], _lifted[index], ofOwn);
@@ -63,15 +63,15 @@ internal sealed class LimitTrials
             if (runWith is not null && limit.Behind!.IsMetIn(in own))
             {
                 trial = ref runWith.Run(scenario);
-                with = LimitMeasure.Of(in trial.Result);
+                with = LimitMeasure.Of(in trial);
             }
 
             var without = with;
             if (runWithout is not null && limit.IsMetIn(in trial))
             {
-                ref readonly var lifted = ref runWithout.Run(scenario).Result;
+                ref readonly var lifted = ref runWithout.Run(scenario);
                 without = LimitMeasure.Of(in lifted);
-                if (CourseOf(in lifted) != CourseOf(in trial.Result))
+                if (CourseOf(in lifted.Result) != CourseOf(in trial.Result))
                 {
                     counts[index].AddDecided(scenario, in with, in without);
                 }

@@ -18,7 +18,7 @@ internal struct PairedMeans
 
     public void Add(in MeasureValues before, in MeasureValues after)
     {
-        for (var at = 0; at < LimitMeasure.Count; at++)
+        for (var at = 0; at < LimitMeasure.All.Length; at++)
         {
             var change = after[at] - before[at];
             if (!double.IsNaN(change))
@@ -35,7 +35,7 @@ internal struct PairedMeans
 
     public void Add(in PairedMeans other)
     {
-        for (var at = 0; at < LimitMeasure.Count; at++)
+        for (var at = 0; at < LimitMeasure.All.Length; at++)
         {
             _counts[at] += other._counts[at];
             _before[at] += other._before[at];

@@ -48,7 +48,7 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
     public Remedy? Cure()
     {
         var (trials, measure) = (new VersionTrials(config, design.AsVariant(), stop), LimitMeasure.NotRecovered);
-        List<long> stranded = [.. Sample.Where(scenario => LimitMeasure.Of(in trials.Run(scenario).Result)[measure.Index] > 0)];
+        List<long> stranded = [.. Sample.Where(scenario => measure.InTrial(new(in trials.Run(scenario))) > 0)];
         List<long> cases = [.. stranded.Take(MostCases)];
 
         // A faster replay would hide the limits, so it is tried only if they are the smaller part of the trouble.
@@ -176,7 +176,7 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
         return moves;
     }
 
-    /// <summary>The rarer the scenarios that gain, the more it runs. No gain may cost writes or replicas.</summary>
+    /// <summary>The rarer the scenarios that gain, the more it runs. No gain may cost safety or replicas.</summary>
     private Remedy? Confirm(List<Move> moves, LimitMeasure measure, double share)
     {
         if (moves.Count == 0)
@@ -186,7 +186,7 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
 
         var others = Range(scenarios, (int)Math.Min(scenarios, _sampleScenarios * Math.Ceiling(MostCases / share / _sampleScenarios)));
         var (effect, changed) = Compare(moves, others, measure);
-        if (!effect.Lowers(measure) || effect.Raises(LimitMeasure.Lost) || effect.Raises(LimitMeasure.NotRecovered))
+        if (!effect.Lowers(measure) || LimitMeasure.All.Where(one => one.IsOfSafety).Append(LimitMeasure.NotRecovered).Any(effect.Raises))
         {
             return null;
         }
@@ -202,6 +202,7 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
     private (PairedMeans All, PairedMeans Changed) Compare(List<Move> moves, IEnumerable<long> some, LimitMeasure measure)
     {
         const int ScenariosPerPiece = 4096, PiecesPerRound = 128;
+        var index = measure.Index;
         (PairedMeans All, PairedMeans Changed) Of(long[] piece)
         {
             (PairedMeans All, PairedMeans Changed) means = default;
@@ -209,9 +210,9 @@ internal sealed class SettingSearch(SweepConfig config, Design design, int scena
             var after = new VersionTrials(config, design.With(Remedy.ChangeOf(moves)).AsVariant(), stop);
             foreach (var scenario in piece)
             {
-                var (was, becomes) = (LimitMeasure.Of(in before.Run(scenario).Result), LimitMeasure.Of(in after.Run(scenario).Result));
+                var (was, becomes) = (LimitMeasure.Of(in before.Run(scenario)), LimitMeasure.Of(in after.Run(scenario)));
                 means.All.Add(in was, in becomes);
-                if (Math.Abs(was[measure.Index] - becomes[measure.Index]) > 0)
+                if (Math.Abs(was[index] - becomes[index]) > 0)
                 {
                     means.Changed.Add(in was, in becomes);
                 }
