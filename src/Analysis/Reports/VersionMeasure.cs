@@ -157,7 +157,8 @@ internal static class VersionMeasure
         return new(measure.Text(value), "") { Detail = ends is null ? null : $"95 % interval {ends}" };
     }
 
-    private static bool IsSampled(Measure measure) => Measure.OfTrials.Contains(measure) && !_counted.Contains(measure);
+    private static bool IsSampled(Measure measure) =>
+        measure is { InTrial: not null, IsOfSafetyTest: false } && !_counted.Contains(measure);
 
     private static TrialSample SampleOf(SweepFindings findings, ProtocolVersion version) =>
         findings.Extra.SampleOf(version, findings.Scenarios);

@@ -16,7 +16,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Beyond these, a report's random sequences are fewer in proportion.</summary>
     private const int _eventsForAllRandom = 50;
 
-    private const int _mostForLostDisks = 16_384, _forLostDisksPerRandom = 8;
+    private const int _forLostDisksPerRandom = 8;
 
     public IReadOnlyList<CheckCluster> Clusters { get; init; } = ClusterSpace.Fitted;
 
@@ -24,6 +24,9 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
 
     /// <summary>The random sequences for each version and mode. If null, their number follows the size of the exhaustive search.</summary>
     public long? Random { get; init; }
+
+    /// <summary>The most sequences of <see cref="ForLostDisks"/>.</summary>
+    public long MostForLostDisks { get; init; } = 16_384;
 
     /// <summary>Longer sequences hit only the primary and the control plane.</summary>
     public int FaultsOnAnyNode { get; init; } = SequenceSpace.MostSteps;
@@ -80,14 +83,15 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     public CheckPlan? ForLostDisks()
     {
         var kinds = TriedKinds & (StepKinds.Link | StepKinds.Slow);
-        if (Random == 0 || kinds == 0 || !TriedKinds.HasFlag(StepKinds.Disk))
+        var count = Math.Min(_forLostDisksPerRandom * (Random ?? MostForLostDisks), MostForLostDisks);
+        if (count == 0 || kinds == 0 || !TriedKinds.HasFlag(StepKinds.Disk))
         {
             return null;
         }
 
         return this with
         {
-            Random = Math.Min(_forLostDisksPerRandom * (Random ?? _mostForLostDisks), _mostForLostDisks),
+            Random = count,
             Kinds = kinds,
             EndsWithLostDisk = true,
             EndsAt = Promises.Only(Promise.Lost),

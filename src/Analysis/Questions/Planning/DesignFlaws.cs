@@ -158,8 +158,12 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
         return flaw;
     }
 
-    private Flaw? Search(Design design, int promises, int length) =>
-        Search(PlanOf(design) with { Faults = length, EndsAt = promises, EndsIfUndecided = true }, promises);
+    /// <summary>A short search leaves the rare losses to the whole one.</summary>
+    private Flaw? Search(Design design, int promises, int length)
+    {
+        var plan = PlanOf(design) with { Faults = length, EndsAt = promises, EndsIfUndecided = true };
+        return Search(length < faults ? plan with { MostForLostDisks = 0 } : plan, promises);
+    }
 
     private Flaw? Search(CheckPlan plan, int promises)
     {

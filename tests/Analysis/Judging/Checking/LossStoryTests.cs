@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Planning;
-using WalSweep.Analysis.Trials;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
