@@ -39,9 +39,9 @@ internal static class MapSlide
     {
         const double LeastPanelPx = 115, LeastHeightPx = 100;
         var heightPx = maps.SidePx;
-        MapRowFigure LaidOut() => new(maps, ((box.Width / scale) + Figure.MarginPx, LeastPanelPx, heightPx));
+        MapRowFigure LaidOut() => new(maps, new MapSize((box.Width / scale) + Figure.MarginPx, LeastPanelPx, heightPx));
         var figure = LaidOut();
-        while (scale > 1 && !figure.IsOneRow)
+        while (scale > 1 && !figure.Layout.IsOneRow)
         {
             scale -= 0.1f;
             figure = LaidOut();

@@ -18,6 +18,7 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
     {
         // Each outcome is one shape that reaches down behind the better ones, so that a PDF viewer shows no seams.
         var box = area.Box;
+        List<(IEnumerable<List<PointPx>>, string)> regions = [];
         foreach (var outcome in Enumerable.Reverse(Fates.All).Where(outcome => counts.Any(bar => bar[outcome] > 0)))
         {
             List<PointPx> tops = [];
@@ -27,20 +28,14 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
                 tops.AddRange([new(column.X, top), new(column.Right, top)]);
             }
 
-            canvas.Area([new(box.X, box.Bottom), .. tops, new(box.Right, box.Bottom)], StyleOf(outcome));
+            regions.Add(([[new(box.X, box.Bottom), .. tops, new(box.Right, box.Bottom)]], StyleOf(outcome)));
         }
 
         var labels = new MapLabels(box);
-        if (lineAt is { } value)
-        {
-            PointPx[] line = [new(area.XOf(value), box.Y), new(area.XOf(value), box.Bottom)];
-            canvas.Line(line, "halo");
-            canvas.Line(line, "curve");
-            labels.Avoid(line);
-        }
-
+        List<MapLine> lines = lineAt is { } value ? [new([new(area.XOf(value), box.Y), new(area.XOf(value), box.Bottom)], "curve")] : [];
+        lines.ForEach(line => labels.Avoid(line.Points));
         labels.NameCells(counts.Count, _rows, NameAt);
-        labels.DrawUpright(canvas, []);
+        new MapPicture { Regions = regions, Lines = lines, Labels = labels.WithHalos([]) }.Draw(canvas, area);
     }
 
     private string? NameAt(int bar, int row) =>

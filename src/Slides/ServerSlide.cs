@@ -1,4 +1,5 @@
-using SkiaSharp;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Server;
 using WalSweep.Analysis.Text;
 
@@ -9,10 +10,9 @@ internal static class ServerSlide
 {
     private const int _mostColumns = 4;
     private const int _mostRows = 5;
-    private const float _gapPx = 40;
 
-    private static readonly SlideText _bold = SlideTheme.Text with { IsBold = true };
-    private static readonly SlideText _small = SlideTheme.Text with { SizePx = 28 };
+    private static readonly string _styles =
+        $".ws .plain{{fill:{Palette.Frame(isDark: false)}}}\n.ws .small{{font-size:9.3px}}\n.ws .smaller{{font-size:8px}}\n";
 
     public static byte[] Draw(ServerStudy study)
     {
@@ -31,42 +31,33 @@ internal static class ServerSlide
             : reserves.Length > 0 ? $"Median time until all {study.VolumeCount} volumes are in sync. Green: recommended.{reserves}"
             : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
                 + "Green: within 5 % of the fastest, and degraded for the shortest time.";
-        return new Slide(ServerText.Title(study), origin, (canvas, box) =>
+        var time = new ChartAxis(new Axis("time", "", AxisUnit.Seconds, AxisScale.Linear, 0, 1.03 * longestS, 1)) { LabelOf = null };
+        var charts = groups.ConvertAll(group => new Chart(time, ChartAxis.OfNames("", Enumerable.Reverse(names)), [])
         {
-            var (namesPx, topPx) = (names.Max(SlideTheme.Text.WidthPx) + _gapPx, box.Top + 90);
-            var (columnPx, rowPx) = ((box.Width - namesPx + _gapPx) / groups.Count, Math.Min(150, (box.Bottom - topPx) / names.Count));
-            foreach (var (row, name) in names.Index())
-            {
-                SlideTheme.Text.Draw(canvas, name, box.Left, topPx + (row * rowPx) + 60);
-            }
-
-            foreach (var (column, group) in groups.Index())
-            {
-                var (left, best) = (box.Left + namesPx + (column * columnPx), ServerStudy.BestOf(group).Name);
-                _bold.Draw(canvas, _bold.Fitting(ServerText.NameOf(study, group[0]), columnPx - _gapPx), left, topPx - 30);
-                foreach (var (row, name) in names.Index())
-                {
-                    var area = SKRect.Create(left, topPx + (row * rowPx), columnPx - _gapPx, rowPx);
-                    DrawBar(canvas, area, group.First(result => result.Name == name), longestS, name == best);
-                }
-            }
-        }).ToPng();
+            Heading = ServerText.NameOf(study, group[0]),
+            HasGrid = false,
+            Bars = [.. names.Select((name, row) => BarOf(group.First(one => one.Name == name), row, ServerStudy.BestOf(group)))],
+        });
+        return new Slide(ServerText.Title(study), origin, new SlideCharts(charts) { SharesY = true, StyleRules = _styles }.Draw).ToPng();
     }
 
-    private static void DrawBar(SKCanvas canvas, SKRect area, ServerResult result, double longestS, bool isBest)
+    private static Bar BarOf(ServerResult result, int row, ServerResult best)
     {
-        var colour = double.IsInfinity(result.MedianS) ? SlideTheme.ColourOf(0) : isBest ? SlideTheme.ColourOf(2) : SlideTheme.Frame;
-        using var paint = new SKPaint { Color = colour };
-        var widthPx = Math.Max(3, area.Width * (float)Math.Min(1, result.MedianS / longestS));
-        canvas.DrawRect(area.Left, area.Top + 38, widthPx, 36, paint);
-        var (detail, degraded) = (_small with { SizePx = 24 }, NumberText.Duration(result.DegradedS));
-        detail.Draw(canvas, $"degraded for {degraded}", area.Left, area.Top + 100);
-        if (result.BlockedS > 0)
+        var (barStyle, textStyle) = result switch
         {
-            detail.Draw(canvas, $"writes held back {NumberText.Duration(result.BlockedS)}", area.Left, area.Top + 125);
-        }
-
-        var text = $"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied";
-        (_small with { IsBold = isBest && double.IsFinite(result.MedianS) }).Draw(canvas, text, area.Left, area.Top + 28);
+            { MedianS: double.PositiveInfinity } => (VersionTheme.FillOf(0), "small"),
+            _ when result.Name == best.Name => (VersionTheme.FillOf(2), "strong small"),
+            _ => ("plain", "small"),
+        };
+        return new(row, 0, result.MedianS, barStyle)
+        {
+            Thickness = 0.18,
+            Notes =
+            [
+                ($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied", textStyle),
+                ($"degraded for {NumberText.Duration(result.DegradedS)}", "smaller"),
+                (result.BlockedS > 0 ? $"writes held back {NumberText.Duration(result.BlockedS)}" : "", "smaller"),
+            ],
+        };
     }
 }

@@ -63,7 +63,10 @@ internal sealed class SkiaCanvas : ICanvas, IDisposable
         }
 
         Draw(path, style, "fill");
-        Draw(path, style, "stroke");
+        if (Find(style, "stroke") is not null)
+        {
+            Draw(path, style, "stroke");
+        }
     }
 
     /// <summary>A text in smaller type, or truncated, if it does not fit.</summary>

@@ -32,7 +32,8 @@ internal sealed record SlideCharts(params IReadOnlyList<Chart> Charts)
         using var canvas = new SkiaCanvas(slide, Series.StyleRules(isDark: false) + _axisTitles + StyleRules, box.Location, _scale);
         var legend = new Legend([Legend], box.Width / _scale);
         var topPx = Charts[0].Heading.Length > 0 ? 20 : 4;
-        var heightPx = Math.Floor((box.Height / _scale) - topPx - _xAxisPx - legend.HeightPx);
+        var belowPx = Charts[0].X is { Title: "", LabelOf: null } ? 0 : _xAxisPx;
+        var heightPx = Math.Floor((box.Height / _scale) - topPx - belowPx - legend.HeightPx);
         List<double> axesPx = [.. Charts.Select((chart, index) => SharesY && index > 0 ? 0 : WidthPx(chart.Y, heightPx))];
         var namesPx = Names.Select(WidthPx).DefaultIfEmpty(0).Max();
         var widthPx = Math.Floor(((box.Width / _scale) - namesPx - axesPx.Sum() + _gapPx) / Charts.Count) - _gapPx;
@@ -45,7 +46,7 @@ internal sealed record SlideCharts(params IReadOnlyList<Chart> Charts)
         }
 
         DrawNames(canvas, new(plot, Charts[^1].X.Axis, Charts[^1].Y.Axis));
-        legend.Draw(canvas, plot.Bottom + _xAxisPx);
+        legend.Draw(canvas, plot.Bottom + belowPx);
     }
 
     /// <summary>The room that a vertical axis needs for its labels and title.</summary>

@@ -18,7 +18,7 @@ public sealed class OverviewMapsTests
         var figure = RegionSection.Build(_findings).Figures[0].Wide;
         MessageAssert.InOrder(figure.Title, "V2", "catches up", "short outages", "rebuilds", "long");
         var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
-        var labels = ((MapRowFigure)figure).Pictures.SelectMany(picture => picture.Value.Labels).ToList();
+        var labels = ((MapRowFigure)figure).Layout.Pictures.SelectMany(picture => picture.Value.Labels).ToList();
         Assert.InRange(labels.DistinctBy(label => label.Text).Count(), 2, 6);
         Assert.All(labels, label => Assert.Equal(ShareScale.CaughtUp.Looks[label.Kind].Label, label.Text));
         Assert.Contains(drawn["detail"], text => text.Value == "share caught up:");

@@ -113,7 +113,7 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
         // Where a setting has a stretch with a formula, its other stretches need no second name.
         var named = found.Where(one => one.Threshold.Ratio is not null || one.Threshold == _foundLate
             || !found.Exists(other => other.Threshold.Setting == one.Threshold.Setting && other.Threshold.Ratio is not null));
-        var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? MapPicture.ShortestNamedEdge : _longestUnnamed);
+        var (endsCatchup, least) = (PointKind.EndsCatchup(edge), found.Count == 0 ? TracedMap.ShortestNamedEdge : _longestUnnamed);
         return
         [
             .. named.Select(one => new NamedEdge(one.Threshold, one.Points, endsCatchup)),

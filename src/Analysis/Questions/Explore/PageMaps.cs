@@ -103,7 +103,7 @@ internal static class PageMaps
         };
     }
 
-    private static JsonObject Json(MapPicture picture)
+    private static JsonObject Json(TracedMap picture)
     {
         static string Path(IEnumerable<List<PointPx>> lines) => string.Concat(lines.Select(line => SvgCanvas.Compact([.. line])));
         return new()

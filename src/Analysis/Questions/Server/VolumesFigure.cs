@@ -8,8 +8,6 @@ namespace WalSweep.Analysis.Server;
 /// <summary>One scenario with a bar for each volume, under the slowest schedule and under the best.</summary>
 internal sealed class VolumesFigure : Figure
 {
-    private const double _narrowestPx = 1.5;
-
     private static readonly (Activity Activity, string Name, string Style)[] _activities =
     [
         (Activity.Waiting, "waiting", TimelineTheme.StyleOf(ReplicaState.Lagging)),
@@ -36,14 +34,13 @@ internal sealed class VolumesFigure : Figure
             PlotHeightPx = Math.Clamp(5 * study.VolumeCount, 160, 640),
         };
         var volumes = new Axis("volume", "volumes, in the order of their turns", AxisUnit.None, AxisScale.Linear, 0, study.VolumeCount, 1);
-        var panels = shown.Select((one, index) => new Panel(new PlotArea(rows[index], time, volumes))
+        var charts = shown.Select(one => new Chart(new(time), new(volumes) { LabelOf = null }, [])
         {
             Heading = Heading(one.Result, number),
-            YTicks = [],
-            YTitlePx = 16,
-            HasYLabels = index == 0,
-            Layers = [(canvas, area) => DrawBars(canvas, area, one.Trial.Volumes, backS)],
+            HasGrid = false,
+            Bars = [.. BarsOf(one.Trial.Volumes, backS)],
         });
+        var panels = charts.Select((chart, index) => chart.PanelIn(rows[index]) with { YTitlePx = 16, HasYLabels = index == 0 });
         Description = string.Join("; ", shown.Select(one => Heading(one.Result, number)));
         Show(panels, rows.BottomPx, [[.. _activities.Select(one => LegendItem.OfArea(one.Name, one.Style))]]);
     }
@@ -56,9 +53,8 @@ internal sealed class VolumesFigure : Figure
         ? $"{result.Name}: whole after {NumberText.Duration(result.Outcomes[number].WholeS)}"
         : $"{result.Name}: never whole";
 
-    private static void DrawBars(ICanvas canvas, PlotArea area, Volume[] volumes, double backS)
+    private static IEnumerable<Bar> BarsOf(Volume[] volumes, double backS)
     {
-        var rowPx = area.Box.Height / volumes.Length;
         foreach (var (row, volume) in volumes.OrderBy(one => one.TurnS).ThenBy(one => one.WholeS).Index())
         {
             VolumeStep[] steps = [new(backS, Activity.Waiting, 0), .. volume.Steps!];
@@ -69,10 +65,7 @@ internal sealed class VolumesFigure : Figure
             {
                 foreach (var (at, step) in changes.Index().Where(change => change.Item.Activity == activity))
                 {
-                    var left = area.XOf(step.AtS - backS);
-                    var right = at + 1 < changes.Count ? area.XOf(changes[at + 1].AtS - backS) : area.Box.Right;
-                    var bar = new BoxPx(left, area.Box.Y + ((row + 0.1) * rowPx), Math.Max(_narrowestPx, right - left), 0.8 * rowPx);
-                    canvas.Rectangle(bar, style);
+                    yield return new(row, step.AtS - backS, at + 1 < changes.Count ? changes[at + 1].AtS - backS : double.MaxValue, style);
                 }
             }
         }

@@ -20,28 +20,15 @@ internal sealed class EffectFigure : Figure
         _effects = [.. effects.Take(_mostBars)];
         var box = new BoxPx(MarginPx + _namesPx, TopPx + 10, InnerPx - _namesPx - MarginPx, _barPx * _effects.Count);
         var share = new Axis("effect", "share of the variance that involves this factor", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
-        var rows = new Axis("factor", "", AxisUnit.None, AxisScale.Linear, 0, _effects.Count, 1);
-        double MiddleOf(int index) => box.Height - ((index + 0.5) * _barPx);
-        var panel = new Panel(new PlotArea(box, share, rows))
-        {
-            YTicks = [.. _effects.Select((effect, index) => new Tick(index, effect.Name, MiddleOf(index), MiddleOf(index)))],
-            Layers = [DrawBars],
-        };
-        Show([panel], box.Bottom + 52, []);
+        var factors = ChartAxis.OfNames("", _effects.Select(effect => effect.Name).Reverse());
+        var chart = new Chart(new(share), factors, []) { Bars = [.. _effects.Select(BarOf)], HasGrid = false };
+        Show([chart.PanelIn(box)], box.Bottom + 52, []);
     }
 
     public override string Description => string.Join(", ", _effects.Select(effect => $"{effect.Name} {NumberText.Percent(effect.Total)}"));
 
     public override string StyleRules(bool isDark) => VersionTheme.Rules(isDark);
 
-    private void DrawBars(ICanvas canvas, PlotArea area)
-    {
-        foreach (var (index, effect) in _effects.Index())
-        {
-            var middle = area.Box.Y + ((index + 0.5) * _barPx);
-            var bar = new BoxPx(area.Box.X, middle - (0.3 * _barPx), area.XOf(effect.Total) - area.Box.X, 0.6 * _barPx);
-            canvas.Rectangle(bar, VersionTheme.FillOf(2), $"{effect.Name}: {NumberText.Percents(effect.Interval)}");
-            canvas.Line([new(area.XOf(effect.Interval.Low), middle), new(area.XOf(effect.Interval.High), middle)], Theme.BandStyle);
-        }
-    }
+    private static Bar BarOf(Effect effect, int row) => new(row, 0, effect.Total, VersionTheme.FillOf(2))
+    { Thickness = 0.6, Band = effect.Interval, Tooltip = $"{effect.Name}: {NumberText.Percents(effect.Interval)}" };
 }

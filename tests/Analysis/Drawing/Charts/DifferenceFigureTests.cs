@@ -190,20 +190,16 @@ public sealed class DifferenceFigureTests
             svg.DescendantsAndSelf().Attributes(), attribute => attribute.Name.LocalName.StartsWith("on", StringComparison.Ordinal));
     }
 
-    /// <summary>If one panel has no room for both versions, all panels name only the version that differs between them.</summary>
     [Fact]
-    public void A_long_pair_name_is_shortened_so_that_the_heading_fits()
+    public void A_long_pair_name_is_wrapped_so_that_the_heading_fits()
     {
         DifferenceFigureContent content = Content(400);
         var ablation = ProtocolVersion.Find("v2_no_explicit_reassignment")!;
         content = content with { Pairs = [content.Pairs[0] with { First = ablation }, .. content.Pairs.Skip(1)] };
-        foreach (var (panel, expected) in Panels(Draw(content, FigureShape.Narrow)).Zip((string[])["vs V2 no reassignment: ", "vs V1.5: "]))
-        {
-            string heading = panel.Elements(_svg + "text").First().Value;
-            Assert.StartsWith(expected, heading, StringComparison.Ordinal);
-            Assert.EndsWith(" better", heading, StringComparison.Ordinal);
-            Assert.InRange(DisplayText.WidthPx(heading, Theme.HeadlineSizePx * DisplayText.BoldFactor), 0, 420 - 66 - 16);
-        }
+        var lines = Panels(Draw(content, FigureShape.Narrow)).First().Elements(_svg + "text")
+            .Where(text => (string?)text.Attribute("class") == "headline").Select(text => text.Value).ToList();
+        Assert.Matches("^V2 against V2 no reassignment: .* better", string.Join(' ', lines));
+        Assert.All(lines, one => Assert.InRange(DisplayText.WidthPx(one, Theme.HeadlineSizePx * DisplayText.BoldFactor), 0, 420 - 66 - 16));
     }
 
     [Fact]

@@ -184,17 +184,20 @@ public sealed class RegionFigureTests
     }
 
     [Theory]
-    [InlineData("v2_no_promotion_hold", 3)]
+    [InlineData("v2_no_promotion_hold", 1)]
     [InlineData("v2_no_reservation", 2)]
-    public void Long_version_names_switch_the_layout_from_three_columns_to_two(string name, int columns)
+    public void A_long_version_name_gets_a_line_of_its_own(string name, int lines)
     {
         SweepAccumulator accumulator = SyntheticSweep.Accumulate(10, 2, 2);
         var version = ProtocolVersion.Find(name)!;
         RegionFigureContent content =
             Content(accumulator) with { Summary = accumulator.Summarize([version, version, version], hasFailover: false) };
-        List<XElement> texts = [.. Panels(Draw(content)).Select(panel => panel.Elements(_svg + "text").First())];
-        Assert.All(texts, text => Assert.StartsWith($"{version.Label}: ", text.Value, StringComparison.Ordinal));
-        Assert.Equal(columns, texts.Select(text => text.Attribute("x")!.Value).Distinct().Count());
+        Assert.All(Panels(Draw(content)), panel =>
+        {
+            var heading = panel.Elements(_svg + "text").Where(text => (string?)text.Attribute("class") == "headline").ToList();
+            Assert.Matches($"^{version.Label}: .* caught up$", string.Join(' ', heading.Select(line => line.Value)));
+            Assert.Equal(lines, heading.Count);
+        });
     }
 
     [Fact]

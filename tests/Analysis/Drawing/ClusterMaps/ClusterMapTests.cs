@@ -109,7 +109,7 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
             var map = MapOf(config, seed % MapFault.All.Count);
             var panels = map.Trace(config.Protocols, ClusterMap.FinestCells, default);
             var figure = new MapRowFigure(map.RowOf(panels, "map"), FigureShape.Wide);
-            foreach (var labels in figure.Pictures.Select(picture => picture.Value.Labels))
+            foreach (var labels in figure.Layout.Pictures.Select(picture => picture.Value.Labels))
             {
                 Assert.NotEmpty(labels);
                 var gapsPx = from one in labels

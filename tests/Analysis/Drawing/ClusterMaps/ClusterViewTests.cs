@@ -114,12 +114,12 @@ public sealed class ClusterViewTests
             {
                 var legend = DrawnLabel.Of(XElement.Parse(Drawn.Alone(figure)))
                     .Where(label => label.Style == "detail").Select(label => label.Text).ToList();
-                foreach (var (panel, labels) in row.Panels.Zip(figure.Pictures.Select(picture => picture.Value.Labels)))
+                foreach (var (panel, labels) in row.Panels.Zip(figure.Layout.Pictures.Select(picture => picture.Value.Labels)))
                 {
                     var written = string.Join(' ', labels.Select(label =>
                         legend.Find(line => line.StartsWith($"{label.Text} ", StringComparison.Ordinal) && line[0] == '(') ?? label.Text));
                     Assert.All(
-                        panel.EdgeNames.Where(edge => Polyline.Length(edge.Points) >= MapPicture.ShortestNamedEdge),
+                        panel.EdgeNames.Where(edge => Polyline.Length(edge.Points) >= TracedMap.ShortestNamedEdge),
                         edge => Assert.Contains(edge.Text, written, StringComparison.Ordinal));
                 }
             }

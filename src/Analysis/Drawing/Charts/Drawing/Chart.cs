@@ -3,10 +3,14 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Series over two axes. A chart has no size: the page and the slides each give it a box.</summary>
+/// <summary>Series or bars over two axes. A chart has no size: the page and the slides each give it a box.</summary>
 internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Series)
 {
     internal string Heading { get; init; } = "";
+
+    internal IReadOnlyList<Bar> Bars { get; init; } = [];
+
+    internal bool HasGrid { get; init; } = true;
 
     /// <summary>What is drawn behind the series.</summary>
     internal IReadOnlyList<Panel.Layer> Behind { get; init; } = [];
@@ -27,6 +31,11 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     {
         void DrawSeries(ICanvas canvas, PlotArea area)
         {
+            foreach (var bar in Bars)
+            {
+                bar.Draw(canvas, area);
+            }
+
             foreach (var (index, series) in Series.Index())
             {
                 series.Draw(canvas, area, namesAt?[index]);
@@ -36,7 +45,7 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
         return new(new PlotArea(box, X.Axis, Y.Axis))
         {
             Heading = Heading,
-            HasGrid = true,
+            HasGrid = HasGrid,
             XTitle = X.Title,
             YTitle = Y.Title,
             XTicks = X.TicksAlong(box.Width, isVertical: false),
@@ -57,13 +66,25 @@ internal sealed record ChartAxis(Axis Axis)
     /// <summary>These replace the usual ticks near them.</summary>
     internal IReadOnlyList<(double Value, string Label)> OwnTicks { get; init; } = [];
 
+    private List<string> Names { get; init; } = [];
+
+    /// <summary>Equally spaced names, from the left or from the bottom. The first is at 0.5, the next at 1.5.</summary>
+    internal static ChartAxis OfNames(string title, IEnumerable<string> names)
+    {
+        List<string> all = [.. names];
+        var cells = Math.Min(all.Count, Axis.MaxCellCount);
+        return new(new Axis("names", title, AxisUnit.None, AxisScale.Linear, 0, all.Count, cells)) { Names = all, LabelOf = null };
+    }
+
+    internal static ChartAxis InPercent(Axis axis) => new(axis) { LabelOf = tick => NumberText.ExactPercent(tick.Value) };
+
     /// <summary>An axis of shares, with a tick at every 25 %.</summary>
     internal static ChartAxis InQuarters(Axis axis) =>
         new(axis) { LabelOf = null, OwnTicks = [.. new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at)))] };
 
     internal List<Tick> TicksAlong(double lengthPx, bool isVertical)
     {
-        List<Tick> ticks = [];
+        List<Tick> ticks = [.. TicksOfNames(lengthPx, isVertical)];
         if (LabelOf is not null)
         {
             ticks.AddRange(Ticks.Choose(Axis, lengthPx, Theme.NoteSizePx, isVertical)
@@ -78,5 +99,20 @@ internal sealed record ChartAxis(Axis Axis)
         }
 
         return ticks;
+    }
+
+    /// <summary>If names would overlap, only every k-th gets a tick.</summary>
+    private IEnumerable<Tick> TicksOfNames(double lengthPx, bool isVertical)
+    {
+        const double GapPx = 4;
+        var eachPx = lengthPx / Names.Count;
+        double SizePx(int name) => isVertical ? Theme.NoteSizePx : DisplayText.WidthPx(Names[name], Theme.NoteSizePx);
+        bool Fits(int step) => Enumerable.Range(1, (Names.Count - 1) / step)
+            .All(tick => ((SizePx((tick - 1) * step) + SizePx(tick * step)) / 2) + GapPx <= step * eachPx);
+        var every = Enumerable.Range(1, Names.Count).FirstOrDefault(Fits);
+        for (var name = 0; name < Names.Count; name += every)
+        {
+            yield return new(name, Names[name], (name + 0.5) * eachPx, (name + 0.5) * eachPx);
+        }
     }
 }

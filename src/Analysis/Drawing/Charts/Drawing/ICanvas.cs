@@ -36,13 +36,8 @@ public interface ICanvas
     internal void Outline(BoxPx box, string style) =>
         Line([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)], style);
 
-    internal void Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
-    {
-        foreach (var block in blocks)
-        {
-            Rectangle(block.BoxIn(area), style);
-        }
-    }
+    internal void Blocks(PlotArea area, List<CellBlock> blocks, string style) =>
+        blocks.ForEach(block => Rectangle(block.BoxIn(area), style));
 
     /// <summary>Fills and strokes closed lines, of which holes run the other way round.</summary>
     internal void Region(IEnumerable<List<PointPx>> outlines, string style)

@@ -25,6 +25,9 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     /// <summary>A second style for the line, such as <see cref="Main"/>.</summary>
     internal string? Emphasis { get; init; }
 
+    /// <summary>Whether each point has its interval as a vertical line, in place of a band.</summary>
+    internal bool HasErrorBars { get; init; }
+
     internal bool IsFaint => Emphasis == Faint;
 
     internal string LineStyle => $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
@@ -40,7 +43,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         canvas.BeginGroup("version", Version?.Name);
         if (LineIn(area) is { Count: > 0 } line)
         {
-            if (!IsFaint && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
+            if (!IsFaint && !HasErrorBars && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
             {
                 var lows = Polyline.Thinned(LineIn(area, point => point.Band!.Value.Low), _finestPx);
                 var highs = Polyline.Thinned(LineIn(area, point => point.Band!.Value.High), _finestPx);
@@ -52,8 +55,13 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
 
         foreach (var point in Points.Where(point => point.Tooltip is not null))
         {
-            var middle = new PointPx(area.XOf(point.X), area.YOf(Math.Clamp(point.Y, area.Y.Min, area.Y.Max)));
-            canvas.Rectangle(BoxPx.Around(middle, _dotPx), VersionTheme.FillOf(Style), point.Tooltip);
+            PointPx At(double y) => new(area.XOf(point.X), area.YOf(Math.Clamp(y, area.Y.Min, area.Y.Max)));
+            if (HasErrorBars && point.Band is var (low, high) && !double.IsNaN(low + high))
+            {
+                canvas.Line([At(low), At(high)], Theme.BandStyle);
+            }
+
+            canvas.Rectangle(BoxPx.Around(At(point.Y), _dotPx), VersionTheme.FillOf(Style), point.Tooltip);
         }
 
         if (nameAt is { } at)

@@ -40,8 +40,15 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         xml.WriteEndElement();
     }
 
-    void ICanvas.Blocks(PlotArea area, IReadOnlyList<CellBlock> blocks, string style)
+    void ICanvas.Blocks(PlotArea area, List<CellBlock> blocks, string style)
     {
+        if (grids is null)
+        {
+            // People edit standalone files, and rectangles are easier to pick.
+            blocks.ForEach(block => Rectangle(block.BoxIn(area), style));
+            return;
+        }
+
         // The path's unit is a cell, which takes fewer digits than pixels.
         var (box, x, y) = area;
         var scale = string.Create(CultureInfo.InvariantCulture, $"{box.Width / x.CellCount:0.####} {-box.Height / y.CellCount:0.####}");

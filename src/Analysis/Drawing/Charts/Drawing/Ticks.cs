@@ -72,10 +72,6 @@ public static class Ticks
         return DropCrowdedLabels(ends, sizePx, isVertical) == 2 && ends[0].Label != ends[1].Label ? ends : ends[..1];
     }
 
-    /// <summary>Labels the ticks of a share in percent. Those without room for a label stay without one.</summary>
-    internal static IReadOnlyList<Tick> InPercent(IEnumerable<Tick> ticks) =>
-        [.. ticks.Select(tick => tick.Label.Length == 0 ? tick : tick with { Label = NumberText.ExactPercent(tick.Value) })];
-
     private static bool IsWithin(Axis axis, double value)
     {
         double slack = _tolerance * (axis.Scale == AxisScale.Linear ? axis.Max - axis.Min : value);

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A cell's colour, region name and mark. A mixed cell has the better of its two outcomes in <c>Style</c>.</summary>
-internal sealed record CellLook(string Style, string Name, Action<ICanvas, BoxPx>? Mark = null)
+internal sealed record CellLook(string Style, string? Name = null, Action<ICanvas, BoxPx>? Mark = null)
 {
     internal const string Mixed = "mixed";
 
@@ -36,6 +36,9 @@ internal sealed record CellLook(string Style, string Name, Action<ICanvas, BoxPx
         var shade = Theme.ShadeOf(cell[dominant] + cell[contender], 2 * cell.Total);
         var (first, second) = dominant < contender ? (dominant, contender) : (contender, dominant);
         var other = Theme.FateStyle(second, shade);
-        return new CellLook(Theme.FateStyle(first, shade), Mixed, (canvas, box) => CellMap.FillHalf(canvas, box, other));
+        return new CellLook(Theme.FateStyle(first, shade), Mixed, (canvas, box) => FillHalf(canvas, box, other));
     }
+
+    internal static void FillHalf(ICanvas canvas, BoxPx box, string style) =>
+        canvas.Area([new(box.X, box.Bottom), new(box.Right, box.Y), new(box.Right, box.Bottom)], style);
 }

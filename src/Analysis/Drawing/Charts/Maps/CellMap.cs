@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
@@ -8,12 +7,15 @@ namespace WalSweep.Analysis.Charts;
 /// A map of coloured cells over the axes of <c>Texts</c>, with named regions so that nothing depends on colour alone. A cell without
 /// scenarios has no look.
 /// </summary>
-internal sealed record CellMap(string Versions, MapCaption Caption, CellGrid Texts, CellLook?[,] Looks)
+internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid Texts, CellLook?[,] Looks)
 {
     /// <summary>Above this many cells, a figure drops tooltips and merges equal neighbours to keep the file small.</summary>
     private const int _mostCellsWithTooltips = 1500;
 
-    private const double _mostPlotHeightPx = 261;
+    private const double _sidePx = 230;
+
+    /// <inheritdoc cref="HeadedMap.Shares"/>
+    internal required IReadOnlyList<(string Style, string Label, long Count)> Shares { get; init; }
 
     internal IReadOnlyList<ReferenceCurve> Curves { get; init; } = [];
 
@@ -21,105 +23,30 @@ internal sealed record CellMap(string Versions, MapCaption Caption, CellGrid Tex
 
     internal BoundaryComparison? Compared { get; init; }
 
-    /// <summary>Places the maps. Long captions, such as those of ablations, need wider panels.</summary>
-    internal static PanelRows Place(IReadOnlyList<MapCaption> captions, Axis y, double topPx, double widthPx, bool isNarrow)
+    internal static MapLayout LayOut(List<CellMap> maps, double topPx, double widthPx)
     {
-        var labelsPx = Ticks.Choose(y, _mostPlotHeightPx, Theme.NoteSizePx, isVertical: true)
-            .Max(tick => DisplayText.WidthPx(tick.Label, Theme.NoteSizePx));
-        PanelRows In(int columns) => new(captions.Count, columns, topPx, widthPx)
-        {
-            LeftPx = Math.Max(66, Math.Ceiling(34 + labelsPx)),
-            AbovePx = MapCaption.HeightPx,
-            BelowPx = 60,
-            MostWidthPx = 400,
-        };
-        var rows = In(isNarrow ? 1 : Math.Min(3, captions.Count));
-        rows = rows.Columns == 3 && !captions.All(caption => caption.Fits(rows.PlotWidthPx)) ? In(2) : rows;
-        return rows with { PlotHeightPx = Math.Round(Math.Min(0.9 * rows.PlotWidthPx, _mostPlotHeightPx)) };
+        var (x, y) = (maps[0].Texts.X, maps[0].Texts.Y);
+        var hasTooltips = maps.Count * x.CellCount * y.CellCount <= _mostCellsWithTooltips;
+        HeadedMap Headed(CellMap map) => new(map.HeadingParts, area => map.PictureIn(area, hasTooltips))
+        { Versions = map.Versions, Texts = map.Texts, Shares = map.Shares };
+        return new(maps.ConvertAll(Headed), new(x), new(y), new(widthPx, _sidePx, _sidePx), topPx);
     }
 
-    internal Panel PanelIn(PanelRows rows, int index)
+    private MapPicture PictureIn(PlotArea area, bool hasTooltips) => new()
     {
-        var isFine = rows.Count * Texts.X.CellCount * Texts.Y.CellCount > _mostCellsWithTooltips;
-
-        // Placing labels is slow, so it is done once, when the map is first drawn.
-        MapLabels? labels = null;
-        void DrawLabels(ICanvas canvas, PlotArea area)
-        {
-            var flags = CatchupLimitMarks.BoxesOf(Compared, area);
-            labels ??= PlaceLabels(area, flags);
-            labels.DrawUpright(canvas, flags);
-        }
-
-        return new Panel(new PlotArea(rows[index], Texts.X, Texts.Y))
-        {
-            Versions = Versions,
-            HasYLabels = rows.BeginsRow(index),
-            YTitlePx = rows.LeftPx - Figure.MarginPx - 2,
-            Texts = Texts,
-            Layers = [Caption.Draw, Cells((x, y) => Looks[x, y]?.Style, isFine ? null : Texts.Text), DrawMarks, DrawLabels],
-        };
-    }
-
-    /// <summary>
-    /// Draws a map's cells over hatching, which shows where the style is null. Without <paramref name="tooltipOf"/>, equal neighbours
-    /// are merged. A page uses hover texts instead of tooltips.
-    /// </summary>
-    internal static Panel.Layer Cells(Func<int, int, string?> styleOf, Func<int, int, string>? tooltipOf) => (canvas, area) =>
-    {
-        var tooltips = canvas.TellsOfGrids ? null : tooltipOf;
-        canvas.BeginGroup("cells");
-        canvas.Rectangle(area.Box, Theme.NoDataStyle);
-        foreach (var (style, blocks) in canvas.TellsOfGrids ? CellBlock.Of(area, styleOf) : [])
-        {
-            canvas.Blocks(area, blocks, style);
-        }
-
-        for (var y = area.Y.CellCount - 1; y >= 0 && !canvas.TellsOfGrids; y--)
-        {
-            for (int x = 0, length; x < area.X.CellCount; x += length)
-            {
-                var style = styleOf(x, y);
-                length = 1;
-                while (tooltips is null && x + length < area.X.CellCount && styleOf(x + length, y) == style)
-                {
-                    length++;
-                }
-
-                if (style is not null)
-                {
-                    canvas.Rectangle(area.CellBox(x, y, length), style, tooltips?.Invoke(x, y));
-                }
-            }
-        }
-
-        canvas.EndGroup();
+        Cells = (x, y) => Looks[x, y],
+        Tooltips = hasTooltips ? Texts.Text : null,
+        Lines =
+        [
+            .. from curve in Curves
+               from part in area.Clip(curve.Points)
+               select new MapLine([.. part], Theme.CurveStyle(curve.Dashes), Tooltip: curve.Meaning),
+        ],
+        Marks = (canvas, _) => CatchupLimitMarks.Draw(canvas, Band, Compared, area),
+        Labels = PlaceLabels(area, CatchupLimitMarks.BoxesOf(Compared, area)),
     };
 
-    internal static void FillHalf(ICanvas canvas, BoxPx box, string style) =>
-        canvas.Area([new(box.X, box.Bottom), new(box.Right, box.Y), new(box.Right, box.Bottom)], style);
-
-    private void DrawMarks(ICanvas canvas, PlotArea area)
-    {
-        foreach (var (x, y) in area.Cells)
-        {
-            Looks[x, y]?.Mark?.Invoke(canvas, area.CellBox(x, y));
-        }
-
-        foreach (var curve in Curves)
-        {
-            foreach (var part in area.Clip(curve.Points))
-            {
-                // In a page the cells' hover texts catch the pointer, so the guide explains the limits instead.
-                canvas.Line([.. part], "halo");
-                canvas.Line([.. part], Theme.CurveStyle(curve.Dashes), canvas.TellsOfGrids ? "" : curve.Meaning);
-            }
-        }
-
-        CatchupLimitMarks.Draw(canvas, Band, Compared, area);
-    }
-
-    private MapLabels PlaceLabels(PlotArea area, BoxPx[] flags)
+    private List<MapLabel> PlaceLabels(PlotArea area, BoxPx[] flags)
     {
         var labels = new MapLabels(area.Box);
         foreach (var (from, to) in CatchupLimitMarks.LinesOf(Band, area))
@@ -140,36 +67,6 @@ internal sealed record CellMap(string Versions, MapCaption Caption, CellGrid Tex
         }
 
         labels.NameCells(area.X.CellCount, area.Y.CellCount, (x, y) => Looks[x, y]?.Name);
-        return labels;
-    }
-}
-
-/// <summary>The caption of a map: a heading such as "V2: 24 % caught up", and a bar of shares of <c>Total</c>.</summary>
-internal sealed record MapCaption(string Heading, IReadOnlyList<(string Style, string Label, long Count)> Parts, long Total)
-{
-    internal const double HeightPx = 34;
-    private const double _barHeightPx = 7;
-
-    internal bool Fits(double plotWidthPx) => DisplayText.WidthPx(Heading, Theme.HeadlineSizePx * DisplayText.BoldFactor) <= plotWidthPx;
-
-    internal void Draw(ICanvas canvas, PlotArea area)
-    {
-        var y = area.Box.Y - HeightPx + 14;
-        canvas.Text(new PointPx(area.Box.X, y),
-            string.Concat(DisplayText.Wrap(Heading, area.Box.Width, Theme.HeadlineSizePx * DisplayText.BoldFactor, 1)), "headline");
-        var bar = new BoxPx(area.Box.X, y + 7, area.Box.Width, _barHeightPx);
-        var left = bar.X;
-        canvas.BeginGroup("cells");
-        foreach (var (style, label, count) in Parts.Where(part => part.Count > 0))
-        {
-            // In a page, the tables have the numbers.
-            var width = bar.Width * count / Total;
-            canvas.Rectangle(bar with { X = left, Width = width }, style,
-                canvas.TellsOfGrids ? null : $"{NumberText.Count(count)} of {NumberText.Count(Total)} {label}");
-            left += width;
-        }
-
-        canvas.EndGroup();
-        canvas.Outline(bar, "frame");
+        return labels.WithHalos(flags);
     }
 }

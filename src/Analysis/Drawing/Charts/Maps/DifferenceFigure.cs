@@ -14,15 +14,6 @@ public sealed class DifferenceFigure : Figure
 {
     private const string _neutral = "little net change";
 
-    /// <summary>Headings of a map, from the longest to the shortest.</summary>
-    private static readonly Func<DifferencePair, string>[] _headings =
-    [
-        pair => $"{NameOf(pair)}: {Verdict(pair.Changes, "clearly ")}",
-        pair => $"against {pair.First.Label}: {Verdict(pair.Changes, "clearly ")}",
-        pair => $"vs {pair.First.Label}: {Verdict(pair.Changes, "")}",
-        pair => $"vs {pair.First.Label}: {Gains(pair.Changes, "")}",
-    ];
-
     /// <summary>All kinds of change, and none, in the order of legends.</summary>
     private static readonly int[] _kinds = [.. Enumerable.Range(0, Changes.None + 1)];
 
@@ -33,19 +24,15 @@ public sealed class DifferenceFigure : Figure
         : base(content.Name, string.IsNullOrWhiteSpace(content.Title) ? TitleOf(content) : content.Title, content.Subtitle, shape)
     {
         _content = content;
-        MapCaption[] CaptionsBy(Func<DifferencePair, string> heading) => [.. content.Pairs.Select(pair => CaptionOf(pair, heading(pair)))];
-        var rows = CellMap.Place(CaptionsBy(_headings[0]), content.Map.Kinds.Y, TopPx, WidthPx, IsNarrow);
-        var captions = _headings.Select(CaptionsBy).FirstOrDefault(captions => captions.All(caption => caption.Fits(rows.PlotWidthPx)))
-            ?? CaptionsBy(_headings[^1]);
-        var isNamed = captions[0].Heading == _headings[0](content.Pairs[0]);
-        Show([.. captions.Select((caption, index) => MapOf(index, caption).PanelIn(rows, index))], rows.BottomPx, Legend(isNamed));
+        var layout = CellMap.LayOut([.. content.Pairs.Select(MapOf)], TopPx, WidthPx);
+        Show(layout.Panels, layout.BottomPx, Legend());
     }
 
     /// <inheritdoc/>
     public override string Description =>
         $"{NumberText.Counted(_content.Pairs.Count, "map")} over {AxisText.Span(_content.Map.Kinds.X)} and "
         + $"{AxisText.Span(_content.Map.Kinds.Y)}."
-        + string.Concat(_content.Pairs.Select(pair => $" {_headings[0](pair)}."));
+        + string.Concat(_content.Pairs.Select(pair => $" {string.Join(' ', HeadingOf(pair))}."));
 
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => DifferenceTheme.Rules(isDark);
@@ -64,21 +51,15 @@ public sealed class DifferenceFigure : Figure
 
     private static string NameOf(DifferencePair pair) => $"{pair.Second.Label} against {pair.First.Label}";
 
-    private static string Gains(Changes totals, string clearly) =>
-        $"{Share(totals.Gains, totals.Total)} {(totals.AreOfTimes ? $"{clearly}sooner" : "better")}";
-
     /// <summary>Outcomes do not tell whether a rebuild in place of a catch-up is worse, so it is left out.</summary>
-    private static string Verdict(Changes totals, string clearly)
+    private static string[] HeadingOf(DifferencePair pair)
     {
+        var totals = pair.Changes;
         var (losses, word) = totals.AreOfTimes ? (totals.Losses, "later") : (totals.Counts[(int)FateChange.FaresWorse], "worse");
-        return Gains(totals, clearly) + (losses > 0 ? $", {Share(losses, totals.Total)} {word}" : "");
+        var gains = $"{Share(totals.Gains, totals.Total)} {(totals.AreOfTimes ? "clearly sooner" : "better")}";
+        string[] verdict = losses > 0 ? [$"{gains},", $"{Share(losses, totals.Total)} {word}"] : [gains];
+        return [$"{pair.Second.Label} against", $"{pair.First.Label}:", .. verdict];
     }
-
-    private static MapCaption CaptionOf(DifferencePair pair, string heading) => new(
-        heading,
-        [.. _kinds.Select(kind =>
-            (DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]))],
-        pair.Changes.Total);
 
     private static CellLook? LookOf(Changes cell, DifferencePair pair)
     {
@@ -93,27 +74,27 @@ public sealed class DifferenceFigure : Figure
         return new(style, name, (canvas, box) => DifferenceTheme.CrossOut(canvas, kind, box));
     }
 
-    private CellMap MapOf(int index, MapCaption caption)
+    private CellMap MapOf(DifferencePair pair, int index)
     {
-        var (kinds, pair) = (_content.Map.Kinds, _content.Pairs[index]);
+        var kinds = _content.Map.Kinds;
         var cells = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => _content.ChangesAt(pair.PairIndex, x, y));
         var looks = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => LookOf(cells[x, y], pair));
         var texts = RegionWords.Texts(
             NameOf(pair), kinds, _kinds.Select(pair.Changes.Label), (x, y) => [.. cells[x, y].Counts], _content.Notes, index);
-        return new($"{pair.First.Name} {pair.Second.Name}", caption, texts, looks);
+        var shares = _kinds.Select(kind =>
+            (DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]));
+        return new($"{pair.First.Name} {pair.Second.Name}", HeadingOf(pair), texts, looks) { Shares = [.. shares] };
     }
 
     private static string Share(long count, long total) => NumberText.Percent((double)count / total);
 
-    /// <summary>If the headings are too short to name the version that the colours are about, the legend does.</summary>
-    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend(bool isNamed)
+    private IReadOnlyList<IReadOnlyList<LegendItem>> Legend()
     {
         var kinds = _content.Map.Kinds;
         var hasEmptyCells = PlotArea.CellsOf(kinds.X, kinds.Y).Any(cell => kinds.CellAt(0, cell.X, cell.Y).Total == 0);
         return
         [
             [
-                .. isNamed ? [] : (LegendItem[])[LegendItem.Note($"Under {_content.Pairs[0].Second.Label}:")],
                 .. _kinds[..^1].Select(kind => LegendItem.OfAreas(
                     _content.Pairs[0].Changes.Meaning(kind), [.. Theme.Shades.Select(shade => DifferenceTheme.StyleOf(kind, shade))],
                     mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, kind, sample))),

@@ -19,6 +19,8 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     /// <summary>A curve's name is anchored at the end near the curve, because its width is only an estimate.</summary>
     internal Anchor Anchor { get; init; } = Anchor.Middle;
 
+    internal string Style { get; init; } = "";
+
     /// <summary>Lines of text below each other, around <paramref name="middle"/>.</summary>
     internal static MapLabel[] Lines(string[] lines, PointPx middle, PointPx direction, int kind, bool isOfEdge) =>
     [
@@ -34,6 +36,22 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
         {
             yield return [first, second];
             yield return first.Length > second.Length ? [.. Halves(first), second] : [first, .. Halves(second)];
+        }
+    }
+
+    /// <summary>The distance from the middle of a text to its anchor.</summary>
+    internal static double ToAnchorPx(Anchor anchor, double widthPx) => ((int)anchor - 1) * widthPx / 2;
+
+    internal void Draw(ICanvas canvas)
+    {
+        var baseline = Middle.Moved(Direction.Turned, SizePx / 3);
+        if (Direction.Y == 0)
+        {
+            canvas.Text(baseline.Moved(Direction, ToAnchorPx(Anchor, WidthPx)), Text, Style, Anchor);
+        }
+        else
+        {
+            canvas.TextAlong(baseline, Direction, Text, Style);
         }
     }
 
@@ -164,18 +182,11 @@ internal sealed class MapLabels
         }
     }
 
-    /// <summary>Draws the names of cells and curves with a halo. The latter are in italics, to set them apart.</summary>
-    internal void DrawUpright(ICanvas canvas, BoxPx[] flags)
+    /// <summary>The names of cells and curves with a halo. The latter are in italics, to set them apart.</summary>
+    internal List<MapLabel> WithHalos(BoxPx[] flags) => Placed.ConvertAll(line => line with
     {
-        foreach (var line in Placed)
-        {
-            var at = new PointPx(line.Middle.X + ToAnchorPx(line.Anchor, line.WidthPx), line.Middle.Y + (MapLabel.SizePx / 3));
-            var style = line.IsOfEdge ? "curvelabel limit" : "region";
-            canvas.Text(at, line.Text, Covers(line, flags) ? $"{style} {Theme.CoveringStyle}" : style, line.Anchor);
-        }
-    }
-
-    private static double ToAnchorPx(Anchor anchor, double widthPx) => ((int)anchor - 1) * widthPx / 2;
+        Style = (line.IsOfEdge ? "curvelabel limit" : "region") + (Covers(line, flags) ? $" {Theme.CoveringStyle}" : ""),
+    });
 
     private static bool Crosses(List<PointPx> line, PointPx from, PointPx to) =>
         line.Zip(line.Skip(1)).Any(piece => Polyline.Distance(piece, (from.Moved(from.DirectionTo(to), 1), to)) == 0);
@@ -191,7 +202,7 @@ internal sealed class MapLabels
     [
         .. from line in MapLabel.Lines(lines, default, new(1, 0), kind: 0, isOfEdge: anchor != Anchor.Middle)
            let widthPx = DisplayText.WidthPx(line.Text, Theme.LabelSizePx * DisplayText.BoldFactor) - (MapLabel.RadiusPx / 2)
-           select line with { Middle = new(-ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor },
+           select line with { Middle = new(-MapLabel.ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor },
     ];
 
     /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>

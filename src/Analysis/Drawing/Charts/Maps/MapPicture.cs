@@ -1,224 +1,75 @@
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Sampling;
-
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>How one kind of region is painted.</summary>
-/// <param name="Style">Its CSS class.</param>
-/// <param name="Label">Its name in the legend.</param>
-/// <param name="Light">Its colour on a light page.</param>
-/// <param name="Dark">Its colour on a dark page.</param>
-internal sealed record RegionLook(string Style, string Label, string Light, string Dark)
+/// <summary>A line on a map. A wider one in the style <c>Ground</c> lies under it, so that it shows on every colour.</summary>
+internal sealed record MapLine(PointPx[] Points, string Style, string Ground = "halo", string Tooltip = "");
+
+/// <summary>Paints a map, from the bottom up: cells or regions, lines, marks and labels. Every map of a page or a slide is one.</summary>
+internal sealed record MapPicture
 {
-    /// <summary>What to write in such a region: the first that fits.</summary>
-    internal IReadOnlyList<string> Names { get; init; } = [];
+    /// <summary>By column and row. A cell without a look is hatched.</summary>
+    internal Func<int, int, CellLook?>? Cells { get; init; }
 
-    internal string Fill(bool isDark) => isDark ? Dark : Light;
+    /// <summary>The tooltips of the cells in an SVG file. Without them, equal neighbours are merged.</summary>
+    internal Func<int, int, string>? Tooltips { get; init; }
 
-    /// <summary>Black or white, whichever has more contrast by the relative luminance of WCAG 2.</summary>
-    internal string Ink(bool isDark)
+    internal IReadOnlyList<(IEnumerable<List<PointPx>> Outlines, string Style)> Regions { get; init; } = [];
+
+    internal IReadOnlyList<MapLine> Lines { get; init; } = [];
+
+    internal Panel.Layer? Marks { get; init; }
+
+    internal List<MapLabel> Labels { get; init; } = [];
+
+    internal void Draw(ICanvas canvas, PlotArea area)
     {
-        var rgb = Convert.FromHexString(Fill(isDark).AsSpan(1));
-        double Linear(int channel) => DeterministicMath.Pow(((rgb[channel] / 255.0) + 0.055) / 1.055, 2.4);
-        return Palette.Black(isDark: (0.2126 * Linear(0)) + (0.7152 * Linear(1)) + (0.0722 * Linear(2)) < 0.179);
-    }
-}
-
-/// <summary>A stretch of an edge, and what to write along it.</summary>
-internal sealed record EdgeName(string Text, List<PointPx> Points)
-{
-    /// <summary>The kind of region that the text names, and must lie in; null if it names the edge itself.</summary>
-    internal int? Band { get; init; }
-}
-
-/// <summary>
-/// Regions in a box, with names for edges and regions. A name must fit within one region. An edge without room for its name gets a number.
-/// </summary>
-internal sealed class MapPicture
-{
-    /// <summary>A shorter edge, as a fraction of the map's side, is too small to point at.</summary>
-    internal const double ShortestNamedEdge = 0.05;
-
-    private const int _placesAcross = 12;
-
-    /// <summary>Where along its edge a name is tried.</summary>
-    private static readonly double[] _placesAlong = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-
-    private readonly Outlines _outlines;
-    private readonly IReadOnlyList<RegionLook> _looks;
-    private readonly BoxPx _box;
-    private readonly List<PointPx[]> _marks;
-    private readonly MapLabels _labels;
-
-    /// <summary><paramref name="numbered"/> collects the names that got numbers, for a legend. Without it, they are left out.</summary>
-    internal MapPicture(
-        Outlines outlines, IReadOnlyList<RegionLook> looks, IEnumerable<EdgeName> names, BoxPx box, List<string>? numbered = null,
-        IEnumerable<PointPx[]>? marks = null)
-    {
-        (_outlines, _looks, _box) = (outlines, looks, box);
-        _marks = [.. (marks ?? []).Select(line => Array.ConvertAll(line, InBox))];
-        _labels = new(box);
-        foreach (var line in Edges.Concat<IReadOnlyList<PointPx>>(_marks))
+        if (Cells is not null)
         {
-            _labels.Avoid(line);
+            DrawCells(canvas, area, Cells);
         }
 
-        List<List<EdgeName>> unnamed = [];
-        foreach (var edge in Joined(names))
+        foreach (var (outlines, style) in Regions)
         {
-            var lines = edge.Select(Along).FirstOrDefault(lines => lines is not null);
-            _labels.Add(lines);
-            if (lines is null && edge[0].Band is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
+            canvas.Region(outlines, style);
+        }
+
+        foreach (var line in Lines)
+        {
+            // In a page the cells' hover texts catch the pointer, so a tooltip would never show.
+            canvas.Line(line.Points, line.Ground);
+            canvas.Line(line.Points, line.Style, canvas.TellsOfGrids ? "" : line.Tooltip);
+        }
+
+        Marks?.Invoke(canvas, area);
+        Labels.ForEach(label => label.Draw(canvas));
+    }
+
+    private void DrawCells(ICanvas canvas, PlotArea area, Func<int, int, CellLook?> lookOf)
+    {
+        canvas.BeginGroup("cells");
+        canvas.Rectangle(area.Box, Theme.NoDataStyle);
+        if (Tooltips is null || canvas.TellsOfGrids)
+        {
+            foreach (var (style, blocks) in CellBlock.Of(area, (x, y) => lookOf(x, y)?.Style))
             {
-                unnamed.Add(edge);
+                canvas.Blocks(area, blocks, style);
             }
         }
-
-        foreach (var name in unnamed.Select(edge => edge[0]).Where(_ => numbered is not null))
+        else
         {
-            var index = numbered!.Contains(name.Text) ? numbered.IndexOf(name.Text) : numbered.Count;
-            var number = Beside(name, NumberOf(index));
-            _labels.Add(number);
-            if (number is not null && index == numbered.Count)
+            foreach (var (x, fromTop) in area.Cells)
             {
-                numbered.Add(name.Text);
-            }
-        }
-
-        foreach (var kind in outlines.Regions.Select(region => region.Kind).Distinct().Order())
-        {
-            _labels.Add(looks[kind].Names.Select(name => Within(kind, name)).FirstOrDefault(lines => lines is not null));
-        }
-    }
-
-    /// <summary>A white line with black borders, which shows on every region.</summary>
-    internal static string MarkRules => $$"""
-        .ws .map-mark-ground{fill:none;stroke:{{Palette.Black(isDark: false)}};stroke-width:3px}
-        .ws .map-mark{fill:none;stroke:{{Palette.Black(isDark: true)}};stroke-width:1.8px}
-
-        """;
-
-    internal List<MapLabel> Labels => _labels.Placed;
-
-    internal IEnumerable<List<PointPx>> Edges => _outlines.Edges.Select(edge => InBox(edge.Points));
-
-    internal ILookup<int, List<PointPx>> Regions => _outlines.Regions.ToLookup(region => region.Kind, region => InBox(region.Points));
-
-    internal static string StyleRules(IEnumerable<RegionLook> looks, bool isDark) => FormattableString.Invariant($$"""
-        .ws .map-area{stroke:{{Palette.MapEdge}};stroke-width:0.6px;stroke-linejoin:round}
-        .ws .edge-name{font-size:{{MapLabel.SizePx}}px;font-style:italic}
-        .ws .area-name{font-size:{{MapLabel.SizePx}}px;font-weight:600}
-
-        """) + string.Concat(looks.Select(look =>
-        $".ws .{look.Style}{{fill:{look.Fill(isDark)}}}\n.ws .on-{look.Style}{{fill:{look.Ink(isDark)}}}\n"));
-
-    internal static string NumberOf(int index) => FormattableString.Invariant($"({index + 1})");
-
-    internal void Draw(ICanvas canvas)
-    {
-        foreach (var region in Regions)
-        {
-            canvas.Region(region, $"map-area {_looks[region.Key].Style}");
-        }
-
-        foreach (var line in _marks)
-        {
-            canvas.Line(line, "map-mark-ground");
-            canvas.Line(line, "map-mark");
-        }
-
-        foreach (var (text, middle, direction, kind, isOfEdge) in Labels)
-        {
-            var baseline = middle.Moved(direction.Turned, MapLabel.SizePx / 3);
-            canvas.TextAlong(baseline, direction, text, $"{(isOfEdge ? "edge-name" : "area-name")} on-{_looks[kind].Style}");
-        }
-    }
-
-    /// <summary>Groups the stretches that one label serves, longest first: those of one band, or neighbours with the same name.</summary>
-    private static List<List<EdgeName>> Joined(IEnumerable<EdgeName> names)
-    {
-        const double Near = 0.08;
-        static bool Continues(EdgeName one, EdgeName other) => one.Text == other.Text
-            && (one.Band is not null || one.Points.Exists(point => other.Points.Exists(its => Polyline.Distance(point, its) < Near)));
-        List<List<EdgeName>> groups = [];
-        foreach (var name in names.OrderByDescending(name => Polyline.Length(name.Points)))
-        {
-            var near = groups.FindAll(group => group.Exists(other => Continues(name, other)));
-            var place = near.Count == 0 ? groups.Count : groups.IndexOf(near[0]);
-            groups.RemoveAll(near.Contains);
-            groups.Insert(place, [.. near.SelectMany(group => group), name]);
-        }
-
-        return groups;
-    }
-
-    private List<PointPx> InBox(List<PointPx> points) => points.ConvertAll(InBox);
-
-    private PointPx InBox(PointPx point) => new(_box.X + (point.X * _box.Width), _box.Bottom - (point.Y * _box.Height));
-
-    private int KindAt(PointPx point) => _outlines.KindAt((point.X - _box.X) / _box.Width, (_box.Bottom - point.Y) / _box.Height);
-
-    private MapLabel[] EdgeLabel(string[] lines, PointPx middle, PointPx direction) =>
-        MapLabel.Lines(lines, middle, direction, KindAt(middle), isOfEdge: true);
-
-    /// <summary>Beside its edge. The far side of the text must be free too, or it could be taken for another edge's name.</summary>
-    private MapLabel[]? Along(EdgeName name)
-    {
-        List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
-        var lengthPx = Polyline.Length(line);
-        foreach (var (lines, place) in MapLabel.Breaks(name.Text).Take(2)
-            .SelectMany(lines => _placesAlong.Select(place => (lines, place))))
-        {
-            // The text may stick out at each end by a sixth of its width.
-            var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / lengthPx;
-            if (place - half < 0 || place + half > 1)
-            {
-                continue;
-            }
-
-            var (from, to) = (line[(int)((place - half) * (line.Count - 1))], line[(int)((place + half) * (line.Count - 1))]);
-
-            // Text reads from left to right, or else upwards.
-            (from, to) = to.X - from.X > 0.05 * (to.Y - from.Y) ? (from, to) : (to, from);
-            var (direction, middle) = (from.DirectionTo(to), new PointPx((from.X + to.X) / 2, (from.Y + to.Y) / 2));
-            foreach (var gapPx in (double[])[-1.5, 1.5, -5, 5])
-            {
-                var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
-                MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
-                var label = At(offPx);
-                if (_labels.IsFree(label)
-                    && (name.Band is { } band ? label[0].Kind == band : _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
+                var y = area.Y.CellCount - 1 - fromTop;
+                if (lookOf(x, y) is { } look)
                 {
-                    return label;
+                    canvas.Rectangle(area.CellBox(x, y), look.Style, Tooltips(x, y));
                 }
             }
         }
 
-        return null;
-    }
-
-    /// <summary>A short upright text next to an edge. If no place is free, it may cross an edge, but never a label or the frame.</summary>
-    private MapLabel[]? Beside(EdgeName name, string text)
-    {
-        List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
-        PointPx[] ways = [new(0, -0.8), new(0, 0.8), new(1.2, 0), new(-1.2, 0), new(1, -0.8), new(-1, 0.8), new(1, 0.8), new(-1, -0.8)];
-        var places = (from distancePx in (double[])[11, 15]
-                      from place in _placesAlong.Append(0.05).Append(0.95)
-                      from way in ways
-                      let middle = line[(int)(place * (line.Count - 1))].Moved(way, distancePx)
-                      where _box.Contains(new(middle.X - 9, middle.Y - 7, 18, 14), 0)
-                      select EdgeLabel([text], middle, new(1, 0))).ToList();
-        return places.Find(label => _labels.IsFree(label)) ?? places.Find(label =>
-            label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * MapLabel.RadiusPx));
-    }
-
-    /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
-    private MapLabel[]? Within(int kind, string name)
-    {
-        var label = new MapLabel(name, default, new(1, 0), kind, IsOfEdge: false);
-        var boxes = Regions[kind].Select(points => BoxPx.Spanned(
-            new(points.Min(at => at.X), points.Min(at => at.Y)), new(points.Max(at => at.X), points.Max(at => at.Y)), 0));
-        var places = boxes.Where(box => box.Width > label.WidthPx).SelectMany(box => MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
-        return _labels.Roomiest([label], places, middle => KindAt(middle) == kind);
+        canvas.EndGroup();
+        foreach (var (x, y) in area.Cells)
+        {
+            lookOf(x, y)?.Mark?.Invoke(canvas, area.CellBox(x, y));
+        }
     }
 }

@@ -33,8 +33,8 @@ public sealed class RegionFigure : Figure
         }
 
         List<CellMap> maps = [.. versions.Select(MapOf)];
-        var rows = CellMap.Place(maps.ConvertAll(map => map.Caption), content.Regions.Y, TopPx, WidthPx, IsNarrow);
-        Show(maps.Select((map, index) => map.PanelIn(rows, index)), rows.BottomPx, Legend(maps));
+        var layout = CellMap.LayOut(maps, TopPx, WidthPx);
+        Show(layout.Panels, layout.BottomPx, Legend(maps));
     }
 
     /// <inheritdoc/>
@@ -43,18 +43,15 @@ public sealed class RegionFigure : Figure
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => ".ws .limit{font-style:italic}\n";
 
-    private static MapCaption CaptionOf(ProtocolSummary version) => new(
-        $"{version.Protocol.Label}: {NumberText.Percent(version.ShareOf(Fate.CaughtUp))} {Fates.Label(Fate.CaughtUp)}",
-        [.. Fates.All.Select(outcome => (Theme.FateStyle(outcome, Theme.ShadeCount - 1), Fates.Label(outcome), version.Fates[outcome]))],
-        version.TrialCount);
-
     private CellMap MapOf(ProtocolSummary version, int index)
     {
         var cells = _content.Regions;
         var texts = RegionWords.Texts(version.Protocol.Label, cells, index, _content.Notes, index);
         var looks = MapShares.Each(cells.X.CellCount, cells.Y.CellCount, (x, y) => CellLook.Of(cells.CellAt(index, x, y)));
-        return new(version.Protocol.Name, CaptionOf(version), texts, looks)
+        var caughtUp = $"{NumberText.Percent(version.ShareOf(Fate.CaughtUp))} {Fates.Label(Fate.CaughtUp)}";
+        return new(version.Protocol.Name, [$"{version.Protocol.Label}:", caughtUp], texts, looks)
         {
+            Shares = [.. Fates.All.Select(fate => (Theme.FateStyle(fate, Theme.ShadeCount - 1), Fates.Label(fate), version.Fates[fate]))],
             Curves = [.. _content.Curves.Where(curve => curve.IsOver(index))],
             Band = _content.Bands.ElementAtOrDefault(index),
             Compared = _content.Compared.ElementAtOrDefault(index),
@@ -92,7 +89,7 @@ public sealed class RegionFigure : Figure
             colours.Add(new(CellLook.Mixed, 14, (canvas, sample) =>
             {
                 canvas.Rectangle(sample, Theme.FateStyle(Fate.RebuiltByDecision, 1));
-                CellMap.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));
+                CellLook.FillHalf(canvas, sample, Theme.FateStyle(Fate.RebuiltByAccident, 1));
                 canvas.Outline(sample, "frame");
             }));
         }

@@ -43,6 +43,17 @@ internal static class CostAxes
             : low > 0 && high >= _pointRatio * low ? Logarithmic(cost, low, high, PaddingOf(high / low))
             : Linear(cost, high, _pointPadding);
 
+    /// <summary>Adds the ticks. A missing axis gets none.</summary>
+    internal static ChartAxis Labelled(SettingCost cost, Axis? axis)
+    {
+        if (axis is null)
+        {
+            return new(new Axis(cost.Column, "", AxisUnit.None, AxisScale.Linear, 0, 1, 1)) { LabelOf = null };
+        }
+
+        return cost.Measure == CostMeasure.Share ? ChartAxis.InPercent(axis) : new(axis);
+    }
+
     /// <summary>Padding of a sixteenth of a logarithmic axis. Square roots are the same on every machine; powers are not.</summary>
     private static double PaddingOf(double ratio) => Math.Max(_padding, Math.Sqrt(Math.Sqrt(Math.Sqrt(Math.Sqrt(ratio)))));
 

@@ -30,7 +30,7 @@ public sealed class FrontierFigure : Figure
             _settings, rows[0], setting => _pair.IsEfficient(setting) ? SettingTheme.Efficient : SettingTheme.Beaten,
             (canvas, area) => SettingsMap.OutlineDefaults(canvas, _pair, area, hasInstead: true));
         Show(
-            [.. HasMap ? [Map()] : Array.Empty<Panel>(), .. _costs.Select((cost, index) => PanelOf(cost, rows[maps + index]))],
+            [.. HasMap ? [Map()] : Array.Empty<Panel>(), .. _costs.Select((cost, index) => ChartOf(cost).PanelIn(rows[maps + index]))],
             rows.BottomPx + 10,
             [
                 [
@@ -61,30 +61,20 @@ public sealed class FrontierFigure : Figure
     /// <inheritdoc/>
     public override string StyleRules(bool isDark) => SettingTheme.Rules(isDark);
 
-    private Panel PanelOf(SettingCost cost, BoxPx box)
+    private Chart ChartOf(SettingCost cost)
     {
         // Missing and infinite values cannot be drawn.
         List<(int X, int Y)> drawn = [.. _pair.Compared.Where(setting => double.IsFinite(cost.Of(_pair.At(setting))))];
         if (CostAxes.OfPoints(SettingCost.Pinned, drawn.Select(_pair.At)) is not { } x
             || CostAxes.OfPoints(cost, drawn.Select(_pair.At)) is not { } y)
         {
-            var nothing = new Axis(cost.Column, cost.Label, AxisUnit.None, AxisScale.Linear, 0, 1, 1);
-            return new Panel(new PlotArea(box, nothing, nothing))
-            {
-                XTicks = [],
-                YTicks = [],
-                XTitle = "",
-                Layers =
-                [
-                    (canvas, _) => canvas.Text(box.Middle,
-                        _pair.Compared.Count == 0 ? SettingWords.TooFew : "no setting has a value to draw", "note", Anchor.Middle),
-                ],
-            };
+            var nothing = CostAxes.Labelled(cost, null);
+            var why = _pair.Compared.Count == 0 ? SettingWords.TooFew : "no setting has a value to draw";
+            return new(nothing, nothing with { Title = cost.Label }, [])
+            { InFront = [(canvas, area) => canvas.Text(area.Box.Middle, why, "note", Anchor.Middle)] };
         }
 
-        var panel =
-            new Panel(new PlotArea(box, x, y)) { HasGrid = true, Layers = [(canvas, area) => DrawSettings(canvas, area, cost, drawn)] };
-        return cost.Measure == CostMeasure.Share ? panel with { YTicks = Ticks.InPercent(panel.YTicks) } : panel;
+        return new(new(x), CostAxes.Labelled(cost, y), []) { InFront = [(canvas, area) => DrawSettings(canvas, area, cost, drawn)] };
     }
 
     private void DrawSettings(ICanvas canvas, PlotArea area, SettingCost cost, List<(int X, int Y)> drawn)

@@ -76,24 +76,22 @@ public sealed class KnobFigure : Figure
     {
         var column = columns[knobIndex];
         var box = new BoxPx(column.X, column.Y + _rowTitlePx + (row * (_rowTitlePx + _plotHeightPx)), column.Width, _plotHeightPx);
+        var beginsRow = columns.BeginsRow(knobIndex);
+        var panel = ChartOf(cost, knob).PanelIn(box) with { HasXLabels = row == SettingCost.All.Count - 1, HasYLabels = beginsRow };
+        return panel with { Layers = [(canvas, _) => DrawHead(canvas, cost, row, knob.Knob, beginsRow, box), .. panel.Layers] };
+    }
+
+    private Chart ChartOf(SettingCost cost, KnobSettings knob)
+    {
         var axis = CostAxes.Of(cost, _content.Knobs.SelectMany(settings => settings.Costs.SelectMany(costs => costs)));
-        var area = new PlotArea(box, knob.Knob.Axis, axis ?? new Axis(cost.Column, "", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
-        var panel = new Panel(area) { HasGrid = true };
-        var ticks = cost.Measure == CostMeasure.Share ? Ticks.InPercent(panel.YTicks) : panel.YTicks;
-        return panel with
+        var x = new ChartAxis(knob.Knob.Axis) { Title = knob.Knob.Axis.Scale == AxisScale.Logarithmic ? "log scale" : "" };
+
+        // A single point says nothing about the setting.
+        var series = _content.Versions.Select((_, version) => SeriesOf(cost, knob, version)).Where(one => one.Points.Count > 1).ToList();
+        return new(x, CostAxes.Labelled(cost, axis) with { Title = "" }, series)
         {
-            HasXLabels = row == SettingCost.All.Count - 1,
-            XTitle = area.X.Scale == AxisScale.Logarithmic ? "log scale" : "",
-            HasYLabels = columns.BeginsRow(knobIndex),
-            YTicks = axis is null ? [] : ticks,
-            YTitle = "",
-            Layers =
-            [
-                (canvas, _) => DrawHead(canvas, cost, row, knob.Knob, columns.BeginsRow(knobIndex), box),
-                .. knob.Knob.DefaultSetting >= 0 ? [Chart.VerticalLine(knob.Knob.Default, "curve")] : (Panel.Layer[])[],
-                .. _content.Versions.Select((_, version) => (Panel.Layer)((canvas, _) => DrawVersion(canvas, cost, knob, version, area))),
-                (canvas, _) => DrawMissing(canvas, cost, knob, area, hasAxis: axis is not null),
-            ],
+            Behind = knob.Knob.DefaultSetting >= 0 ? [Chart.VerticalLine(knob.Knob.Default, "curve")] : [],
+            InFront = [(canvas, area) => DrawMissing(canvas, cost, knob, area, hasAxis: axis is not null)],
         };
     }
 
@@ -111,28 +109,18 @@ public sealed class KnobFigure : Figure
         canvas.Text(new PointPx(MarginPx, box.Y - 11), beginsRow ? title : "", "axis");
     }
 
-    /// <summary>
-    /// Draws a line with its band and a point in the middle of each range. A single point says nothing about the setting and is
-    /// skipped.
-    /// </summary>
-    private void DrawVersion(ICanvas canvas, SettingCost cost, KnobSettings knob, int version, PlotArea area)
+    /// <summary>A point in the middle of each range.</summary>
+    private Series SeriesOf(SettingCost cost, KnobSettings knob, int version)
     {
-        var settings = PointsOf(cost, knob, version);
-        if (settings.Count < 2)
-        {
-            return;
-        }
-
-        var label = _content.Versions[version].Label;
+        var (label, x) = (_content.Versions[version].Label, knob.Knob.Axis);
         ChartPoint PointOf(int index, SettingCosts costs) => new(
-            index + 0.5, cost.Of(costs), cost.BandOf(costs),
-            $"{AxisText.Range(area.X, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
-        var series = new Series(label, StyleIndex(version), settings.ConvertAll(setting => PointOf(setting.Index, setting.Costs)))
+            x.ValueAt((index + 0.5) / x.CellCount), cost.Of(costs), cost.BandOf(costs),
+            $"{AxisText.Range(x, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
+        return new(label, StyleIndex(version), PointsOf(cost, knob, version).ConvertAll(one => PointOf(one.Index, one.Costs)))
         {
             Version = _content.Versions[version],
             Emphasis = version == _content.Main ? SettingTheme.MainLine : null,
         };
-        series.Draw(canvas, area with { X = new Axis("range", "", AxisUnit.None, AxisScale.Linear, 0, area.X.CellCount, 1) });
     }
 
     /// <summary>Explains missing points: too few scenarios, or "never" for an infinite median.</summary>

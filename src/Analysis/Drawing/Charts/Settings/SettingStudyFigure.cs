@@ -11,11 +11,10 @@ namespace WalSweep.Analysis.Charts;
 /// </summary>
 internal sealed class SettingStudyFigure : Figure
 {
-    private const double _labelGapPx = 4;
-    private static readonly Measure _notRecovered =
+    private static readonly Plotted _notRecovered =
         new("replicas that do not recover", result => result.NotRecoveredShare, _ => Interval.Unbounded, IsShare: true);
 
-    private static readonly Measure[] _measures =
+    private static readonly Plotted[] _measures =
     [
         _notRecovered,
         new("mean recovery time, of those that recover", result => result.MeanRecoveryS, result => result.RecoveryIntervalS),
@@ -25,7 +24,7 @@ internal sealed class SettingStudyFigure : Figure
 
     private readonly ComparedSetting _setting;
     private readonly List<(string Name, SettingResult[] Results)> _lines;
-    private readonly Measure[] _shown;
+    private readonly Plotted[] _shown;
 
     internal SettingStudyFigure(SettingStudy study, FigureShape shape)
         : base(study.Config.Name.Replace('_', '-'), study.Config.Title, OriginOf(study), shape)
@@ -38,7 +37,7 @@ internal sealed class SettingStudyFigure : Figure
         var rows =
             new PanelRows(_shown.Length, 1, TopPx, WidthPx) { LeftPx = MarginPx + 58, AbovePx = 30, PlotHeightPx = 170, BelowPx = 0 };
         Show(
-            [.. _shown.Select((measure, index) => PanelOf(measure, rows[index], isLast: index == _shown.Length - 1))],
+            _shown.Select((measure, index) => ChartOf(measure).PanelIn(rows[index]) with { HasXLabels = measure == _shown[^1] }),
             rows.BottomPx + 52,
             [.. _lines.Select((line, index) => (LegendItem[])[LegendItem.OfVersion(line.Name, null, StyleIndex(index))])]);
     }
@@ -49,23 +48,6 @@ internal sealed class SettingStudyFigure : Figure
 
     internal static string OriginOf(SettingStudy study) =>
         $"{NumberText.Counted(study.Config.Count, "scenario")}, the same for each value; seed {study.Config.Seed}";
-
-    /// <summary>Ticks for equally spaced values. If labels would overlap, only every k-th value gets one.</summary>
-    internal static Tick[] TicksOf(string[] labels, double widthPx)
-    {
-        double eachPx = widthPx / labels.Length;
-        double[] widthsPx = [.. labels.Select(label => DisplayText.WidthPx(label, Theme.NoteSizePx))];
-        bool Fits(int step) => Enumerable.Range(1, (labels.Length - 1) / step)
-            .All(tick => ((widthsPx[(tick - 1) * step] + widthsPx[tick * step]) / 2) + _labelGapPx <= step * eachPx);
-        int every = Enumerable.Range(1, labels.Length).First(Fits);
-        return
-        [
-            .. from label in labels.Index()
-               where label.Index % every == 0
-               let atPx = (label.Index + 0.5) * eachPx
-               select new Tick(label.Index, label.Item, atPx, atPx),
-        ];
-    }
 
     public override string Description => $"{Subtitle}. {string.Join(". ", _lines.Select(Describe))}";
 
@@ -82,21 +64,13 @@ internal sealed class SettingStudyFigure : Figure
         return string.Join(", ", study.Config.Protocols.Count > 1 || parts.Count == 0 ? parts.Prepend(result.Version.Label) : parts);
     }
 
-    private Panel PanelOf(Measure measure, BoxPx box, bool isLast)
+    private Chart ChartOf(Plotted measure)
     {
         // Values are spaced equally, because no scale suits values that lie far apart.
-        var places = new Axis("setting", _setting.Name, AxisUnit.None, AxisScale.Linear, 0, _setting.Values.Count, cellCount: 1);
-        var panel = new Panel(new PlotArea(box, places, measure.AxisOf(_lines.SelectMany(line => line.Results)))) { HasGrid = true };
-        return panel with
-        {
-            Heading = AxisText.Title(panel.Area.Y),
-            HasXLabels = isLast,
-            XTicks = TicksOf([.. _setting.Values.Select(_setting.Text)], box.Width),
-            YTicks = measure.IsShare ? Ticks.InPercent(panel.YTicks) : panel.YTicks,
-            YTitle = "",
-            Layers = [.. _lines.Select((line, index) =>
-                (Panel.Layer)((canvas, area) => DrawLine(canvas, area, measure, line, StyleIndex(index))))],
-        };
+        var x = ChartAxis.OfNames(_setting.Name, _setting.Values.Select(_setting.Text));
+        var axis = measure.AxisOf(_lines.SelectMany(line => line.Results));
+        var y = measure.IsShare ? ChartAxis.InPercent(axis) : new(axis);
+        return new(x, y with { Title = "" }, [.. _lines.Select((_, line) => SeriesOf(measure, line))]) { Heading = y.Title };
     }
 
     /// <summary>A line has its version's style, unless a version has several lines.</summary>
@@ -106,35 +80,25 @@ internal sealed class SettingStudyFigure : Figure
         return versions.Distinct().Count() == versions.Count ? VersionTheme.IndexOf(versions[line], versions) : line;
     }
 
-    private void DrawLine(ICanvas canvas, PlotArea area, Measure measure, (string Name, SettingResult[] Results) line, int index)
+    private Series SeriesOf(Plotted measure, int line)
     {
-        PointPx At(int value, double measured) => new(area.XOf(value + 0.5), area.YOf(Math.Clamp(measured, area.Y.Min, area.Y.Max)));
-        var points = line.Results.Index().Where(point => !double.IsNaN(measure.Of(point.Item))).ToList();
-        foreach (var (value, result) in points)
-        {
-            var interval = measure.IntervalOf(result);
-            if (!double.IsNaN(interval.Low))
-            {
-                canvas.Line([At(value, interval.Low), At(value, interval.High)], Theme.BandStyle);
-            }
-        }
-
-        ChartPoint PointOf(int value, SettingResult result) =>
-            new(value + 0.5, measure.Of(result), Tooltip: $"{line.Name}, {TextOf(measure, result)}");
-        new Series(line.Name, index, points.ConvertAll(point => PointOf(point.Index, point.Item))).Draw(canvas, area);
+        var (name, results) = _lines[line];
+        var points = results.Select((result, value) =>
+            new ChartPoint(value + 0.5, measure.Of(result), measure.IntervalOf(result), $"{name}, {TextOf(measure, result)}"));
+        return new(name, StyleIndex(line), [.. points.Where(point => !double.IsNaN(point.Y))]) { HasErrorBars = true };
     }
 
     private string Describe((string Name, SettingResult[] Results) line) =>
         $"{line.Name}: {string.Join(", ", line.Results.Select(result => TextOf(_shown[0], result)))}";
 
-    private string TextOf(Measure measure, SettingResult result)
+    private string TextOf(Plotted measure, SettingResult result)
     {
         string Text(double value) => measure.IsShare ? NumberText.Percent(value) : NumberText.Duration(value);
         return $"{_setting.Text(result.Values[0])}: {NumberText.WithInterval(measure.Of(result), measure.IntervalOf(result), Text)}";
     }
 
     /// <summary>What a panel plots: seconds or a share, with an interval (unbounded if there is none).</summary>
-    private sealed record Measure(
+    private sealed record Plotted(
         string Title, Func<SettingResult, double> Of, Func<SettingResult, Interval> IntervalOf, bool IsShare = false)
     {
         private const double _logarithmicRatio = 10;

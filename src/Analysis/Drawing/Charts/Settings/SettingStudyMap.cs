@@ -71,36 +71,28 @@ internal sealed class SettingStudyMap : Figure
 
     private Panel PanelOf(SettingResult[] results, BoxPx box, bool isLast)
     {
-        static Axis CellsOf(string name, int count) => new(name, name, AxisUnit.None, AxisScale.Linear, 0, count, count);
-        var area = new PlotArea(box, CellsOf("WAL that the replica has missed", _columns), CellsOf(_other.Name, _other.Values.Count));
-        Tick TickAt(double atPx, string label) => new(0, label, atPx, atPx);
-        return new Panel(area)
+        var missed = results.Take(_columns).Select(result => NumberText.Bytes(result.BacklogBytes));
+        var picture = new MapPicture
         {
-            Heading = $"{results[0].Version.Label}, by {_other.Name}",
-            HasXLabels = isLast,
-            XTicks = SettingStudyFigure.TicksOf(
-                [.. results.Take(_columns).Select(result => NumberText.Bytes(result.BacklogBytes))], box.Width),
-            YTicks = [.. _other.Values.Select((value, y) => TickAt(box.Bottom - area.CellBox(0, y).Middle.Y, _other.Text(value)))],
-            YTitle = "",
-            Layers =
-            [
-                CellMap.Cells((x, y) => StyleOf(results[(y * _columns) + x]), (x, y) => TextOf(results[(y * _columns) + x])),
-                (canvas, _) => DrawLosses(canvas, results, area),
-                (canvas, _) => DrawBorder(canvas, results, area),
-            ],
+            Cells = (x, y) => LookOf(results[(y * _columns) + x]),
+            Tooltips = (x, y) => TextOf(results[(y * _columns) + x]),
+            Marks = (canvas, area) => DrawBorder(canvas, results, area),
         };
+        var chart = new Chart(
+            ChartAxis.OfNames("WAL that the replica has missed", missed), ChartAxis.OfNames("", _other.Values.Select(_other.Text)), [])
+        { Heading = $"{results[0].Version.Label}, by {_other.Name}", HasGrid = false, Behind = [picture.Draw] };
+        return chart.PanelIn(box) with { HasXLabels = isLast };
     }
 
-    /// <summary>Labels each dark cell with the time lost.</summary>
-    private void DrawLosses(ICanvas canvas, SettingResult[] results, PlotArea area)
+    /// <summary>A dark cell shows the time lost.</summary>
+    private static CellLook LookOf(SettingResult result) => new(StyleOf(result), Mark: (canvas, cell) =>
     {
-        foreach (var (x, y) in area.Cells.Where(cell => TakesSlowerWay(results[(cell.Y * _columns) + cell.X])))
+        var lost = NumberText.Duration(result.LostS);
+        if (TakesSlowerWay(result) && DisplayText.WidthPx(lost, Theme.LabelSizePx) < cell.Width)
         {
-            var (cell, lost) = (area.CellBox(x, y), NumberText.Duration(results[(y * _columns) + x].LostS));
-            canvas.Text(cell.Middle with { Y = cell.Middle.Y + 4 }, DisplayText.WidthPx(lost, Theme.LabelSizePx) < cell.Width ? lost : "",
-                "region", Anchor.Middle);
+            canvas.Text(cell.Middle with { Y = cell.Middle.Y + 4 }, lost, "region", Anchor.Middle);
         }
-    }
+    });
 
     /// <summary>Separates the cells where replay is faster from those where copying is.</summary>
     private void DrawBorder(ICanvas canvas, SettingResult[] results, PlotArea area)

@@ -14,12 +14,17 @@ internal static class SettingsMap
     {
         var (pair, texts) = (settings.Pair, Texts(settings));
         var panel = new Panel(new PlotArea(box, texts.X, texts.Y));
+        var picture = new MapPicture
+        {
+            Cells = (x, y) => pair.At((x, y)).HasEnoughTrials ? new(styleOf((x, y))) : null,
+            Tooltips = texts.Text,
+        };
         return panel with
         {
             HasYLabels = pair.Knobs.Count > 1,
             YTicks = pair.Knobs.Count > 1 ? panel.YTicks : [],
             Texts = texts,
-            Layers = [CellMap.Cells((x, y) => pair.At((x, y)).HasEnoughTrials ? styleOf((x, y)) : null, texts.Text), DrawGaps, marks],
+            Layers = [picture.Draw, DrawGaps, marks],
         };
     }
 

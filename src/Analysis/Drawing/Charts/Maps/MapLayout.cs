@@ -1,0 +1,129 @@
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>A map before it has a place. Its heading breaks only between the parts.</summary>
+internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotArea, MapPicture> PictureIn)
+{
+    /// <inheritdoc cref="Panel.Versions"/>
+    internal string? Versions { get; init; }
+
+    internal CellGrid? Texts { get; init; }
+
+    /// <summary>All its scenarios by colour, for a bar below the heading.</summary>
+    internal IReadOnlyList<(string Style, string Label, long Count)> Shares { get; init; } = [];
+}
+
+/// <summary>The width of a figure, and the least width and the height of its maps. A group of neighbours stays in one row.</summary>
+internal sealed record MapSize(double WidthPx, double LeastPanelPx, double PanelHeightPx, int GroupSize = 1);
+
+/// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
+internal sealed class MapLayout
+{
+    private const double _gapPx = 23, _headingPx = 18, _barPx = 7, _axisPx = 44, _widestPanelPx = 590;
+
+    /// <summary>A heading may reach this far into the gap after its map.</summary>
+    private const double _overhangPx = 9;
+
+    private const double _headingSizePx = Theme.HeadlineSizePx * DisplayText.BoldFactor;
+
+    internal MapLayout(IReadOnlyList<HeadedMap> maps, ChartAxis x, ChartAxis y, MapSize size, double topPx)
+    {
+        var labelsPx = y.TicksAlong(size.PanelHeightPx, isVertical: true).Max(tick => DisplayText.WidthPx(tick.Label, Theme.NoteSizePx));
+        var leftPx = Math.Ceiling(36 + labelsPx);
+        var partPx = maps.SelectMany(map => map.HeadingParts).Max(part => DisplayText.WidthPx(part, _headingSizePx)) - _overhangPx;
+        var leastPx = Math.Max(size.LeastPanelPx, Math.Max(partPx, DisplayText.WidthPx(x.Title, Theme.TextSizePx)));
+        var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
+        var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))), size.GroupSize);
+        var widthPx = Math.Min(_widestPanelPx, Math.Floor(roomPx / columns) - _gapPx);
+        foreach (var row in maps.Chunk(columns))
+        {
+            topPx += row.Max(map => (_headingPx * HeadingOf(map, widthPx).Count) + BarRoomPx(map));
+            foreach (var (index, map) in row.Index())
+            {
+                var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
+                var panel = PanelOf(map, new(box, x.Axis, y.Axis)) with { XTitle = x.Title, YTitle = y.Title };
+                Panels.Add(index == 0 ? panel with { YTitlePx = leftPx - 22 } : panel with { HasYLabels = false, YTicks = [] });
+            }
+
+            topPx += size.PanelHeightPx + _axisPx;
+        }
+
+        (BottomPx, IsOneRow) = (topPx, columns == maps.Count);
+    }
+
+    internal List<Panel> Panels { get; } = [];
+
+    /// <summary>Placing labels is slow, so each picture is made once, when it is first needed.</summary>
+    internal List<Lazy<MapPicture>> Pictures { get; } = [];
+
+    internal double BottomPx { get; }
+
+    internal bool IsOneRow { get; }
+
+    /// <summary>Rows have about equal length: three and three, not five and one.</summary>
+    private static int Columns(int maps, int fitting, int groupSize)
+    {
+        var rows = (maps + fitting - 1) / fitting;
+        var columns = (maps + rows - 1) / rows;
+        return columns > groupSize ? columns - (columns % groupSize) : columns;
+    }
+
+    private static double BarRoomPx(HeadedMap map) => map.Shares.Count > 0 ? 2 * _barPx : 0;
+
+    private static List<string> HeadingOf(HeadedMap map, double mapPx)
+    {
+        List<string> lines = [];
+        foreach (var part in map.HeadingParts)
+        {
+            if (lines.Count > 0 && DisplayText.WidthPx($"{lines[^1]} {part}", _headingSizePx) <= mapPx + _overhangPx)
+            {
+                lines[^1] += $" {part}";
+            }
+            else
+            {
+                lines.AddRange(DisplayText.Wrap(part, mapPx + _overhangPx + 1, _headingSizePx, 1));
+            }
+        }
+
+        return lines;
+    }
+
+    private static void DrawHeading(ICanvas canvas, HeadedMap map, BoxPx box)
+    {
+        var lines = HeadingOf(map, box.Width);
+        var y = box.Y - BarRoomPx(map) - 6 - ((lines.Count - 1) * _headingPx);
+        Figure.DrawLines(canvas, lines, "headline", box.X, _headingPx, ref y);
+        if (map.Shares.Count == 0)
+        {
+            return;
+        }
+
+        var bar = box with { Y = box.Y - BarRoomPx(map) + 1, Height = _barPx };
+        var (left, total) = (bar.X, map.Shares.Sum(share => share.Count));
+        canvas.BeginGroup("cells");
+        foreach (var (style, label, count) in map.Shares.Where(share => share.Count > 0))
+        {
+            // In a page, the tables have the numbers.
+            var width = bar.Width * count / total;
+            canvas.Rectangle(bar with { X = left, Width = width }, style,
+                canvas.TellsOfGrids ? null : $"{NumberText.Count(count)} of {NumberText.Count(total)} {label}");
+            left += width;
+        }
+
+        canvas.EndGroup();
+        canvas.Outline(bar, "frame");
+    }
+
+    private Panel PanelOf(HeadedMap map, PlotArea area)
+    {
+        var picture = new Lazy<MapPicture>(() => map.PictureIn(area));
+        Pictures.Add(picture);
+        return new(area)
+        {
+            Versions = map.Versions,
+            Texts = map.Texts,
+            Layers = [(canvas, _) => DrawHeading(canvas, map, area.Box), (canvas, _) => picture.Value.Draw(canvas, area)],
+        };
+    }
+}
