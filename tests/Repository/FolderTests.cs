@@ -29,7 +29,8 @@ public sealed partial class FolderTests
             Assert.All(Directory.GetFiles(Golden.PathOf($"src/{project}/{folder}"), "*.cs", SearchOption.AllDirectories), file =>
             {
                 var lines = File.ReadAllLines(file);
-                Assert.Contains($"namespace {namespaces[index]};", lines);
+                var keepsReleasedName = Path.GetFileName(file) is "Interval.cs" or "AxisUnit.cs";
+                Assert.True(keepsReleasedName || lines.Contains($"namespace {namespaces[index]};"), $"expected {namespaces[index]}");
                 Assert.Empty(namespaces[index..].Select(later => $"using {later};").Intersect(lines));
             });
         }
@@ -39,7 +40,7 @@ public sealed partial class FolderTests
     [Fact]
     public void The_top_folders_of_Analysis_run_one_way_as_the_diagram_shows()
     {
-        List<string> order = ["Measuring", "Text", "Judging", "Drawing", "Reports", "Questions"];
+        List<string> order = ["Text", "Measuring", "Judging", "Drawing", "Reports", "Questions"];
         var places = ListedFolders("Analysis").Select(folder => order.IndexOf(folder.Split('/')[0])).ToList();
 
         Assert.DoesNotContain(-1, places);

@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Reports;
 internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, HeadStart start, CancellationToken stop)
 {
     private readonly ConcurrentDictionary<ProtocolVersion, Lazy<CutOffTrials>> _cutOff = [];
-    private readonly ConcurrentDictionary<ProtocolVersion, TrialSample> _samples = [];
+    private readonly ConcurrentDictionary<ProtocolVersion, Lazy<TrialSample>> _samples = [];
 
     internal CancellationToken Stop => stop;
 
@@ -31,7 +31,10 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
         _cutOff.GetOrAdd(version, _ => new(() => CutOffTrials.Of(config, version, scenarios, stop, start.Saved))).Value;
 
     /// <summary>The first scenarios. The sample is empty for a version that this program cannot simulate.</summary>
-    internal TrialSample SampleOf(ProtocolVersion version, long scenarios) => _samples.GetOrAdd(version, _ =>
+    internal TrialSample SampleOf(ProtocolVersion version, long scenarios) =>
+        _samples.GetOrAdd(version, _ => new(() => Simulate(version, scenarios))).Value;
+
+    private TrialSample Simulate(ProtocolVersion version, long scenarios)
     {
         if (version.Record is not null || config.ModelVersion != Simulation.ModelVersion)
         {
@@ -40,7 +43,7 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
         var count = WorkBudget.ScenariosOf(config, (int)Math.Min(scenarios, Counting.SafetyTest.MostScenarios), stop: stop);
         return new TrialSample(count, skipsBestEffort: config.Durability.Modes.Count > 1).Fill(new(config, version, stop));
-    });
+    }
 }
 
 /// <summary>Results from the previous report, and those gathered while the sweep ran.</summary>

@@ -3,7 +3,6 @@ using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;

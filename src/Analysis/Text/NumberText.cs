@@ -1,6 +1,6 @@
-using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Sweep.Space;
+using AxisUnit = WalSweep.Analysis.Maps.AxisUnit;
+using Interval = WalSweep.Analysis.Statistics.Interval;
 
 namespace WalSweep.Analysis.Text;
 

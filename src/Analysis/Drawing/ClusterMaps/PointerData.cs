@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Running;

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;

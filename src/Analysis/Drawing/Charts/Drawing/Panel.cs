@@ -1,4 +1,4 @@
-using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Maps;
 
 namespace WalSweep.Analysis.Charts;
 

@@ -1,6 +1,4 @@
-using WalSweep.Analysis.Counting;
-
-namespace WalSweep.Analysis.Text;
+namespace WalSweep.Analysis.Counting;
 
 /// <summary>What decided a recovery, in words that need no glossary. Files use the short names of <see cref="Spelling"/>.</summary>
 internal static class CauseWords

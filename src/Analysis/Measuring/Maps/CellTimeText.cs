@@ -1,6 +1,6 @@
-using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Text;
+namespace WalSweep.Analysis.Maps;
 
 /// <summary>Formats quantiles of the cells' times. Outside the counted range, it only says "less than" or "more than".</summary>
 internal static class CellTimeText

@@ -1,6 +1,6 @@
-using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 
-namespace WalSweep.Analysis.Text;
+namespace WalSweep.Analysis.Maps;
 
 internal static class AxisText
 {
