@@ -22,7 +22,7 @@ internal static class BoundarySlide
 
         var charts = new SlideCharts(row.Charts) { Names = [.. row.Named.Select(curve => new CurveName(curve))] };
         var text = row.Text + string.Concat(others.Select(other => $" {other.Title}."));
-        return new Slide(row.Title, row.Origin, (canvas, box) =>
+        return new Slide(row.Title, $"{row.Origin.TrimEnd('.')}. Shaded: 95 % interval.", (canvas, box) =>
         {
             var lines = SlideTheme.Text.Wrap(DisplayText.Clean(text, 700), box.Width, 6);
             var bottom = box.Bottom - (lines.Count * _linePx);

@@ -11,8 +11,13 @@ internal static class ServerSlide
     private const int _mostColumns = 4;
     private const int _mostRows = 5;
 
-    private static readonly string _styles =
-        $".ws .plain{{fill:{Palette.Frame(isDark: false)}}}\n.ws .small{{font-size:9.3px}}\n.ws .smaller{{font-size:8px}}\n";
+    /// <summary>Each bar has its value above it, so frames and ticks would only be in the way.</summary>
+    private static readonly string _styles = $$"""
+        .ws .frame,.ws .edge{stroke-opacity:0}
+        .ws .plain{fill:{{Palette.Frame(isDark: false)}}}
+        .ws .small{font-size:9.3px}
+        .ws .smaller{font-size:8px}
+        """;
 
     public static byte[] Draw(ServerStudy study)
     {
@@ -31,7 +36,7 @@ internal static class ServerSlide
             : reserves.Length > 0 ? $"Median time until all {study.VolumeCount} volumes are in sync. Green: recommended.{reserves}"
             : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
                 + "Green: within 5 % of the fastest, and degraded for the shortest time.";
-        var time = new ChartAxis(new Axis("time", "", AxisUnit.Seconds, AxisScale.Linear, 0, 1.03 * longestS, 1)) { LabelOf = null };
+        var time = new ChartAxis(new Axis("time", "", AxisUnit.Seconds, AxisScale.Linear, 0, longestS, 1)) { LabelOf = null };
         var charts = groups.ConvertAll(group => new Chart(time, ChartAxis.OfNames("", Enumerable.Reverse(names)), [])
         {
             Heading = ServerText.NameOf(study, group[0]),
@@ -51,7 +56,7 @@ internal static class ServerSlide
         };
         return new(row, 0, result.MedianS, barStyle)
         {
-            Thickness = 0.18,
+            Thickness = 0.2,
             Notes =
             [
                 ($"{NumberText.DurationOrNever(result.MedianS)}, {ServerText.Volumes(result.Copied)} copied", textStyle),

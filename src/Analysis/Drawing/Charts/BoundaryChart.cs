@@ -36,6 +36,13 @@ internal static class BoundaryChart
         double[] all = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Y)];
         double[] finite = [.. all.Where(double.IsFinite).DefaultIfEmpty(1)];
         var (least, most) = (RoundNumber.AtMost(Math.Max(finite.Min(), CellTimes.LowestS)), Math.Max(finite.Max(), 1));
+        if (!isLogarithmic)
+        {
+            // A band that the frame cuts off would look narrower than it is.
+            var ends = curves.Where(curve => !curve.IsFaint).SelectMany(curve => curve.Points).Select(point => point.Band!.Value.High);
+            most = Math.Clamp(ends.Where(double.IsFinite).Append(most).Max(), most, 2 * most);
+        }
+
         var hasNever = isLogarithmic && all.Any(double.IsPositiveInfinity);
         var (neverAt, top) = hasNever ? (_neverFactor * most, _neverFactor * most) : (double.PositiveInfinity, most);
         var up = isLogarithmic

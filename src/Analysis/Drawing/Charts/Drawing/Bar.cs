@@ -31,7 +31,7 @@ internal sealed record Bar(int Row, double From, double To, string Style)
 
         foreach (var (line, (text, style)) in Notes.Index())
         {
-            canvas.Text(new(left + 3, line == 0 ? box.Y - 3 : box.Bottom + (line * _notePx)), text, style);
+            canvas.Text(new(left, line == 0 ? box.Y - 3 : box.Bottom + (line * _notePx)), text, style);
         }
     }
 }

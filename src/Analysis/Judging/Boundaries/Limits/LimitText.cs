@@ -117,7 +117,7 @@ internal static class LimitText
 
     public static string Effect(Remedy remedy) => IsRare(remedy)
         ? $"With that change, {Changes(remedy.Changed, [remedy.Measure])} in a sample of the affected scenarios."
-        : $"With the new {(remedy.Moves.Count > 1 ? "values" : "value")}, {Changes(remedy.Confirmed, [remedy.Measure])} overall.";
+        : $"In a separate sample with that change, {Changes(remedy.Confirmed, [remedy.Measure])} overall.";
 
     /// <summary>Null if no measure clearly gets worse.</summary>
     public static string? Price(Remedy remedy) => remedy.Confirmed.Prices is [_, ..] some ? Changes(remedy.Confirmed, some) : null;
