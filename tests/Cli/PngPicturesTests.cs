@@ -56,6 +56,16 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Equal(isDrawn, Pictures.Contains("slide-knobs.png"));
     }
 
+    [PosixFact]
+    [Heavy]
+    public void No_space_for_the_slides_exits_with_3()
+    {
+        Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
+        using var report = Walsweep.StartIn("export DOTNET_EnableWriteXorExecute=0; ulimit -f 8", ["report", _folder["out"]]);
+        Assert.Equal(ExitCode.Incomplete, report.WaitForExit());
+        Assert.Contains("review.pdf", report.Errors, StringComparison.Ordinal);
+    }
+
     [Fact]
     [Heavy]
     public void A_picture_that_cannot_be_written_is_named_and_the_report_is_still_written()

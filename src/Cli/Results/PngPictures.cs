@@ -7,7 +7,7 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Cli;
 
-/// <summary>Writes a report's PNG files. A failed picture is reported but does not fail the report.</summary>
+/// <summary>Writes a report's PNG files. A failed picture is reported, but only a full disk fails the report.</summary>
 internal static class PngPictures
 {
     public static Task<IReadOnlyList<(string Name, byte[] Content)>> BeginSlides(SweepReport report) =>
@@ -71,7 +71,7 @@ internal static class PngPictures
             act();
             return null;
         }
-        catch (Exception problem) when (problem is not OperationCanceledException)
+        catch (Exception problem) when (problem is not (OperationCanceledException or StorageException { IsOutOfSpace: true }))
         {
             return problem.GetBaseException().Message;
         }
