@@ -22,6 +22,15 @@ public sealed class CheckVerbTests
     }
 
     [Fact]
+    public void An_example_whose_repairs_come_after_the_horizon_is_still_a_valid_file()
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(
+            ExitCode.Done, "check", "--protocols", "v1", "--faults", "1", "--set", "parameters.horizon=1min", "--out", folder.Path);
+        TestCli.Expect(ExitCode.Done, "compare", folder["v1-lost.json"]);
+    }
+
+    [Fact]
     public void Each_file_breaks_its_promise_when_compare_runs_it()
     {
         using var folder = new TemporaryFolder();

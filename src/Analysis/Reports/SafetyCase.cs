@@ -88,7 +88,8 @@ internal sealed record SafetyCase
     private static CheckPlan? LongerPlan(CheckResult check, LossStory? loss)
     {
         var v15 = ProtocolVersion.V15;
-        var loser = check.Versions.Where(one => one.BrokenInSample.ContainsKey(Promise.Lost)).MinBy(one => one.Version != v15)?.Version;
+        var losers = check.Versions.Where(one => one.BrokenInSample.ContainsKey(Promise.Lost)).Select(one => one.Version).ToList();
+        var loser = losers.Contains(v15) ? v15 : losers.FirstOrDefault();
         var isWanted = loss is null || (loser == v15 && loss.Loser.Version != v15);
         if (loser is null || !isWanted || check.Faults < 3)
         {

@@ -16,7 +16,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Beyond these, a report's random sequences are fewer in proportion.</summary>
     private const int _eventsForAllRandom = 50;
 
-    private const int _forLostDisksPerRandom = 8;
+    private const int _lostDiskSequencesPerRandom = 8;
 
     public IReadOnlyList<CheckCluster> Clusters { get; init; } = ClusterSpace.Fitted;
 
@@ -25,8 +25,8 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>The random sequences for each version and mode. If null, their number follows the size of the exhaustive search.</summary>
     public long? Random { get; init; }
 
-    /// <summary>The most sequences of <see cref="ForLostDisks"/>.</summary>
-    public long MostForLostDisks { get; init; } = 16_384;
+    /// <summary>The most sequences of <see cref="LostDiskPlan"/>.</summary>
+    public long MostLostDiskSequences { get; init; } = 16_384;
 
     /// <summary>Longer sequences hit only the primary and the control plane.</summary>
     public int FaultsOnAnyNode { get; init; } = SequenceSpace.MostSteps;
@@ -80,10 +80,10 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// Random sequences in which replicas fall behind, and then the primary loses its disk. Among all faults, V2's loss shows only once
     /// in tens of thousands. Null if this plan rules such sequences out.
     /// </summary>
-    public CheckPlan? ForLostDisks()
+    public CheckPlan? LostDiskPlan()
     {
         var kinds = TriedKinds & (StepKinds.Link | StepKinds.Slow);
-        var count = Math.Min(_forLostDisksPerRandom * (Random ?? MostForLostDisks), MostForLostDisks);
+        var count = Math.Min(_lostDiskSequencesPerRandom * (Random ?? MostLostDiskSequences), MostLostDiskSequences);
         if (count == 0 || kinds == 0 || !TriedKinds.HasFlag(StepKinds.Disk))
         {
             return null;

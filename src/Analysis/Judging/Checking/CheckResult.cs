@@ -122,7 +122,8 @@ internal sealed record VersionResult(
 
         if (ExampleOf(promise) is { } example)
         {
-            return example.LosesDisk ? Kept.UnlessDiskDies : Kept.No;
+            // A lost disk is only the quickest way to need a rebuild, so it does not excuse a failed one.
+            return example.LosesDisk && promise != Promise.NotRecovered ? Kept.UnlessDiskDies : Kept.No;
         }
 
         return IsUndecided ? Kept.Undecided : Kept.Yes;

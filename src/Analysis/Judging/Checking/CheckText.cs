@@ -165,11 +165,11 @@ internal static class CheckText
                 + "An example on a random cluster is short, but may not be the shortest.");
         }
 
-        if (!result.IsInterrupted && plan.ForLostDisks() is { Random: { } most })
+        if (!result.IsInterrupted && plan.LostDiskPlan() is { Random: { } most })
         {
             yield return ("  lost disk",
-                $"A version that has lost no write gets up to {NumberText.Count(most)} more random sequences. Each ends with the loss of "
-                + "the first primary's disk.");
+                $"A version that has lost no write gets up to {NumberText.Count(most)} more random sequences. In each, the first primary "
+                + "loses its disk.");
         }
 
         if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)

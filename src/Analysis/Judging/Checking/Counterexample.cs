@@ -102,7 +102,10 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
 
         var note = $"Under {Version.Label}: {Text()} Then everything is repaired.";
         var title = $"{what} after {NumberText.Counted(Steps.Length, "step")}";
-        return scenario.ToJson(title, new() { [Version.Name] = expected }, Timeline, note);
+
+        // Faults after the horizon never happen, and a scenario file may not have any.
+        var timeline = Array.FindAll(Timeline, fault => fault.TimeS < Space.Parameters.HorizonS);
+        return scenario.ToJson(title, new() { [Version.Name] = expected }, timeline, note);
     }
 
     /// <summary>The steps must also be valid, end every fault, and keep to the kinds that were asked for.</summary>

@@ -72,7 +72,8 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     /// <summary>Every version meets the faults that harm another, so that none looks safer by luck.</summary>
     private static void ShareExamples(List<VersionSearch> finders, VersionSearch[] subjects)
     {
-        var examples = finders.SelectMany(finder => finder.Result.Shortest).OfType<Counterexample>().ToList();
+        var examples = finders.SelectMany(finder => finder.Result.Shortest.Concat(finder.Result.ShortestWithoutLostDisk))
+            .OfType<Counterexample>().ToList();
         foreach (var example in examples.OrderBy(one => one.Steps.Length))
         {
             Array.ForEach(subjects, subject => subject.Repeat(example));
@@ -82,7 +83,7 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     /// <summary>A further search for each version that has lost no write yet.</summary>
     private List<VersionSearch> TryLostDisks(VersionSearch[] subjects)
     {
-        if (plan.ForLostDisks() is not { } narrow)
+        if (plan.LostDiskPlan() is not { } narrow)
         {
             return [];
         }

@@ -37,9 +37,10 @@ internal sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Dur
     /// <summary>Tries a sequence that another search found, unless its promise is settled.</summary>
     public void Repeat(Counterexample found)
     {
-        if (Promises.Has(Wanted, found.Promise))
+        int[] bits = found.LosesDisk ? [(int)found.Promise] : [(int)found.Promise, Promises.Count + (int)found.Promise];
+        foreach (var bit in bits.Where(bit => (Wanted & (1 << bit)) != 0))
         {
-            _examples[(int)found.Promise] = found.Repeated(version, found.Cluster, plan.SpaceOf(version, mode, found.Cluster));
+            _examples[bit] = found.Repeated(version, found.Cluster, plan.SpaceOf(version, mode, found.Cluster));
         }
     }
 

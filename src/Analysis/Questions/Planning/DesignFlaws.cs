@@ -162,7 +162,7 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
     private Flaw? Search(Design design, int promises, int length)
     {
         var plan = PlanOf(design) with { Faults = length, EndsAt = promises, EndsIfUndecided = true };
-        return Search(length < faults ? plan with { MostForLostDisks = 0 } : plan, promises);
+        return Search(length < faults ? plan with { MostLostDiskSequences = 0 } : plan, promises);
     }
 
     private Flaw? Search(CheckPlan plan, int promises)

@@ -72,6 +72,16 @@ public sealed class FindingsTests
             Assert.Equal((0, 0), (one.Broken & Promises.OfSafety, one.Counts.Undecided)));
     }
 
+    [Theory]
+    [InlineData("barrier_timeout", "5s", true)]
+    [InlineData("barrier_timeout", "100ms", false)]
+    [InlineData("wal_capacity_bytes", "1GiB", false)]
+    public void V2_amended_can_lose_writes_if_the_WAL_device_fills_within_a_barrier_timeout(string key, string value, bool loses)
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/seaweedfs.json"), [new("--set", $"parameters.{key}", value)]);
+        Assert.Equal(loses, SafetyCheck.Run(Variant.V2Amended, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
+    }
+
     [Fact]
     [Heavy]
     public void V2_amended_keeps_all_five_promises_if_it_may_stop_writes()

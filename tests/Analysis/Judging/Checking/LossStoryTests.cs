@@ -111,6 +111,14 @@ public sealed class LossStoryTests
     }
 
     [Fact]
+    public void A_refused_rebuild_is_not_blamed_on_the_lost_disk_that_led_to_it()
+    {
+        var plan = CheckPlan.OfReport(Configs.Parse(CheckPlan.DefaultConfig), [Variant.V2Amended], Durability.SyncQuorum);
+        var found = new SafetyJudge(plan, new()).Run().Versions[0];
+        Assert.Equal((true, Kept.No), (found.ExampleOf(Promise.NotRecovered)!.LosesDisk, found.Keeps(Promise.NotRecovered)));
+    }
+
+    [Fact]
     public void Where_trials_take_many_events_the_check_tries_fewer_steps_and_says_so()
     {
         var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
