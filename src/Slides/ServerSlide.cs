@@ -10,6 +10,7 @@ internal static class ServerSlide
 {
     private const int _mostColumns = 4;
     private const int _mostRows = 5;
+    private const float _headingPx = 60, _highestRowPx = 150;
 
     /// <summary>Each bar has its value above it, so frames and ticks would only be in the way.</summary>
     private static readonly string _styles = $$"""
@@ -33,7 +34,8 @@ internal static class ServerSlide
         var longestS = groups.SelectMany(group => group).Select(result => result.MedianS).Where(double.IsFinite).Append(1e-3).Max();
         var (lostDisk, reserves) = (ServerAssumptions.LostDisk(study.Config), ServerText.ReservesMore(groups.Select(group => group[0])));
         var origin = lostDisk.Length > 0 ? $"Bars: median time. Green: recommended.{lostDisk}{reserves}"
-            : reserves.Length > 0 ? $"Median time until all {study.VolumeCount} volumes are in sync. Green: recommended.{reserves}"
+            : reserves.Length > 0
+                ? $"Median time to bring {NumberText.Counted(study.VolumeCount, "volume")} in sync. Green: recommended.{reserves}"
             : $"Median time until every volume is in sync, and how many of {study.VolumeCount} are copied. "
                 + "Green: within 5 % of the fastest, and degraded for the shortest time.";
         var time = new ChartAxis(new Axis("time", "", AxisUnit.Seconds, AxisScale.Linear, 0, longestS, 1)) { LabelOf = null };
@@ -43,7 +45,10 @@ internal static class ServerSlide
             HasGrid = false,
             Bars = [.. names.Select((name, row) => BarOf(group.First(one => one.Name == name), row, ServerStudy.BestOf(group)))],
         });
-        return new Slide(ServerText.Title(study), origin, new SlideCharts(charts) { SharesY = true, StyleRules = _styles }.Draw).ToPng();
+        var columns = new SlideCharts(charts) { SharesY = true, StyleRules = _styles };
+        var heightPx = _headingPx + (names.Count * _highestRowPx);
+        return new Slide(ServerText.Title(study), origin, (canvas, box) =>
+            columns.Draw(canvas, box with { Bottom = Math.Min(box.Bottom, box.Top + heightPx) })).ToPng();
     }
 
     private static Bar BarOf(ServerResult result, int row, ServerResult best)

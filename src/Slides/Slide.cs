@@ -88,8 +88,6 @@ internal static class SlideTheme
 
     internal static SKColor Ink { get; } = SKColor.Parse(Palette.Ink(isDark: false));
 
-    internal static SKColor Frame { get; } = SKColor.Parse(Palette.Frame(isDark: false));
-
     internal static SKColor GridLine { get; } = SKColor.Parse(Palette.GridLine(isDark: false));
 
     internal static SlideText Title { get; } = new(TitleSizePx, true, Ink);
@@ -97,7 +95,4 @@ internal static class SlideTheme
     internal static SlideText Text { get; } = new(TextSizePx, false, Ink);
 
     internal static SlideText Origin { get; } = new(OriginSizePx, false, SKColor.Parse(Palette.Muted(isDark: false)));
-
-    /// <summary>As on the page.</summary>
-    internal static SKColor ColourOf(int version) => SKColor.Parse(VersionTheme.ColourOf(version, isDark: false));
 }

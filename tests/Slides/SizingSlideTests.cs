@@ -5,7 +5,8 @@ namespace WalSweep.Tests.Slides;
 /// <summary>The slide shows the share of outages that it is given, read from its pixels.</summary>
 public sealed class SizingSlideTests
 {
-    private static readonly SKColor _first = SlideTheme.ColourOf(0);
+    private static readonly SKColor _first = SKColor.Parse(VersionTheme.ColourOf(0, isDark: false));
+    private static readonly SKColor _frame = SKColor.Parse(Palette.Frame(isDark: false));
 
     private static SizingSlideContent Content(params double[] leastRetentions) =>
         new("Keep it", [new SizingCurve("V2", leastRetentions)], 0.99, new SizingMark(1e6, "today: 1 MB"), null);
@@ -38,7 +39,7 @@ public sealed class SizingSlideTests
     private static int EndOfCurve(SizingSlideContent content)
     {
         using var bitmap = SKBitmap.Decode(SizingSlide.Draw(content));
-        var frame = Enumerable.Range(0, bitmap.Width).Last(x => bitmap.GetPixel(x, 600) == SlideTheme.Frame);
+        var frame = Enumerable.Range(0, bitmap.Width).Last(x => bitmap.GetPixel(x, 600) == _frame);
         int[] rows = [.. Enumerable.Range(0, bitmap.Height).Where(y => bitmap.GetPixel(frame - 12, y) == _first)];
         return (rows[0] + rows[^1]) / 2;
     }

@@ -38,7 +38,7 @@ internal static class BoundaryChart
         var (least, most) = (RoundNumber.AtMost(Math.Max(finite.Min(), CellTimes.LowestS)), Math.Max(finite.Max(), 1));
         if (!isLogarithmic)
         {
-            // A band that the frame cuts off would look narrower than it is.
+            // Make room for the bands, but leave the curves at least half of the height.
             var ends = curves.Where(curve => !curve.IsFaint).SelectMany(curve => curve.Points).Select(point => point.Band!.Value.High);
             most = Math.Clamp(ends.Where(double.IsFinite).Append(most).Max(), most, 2 * most);
         }

@@ -103,14 +103,14 @@ internal static class PageMaps
         };
     }
 
-    private static JsonObject Json(TracedMap picture)
+    private static JsonObject Json(TracedMap map)
     {
         static string Path(IEnumerable<List<PointPx>> lines) => string.Concat(lines.Select(line => SvgCanvas.Compact([.. line])));
         return new()
         {
-            ["regions"] = List(picture.Regions, region => new JsonArray(region.Key, Path(region))),
-            ["edges"] = Path(picture.Edges),
-            ["labels"] = List(picture.Labels, label => new JsonObject
+            ["regions"] = List(map.Regions, region => new JsonArray(region.Key, Path(region))),
+            ["edges"] = Path(map.Edges),
+            ["labels"] = List(map.Labels, label => new JsonObject
             {
                 ["text"] = label.Text,
                 ["kind"] = label.Kind,

@@ -84,7 +84,7 @@ internal sealed record ChartAxis(Axis Axis)
 
     internal List<Tick> TicksAlong(double lengthPx, bool isVertical)
     {
-        List<Tick> ticks = [.. TicksOfNames(lengthPx, isVertical)];
+        List<Tick> ticks = Names.Count > 0 ? [.. TicksOfNames(lengthPx, isVertical)] : [];
         if (LabelOf is not null)
         {
             ticks.AddRange(Ticks.Choose(Axis, lengthPx, Theme.NoteSizePx, isVertical)
@@ -109,7 +109,7 @@ internal sealed record ChartAxis(Axis Axis)
         double SizePx(int name) => isVertical ? Theme.NoteSizePx : DisplayText.WidthPx(Names[name], Theme.NoteSizePx);
         bool Fits(int step) => Enumerable.Range(1, (Names.Count - 1) / step)
             .All(tick => ((SizePx((tick - 1) * step) + SizePx(tick * step)) / 2) + GapPx <= step * eachPx);
-        var every = Enumerable.Range(1, Names.Count).FirstOrDefault(Fits);
+        var every = Enumerable.Range(1, Names.Count).First(Fits);
         for (var name = 0; name < Names.Count; name += every)
         {
             yield return new(name, Names[name], (name + 0.5) * eachPx, (name + 0.5) * eachPx);

@@ -52,9 +52,6 @@ internal static class VersionTheme
         return colours[protocolIndex % colours.Length];
     }
 
-    /// <summary>A version's <c>stroke-dasharray</c>; "none" for a solid line.</summary>
-    internal static string DashesOf(int protocolIndex) => _dashes[protocolIndex % _dashes.Length];
-
     internal static string Rules(bool isDark) => string.Concat(_dashes.Select((dashes, i) => $$"""
         .ws .{{StyleOf(i)}}{fill:none;stroke:{{ColourOf(i, isDark)}};stroke-width:2.2px;stroke-dasharray:{{dashes}};stroke-linejoin:round}
         .ws .{{BandOf(i)}}{fill:{{ColourOf(i, isDark)}};fill-opacity:0.22}

@@ -58,7 +58,7 @@ public sealed class DifferenceFigure : Figure
         var (losses, word) = totals.AreOfTimes ? (totals.Losses, "later") : (totals.Counts[(int)FateChange.FaresWorse], "worse");
         var gains = $"{Share(totals.Gains, totals.Total)} {(totals.AreOfTimes ? "clearly sooner" : "better")}";
         string[] verdict = losses > 0 ? [$"{gains},", $"{Share(losses, totals.Total)} {word}"] : [gains];
-        return [$"{pair.Second.Label} against", $"{pair.First.Label}:", .. verdict];
+        return [pair.Second.Label, $"against {pair.First.Label}:", .. verdict];
     }
 
     private static CellLook? LookOf(Changes cell, DifferencePair pair)

@@ -15,12 +15,16 @@ internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotAr
 }
 
 /// <summary>The width of a figure, and the least width and the height of its maps. A group of neighbours stays in one row.</summary>
-internal sealed record MapSize(double WidthPx, double LeastPanelPx, double PanelHeightPx, int GroupSize = 1);
+internal sealed record MapSize(double WidthPx, double LeastPanelPx, double PanelHeightPx, int GroupSize = 1)
+{
+    /// <summary>The room below each map.</summary>
+    internal double AxisPx { get; init; } = 44;
+}
 
 /// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
 internal sealed class MapLayout
 {
-    private const double _gapPx = 23, _headingPx = 18, _barPx = 7, _axisPx = 44, _widestPanelPx = 590;
+    private const double _gapPx = 23, _headingPx = 18, _barPx = 7, _widestPanelPx = 590;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
@@ -42,11 +46,11 @@ internal sealed class MapLayout
             foreach (var (index, map) in row.Index())
             {
                 var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
-                var panel = PanelOf(map, new(box, x.Axis, y.Axis)) with { XTitle = x.Title, YTitle = y.Title };
+                var panel = Filled(new Chart(x, y, []) { HasGrid = false }.PanelIn(box), map);
                 Panels.Add(index == 0 ? panel with { YTitlePx = leftPx - 22 } : panel with { HasYLabels = false, YTicks = [] });
             }
 
-            topPx += size.PanelHeightPx + _axisPx;
+            topPx += size.PanelHeightPx + size.AxisPx;
         }
 
         (BottomPx, IsOneRow) = (topPx, columns == maps.Count);
@@ -115,15 +119,15 @@ internal sealed class MapLayout
         canvas.Outline(bar, "frame");
     }
 
-    private Panel PanelOf(HeadedMap map, PlotArea area)
+    private Panel Filled(Panel panel, HeadedMap map)
     {
-        var picture = new Lazy<MapPicture>(() => map.PictureIn(area));
+        var picture = new Lazy<MapPicture>(() => map.PictureIn(panel.Area));
         Pictures.Add(picture);
-        return new(area)
+        return panel with
         {
             Versions = map.Versions,
             Texts = map.Texts,
-            Layers = [(canvas, _) => DrawHeading(canvas, map, area.Box), (canvas, _) => picture.Value.Draw(canvas, area)],
+            Layers = [(canvas, area) => DrawHeading(canvas, map, area.Box), (canvas, area) => picture.Value.Draw(canvas, area)],
         };
     }
 }
