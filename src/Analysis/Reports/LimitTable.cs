@@ -40,18 +40,26 @@ internal static class LimitTable
             { Words("advice", "advice"), found => new(LimitText.Advice(found), Spelling.Of(found.Advice)) },
             { "value", null, found => Number(found.Remedy?.Moves[0].Value) },
         };
-        foreach (var measure in LimitMeasure.All)
+        void Add(LimitMeasure measure)
         {
             columns.Add($"{measure.Name}_with", null, found => Number(found.Decided.Before(measure).Value));
             columns.Add($"{measure.Name}_without", null, found => Number(found.Decided.After(measure).Value));
         }
 
+        // New columns are appended, so only these six may come before the others.
+        List<LimitMeasure> first =
+        [
+            LimitMeasure.Lost, LimitMeasure.NotRecovered, LimitMeasure.WithoutWrites, LimitMeasure.Recovery, LimitMeasure.Sent,
+            LimitMeasure.Wal,
+        ];
+        first.ForEach(Add);
         columns.Add(Words("changes", "to set"), found => ReportCell.Of(string.Join(' ', found.Remedy?.Moves.Select(Spelled) ?? [])));
         columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(found.Remedy?.Measure.Name ?? ""));
         columns.Add("confirmed_scenarios", null, found => Number(found.Remedy?.Confirmed.Scenarios));
         columns.Add("confirmed_before", null, found => Number(found.Remedy?.Confirmed.Before(found.Remedy.Measure).Value));
         columns.Add("confirmed_after", null, found => Number(found.Remedy?.Confirmed.After(found.Remedy.Measure).Value));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(LimitText.Title(study, found).Replace('\u00a0', ' ')));
+        LimitMeasure.All.Except(first).ToList().ForEach(Add);
         return columns.Of("v2-limits", "The verdict on each limit", study.Limits) with { IsFolded = true };
     }
 

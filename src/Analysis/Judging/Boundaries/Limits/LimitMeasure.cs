@@ -85,14 +85,14 @@ internal sealed record LimitMeasure(string Name, string Label, string ShortLabel
     public string Text(double value) => IsShare ? NumberText.RarePercent(value) : NumberText.Value(value, Unit);
 
     private static LimitMeasure OfSafety(Measure measure) =>
-        new($"{measure.Name}_share", $"share with \"{measure.Heading}\"", measure.Heading, measure.Less, measure.More)
+        new(measure.Name, $"share with \"{measure.Heading}\"", measure.Heading, measure.Less, measure.More)
         { InTrial = measure.InTrial!, IsOfSafety = true };
 
     private static double LogOfRecoveryS(FinishedTrial trial) =>
         trial is { Fate: not Fate.NotRecovered, Outcome.WorstRecoveryS: > 0 and var timeS } ? DeterministicMath.Log(timeS) : double.NaN;
 }
 
-/// <summary>A number for each <see cref="LimitMeasure"/>, with room for a few new ones.</summary>
+/// <summary>A number for each <see cref="LimitMeasure"/>. Raise its length if there are ever more of those.</summary>
 [InlineArray(12)]
 internal struct MeasureValues
 {

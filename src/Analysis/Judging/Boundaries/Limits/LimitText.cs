@@ -116,8 +116,8 @@ internal static class LimitText
         DisplayText.Listed(remedy.Moves.Select(move => $"the {SettingNames.Of(move.Setting)} to {ValueOf(move)}"));
 
     public static string Effect(Remedy remedy) => IsRare(remedy)
-        ? $"With that change, {Changes(remedy.Changed, [remedy.Measure])} in a sample of the affected scenarios."
-        : $"In a separate sample with that change, {Changes(remedy.Confirmed, [remedy.Measure])} overall.";
+        ? $"With the advised change, {Changes(remedy.Changed, [remedy.Measure])} in a sample of the affected scenarios."
+        : $"In a separate sample that follows the advice, {Changes(remedy.Confirmed, [remedy.Measure])} overall.";
 
     /// <summary>Null if no measure clearly gets worse.</summary>
     public static string? Price(Remedy remedy) => remedy.Confirmed.Prices is [_, ..] some ? Changes(remedy.Confirmed, some) : null;

@@ -15,6 +15,27 @@ public sealed class LimitStudyTests
         Assert.DoesNotContain("our default", LimitText.Evidence(study, rounds), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void No_saving_outweighs_discarded_writes_that_come_back(int leaked, bool isWorthIt)
+    {
+        static MeasureValues Trial(int leaked, double walBytes)
+        {
+            var state = new TrialState();
+            state.Outcome = new() { Ended = Ending.Completed, LeakedEntries = leaked, WalPeakBytes = walBytes };
+            return LimitMeasure.Of(in state);
+        }
+
+        var means = default(PairedMeans);
+        for (var scenario = 0; scenario < 100; scenario++)
+        {
+            means.Add(Trial(leaked, walBytes: 1e9), Trial(leaked: 0, walBytes: 1e12));
+        }
+
+        Assert.Equal(isWorthIt, new LimitFinding(V2Limit.Retention, means, []).IsWorthItsCost);
+    }
+
     /// <summary>The replay takes just over 10 min, and a copy far longer.</summary>
     [Fact]
     public void A_reservation_that_ends_too_soon_gets_the_next_round_time()
