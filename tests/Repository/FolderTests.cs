@@ -31,7 +31,9 @@ public sealed partial class FolderTests
                 var lines = File.ReadAllLines(file);
                 var keepsReleasedName = Path.GetFileName(file) is "Interval.cs" or "AxisUnit.cs";
                 Assert.True(keepsReleasedName || lines.Contains($"namespace {namespaces[index]};"), $"expected {namespaces[index]}");
-                Assert.Empty(namespaces[index..].Select(later => $"using {later};").Intersect(lines));
+                var uses = lines.Where(line => line.StartsWith("using ", StringComparison.Ordinal))
+                    .Where(line => line.Split(' ')[1] is not ("Interval" or "AxisUnit"));
+                Assert.DoesNotContain(uses, line => namespaces[(index + 1)..].Any(later => Regex.IsMatch(line, $@" {later}\b")));
             });
         }
     }

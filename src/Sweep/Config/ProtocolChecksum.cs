@@ -12,13 +12,11 @@ internal static class ProtocolChecksum
     /// <summary>Hashes the outcomes of a fixed number of scenarios, regardless of the sweep's count.</summary>
     public static string Of(SweepConfig config, ProtocolVersion version)
     {
-        var source = config.CreateSource();
-        var (timeline, varied, state) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount], new TrialState());
+        var (drawn, state) = (new ScenarioBuffer(config.CreateSource()), new TrialState());
         using var sum = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         for (long number = 0; number < _scenarios; number++)
         {
-            int faults = source.Draw(number, out var parameters, timeline, varied, out _);
-            var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));
+            var scenario = drawn.Draw(number).Scenario;
             if (!TryRun(version, in scenario, ref state))
             {
                 break;

@@ -42,9 +42,8 @@ public sealed class SweepReplay : ReplaySource
     public static SweepReplay Draw(SweepConfig config, long scenario, string origin)
     {
         var job = new SweepJob(config.WithoutRecords(), new RunOptions { Origin = origin, Threads = 1, Check = true }, rowsEvery: 1);
-        var timeline = new Fault[ScenarioSource.TimelineCapacity];
-        int faults = job.Source.Draw(scenario, out var parameters, timeline, new double[job.Source.VariedCount], out _);
-        return new(config, job, scenario, in parameters, timeline[..faults]);
+        var drawn = new ScenarioBuffer(job.Source).Draw(scenario);
+        return new(config, job, scenario, in drawn.Parameters, [.. drawn.Faults]);
     }
 
     /// <summary>A point of the map of one cluster, given as a sweep of that one scenario.</summary>
@@ -101,8 +100,7 @@ public sealed class SweepReplay : ReplaySource
     internal override ScenarioParameters ParametersOf(ProtocolVersion protocol)
     {
         var source = protocol.IsVariant ? _config.CreateSource(protocol) : _job.Source;
-        source.Draw(_scenario, out var parameters, new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount], out _);
-        return parameters;
+        return new ScenarioBuffer(source).Draw(_scenario).Parameters;
     }
 
     internal override (string Key, JsonNode Name) Identity => ("scenario", _scenario);

@@ -105,8 +105,7 @@ internal static class ScriptParameters
     /// <summary>Resolves the specs to engine parameters, computing "auto" values from the timeline.</summary>
     public static ScenarioParameters Resolve(SpaceSpecs specs, Durability durability, double controlPhaseS, IReadOnlyList<Fault> timeline)
     {
-        new ScenarioSource(specs, new DurabilitySpec(durability), seed: 0).Draw(
-            0, out var parameters, new Fault[ScenarioSource.TimelineCapacity], [], out _);
+        var parameters = new ScenarioBuffer(new(specs, new DurabilitySpec(durability), seed: 0)).Draw(0).Parameters;
         parameters.ControlPhaseS = controlPhaseS;
         var extent = WeatherExtent.Of([.. timeline], parameters.WriteRatePerS);
         foreach (var definition in ParameterSpace.All.Where(definition => specs[definition] is AutoSpec))

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 

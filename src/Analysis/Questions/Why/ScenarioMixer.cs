@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;

@@ -1,6 +1,4 @@
-using WalSweep.Sweep.Space;
-
-namespace WalSweep.Analysis.Trials;
+namespace WalSweep.Sweep.Space;
 
 /// <summary>Draws one scenario at a time, and holds it until the next. Each thread needs its own.</summary>
 internal sealed class ScenarioBuffer(ScenarioSource source)
