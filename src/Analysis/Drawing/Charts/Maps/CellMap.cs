@@ -11,8 +11,6 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
     /// <summary>Above this many cells, a figure drops tooltips and merges equal neighbours to keep the file small.</summary>
     private const int _mostCellsWithTooltips = 1500;
 
-    private const double _leastWidthPx = 230, _heightPx = 260;
-
     /// <inheritdoc cref="HeadedMap.Shares"/>
     internal required IReadOnlyList<(string Style, string Label, long Count)> Shares { get; init; }
 
@@ -28,7 +26,10 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
         var hasTooltips = maps.Count * x.CellCount * y.CellCount <= _mostCellsWithTooltips;
         HeadedMap Headed(CellMap map) => new(map.HeadingParts, area => map.PictureIn(area, hasTooltips))
         { Versions = map.Versions, Texts = map.Texts, Shares = map.Shares };
-        return new(maps.ConvertAll(Headed), new(x), new(y), new(widthPx, _leastWidthPx, _heightPx) { AxisPx = 56 }, topPx);
+
+        // A wider map would not fit a phone, where a folded figure keeps its wide layout.
+        var size = new MapSize(widthPx, LeastPanelPx: 230, PanelHeightPx: 260) { AxisPx = 56, MostPanelPx = 400 };
+        return new(maps.ConvertAll(Headed), new(x), new(y), size, topPx);
     }
 
     private MapPicture PictureIn(PlotArea area, bool hasTooltips) => new()

@@ -19,12 +19,14 @@ internal sealed record MapSize(double WidthPx, double LeastPanelPx, double Panel
 {
     /// <summary>The room below each map.</summary>
     internal double AxisPx { get; init; } = 44;
+
+    internal double MostPanelPx { get; init; } = 590;
 }
 
 /// <summary>Places maps over the same axes side by side. Those that do not fit go into further rows.</summary>
 internal sealed class MapLayout
 {
-    private const double _gapPx = 23, _headingPx = 18, _barPx = 7, _widestPanelPx = 590;
+    private const double _gapPx = 23, _headingPx = 18, _barPx = 7;
 
     /// <summary>A heading may reach this far into the gap after its map.</summary>
     private const double _overhangPx = 9;
@@ -39,15 +41,19 @@ internal sealed class MapLayout
         var leastPx = Math.Max(size.LeastPanelPx, Math.Max(partPx, DisplayText.WidthPx(x.Title, Theme.TextSizePx)));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
         var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))), size.GroupSize);
-        var widthPx = Math.Min(_widestPanelPx, Math.Floor(roomPx / columns) - _gapPx);
+        var widthPx = Math.Min(size.MostPanelPx, Math.Floor(roomPx / columns) - _gapPx);
+
+        // When a version is hidden, page.js moves these maps into the gap. So each needs ticks, and rows must be equally high.
+        var canMove = maps[0].Texts is not null;
         foreach (var row in maps.Chunk(columns))
         {
-            topPx += row.Max(map => (_headingPx * HeadingOf(map, widthPx).Count) + BarRoomPx(map));
+            topPx += (canMove ? maps : row).Max(map => (_headingPx * HeadingOf(map, widthPx).Count) + BarRoomPx(map));
             foreach (var (index, map) in row.Index())
             {
                 var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
                 var panel = Filled(new Chart(x, y, []) { HasGrid = false }.PanelIn(box), map);
-                Panels.Add(index == 0 ? panel with { YTitlePx = leftPx - 22 } : panel with { HasYLabels = false, YTicks = [] });
+                panel = panel with { HasYLabels = index == 0, YTitlePx = leftPx - 22 };
+                Panels.Add(index == 0 || canMove ? panel : panel with { YTicks = [] });
             }
 
             topPx += size.PanelHeightPx + size.AxisPx;
