@@ -1,0 +1,106 @@
+using ScottPlot;
+using ScottPlot.Rendering.RenderActions;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Text;
+using Palette = WalSweep.Analysis.Charts.Palette;
+
+namespace WalSweep.Slides;
+
+/// <summary>
+/// Builds ScottPlot plots in our style. ScottPlot's axes are linear, so both run from 0 to 1, and a value is at <c>Axis.DrawnAt</c>.
+/// </summary>
+internal static class ChartPlot
+{
+    /// <summary>An empty plot without a grid. <paramref name="textPx"/> is the size of tick labels, and all other sizes follow.</summary>
+    internal static Plot Blank(float textPx)
+    {
+        var (plot, scale) = (new Plot(), PlotStyles.ScaleOf(textPx));
+        var frame = Color.FromHex(Palette.Frame(isDark: false));
+        foreach (var axis in plot.Axes.GetAxes())
+        {
+            PlotFonts.Apply(axis.Label, 1.03f * textPx, PlotStyles.Ink);
+            PlotFonts.Apply(axis.TickLabelStyle, textPx, PlotStyles.Muted);
+            (axis.FrameLineStyle.Color, axis.FrameLineStyle.Width) = (frame, MathF.Round(scale));
+            axis.FrameLineStyle.StrokeCap = SkiaSharp.SKStrokeCap.Square;
+            axis.MajorTickStyle = new() { Color = frame, Width = MathF.Round(scale), Length = 4 * scale };
+            axis.MinorTickStyle = new() { Color = Colors.Transparent, Length = 4 * scale };
+        }
+
+        // ScottPlot leaves no room for the tick marks of a vertical axis.
+        var left = (ScottPlot.AxisPanels.AxisBase)plot.Axes.Left;
+        left.PaddingBetweenTickAndAxisLabels = left.EmptyLabelPadding = new(3 + (4 * scale));
+        plot.Axes.Right.MinimumSize = textPx;
+        plot.Axes.Top.MinimumSize = plot.Axes.Top.MaximumSize = 0.5f * textPx;
+        PlotFonts.Apply(plot.Axes.Title.Label, scale * (float)Theme.DetailSizePx, PlotStyles.Ink, isBold: true);
+        (plot.Grid.IsVisible, plot.Grid.MajorLineColor) = (false, Color.FromSKColor(SlideTheme.GridLine));
+        plot.Grid.MajorLineWidth = MathF.Round(scale);
+
+        var legend = plot.Legend;
+        (legend.FontName, legend.FontSize, legend.FontColor) = (PlotFonts.Name, textPx, PlotStyles.Ink);
+        (legend.OutlineWidth, legend.ShadowColor, legend.TightHorizontalWrapping) = (0, Colors.Transparent, true);
+        (legend.SymbolWidth, legend.SymbolPadding, legend.InterItemPadding) = (22 * scale, 5 * scale, new(14 * scale, scale));
+        DrawOnlyOnce(plot.RenderManager.RenderActions);
+        return plot;
+    }
+
+    /// <summary>An axis without labels keeps its tick marks, and has no title.</summary>
+    internal static void SetAxes(Plot plot, ChartAxis x, ChartAxis y, bool hasXLabels = true, bool hasYLabels = true)
+    {
+        plot.Axes.SetLimits(0, 1, 0, 1);
+        SetAxis(plot.Axes.Bottom, x, hasXLabels);
+        SetAxis(plot.Axes.Left, y, hasYLabels);
+    }
+
+    internal static void SetHeading(Plot plot, string heading) => SetText(plot.Axes.Title.Label, heading);
+
+    internal static Plot Of(Chart chart, float textPx) => Of(chart, new PlotStyles(textPx));
+
+    internal static Plot Of(Chart chart, PlotStyles styles)
+    {
+        var plot = Blank(styles.TextPx);
+        SetAxes(plot, chart.X, chart.Y);
+        SetHeading(plot, chart.Heading);
+        plot.Grid.IsVisible = chart.HasGrid;
+        new ChartShapes(plot, chart, styles).AddAll();
+        return plot;
+    }
+
+    /// <summary>Draws a plot on a part of a canvas, and keeps what is already there.</summary>
+    internal static void Draw(Plot plot, SkiaSharp.SKCanvas canvas, PixelRect box)
+    {
+        (plot.RenderManager.ClearCanvasBeforeEachRender, plot.FigureBackground.Color) = (false, Colors.Transparent);
+        plot.Render(canvas, box);
+    }
+
+    private static void SetAxis(IAxis axis, ChartAxis ours, bool hasLabels)
+    {
+        axis.TickGenerator = new PlotTicks(ours, hasLabels);
+        SetText(axis.Label, hasLabels ? ours.Title : "");
+    }
+
+    private static void SetText(LabelStyle label, string text)
+    {
+        label.Text = DisplayText.Clean(text);
+        PlotFonts.Cover(label, label.Text);
+    }
+
+    /// <summary>ScottPlot renders a new plot twice, so a PDF or an SVG would have every word twice. The first pass only lays out.</summary>
+    private static void DrawOnlyOnce(List<IRenderAction> actions)
+    {
+        for (var index = actions.FindIndex(action => action is RenderDataBackground); index < actions.Count; index++)
+        {
+            actions[index] = new AfterFirstPass(actions[index]);
+        }
+    }
+
+    private sealed class AfterFirstPass(IRenderAction action) : IRenderAction
+    {
+        public void Render(RenderPack rp)
+        {
+            if (rp.Plot.LastRender.Count > 0)
+            {
+                action.Render(rp);
+            }
+        }
+    }
+}
