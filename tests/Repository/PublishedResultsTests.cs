@@ -55,7 +55,10 @@ public sealed class PublishedResultsTests
             Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", Shares(fate))} |", text, StringComparison.Ordinal);
         }
 
-        Assert.Equal(4, Regex.Count(text, @"published/slide-boundary-[a-z-]+\.png"));
+        // The slide on the retention is wrong, because its experiment also changes what a full device does.
+        Assert.Equal(
+            ["replay-rate", "reservation-time", "wal-device"],
+            Regex.Matches(text, @"published/slide-boundary-([a-z-]+)\.png").Select(slide => slide.Groups[1].Value));
     }
 
     /// <summary>Rows name only the first cause of the first recovery, so these shares need an observer.</summary>
