@@ -5,7 +5,7 @@ using WalSweep.Sweep.Rows;
 namespace WalSweep.Benchmarks.Rows;
 
 /// <summary>
-/// What a row costs from the outcome to the file and back; every figure is per row. A row group is 32,768 scenarios of three
+/// What a row costs from the outcome to the file; every figure is per row. A row group is 32,768 scenarios of three
 /// rows, as in a sweep.
 /// </summary>
 [MemoryDiagnoser]
@@ -22,9 +22,6 @@ public class RowBenchmarks
     private readonly RowBuffer _filled = new(RealisticRows.Schema, _scenarios);
     private readonly ParquetTableWriter _writer = new(RealisticRows.Schema.Table);
     private readonly string _path = Path.Combine(Path.GetTempPath(), $"walsweep-{Environment.ProcessId}.parquet");
-    private readonly RowColumn[] _fiveColumns =
-        [RealisticRows.Schema.Protocol, RealisticRows.Schema.Columns[2], RowColumns.Ended, RowColumns.RecoveryS, RowColumns.Path];
-    private byte[] _file = [];
 
     [GlobalSetup]
     public void Setup()
@@ -38,9 +35,8 @@ public class RowBenchmarks
         }
 
         _writer.End();
-        _file = memory.ToArray();
         Console.WriteLine(FormattableString.Invariant(
-            $"// {_file.Length / (4.0 * _rowCount):F1} bytes a row, {RealisticRows.Schema.Columns.Count} columns"));
+            $"// {memory.Length / (4.0 * _rowCount):F1} bytes a row, {RealisticRows.Schema.Columns.Count} columns"));
     }
 
     [GlobalCleanup]
@@ -66,33 +62,5 @@ public class RowBenchmarks
         _writer.Begin(file, RealisticRows.Schema.Metadata);
         _writer.WriteRowGroup(_rows.Rows);
         return _writer.End();
-    }
-
-    [Benchmark(OperationsPerInvoke = 4 * _rowCount)]
-    public double ReadFiveColumns()
-    {
-        using RowReader reader = RowReader.Open(_file, "memory");
-        RowCursor cursor = reader.Read(_fiveColumns);
-        double sum = 0;
-        while (cursor.MoveNext())
-        {
-            sum += cursor[1].Doubles[0] + cursor[3].Doubles[0];
-        }
-
-        return sum;
-    }
-
-    [Benchmark(OperationsPerInvoke = 4 * _rowCount)]
-    public int ReadAllColumns()
-    {
-        using RowReader reader = RowReader.Open(_file, "memory");
-        RowCursor cursor = reader.Read([.. reader.Schema.Columns]);
-        int batches = 0;
-        while (cursor.MoveNext())
-        {
-            batches++;
-        }
-
-        return batches;
     }
 }

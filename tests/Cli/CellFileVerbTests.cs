@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Cli;
 public sealed class CellFileVerbTests
 {
     /// <summary>Smaller than the largest cell file.</summary>
-    private const int LimitKiB = 16;
+    private const int LimitKiB = 8;
 
     private static readonly string[] _files =
         ["outage-write-rate-pairs.parquet", "outage-write-rate-recovery.parquet", "outage-write-rate.parquet"];

@@ -62,6 +62,8 @@ async function hyparquet(file) {
   for (const [key, value] of Object.entries(file.metadata)) {
     same(value, metadata.key_value_metadata.find(pair => pair.key === key)?.value, `metadata ${key}`);
   }
+  // Without a plug-in, hyparquet cannot decompress Zstd.
+  if (metadata.row_groups[0]?.columns[0].meta_data.codec === 'ZSTD') return;
   const rows = await parquetReadObjects({ file: buffer });
   same(file.columns[0].values.length, rows.length, 'rows');
   sameColumns(file, (column, row) => rows[row][column.name]);

@@ -6,7 +6,7 @@ internal static class Format
     /// <summary>"PAR1", little-endian, at both ends of a file.</summary>
     public const uint Magic = 0x31524150;
 
-    /// <summary>The only codec used: file bytes must never change, but a compressor's output can change between versions.</summary>
+    /// <summary>The codec for rows: their bytes must never change, but a compressor's output can change between versions.</summary>
     public const int Uncompressed = 0;
 
     /// <summary>The application name in created_by, as readers expect it.</summary>
@@ -23,6 +23,9 @@ internal static class Format
     /// </summary>
     public const string FooterChecksumKey = "walsweep.footer_crc32";
 
+    /// <summary>In compressed files: each column chunk's CRC-32, comma-separated. Parquet.Net writes no page checksums.</summary>
+    public const string ChunkChecksumsKey = "walsweep.chunk_crc32";
+
     /// <summary>Rows per row group. Limits a column of doubles, which is one page, to 1 MiB.</summary>
     public const int MaxRowsWritten = 1 << 17;
 
@@ -30,12 +33,15 @@ internal static class Format
 
     public const int MaxPageBytes = 4 << 20;
 
-    /// <summary>Headers written here have about 40 bytes.</summary>
-    public const int MaxPageHeaderBytes = 256;
+    /// <summary>A dictionary page and a data page.</summary>
+    public const int MaxChunkBytes = 2 * MaxPageBytes;
 
     /// <summary>The physical type of each <see cref="ColumnType"/>.</summary>
     public static readonly PhysicalType[] PhysicalTypes =
         [PhysicalType.Int32, PhysicalType.Int64, PhysicalType.Double, PhysicalType.Boolean, PhysicalType.ByteArray];
+
+    /// <summary>A CRC-32 as the metadata stores it.</summary>
+    public static string Checksum(ReadOnlySpan<byte> bytes) => Crc32.Compute(bytes).ToString("x8", CultureInfo.InvariantCulture);
 }
 
 // Values from parquet.thrift.
@@ -52,6 +58,7 @@ internal enum PhysicalType
 internal enum PageEncoding
 {
     Plain = 0,
+    PlainDictionary = 2,
     Rle = 3,
     DeltaBinaryPacked = 5,
     RleDictionary = 8,

@@ -5,7 +5,7 @@ namespace WalSweep.Sweep.Rows;
 
 /// <summary>
 /// Scans selected columns of a sweep's files in parallel. Each thread takes the next file and feeds its own sink, so every row is
-/// delivered once, in no fixed order. A thread needs a few megabytes, regardless of the row count.
+/// delivered once, in no fixed order. A thread needs about a megabyte per column, regardless of the row count.
 /// </summary>
 /// <remarks>
 /// All files must belong to one sweep, and each scenario must appear once, with one row per version in order. If several files are

@@ -29,17 +29,8 @@ internal sealed class ScanFile
         _protocolOfRow = [.. Enumerable.Range(0, _batchRows).Select(row => (byte)(row % _protocols.Count))];
     }
 
-    /// <summary>The largest batch of whole scenarios that is a multiple of eight rows, which unpacks faster.</summary>
-    public static int BatchRowsOf(int protocols)
-    {
-        int unit = protocols;
-        while (unit % 8 != 0)
-        {
-            unit += protocols;
-        }
-
-        return TableCursor.BatchRows / unit * unit;
-    }
+    /// <summary>The largest batch of whole scenarios.</summary>
+    public static int BatchRowsOf(int protocols) => TableCursor.BatchRows / protocols * protocols;
 
     /// <summary>
     /// Feeds a file to a sink and returns its scenarios, or none if <paramref name="isWanted"/> turns false before a batch.

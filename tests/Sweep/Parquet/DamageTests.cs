@@ -31,6 +31,51 @@ public sealed class DamageTests
     }
 
     [Fact]
+    public void Every_flipped_bit_of_a_compressed_file_is_detected()
+    {
+        byte[] file = _small.WriteCompressed();
+        ReadAll(file);
+        for (int bit = 0; bit < file.Length * 8; bit += LongTier.IsOn ? 1 : 7)
+        {
+            file[bit >> 3] ^= (byte)(1 << (bit & 7));
+            Assert.True(TryReadAll(file, out _) is null, $"bit {bit} flipped: not noticed");
+            file[bit >> 3] ^= (byte)(1 << (bit & 7));
+        }
+    }
+
+    [Fact]
+    public void A_compressed_page_that_claims_a_gigabyte_is_rejected()
+    {
+        byte[] file = _small.WriteCompressed();
+        ForgedPage.Page page = ForgedPage.PagesOf(file)[0];
+        byte[] Checksum() => System.Text.Encoding.ASCII.GetBytes(Format.Checksum(file.AsSpan(4..(page.ContentStart + page.ContentBytes))));
+        int checksum = file.AsSpan().LastIndexOf(Checksum());
+
+        // After Zstd's magic number: a frame header with a 32-bit size, and one raw block that fills the page.
+        int block = ((page.ContentBytes - 12) << 3) | 1;
+        byte[] frame = [0xA0, 0, 0, 0, 0x40, (byte)block, (byte)(block >> 8), 0];
+        frame.CopyTo(file, page.ContentStart + 4);
+        Checksum().CopyTo(file, checksum);
+        Assert.Null(TryReadAll(ForgedFooter.Of(file), out string message));
+        MessageAssert.Names(message, "column 'scenario'", "1073741824");
+    }
+
+    [Fact]
+    public void A_huge_number_anywhere_in_a_footer_costs_little_memory()
+    {
+        byte[] intact = TestTables.Named().Single(t => t.Name == "one_row").Write();
+        int length = BitConverter.ToInt32(intact, intact.Length - 8);
+        byte[] huge = [0xFC, 0xFF, 0xFF, 0xFF, 0x03];
+        for (int at = intact.Length - 8 - length; at < intact.Length - 8; at++)
+        {
+            byte[] file = [.. intact[..at], .. huge, .. intact[(at + 1)..^8], .. BitConverter.GetBytes(length + 4), .. "PAR1"u8];
+            long before = GC.GetAllocatedBytesForCurrentThread();
+            TryReadAll(ForgedFooter.Of(file), out _);
+            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 8 << 20);
+        }
+    }
+
+    [Fact]
     public void Every_truncated_file_is_rejected()
     {
         byte[] file = _small.Write();

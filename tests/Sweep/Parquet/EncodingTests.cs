@@ -5,9 +5,6 @@ namespace WalSweep.Tests.Sweep.Parquet;
 /// <summary>Checks the encodings against bit-by-bit implementations of their definitions.</summary>
 public sealed class EncodingTests
 {
-    /// <summary>As many as the rows of the largest row group written.</summary>
-    private static readonly int[] _entries = [.. Enumerable.Range(0, 1 << 17).Select(code => code * 3)];
-
     [Fact]
     public void CRC32_checksums_match_those_of_gzip()
     {
@@ -65,57 +62,7 @@ public sealed class EncodingTests
                 output.Truncate();
                 HybridEncoder.EncodeBits(bitmap, codes.Length, output);
                 CheckHybrid(codes, width, output);
-                ulong[] read = new ulong[bitmap.Length];
-                Assert.Equal(codes.Sum(), new HybridDecoder(Padded(output), 0, output.Length, 1).ReadBits(read, codes.Length));
-                Assert.Equal(bitmap, read);
             }
-        }
-    }
-
-    [Fact]
-    public void The_hybrid_decoder_reads_any_mix_of_runs_and_literals()
-    {
-        var random = new Random(2);
-        for (int round = 0; round < 2000; round++)
-        {
-            int width = random.Next(0, 32);
-            var output = new ByteBuffer(64);
-            var codes = new List<int>();
-            for (int part = random.Next(1, 8); part > 0; part--)
-            {
-                int length = random.Next(1, 20);
-                int value = width == 0 ? 0 : random.Next(int.MaxValue) >> (31 - width);
-                if (random.Next(2) == 0)
-                {
-                    HybridEncoder.WriteRun(value, length, width, output);
-                    codes.AddRange(Enumerable.Repeat(value, length));
-                    continue;
-                }
-
-                int[] literals =
-                    [.. Enumerable.Range(0, 8 * length).Select(_ => width == 0 ? 0 : random.Next(int.MaxValue) >> (31 - width))];
-                output.WriteVarint((uint)length << 1 | 1);
-                BitPacker.Pack<long>([.. literals.Select(l => (long)l)], width, output);
-                codes.AddRange(literals);
-            }
-
-            // Read in pieces, so that the decoder must resume inside runs and literals.
-            var decoder = new HybridDecoder(Padded(output), 0, output.Length, width);
-            int[] read = new int[codes.Count];
-            for (int from = 0; from < read.Length;)
-            {
-                int some = Math.Min(random.Next(1, 40), read.Length - from);
-                CheckEntries(codes.GetRange(from, some), ref decoder, read.AsSpan(from, some));
-                if (decoder.CodeWithoutEntry >= 0)
-                {
-                    break;
-                }
-
-                from += some;
-            }
-
-            Assert.True(decoder.CodeWithoutEntry >= 0 || !decoder.ReadEntries<int>(_entries, new int[1]));
-            CheckBytes(codes, width, output, random);
         }
     }
 
@@ -131,7 +78,6 @@ public sealed class EncodingTests
             var output = new ByteBuffer(64);
             new DeltaEncoder().Encode(values, output);
             Assert.Equal(values, NaiveDecoders.Delta(output.Written));
-            CheckDecoder(values, output, random);
         }
     }
 
@@ -195,64 +141,5 @@ public sealed class EncodingTests
     {
         Assert.Equal(codes, NaiveDecoders.Hybrid(output.Written, width, codes.Length));
         Assert.True(output.Length <= 5 + BitPacker.BytesFor(codes.Length + 7, width), "longer than packing alone");
-        var decoder = new HybridDecoder(Padded(output), 0, output.Length, width);
-        CheckEntries([.. codes], ref decoder, new int[codes.Length]);
-        CheckBytes([.. codes], width, output, new Random(codes.Length));
     }
-
-    /// <summary>Each code gives its entry, up to the first that has none.</summary>
-    private static void CheckEntries(List<int> codes, ref HybridDecoder decoder, Span<int> read)
-    {
-        int beyond = codes.FindIndex(code => code >= _entries.Length);
-        Assert.Equal(beyond < 0, decoder.ReadEntries<int>(_entries, read));
-        Assert.Equal(beyond < 0 ? -1 : codes[beyond], decoder.CodeWithoutEntry);
-        if (beyond < 0)
-        {
-            Assert.Equal(codes.Select(code => _entries[code]), read.ToArray());
-        }
-    }
-
-    /// <summary>Codes of at most a byte, read as such and through entries of each size.</summary>
-    private static void CheckBytes(List<int> codes, int width, ByteBuffer output, Random random)
-    {
-        if (width > 8)
-        {
-            return;
-        }
-
-        double[] doubles = [.. Enumerable.Range(0, 256).Select(code => code + 0.5)];
-        byte[] bytes = new byte[codes.Count], reversed = [.. Enumerable.Range(0, 256).Select(code => (byte)(255 - code))];
-        byte[] mapped = new byte[codes.Count];
-        double[] read = new double[codes.Count];
-        HybridDecoder one = new(Padded(output), 0, output.Length, width), two = one, three = one;
-        for (int from = 0; from < codes.Count;)
-        {
-            int some = Math.Min(random.Next(1, 80), codes.Count - from);
-            Assert.True(one.ReadCodes(bytes.AsSpan(from, some), 256) && two.ReadEntries<byte>(reversed, mapped.AsSpan(from, some))
-                && three.ReadEntries<double>(doubles, read.AsSpan(from, some)));
-            from += some;
-        }
-
-        Assert.Equal(codes.Select(code => (byte)code), bytes);
-        Assert.Equal(codes.Select(code => (byte)(255 - code)), mapped);
-        Assert.Equal(codes.Select(code => code + 0.5), read);
-    }
-
-    private static void CheckDecoder(long[] values, ByteBuffer output, Random random)
-    {
-        var decoder = new DeltaDecoder();
-        Assert.True(decoder.Begin(Padded(output), 0, output.Length));
-        long[] read = new long[values.Length];
-        for (int from = 0; from < read.Length;)
-        {
-            int some = Math.Min(random.Next(1, 100), read.Length - from);
-            Assert.True(decoder.Read(read.AsSpan(from, some)));
-            from += some;
-        }
-
-        Assert.Equal(values, read);
-        Assert.Equal(0, decoder.ValuesLeft);
-    }
-
-    private static byte[] Padded(ByteBuffer output) => [.. output.Written, .. new byte[HybridDecoder.Padding + 1]];
 }

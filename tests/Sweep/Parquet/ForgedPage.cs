@@ -8,14 +8,13 @@ internal static class ForgedPage
     {
         var found = new List<Page>();
         using TableReader reader = TableReader.Open(file, "memory");
-        var (pages, source) = (new ChunkPages(), new ByteSource(file, "memory"));
         foreach (ChunkInfo chunk in reader.File.RowGroups.SelectMany(g => g.Columns))
         {
-            for (pages.Begin(source, chunk, new Place("memory", "")); !pages.IsAtEnd;)
+            for (int start = (int)chunk.Offset; start < chunk.Offset + chunk.StoredBytes;)
             {
-                long start = pages.Position;
-                pages.Next();
-                found.Add(new Page((int)start, (int)pages.ContentOffset, pages.Content.Length));
+                var page = PageHeader.Read(file, start, 0, new Place("memory", ""));
+                found.Add(new Page(start, page.ContentStart, page.StoredBytes));
+                start = page.End;
             }
         }
 

@@ -27,6 +27,7 @@ public sealed class InteropTests(ITestOutputHelper output)
             foreach (TestTable table in tables)
             {
                 Write(table, Path.Combine(folder, table.Name));
+                Write(table, table.WriteCompressed(), Path.Combine(folder, table.Name + "_compressed"), isCompressed: true);
             }
 
             SimulatedPart[] parts = [new("quickstart", 3000), new("extremes", 1500), new("failover", 400), new(DrawnDurability, 400)];
@@ -40,7 +41,7 @@ public sealed class InteropTests(ITestOutputHelper output)
             Node.Install(output);
             (int exitCode, string printed) = Node.Run(output, "node", "check.mjs", folder);
             Assert.True(exitCode == 0, printed);
-            Assert.Contains($"{tables.Length + parts.Length} files, 3 readers: all the same", printed, StringComparison.Ordinal);
+            Assert.Contains($"{(2 * tables.Length) + parts.Length} files, 3 readers: all the same", printed, StringComparison.Ordinal);
         }
         finally
         {
@@ -50,15 +51,15 @@ public sealed class InteropTests(ITestOutputHelper output)
 
     private static void Write(TestTable table, string path) => Write(table, table.Write(), path);
 
-    private static void Write(TestTable table, byte[] file, string path)
+    private static void Write(TestTable table, byte[] file, string path, bool isCompressed = false)
     {
         File.WriteAllBytes(path + ".parquet", file);
         var rowGroups = new List<object>();
         int first = 0;
         foreach (int rows in table.GroupRows.Where(rows => rows > 0))
         {
-            rowGroups.Add(
-                new { rows, columns = Enumerable.Range(0, table.Values.Length).Select(c => Statistics(table, c, first, rows)).ToArray() });
+            object[] columns = [.. Enumerable.Range(0, table.Values.Length).Select(c => Statistics(table, c, first, rows, isCompressed))];
+            rowGroups.Add(new { rows, columns });
             first += rows;
         }
 
@@ -72,9 +73,9 @@ public sealed class InteropTests(ITestOutputHelper output)
         File.WriteAllText(path + ".json", JsonSerializer.Serialize(expected, _camelCase));
     }
 
-    private static object Statistics(TestTable table, int column, int first, int rows)
+    private static object Statistics(TestTable table, int column, int first, int rows, bool isCompressed)
     {
-        (long nulls, object? min, object? max) = table.Statistics(column, first, rows);
+        (long nulls, object? min, object? max) = table.Statistics(column, first, rows, isCompressed);
         return new { nulls, min = Text(min), max = Text(max) };
     }
 

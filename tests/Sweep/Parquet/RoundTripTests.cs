@@ -29,6 +29,7 @@ public sealed class RoundTripTests
         foreach (TestTable table in TestTables.Named())
         {
             Assert.Equal(table.Write(), table.Write());
+            Assert.Equal(table.WriteCompressed(), table.WriteCompressed());
         }
     }
 
@@ -61,9 +62,51 @@ public sealed class RoundTripTests
         Assert.True(double.IsNaN(cursor[0].Doubles[0]) && cursor[1].Int64s[0] == 0 && cursor[2].Int32s[0] == 0 && cursor[3].Bytes[0] == 0);
     }
 
+    [Fact]
+    public void Integers_of_every_bit_width_survive_a_round_trip()
+    {
+        var random = new Random(5);
+        var schema = new TableSchema([new("wide", ColumnType.Int64), new("narrow", ColumnType.Int32)]);
+        Check(new TestTable("widths", schema, [.. Enumerable.Repeat(203, 63)],
+            (c, row) => c == 0 ? random.NextInt64() >> (row / 203) : (object)(random.Next() >> (row / 203))));
+    }
+
+    [Fact]
+    public void Dictionaries_of_every_bit_width_survive_a_round_trip()
+    {
+        var random = new Random(6);
+        var schema = new TableSchema([new("x", ColumnType.Double), new("once", ColumnType.Double, isOncePerRun: true)], runLength: 2);
+        int[] groups = [.. Enumerable.Range(2, 16).Select(bits => (1 << bits) - 1)];
+        var table = new TestTable("dictionaries", schema, groups, (_, row) => row % 3 == 0 ? random.NextDouble() : 0.0);
+        Check(table, table.Write());
+    }
+
+    [Fact]
+    public void Names_keep_the_numbers_that_they_were_written_with()
+    {
+        TestTable table = TestTables.Named().Single(t => t.Name == "one_row");
+        using TableReader reader = TableReader.Open(table.Write(), table.Name);
+        TableCursor cursor = reader.Read([4]);
+        Assert.True(cursor.MoveNext());
+        Assert.Equal(table.Schema.Columns[4].Names, cursor.Names(0));
+    }
+
+    [Fact]
+    public async Task Reading_and_writing_do_not_deadlock_a_single_threaded_scheduler()
+    {
+        var oneAtATime = new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+        await oneAtATime.StartNew(() => Check(TestTables.Named().Single(t => t.Name == "one_row"))).WaitAsync(TimeSpan.FromMinutes(2));
+    }
+
     private static void Check(TestTable table)
     {
-        using TableReader reader = TableReader.Open(table.Write(), table.Name);
+        Check(table, table.Write());
+        Check(table, table.WriteCompressed());
+    }
+
+    private static void Check(TestTable table, byte[] bytes)
+    {
+        using TableReader reader = TableReader.Open(bytes, table.Name);
         FileMetadata file = reader.File;
         Assert.Equal(table.RowCount, file.RowCount);
         Assert.Equal(table.Metadata, file.Metadata);
@@ -97,7 +140,7 @@ public sealed class RoundTripTests
             for (int c = 0; c < table.Values.Length; c++)
             {
                 ChunkStatistics found = group.Columns[c].Statistics;
-                (long nulls, object? min, object? max) = table.Statistics(c, firstRow, (int)group.RowCount);
+                (long nulls, object? min, object? max) = table.Statistics(c, firstRow, (int)group.RowCount, group.Columns[c].IsCompressed);
                 Assert.Equal((nulls, min, max), (found.NullCount, found.Min, found.Max));
             }
 

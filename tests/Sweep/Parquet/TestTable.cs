@@ -42,10 +42,17 @@ internal sealed class TestTable
     public override string ToString() => Name;
 
     /// <summary>The file of this table, from buffers that held other values before.</summary>
-    public byte[] Write()
+    public byte[] Write() => Write(new ParquetTableWriter(Schema));
+
+    public byte[] WriteCompressed()
+    {
+        using var writer = new CompressedTableWriter(Schema);
+        return Write(writer);
+    }
+
+    private byte[] Write(ITableWriter writer)
     {
         using var stream = new MemoryStream();
-        var writer = new ParquetTableWriter(Schema);
         writer.Begin(stream, Metadata);
         var buffer = new RowGroupBuffer(Schema, Math.Max(1, GroupRows.DefaultIfEmpty().Max()));
         int row = 0;
@@ -77,12 +84,41 @@ internal sealed class TestTable
     }
 
     /// <summary>A row group's expected statistics, computed the slow way: null count, minimum and maximum.</summary>
-    public (long Nulls, object? Min, object? Max) Statistics(int column, int firstRow, int rows)
+    public (long Nulls, object? Min, object? Max) Statistics(int column, int firstRow, int rows, bool isCompressed)
     {
         object[] present = [.. Values[column].Skip(firstRow).Take(rows).OfType<object>().Select(v => v is double d ? d + 0.0 : v)];
         Comparer<object> order =
             Comparer<object>.Create((a, b) => a is string s ? string.CompareOrdinal(s, (string)b) : ((IComparable)a).CompareTo(b));
-        return (rows - present.Length, present.Order(order).FirstOrDefault(), present.Order(order).LastOrDefault());
+        int nulls = rows - present.Length;
+        if (isCompressed)
+        {
+            // Parquet.Net stores no bounds for booleans, and zero for numbers that are all NULL.
+            present = (Schema.Columns[column].Type, present.Length) switch
+            {
+                (ColumnType.Boolean, _) => [],
+                (ColumnType.Int32, 0) => [0],
+                (ColumnType.Int64, 0) => [0L],
+                (ColumnType.Double, 0) => [0.0],
+                _ => present,
+            };
+        }
+
+        return (nulls, present.Order(order).FirstOrDefault(), present.Order(order).LastOrDefault());
+    }
+
+    /// <summary>A file's columns, and then each of its rows, as text.</summary>
+    public static IEnumerable<string> LinesOf(string path)
+    {
+        using TableReader reader = TableReader.Open(path);
+        yield return string.Join(',', reader.File.Schema.Columns);
+        int[] columns = [.. Enumerable.Range(0, reader.File.Schema.Columns.Count)];
+        for (TableCursor cursor = reader.Read(columns); cursor.MoveNext();)
+        {
+            for (int row = 0; row < cursor.RowCount; row++)
+            {
+                yield return string.Join(';', columns.Select(c => Get(cursor[c], row, cursor.Names(c))));
+            }
+        }
     }
 
     /// <summary>The value of a buffer's row, as a plain value.</summary>

@@ -123,16 +123,12 @@ public sealed class StoredFolderTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         string cells = new ResultsLayout(folder.Path).CellsFolder;
-        Dictionary<string, byte[]> Data() =>
-            Directory.GetFiles(cells).ToDictionary(path => path, path => WithoutFooter(File.ReadAllBytes(path)));
+        Dictionary<string, string> Data() =>
+            Directory.GetFiles(cells, "*.parquet").ToDictionary(path => path, path => string.Join('\n', Parquet.TestTable.LinesOf(path)));
         var before = Data();
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
         Assert.Equal(before, Data());
     }
-
-    /// <summary>The data of a Parquet file. Its footer explains the columns, and may do so in other words.</summary>
-    private static byte[] WithoutFooter(byte[] file) =>
-        file.Length > 8 && file.AsSpan(0, 4).SequenceEqual("PAR1"u8) ? file[..^(BitConverter.ToInt32(file, file.Length - 8) + 8)] : file;
 
     /// <summary>The report of a new folder shows each value separately.</summary>
     [Fact]

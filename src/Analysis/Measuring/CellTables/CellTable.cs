@@ -11,13 +11,13 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
 
     internal IEnumerable<RowColumn> Columns => columns.Select(column => column.Column);
 
-    /// <summary>The table as a Parquet file, with file-level metadata. Equal counts give equal bytes.</summary>
+    /// <summary>The table as a compressed Parquet file, with file-level metadata. Equal counts give equal bytes.</summary>
     /// <param name="metadata">Ordered pairs with distinct keys.</param>
     /// <param name="group">Room for a row group, which several tables can reuse.</param>
     internal byte[] ToParquet(IEnumerable<KeyValuePair<string, string>> metadata, List<CellRow> group)
     {
         var schema = new TableSchema(Columns.Select(column => column.ToColumn()));
-        var writer = ITableWriter.For(schema);
+        using var writer = new CompressedTableWriter(schema);
         using var file = new MemoryStream();
         writer.Begin(file, [.. metadata, .. Columns.Select(column => column.Metadata)]);
         RowGroupBuffer? buffer = null;

@@ -48,33 +48,6 @@ internal static class BitPacker
         BinaryPrimitives.WriteUInt64LittleEndian(target, pending);
     }
 
-    /// <summary>Unpacks values of 0 to 8 bits from a bit offset. The input needs eight bytes of padding.</summary>
-    public static void Unpack(ReadOnlySpan<byte> bytes, long bit, int width, Span<byte> target)
-    {
-        // All groups start at the same bit within a byte. One word always covers at least seven values.
-        int shift = (int)(bit & 7), i = 0;
-        ulong low4 = Ones(4 * width), low2 = Ones(2 * width) * 0x1_0000_0001, low1 = Ones(width) * 0x0001_0001_0001_0001;
-        if (width + (shift == 0 ? 0 : 1) <= 8)
-        {
-            for (int at = (int)(bit >> 3); i + 8 <= target.Length; i += 8, at += width)
-            {
-                // Spreads the values in three steps: 1×8, 2×4, 4×2, 8×1.
-                ulong word = BinaryPrimitives.ReadUInt64LittleEndian(bytes[at..]) >> shift;
-                word = (word & low4) | (word >> (4 * width) & low4) << 32;
-                word = (word & low2) | (word >> (2 * width) & low2) << 16;
-                word = (word & low1) | (word >> width & low1) << 8;
-                BinaryPrimitives.WriteUInt64LittleEndian(target[i..], word);
-            }
-        }
-
-        uint mask = (uint)Ones(width);
-        for (bit += (long)i * width; i < target.Length; i++, bit += width)
-        {
-            int at = (int)(bit >> 3);
-            target[i] = (byte)((uint)BinaryPrimitives.ReadUInt16LittleEndian(bytes[at..]) >> (int)(bit & 7) & mask);
-        }
-    }
-
     private static void PackBytes(ReadOnlySpan<byte> values, int width, Span<byte> target)
     {
         for (; values.Length >= 8; values = values[8..], target = target[width..])
@@ -99,6 +72,4 @@ internal static class BitPacker
         eight = (eight & 0x0000FFFF0000FFFF) | (eight & 0xFFFF0000FFFF0000) >> (16 - (2 * width));
         return (eight & 0x00000000FFFFFFFF) | (eight & 0xFFFFFFFF00000000) >> (32 - (4 * width));
     }
-
-    private static ulong Ones(int count) => (1UL << count) - 1;
 }

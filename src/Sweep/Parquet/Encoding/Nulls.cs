@@ -5,7 +5,7 @@ using System.Runtime.Intrinsics;
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
-/// Converts between rows and Parquet's layout for optional columns: non-NULL values, plus a validity bit per row, lowest first.
+/// Converts rows to Parquet's layout for optional columns: non-NULL values, plus a validity bit per row, lowest first.
 /// </summary>
 internal static class Nulls
 {
@@ -66,19 +66,6 @@ internal static class Nulls
                 target[next] = some[i];
                 next += bits >> i & 1;
             }
-        }
-    }
-
-    /// <summary>
-    /// Spreads the first <paramref name="present"/> values to their rows in place, last first. NULL rows get <paramref name="none"/>.
-    /// </summary>
-    public static void Insert<T>(Span<T> rows, int present, ReadOnlySpan<ulong> validity, T none)
-        where T : unmanaged
-    {
-        // Once as many values as rows are left, they are all in place.
-        for (int row = rows.Length - 1; row >= present; row--)
-        {
-            rows[row] = (validity[row >> 6] >> (row & 63) & 1) != 0 ? rows[--present] : none;
         }
     }
 }

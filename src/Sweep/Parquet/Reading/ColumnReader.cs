@@ -1,312 +1,158 @@
-using System.Buffers.Binary;
-using System.Runtime.CompilerServices;
+using System.Buffers;
 using System.Runtime.InteropServices;
-using System.Text.Unicode;
 
 namespace WalSweep.Sweep.Parquet;
 
-/// <summary>Reads a column into a buffer in batches. Each row group has one data page, optionally preceded by a dictionary page.</summary>
-internal sealed class ColumnReader(Column column, int columnIndex)
+/// <summary>Has Parquet.Net decode a column one row group at a time, and hands out the values in batches.</summary>
+internal sealed class ColumnReader(Column column, int index)
 {
-    private readonly ChunkPages _pages = new();
-    private readonly DeltaDecoder _deltas = new();
-    private readonly NameReader _names = new(column);
-    private readonly long[] _numbers = new long[column.Type == ColumnType.Int32 ? TableCursor.BatchRows : 0];
-    private Place _place = null!;
-    private byte[] _dictionary = [];
-    private int _entryCount;
-    private HybridDecoder _levels;
-    private HybridDecoder _codes;
-    private int _rowsLeft;
-    private long _bit;
+    private readonly NameNumbers _names = new(column);
+
+    // The row group's non-NULL values. An enumeration passes through the integers into the bytes.
+    private int[] _int32s = [];
+    private long[] _int64s = [];
+    private double[] _doubles = [];
+    private bool[] _flags = [];
+    private byte[] _bytes = [];
+    private ReadOnlyMemory<char>[] _strings = [];
+    private int[] _levels = [];
+    private bool _isAllNull;
+    private int _nextRow;
+    private int _nextValue;
 
     /// <summary>The current batch.</summary>
     public ColumnBuffer Target { get; } = new(column, TableCursor.BatchRows, TableCursor.BatchRows);
 
     public IReadOnlyList<string> Names => _names.Names;
 
-    public void Begin(ByteSource source, RowGroupInfo group, int number)
+    public void Begin(TableDecoder table, int group)
     {
-        if (_place?.File != source.Name)
+        var place = new Place(table.Source.Name, $"column '{column.Name}'") { RowGroup = group };
+        var (chunk, rows) = (table.File.RowGroups[group].Columns[index], (int)table.File.RowGroups[group].RowCount);
+        (_nextRow, _nextValue, _isAllNull) = (0, 0, column.IsOptional && chunk.Statistics.NullCount == rows);
+        using IMemoryOwner<byte> rented = MemoryPool<byte>.Shared.Rent((int)chunk.StoredBytes);
+        Memory<byte> bytes = rented.Memory[..(int)chunk.StoredBytes];
+        table.Source.Read(chunk.Offset, bytes.Span, place);
+        try
         {
-            _place = new Place(source.Name, $"column '{column.Name}'");
-        }
+            PageHeader first = new ChunkCheck(column, chunk, place).Check(bytes.Span, rows);
+            if (column.Type == ColumnType.Enumeration && !chunk.IsCompressed)
+            {
+                _names.ReplaceNames(bytes.Span[first.ContentStart..first.End], first.ValueCount);
+            }
 
-        _place.RowGroup = number;
-        _pages.Begin(source, group.Columns[columnIndex], _place);
-        _pages.Next();
-        _entryCount = 0;
-        if (_pages.IsDictionary)
+            if (!_isAllNull)
+            {
+                Decode(table, group, bytes, rows, chunk.IsCompressed);
+            }
+        }
+        catch (Exception error) when (TableDecoder.IsDamage(error))
         {
-            ReadDictionary();
-            _pages.Next();
+            throw place.Error(chunk.Offset, error is InvalidDataException ? error.Message : $"it cannot be decoded: {error.Message}");
         }
-
-        if (_pages.IsDictionary || _pages.ValueCount != group.RowCount || !_pages.IsAtEnd)
-        {
-            throw Error($"expected one page with the values of {group.RowCount} rows, found another dictionary, {_pages.ValueCount} "
-                + "values or more pages");
-        }
-
-        _rowsLeft = _pages.ValueCount;
-        BeginValues(column.IsOptional ? BeginLevels() : 0);
     }
 
     /// <summary>The caller ensures that the rows exist and fit the buffer.</summary>
     public void Read(int rows)
     {
-        int present = rows;
-        if (column.IsOptional)
-        {
-            Target.Validity.AsSpan(0, (rows + 63) >> 6).Clear();
-            present = _levels.ReadBits(Target.Validity, rows);
-            if (present < 0)
-            {
-                throw Error("the definition levels end too early, or are malformed");
-            }
-        }
-
         switch (column.Type)
         {
             case ColumnType.Int32:
-                Read(Target.Int32s, rows, present, 0);
+                Copy(_int32s, Target.Int32s.AsSpan(0, rows), 0);
                 break;
             case ColumnType.Int64:
-                Read(Target.Int64s, rows, present, 0);
+                Copy(_int64s, Target.Int64s.AsSpan(0, rows), 0);
                 break;
             case ColumnType.Double:
-                Read(Target.Doubles, rows, present, double.NaN);
+                Copy(_doubles, Target.Doubles.AsSpan(0, rows), double.NaN);
                 break;
             default:
-                Read(Target.Bytes, rows, present, (byte)0);
+                Span<byte> bytes = column.Type == ColumnType.Boolean ? MemoryMarshal.AsBytes(_flags.AsSpan()) : _bytes;
+                Copy(bytes, Target.Bytes.AsSpan(0, rows), (byte)0);
                 break;
         }
 
-        _rowsLeft -= rows;
-        if (_rowsLeft == 0 && _pages.Encoding == PageEncoding.Plain && (_bit + 7) >> 3 != _pages.Content.Length)
-        {
-            throw Error($"expected the page to end after its values, but {_pages.Content.Length - (_bit >> 3)} bytes are left");
-        }
+        _nextRow += rows;
     }
 
-    private void Read<T>(T[] values, int rows, int present, T none)
-        where T : unmanaged
+    private void Decode(TableDecoder table, int group, Memory<byte> bytes, int rows, bool isCompressed)
     {
-        Span<T> target = values.AsSpan(0, present);
-        if (present > 0)
+        switch (column.Type)
         {
-            switch (_pages.Encoding)
-            {
-                case PageEncoding.Plain:
-                    ReadPlain(target);
-                    break;
-                case PageEncoding.DeltaBinaryPacked:
-                    ReadDeltas(target);
-                    break;
-                default:
-                    ReadCodes(target);
-                    break;
-            }
-        }
-
-        if (present < rows)
-        {
-            Nulls.Insert(values.AsSpan(0, rows), present, Target.Validity, none);
-        }
-    }
-
-    private void ReadPlain<T>(Span<T> target)
-        where T : unmanaged
-    {
-        int width = column.Type == ColumnType.Boolean ? 1 : 8 * Unsafe.SizeOf<T>();
-        long end = _bit + ((long)target.Length * width);
-        if (end > _pages.Content.Length * 8L)
-        {
-            throw Error($"expected {target.Length} more values in the page");
-        }
-
-        if (width == 1)
-        {
-            BitPacker.Unpack(_pages.PaddedContent, _bit, 1, MemoryMarshal.AsBytes(target));
-        }
-        else
-        {
-            _pages.Content[(int)(_bit >> 3)..(int)(end >> 3)].CopyTo(MemoryMarshal.AsBytes(target));
-        }
-
-        _bit = end;
-    }
-
-    private void ReadDeltas<T>(Span<T> target)
-        where T : unmanaged
-    {
-        Span<long> numbers = typeof(T) == typeof(long) ? MemoryMarshal.Cast<T, long>(target) : _numbers.AsSpan(0, target.Length);
-        if (!_deltas.Read(numbers))
-        {
-            throw Error("the delta-encoded numbers end too early, or are malformed");
-        }
-
-        if (typeof(T) == typeof(int))
-        {
-            Span<int> narrow = MemoryMarshal.Cast<T, int>(target);
-            for (int i = 0; i < narrow.Length; i++)
-            {
-                narrow[i] = (int)numbers[i];
-            }
-        }
-    }
-
-    private void ReadCodes<T>(Span<T> target)
-        where T : unmanaged
-    {
-        ReadOnlySpan<T> entries = MemoryMarshal.Cast<byte, T>(_dictionary)[.._entryCount];
-        bool isSound = typeof(T) == typeof(byte) && _names.AreInOrder && _codes.Width <= 8
-            ? _codes.ReadCodes(MemoryMarshal.AsBytes(target), _entryCount)
-            : _codes.ReadEntries(entries, target);
-        if (!isSound)
-        {
-            throw Error(_codes.CodeWithoutEntry < 0
-                ? "the indices end too early, or are malformed"
-                : $"expected indices of a dictionary of {_entryCount} values, found {_codes.CodeWithoutEntry}");
-        }
-    }
-
-    private void ReadDictionary()
-    {
-        ReadOnlySpan<byte> content = _pages.Content;
-        int size = column.Type switch
-        {
-            ColumnType.Int32 => sizeof(int),
-            ColumnType.Int64 or ColumnType.Double => sizeof(long),
-            ColumnType.Enumeration => 0,
-            _ => throw Error("expected no dictionary for booleans"),
-        };
-        if (size > 0 && (long)_pages.ValueCount * size != content.Length)
-        {
-            throw Error($"expected a dictionary of {(long)_pages.ValueCount * size} bytes, found {content.Length}");
-        }
-
-        Span<byte> target = ByteBuffer.Sized(ref _dictionary, content.Length);
-        if (size > 0)
-        {
-            content.CopyTo(target);
-        }
-        else
-        {
-            _names.Read(content, _pages.ValueCount, target, _place, _pages.ContentOffset);
-        }
-
-        _entryCount = _pages.ValueCount;
-    }
-
-    /// <returns>Where the values begin in the page.</returns>
-    private int BeginLevels()
-    {
-        int left = _pages.Content.Length - sizeof(uint);
-        uint length = left >= 0 ? BinaryPrimitives.ReadUInt32LittleEndian(_pages.Content) : uint.MaxValue;
-        if (length > left)
-        {
-            throw Error("the definition levels do not fit in the page");
-        }
-
-        int end = sizeof(uint) + (int)length;
-        _levels = new HybridDecoder(_pages.PaddedContent, sizeof(uint), end, 1);
-        return end;
-    }
-
-    private void BeginValues(int start)
-    {
-        int end = _pages.Content.Length;
-        switch (_pages.Encoding)
-        {
-            case PageEncoding.Plain when column.Type != ColumnType.Enumeration:
-                _bit = start * 8L;
+            case ColumnType.Int32:
+                Into(ref _int32s);
                 break;
-            case PageEncoding.RleDictionary when column.Type != ColumnType.Boolean:
-                int width = start < end ? _pages.Content[start] : int.MaxValue;
-                if (width > 31)
+            case ColumnType.Int64:
+                Into(ref _int64s);
+                break;
+            case ColumnType.Double:
+                Into(ref _doubles);
+                break;
+            case ColumnType.Boolean:
+                Into(ref _flags);
+                break;
+            case ColumnType.Enumeration when isCompressed:
+                Into(ref _strings);
+                Span<byte> numbers = ByteBuffer.Sized(ref _bytes, rows)[..(column.IsOptional ? _levels.AsSpan(0, rows).Count(1) : rows)];
+                for (int i = 0; i < numbers.Length; i++)
                 {
-                    throw Error("expected the width of dictionary indices, at most 31 bits");
-                }
-
-                _codes = new HybridDecoder(_pages.PaddedContent, start + 1, end, width);
-                break;
-            case PageEncoding.DeltaBinaryPacked when column.Type is ColumnType.Int32 or ColumnType.Int64:
-                if (!_deltas.Begin(_pages.PaddedContent, start, end) || _deltas.ValuesLeft > _rowsLeft)
-                {
-                    throw Error("the delta-encoded numbers have a malformed header");
+                    numbers[i] = (byte)_names.NumberOf(_strings[i].Span);
                 }
 
                 break;
             default:
-                throw Error($"expected a supported encoding of {column.Type}, found {(int)_pages.Encoding}");
+                Into(ref _int32s);
+                ColumnScan.Offsets<int>(_int32s.AsSpan(0, rows), 0, ByteBuffer.Sized(ref _bytes, rows));
+                break;
+        }
+
+        void Into<T>(ref T[] values)
+            where T : struct
+        {
+            Span<T> target = ByteBuffer.Sized(ref values, rows);
+            Memory<int>? levels = null;
+            if (column.IsOptional)
+            {
+                // Parquet.Net accepts fewer values than the levels promise, which must not expose those of the previous row group.
+                target.Clear();
+                ByteBuffer.Sized(ref _levels, rows);
+                levels = _levels.AsMemory(0, rows);
+            }
+
+            table.Decode(group, index, bytes, values.AsMemory(0, rows), levels);
         }
     }
 
-    private ParquetFormatException Error(string problem) => _place.Error(_pages.ContentOffset, problem);
-}
-
-/// <summary>
-/// Maps each row group's dictionary to an enumeration's declared numbers. If none are declared, names are numbered as they appear.
-/// </summary>
-internal sealed class NameReader(Column column)
-{
-    private const int _maxNameBytes = 1024;
-    private readonly List<byte[]> _bytes = [.. column.NameBytes];
-    private readonly List<string> _names = [.. column.Names];
-
-    /// <summary>The names by number; append-only.</summary>
-    public IReadOnlyList<string> Names => _names;
-
-    /// <summary>Whether the last dictionary needs no renumbering, as in files written here.</summary>
-    public bool AreInOrder { get; private set; }
-
-    /// <summary>Maps a dictionary of length-prefixed strings to <paramref name="numbers"/>. Place and offset are for errors.</summary>
-    public void Read(ReadOnlySpan<byte> content, int count, Span<byte> numbers, Place place, long offset)
+    private void Copy<T>(ReadOnlySpan<T> values, Span<T> rows, T none)
     {
-        AreInOrder = true;
-        for (int i = 0; i < count; i++)
+        if (!column.IsOptional)
         {
-            int left = content.Length - sizeof(int);
-            uint length = left >= 0 ? BinaryPrimitives.ReadUInt32LittleEndian(content) : 0;
-            if (left < 0 || length > Math.Min(left, _maxNameBytes))
+            values.Slice(_nextRow, rows.Length).CopyTo(rows);
+            return;
+        }
+
+        if (_isAllNull)
+        {
+            Array.Clear(Target.Validity);
+            rows.Fill(none);
+            return;
+        }
+
+        ReadOnlySpan<int> levels = _levels.AsSpan(_nextRow, rows.Length);
+        int next = _nextValue;
+        for (int start = 0; start < rows.Length; start += 64)
+        {
+            ulong valid = 0;
+            for (int row = start, end = Math.Min(start + 64, rows.Length); row < end; row++)
             {
-                throw place.Error(offset, $"expected {count} strings of at most {_maxNameBytes} bytes in the dictionary");
+                bool hasValue = levels[row] == 1;
+                rows[row] = hasValue ? values[next++] : none;
+                valid |= (hasValue ? 1UL : 0) << (row & 63);
             }
 
-            numbers[i] = NumberOf(content.Slice(sizeof(int), (int)length), place, offset);
-            AreInOrder &= numbers[i] == i;
-            content = content[(sizeof(int) + (int)length)..];
+            Target.Validity[start >> 6] = valid;
         }
 
-        if (!content.IsEmpty)
-        {
-            throw place.Error(offset, $"expected the dictionary to end after {count} strings, but {content.Length} bytes are left");
-        }
-    }
-
-    private byte NumberOf(ReadOnlySpan<byte> name, Place place, long offset)
-    {
-        for (int i = 0; i < _bytes.Count; i++)
-        {
-            if (name.SequenceEqual(_bytes[i]))
-            {
-                return (byte)i;
-            }
-        }
-
-        if (column.Names.Count > 0)
-        {
-            throw place.Error(offset, $"expected one of {string.Join(", ", column.Names)}, found '{Encoding.UTF8.GetString(name)}'");
-        }
-
-        if (_names.Count == Column.MaxNames || !Utf8.IsValid(name))
-        {
-            throw place.Error(offset, $"expected at most {Column.MaxNames} distinct UTF-8 strings in an enumeration");
-        }
-
-        _bytes.Add(name.ToArray());
-        _names.Add(Encoding.UTF8.GetString(name));
-        return (byte)(_names.Count - 1);
+        _nextValue = next;
     }
 }

@@ -18,6 +18,11 @@ public sealed record RowGroupInfo(long FirstRow, long RowCount, IReadOnlyList<Ch
 public sealed record ChunkInfo(ChunkStatistics Statistics, long StoredBytes)
 {
     internal long Offset { get; init; }
+
+    /// <summary>Null if each page has its own checksum instead, as uncompressed pages do.</summary>
+    internal string? Checksum { get; init; }
+
+    internal bool IsCompressed => Checksum is not null;
 }
 
 /// <summary>

@@ -1,20 +1,21 @@
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
-/// Reads <see cref="ParquetTableWriter"/>'s files; damaged or foreign ones throw <see cref="ParquetFormatException"/>. Whatever a file
-/// claims, each column uses at most 4 MiB for a page and 4 MiB for a dictionary.
+/// Reads walsweep's Parquet files with Parquet.Net; damaged or foreign ones throw <see cref="ParquetFormatException"/>. Whatever a file
+/// claims, a page has at most 4 MiB, and each column holds one row group of at most 131,072 values.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class TableReader : IDisposable
 {
     private readonly ByteSource _source;
+    private readonly TableDecoder _decoder;
 
     private TableReader(ByteSource source)
     {
         _source = source;
         try
         {
-            File = FooterReader.Read(source);
+            _decoder = new TableDecoder(source);
         }
         catch
         {
@@ -24,7 +25,7 @@ public sealed class TableReader : IDisposable
     }
 
     /// <summary>The footer.</summary>
-    public FileMetadata File { get; }
+    public FileMetadata File => _decoder.File;
 
     /// <summary>The file's name in errors.</summary>
     public string Name => _source.Name;
@@ -56,10 +57,14 @@ public sealed class TableReader : IDisposable
     }
 
     /// <summary>Reuses the cursor and buffers of another file with the same columns.</summary>
-    internal void Continue(TableCursor cursor) => cursor.Begin(_source, File);
+    internal void Continue(TableCursor cursor) => cursor.Begin(_decoder);
 
     /// <inheritdoc/>
-    public void Dispose() => _source.Dispose();
+    public void Dispose()
+    {
+        _decoder.Dispose();
+        _source.Dispose();
+    }
 }
 
 /// <summary>Reads selected columns in batches, reusing its buffers.</summary>
@@ -72,7 +77,7 @@ public sealed class TableCursor
     private readonly ColumnReader[] _columns;
     private readonly int _batchRows;
     private readonly Func<RowGroupInfo, bool>? _rowGroups;
-    private ByteSource _source = null!;
+    private TableDecoder _decoder = null!;
     private FileMetadata _file = null!;
     private long _groupRowsLeft;
 
@@ -98,7 +103,7 @@ public sealed class TableCursor
     /// <summary>The row group of the batch.</summary>
     public int RowGroup { get; private set; } = -1;
 
-    internal string File => _source.Name;
+    internal string File => _decoder.Source.Name;
 
     /// <summary>A column's values, by its position in the request.</summary>
     public ColumnBuffer this[int index] => _columns[index].Target;
@@ -128,11 +133,12 @@ public sealed class TableCursor
                 continue;
             }
 
-            _groupRowsLeft = group.RowCount;
             foreach (ColumnReader column in _columns)
             {
-                column.Begin(_source, group, RowGroup);
+                column.Begin(_decoder, RowGroup);
             }
+
+            _groupRowsLeft = group.RowCount;
         }
 
         int rows = (int)Math.Min(_batchRows, _groupRowsLeft);
@@ -146,9 +152,9 @@ public sealed class TableCursor
         return true;
     }
 
-    internal void Begin(ByteSource source, FileMetadata file)
+    internal void Begin(TableDecoder decoder)
     {
-        (_source, _file) = (source, file);
+        (_decoder, _file) = (decoder, decoder.File);
         (RowCount, FirstRow, RowGroup, _groupRowsLeft) = (0, 0, -1, 0);
     }
 }

@@ -23,7 +23,7 @@ public sealed class ParquetTableWriter : ITableWriter
     /// <inheritdoc/>
     public void Begin(Stream output, IReadOnlyList<KeyValuePair<string, string>> metadata)
     {
-        var keys = new HashSet<string>(StringComparer.Ordinal) { Format.FooterChecksumKey };
+        var keys = new HashSet<string>(StringComparer.Ordinal) { Format.FooterChecksumKey, Format.ChunkChecksumsKey };
         foreach (KeyValuePair<string, string> pair in metadata)
         {
             if (!keys.Add(pair.Key))
@@ -90,8 +90,7 @@ public sealed class ParquetTableWriter : ITableWriter
 }
 
 /// <summary>
-/// Writes tables one at a time: <see cref="Begin"/>, any number of <see cref="WriteRowGroup"/>, <see cref="End"/>. All writing uses this
-/// interface, so <see cref="For"/> can substitute another writer.
+/// Writes tables one at a time: <see cref="Begin"/>, any number of <see cref="WriteRowGroup"/>, <see cref="End"/>.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface ITableWriter

@@ -34,19 +34,18 @@ public sealed class CountingCostTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// One thread counts files of 2 and of 20 row groups in turn, and its allocations per file are recorded. Recompilation changes that
-    /// number now and then. In between, both kinds of file allocate exactly the same, whereas any allocation per row group would show
-    /// up 18 more times.
+    /// One thread counts files with a small and a large row group in turn, and its allocations per file are recorded. Parquet.Net
+    /// allocates a little for each page, but a single byte per row would show.
     /// </summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Twenty_row_groups_allocate_no_more_than_two(bool isOfOneMap)
+    public void Allocations_do_not_grow_with_the_rows_of_a_row_group(bool isOfOneMap)
     {
-        const int PerGroup = 100;
-        int[] groups = [.. Enumerable.Repeat((int[])[2, 20], 6).SelectMany(kinds => kinds), 2];
-        var sample = SampleOf(seed: 21, groups.Sum() * PerGroup);
-        byte[][] files = [.. groups.Select((count, index) => sample.Write(groups[..index].Sum() * PerGroup, count * PerGroup, PerGroup))];
+        const int Unit = 400;
+        int[] sizes = [.. Enumerable.Repeat((int[])[2, 20], 3).SelectMany(kinds => kinds), 2];
+        var sample = SampleOf(seed: 21, sizes.Sum() * Unit);
+        byte[][] files = [.. sizes.Select((count, index) => sample.Write(sizes[..index].Sum() * Unit, count * Unit, count * Unit))];
         var (opening, opened) = (new long[files.Length], new long[files.Length]);
         var scan = RowScan.Open([.. files.Select((_, index) => $"file {index}")], index =>
         {
@@ -61,12 +60,12 @@ public sealed class CountingCostTests(ITestOutputHelper output)
         var counted = rows.OutsideCount(0)
             + Enumerable.Range(0, rows.X.CellCount * rows.Y.CellCount)
                 .Sum(cell => rows.CellAt(0, cell % rows.X.CellCount, cell / rows.X.CellCount).Total);
-        Assert.Equal(groups.Sum() * PerGroup, counted);
+        Assert.Equal(sizes.Sum() * Unit, counted);
         long[] costs = [.. Enumerable.Range(1, files.Length - 2).Select(index => opening[index + 1] - opened[index])];
-        output.WriteLine(
-            $"seed 21: bytes for files of {string.Join(" and ", groups[1..3])} row groups in turn: {string.Join(", ", costs)}");
-        Assert.InRange(costs.Min(), 0, 64 << 10);
-        Assert.Contains(costs.Zip(costs.Skip(1)), neighbours => neighbours.First == neighbours.Second);
+        output.WriteLine($"seed 21: bytes for large and small files in turn: {string.Join(", ", costs)}");
+        var (large, small) = (costs.Where((_, index) => index % 2 == 0).Min(), costs.Where((_, index) => index % 2 == 1).Min());
+        Assert.InRange(small, 0, 512 << 10);
+        Assert.InRange(large, 0, small + (3 * 18 * Unit));
     }
 
     /// <summary>Covers maps of scenarios and of trials, limits, pairs, and every kind of outcome.</summary>
