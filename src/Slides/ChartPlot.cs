@@ -1,5 +1,7 @@
 using ScottPlot;
+using ScottPlot.AxisPanels;
 using ScottPlot.Rendering.RenderActions;
+using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
 using Palette = WalSweep.Analysis.Charts.Palette;
@@ -21,14 +23,16 @@ internal static class ChartPlot
             PlotFonts.Apply(axis.Label, 1.03f * textPx, PlotStyles.Ink);
             PlotFonts.Apply(axis.TickLabelStyle, textPx, PlotStyles.Muted);
             (axis.FrameLineStyle.Color, axis.FrameLineStyle.Width) = (frame, MathF.Round(scale));
-            axis.FrameLineStyle.StrokeCap = SkiaSharp.SKStrokeCap.Square;
+            axis.FrameLineStyle.StrokeCap = SKStrokeCap.Square;
             axis.MajorTickStyle = new() { Color = frame, Width = MathF.Round(scale), Length = 4 * scale };
             axis.MinorTickStyle = new() { Color = Colors.Transparent, Length = 4 * scale };
         }
 
-        // ScottPlot leaves no room for the tick marks of a vertical axis.
-        var left = (ScottPlot.AxisPanels.AxisBase)plot.Axes.Left;
+        // ScottPlot's gaps do not grow with the text, and it leaves no room for the tick marks of a vertical axis.
+        var (left, bottom) = ((AxisBase)plot.Axes.Left, (AxisBase)plot.Axes.Bottom);
         left.PaddingBetweenTickAndAxisLabels = left.EmptyLabelPadding = new(3 + (4 * scale));
+        bottom.PaddingBetweenTickAndAxisLabels = new(2.5f * scale);
+        (left.TickLabelStyle.OffsetX, bottom.TickLabelStyle.OffsetY) = (-scale, 1.5f * scale);
         plot.Axes.Right.MinimumSize = textPx;
         plot.Axes.Top.MinimumSize = plot.Axes.Top.MaximumSize = 0.5f * textPx;
         PlotFonts.Apply(plot.Axes.Title.Label, scale * (float)Theme.DetailSizePx, PlotStyles.Ink, isBold: true);
@@ -39,6 +43,7 @@ internal static class ChartPlot
         (legend.FontName, legend.FontSize, legend.FontColor) = (PlotFonts.Name, textPx, PlotStyles.Ink);
         (legend.OutlineWidth, legend.ShadowColor, legend.TightHorizontalWrapping) = (0, Colors.Transparent, true);
         (legend.SymbolWidth, legend.SymbolPadding, legend.InterItemPadding) = (22 * scale, 5 * scale, new(14 * scale, scale));
+        plot.RenderManager.RenderStarting += (_, pack) => pack.Paint.SKFont.Hinting = SKFontHinting.None;
         DrawOnlyOnce(plot.RenderManager.RenderActions);
         return plot;
     }
@@ -61,12 +66,13 @@ internal static class ChartPlot
         SetAxes(plot, chart.X, chart.Y);
         SetHeading(plot, chart.Heading);
         plot.Grid.IsVisible = chart.HasGrid;
+        plot.Legend.FontName = PlotFonts.NameFor(string.Concat(chart.Series.Select(series => DisplayText.Clean(series.Label))));
         new ChartShapes(plot, chart, styles).AddAll();
         return plot;
     }
 
     /// <summary>Draws a plot on a part of a canvas, and keeps what is already there.</summary>
-    internal static void Draw(Plot plot, SkiaSharp.SKCanvas canvas, PixelRect box)
+    internal static void Draw(Plot plot, SKCanvas canvas, PixelRect box)
     {
         (plot.RenderManager.ClearCanvasBeforeEachRender, plot.FigureBackground.Color) = (false, Colors.Transparent);
         plot.Render(canvas, box);

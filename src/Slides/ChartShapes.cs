@@ -8,11 +8,16 @@ namespace WalSweep.Slides;
 /// <summary>Adds the bars, bands and lines of a chart to its plot.</summary>
 internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
 {
-    private const double _shortestBar = 0.008;
+    private const double _shortestBar = 0.014;
     private const float _dotPx = 5, _notePx = 8.5f;
 
     internal void AddAll()
     {
+        foreach (var (x, style) in chart.VerticalLines)
+        {
+            plot.Add.VerticalLine(chart.X.Axis.DrawnAt(x)).LineStyle = styles.Line(style);
+        }
+
         foreach (var bar in chart.Bars)
         {
             AddBar(bar);
@@ -21,6 +26,10 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
         foreach (var series in chart.Series)
         {
             AddBand(series);
+        }
+
+        foreach (var series in chart.Series)
+        {
             AddLine(series);
         }
     }

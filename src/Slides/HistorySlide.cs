@@ -1,3 +1,4 @@
+using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Readers;
@@ -30,8 +31,11 @@ internal static class HistorySlide
         var steps = history.Peaks(0, history.SpanS, _parts)
             .SelectMany((peak, part) => new ChartPoint[] { new(part * partS, peak), new((part + 1) * partS, peak) });
         var series = new Series("", 2, [.. steps]) { Emphasis = "history" };
-        var chart = new Chart(time, rate, [series]) { Behind = [(canvas, area) => DrawMark(canvas, area, outage)] };
-        var charts = new SlideCharts(chart) { StyleRules = ".ws .history{stroke-width:1.3px;stroke-dasharray:none}\n" };
+        var charts = new SlideCharts(new Chart(time, rate, [series]))
+        {
+            StyleRules = ".ws .history{stroke-width:1.3px;stroke-dasharray:none}\n",
+            Finish = (row, styles) => AddMark(row.Plots[0], styles, time.Axis, outage),
+        };
         return new Slide(title, origin, (canvas, box) => charts.Draw(canvas, box with { Right = box.Right - _rightPx })).ToPng();
     }
 
@@ -43,17 +47,18 @@ internal static class HistorySlide
         var relative => relative,
     };
 
-    private static void DrawMark(ICanvas canvas, PlotArea area, (double StartS, double LengthS, string Label) outage)
+    private static void AddMark(Plot plot, PlotStyles styles, Axis time, (double StartS, double LengthS, string Label) outage)
     {
-        var left = Math.Min(area.X.FractionOf(outage.StartS), 1 - _leastMarkShare);
-        var right = Math.Clamp(area.X.FractionOf(outage.StartS + outage.LengthS), left + _leastMarkShare, 1);
-        var box = area.Box;
-        canvas.Rectangle(box with { X = box.X + (left * box.Width), Width = (right - left) * box.Width }, VersionTheme.BandOf(0));
+        var left = Math.Min(time.FractionOf(outage.StartS), 1 - _leastMarkShare);
+        var right = Math.Clamp(time.FractionOf(outage.StartS + outage.LengthS), left + _leastMarkShare, 1);
+        var span = plot.Add.HorizontalSpan(left, right);
+        (span.FillColor, span.LineWidth) = (styles.Fill(VersionTheme.BandOf(0)), 0);
+        plot.MoveToBack(span);
 
         // The label goes on the roomier side, or inside a very wide mark.
         var (x, anchor) = Math.Max(left, 1 - right) < 0.45 ? (left + 0.01, Anchor.Start)
             : left > 1 - right ? (left - 0.01, Anchor.End)
             : (right + 0.01, Anchor.Start);
-        canvas.Text(new(box.X + (x * box.Width), box.Y + 17), outage.Label, "region", anchor);
+        plot.Add.Plottable(new PlotLabel(outage.Label, new(x, 1), styles.Text("region"), anchor) { OffsetY = 17 * styles.Scale });
     }
 }

@@ -1,3 +1,4 @@
+using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
@@ -6,7 +7,7 @@ namespace WalSweep.Slides;
 
 /// <summary>Stacked bars of the outcomes for each value of a setting, best at the bottom.</summary>
 /// <param name="counts">The outcomes by value. A value without scenarios has no bar.</param>
-/// <param name="lineAt">The value at which a line crosses the bars; null for none.</param>
+/// <param name="lineAt">Where a line crosses the bars, from 0 to 1; null for none.</param>
 internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? lineAt)
 {
     // Enough to place a name.
@@ -14,28 +15,31 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
 
     internal static string StyleOf(Fate outcome) => Theme.FateStyle(outcome, Theme.ShadeCount - 2);
 
-    internal void Draw(ICanvas canvas, PlotArea area)
+    internal void AddTo(Plot plot, BoxPx box, PlotStyles styles)
     {
         // Each outcome is one shape that reaches down behind the better ones, so that a PDF viewer shows no seams.
-        var box = area.Box;
-        List<(IEnumerable<List<PointPx>>, string)> regions = [];
         foreach (var outcome in Enumerable.Reverse(Fates.All).Where(outcome => counts.Any(bar => bar[outcome] > 0)))
         {
             List<PointPx> tops = [];
             foreach (var (index, bar) in counts.Index())
             {
-                var (column, top) = (area.CellBox(index, 0), area.YOf(bar.Total == 0 ? 0 : ShareUpTo(bar, outcome)));
-                tops.AddRange([new(column.X, top), new(column.Right, top)]);
+                var top = bar.Total == 0 ? 0 : ShareUpTo(bar, outcome);
+                tops.AddRange([new((double)index / counts.Count, top), new((index + 1.0) / counts.Count, top)]);
             }
 
-            regions.Add(([[new(box.X, box.Bottom), .. tops, new(box.Right, box.Bottom)]], StyleOf(outcome)));
+            MapShapes.AddArea(plot, [new(0, 0), .. tops, new(1, 0)], styles.Fill(StyleOf(outcome)), LineStyle.None);
         }
 
         var labels = new MapLabels(box);
-        List<MapLine> lines = lineAt is { } value ? [new([new(area.XOf(value), box.Y), new(area.XOf(value), box.Bottom)], "curve")] : [];
-        lines.ForEach(line => labels.Avoid(line.Points));
+        if (lineAt is { } x)
+        {
+            plot.Add.VerticalLine(x).LineStyle = styles.Line("halo");
+            plot.Add.VerticalLine(x).LineStyle = styles.Line("curve");
+            labels.Avoid([new(box.X + (x * box.Width), box.Y), new(box.X + (x * box.Width), box.Bottom)]);
+        }
+
         labels.NameCells(counts.Count, _rows, NameAt);
-        new MapPicture { Regions = regions, Lines = lines, Labels = labels.WithHalos([]) }.Draw(canvas, area);
+        MapShapes.AddNames(plot, labels.WithHalos([]), box, styles);
     }
 
     private string? NameAt(int bar, int row) =>

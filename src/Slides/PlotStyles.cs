@@ -36,6 +36,8 @@ internal sealed class PlotStyles
 
     internal static float ScaleOf(float textPx) => textPx / (float)Theme.NoteSizePx;
 
+    internal static PlotStyles AtScale(float scale, string ownRules) => new(scale * (float)Theme.NoteSizePx, ownRules);
+
     internal Color Fill(string style) => Colour(style, "fill") ?? Colors.Transparent;
 
     internal LineStyle Line(string style) => new(Pixels(style, "stroke-width"), Colour(style, "stroke") ?? Colors.Transparent)

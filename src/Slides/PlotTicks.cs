@@ -27,5 +27,6 @@ internal sealed class PlotTicks(ChartAxis axis, bool hasLabels) : ITickGenerator
         }
 
         Ticks = [.. ticks.Where(tick => tick.Position >= range.Min - _tolerance && tick.Position <= range.Max + _tolerance)];
+        PlotFonts.Cover(labelStyle, string.Concat(ticks.ConvertAll(tick => tick.Label)));
     }
 }

@@ -51,7 +51,7 @@ internal static class RecoverySlide
         // Headroom above 100 % for the line's width.
         var share = chart.Y.Axis;
         var up = chart.Y with { Axis = new Axis(share.Column, share.Label, share.Unit, share.Scale, share.Min, 1.3, 1) };
-        var charts = new SlideCharts(chart with { Y = up, Behind = [Chart.VerticalLine(markS, "edge")] }) { Names = [.. names] };
+        var charts = new SlideCharts(chart with { Y = up, VerticalLines = [(markS, "edge")] }) { Names = [.. names] };
         return new Slide(title, MapFigures.Subtitle(findings), charts.Draw);
     }
 

@@ -10,11 +10,9 @@ internal static class ServerSlide
 {
     private const int _mostColumns = 4;
     private const int _mostRows = 5;
-    private const float _headingPx = 60, _highestRowPx = 150;
+    private const float _marginsPx = 100, _highestRowPx = 150;
 
-    /// <summary>Each bar has its value above it, so frames and ticks would only be in the way.</summary>
     private static readonly string _styles = $$"""
-        .ws .frame,.ws .edge{stroke-opacity:0}
         .ws .plain{fill:{{Palette.Frame(isDark: false)}}}
         .ws .small{font-size:9.3px}
         .ws .smaller{font-size:8px}
@@ -45,10 +43,19 @@ internal static class ServerSlide
             HasGrid = false,
             Bars = [.. names.Select((name, row) => BarOf(group.First(one => one.Name == name), row, ServerStudy.BestOf(group)))],
         });
-        var columns = new SlideCharts(charts) { SharesY = true, StyleRules = _styles };
-        var heightPx = _headingPx + (names.Count * _highestRowPx);
+        var columns = new SlideCharts(charts) { SharesY = true, StyleRules = _styles, Finish = (row, _) => HideFrames(row) };
+        var heightPx = _marginsPx + (names.Count * _highestRowPx);
         return new Slide(ServerText.Title(study), origin, (canvas, box) =>
             columns.Draw(canvas, box with { Bottom = Math.Min(box.Bottom, box.Top + heightPx) })).ToPng();
+    }
+
+    /// <summary>Each bar has its value above it, so frames and ticks would only be in the way.</summary>
+    private static void HideFrames(PlotRow row)
+    {
+        foreach (var axis in row.Plots.SelectMany(plot => plot.Axes.GetAxes()))
+        {
+            axis.FrameLineStyle.Color = axis.MajorTickStyle.Color = ScottPlot.Colors.Transparent;
+        }
     }
 
     private static Bar BarOf(ServerResult result, int row, ServerResult best)

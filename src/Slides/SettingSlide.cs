@@ -32,13 +32,18 @@ internal static class SettingSlide
             ];
         var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
         var outcomes = Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0)));
-        List<LegendItem> legend = [.. outcomes.Select(outcome => LegendItem.OfArea(Fates.Label(outcome), OutcomeBars.StyleOf(outcome)))];
+        var legend = outcomes.Select(outcome => (Fates.Label(outcome), OutcomeBars.StyleOf(outcome))).ToList();
         if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
         {
-            legend.Add(LegendItem.OfLine(SettingWords.Default, "curve") with { SampleWidthPx = 18 });
+            legend.Add((SettingWords.Default, "curve"));
         }
 
-        var charts = new SlideCharts(panels.ConvertAll(panel => ChartOf(panel, found))) { SharesY = true, Legend = legend };
+        var charts = new SlideCharts(panels.ConvertAll(panel => ChartOf(panel, found)))
+        {
+            SharesY = true,
+            Legend = legend,
+            Finish = (row, styles) => AddBars(row, styles, panels),
+        };
         return new Slide(title, MapFigures.Subtitle(findings), charts.Draw);
     }
 
@@ -53,8 +58,17 @@ internal static class SettingSlide
             y = y with { Title = $"{_share.Label} under {found.Version.Label}" };
         }
 
-        var bars = new OutcomeBars(panel.Outcomes, setting.DefaultSetting >= 0 ? setting.Default : null);
-        return new(x, y, []) { Heading = panel.Name, Behind = [bars.Draw] };
+        return new(x, y, []) { Heading = panel.Name };
+    }
+
+    private static void AddBars(PlotRow row, PlotStyles styles, List<Panel> panels)
+    {
+        foreach (var (plot, panel) in row.Plots.Zip(panels))
+        {
+            var setting = panel.Settings.Knob;
+            var bars = new OutcomeBars(panel.Outcomes, setting.DefaultSetting >= 0 ? setting.Axis.DrawnAt(setting.Default) : null);
+            bars.AddTo(plot, row.PageBox, styles);
+        }
     }
 
     /// <summary>Keeps the settings that get at least two bars.</summary>

@@ -1,3 +1,4 @@
+using ScottPlot;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
@@ -25,13 +26,14 @@ public static class SizingSlide
     {
         ArgumentNullException.ThrowIfNull(content);
         var wal = new ChartAxis(WalAxis(content)) { LabelOf = tick => content.HasDecimalUnits ? WithByteUnit(tick.Label) : tick.Label };
-        var share = new Axis("share", "outages that end in catch-up", AxisUnit.None, AxisScale.Linear, 0, 1.04, 1);
+        var share = new Axis("share", "outages that end in catch-up", AxisUnit.None, AxisScale.Linear, -0.02, 1.04, 1);
         List<Series> series = [.. content.Curves.Select((curve, index) => new Series(curve.Label, index, PointsOf(curve, wal.Axis)))];
-        var chart = new Chart(wal, ChartAxis.InQuarters(share), series) { InFront = [(canvas, area) => DrawMarks(canvas, area, content)] };
+        var chart = new Chart(wal, ChartAxis.InQuarters(share), series);
         var charts = new SlideCharts(chart)
         {
             Names = [.. content.Curves.Zip(series, NameOf).OrderByDescending(name => name.At)],
             StyleRules = ".ws .thin{stroke-width:1.2px}\n",
+            Finish = (row, styles) => AddMarks(row.Plots[0], styles, chart, content),
         };
         return new Slide(content.Title, content.Origin, charts.Draw).ToPng();
     }
@@ -78,20 +80,26 @@ public static class SizingSlide
         return [.. points, new(at, share), new(wal.Max, share)];
     }
 
-    /// <summary>Draws the target, and vertical lines with staggered labels near the bottom, away from the curves.</summary>
-    private static void DrawMarks(ICanvas canvas, PlotArea area, SizingSlideContent content)
+    /// <summary>Adds the target, and vertical lines with staggered labels near the bottom, away from the curves.</summary>
+    private static void AddMarks(Plot plot, PlotStyles styles, Chart chart, SizingSlideContent content)
     {
-        var (box, y) = (area.Box, area.YOf(content.TargetShare));
-        canvas.Line([new(box.X, y), new(box.Right, y)], "edge curve1");
-        canvas.Text(new(box.X + 5, y + 14), $"target: {NumberText.ExactPercent(content.TargetShare)}", "note");
+        void AddLabel(PlotLabel label, float rightPx, float downPx)
+        {
+            (label.OffsetX, label.OffsetY) = (rightPx * styles.Scale, downPx * styles.Scale);
+            plot.Add.Plottable(label);
+        }
+
+        var y = chart.Y.Axis.DrawnAt(content.TargetShare);
+        plot.Add.HorizontalLine(y).LineStyle = styles.Line("edge curve1");
+        AddLabel(new($"target: {NumberText.ExactPercent(content.TargetShare)}", new(0, y), styles.Text("note")), 5, 14);
         foreach (var (mark, style, abovePx) in new[] { (content.Today, "curve thin", 9), (content.Recommended, Theme.BandStyle, 27) })
         {
             if (mark is not null)
             {
-                var x = Math.Clamp(area.XOf(mark.Bytes), box.X, box.Right);
-                var (besidePx, anchor) = x > box.X + (0.7 * box.Width) ? (-6, Anchor.End) : (6, Anchor.Start);
-                canvas.Line([new(x, box.Y), new(x, box.Bottom)], style);
-                canvas.Text(new(x + besidePx, box.Bottom - abovePx), mark.Label, $"region {Theme.CoveringStyle}", anchor);
+                var at = new Coordinates(Math.Clamp(chart.X.Axis.DrawnAt(mark.Bytes), 0, 1), chart.Y.Axis.DrawnAt(0));
+                var (besidePx, anchor) = at.X > 0.7 ? (-6, Anchor.End) : (6, Anchor.Start);
+                plot.Add.VerticalLine(at.X).LineStyle = styles.Line(style);
+                AddLabel(new(mark.Label, at, styles.Text($"region {Theme.CoveringStyle}"), anchor), besidePx, -abovePx);
             }
         }
     }

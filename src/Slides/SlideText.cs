@@ -13,6 +13,9 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     /// <summary>The width of a white outline, for text on colour.</summary>
     internal float HaloPx { get; init; }
 
+    /// <summary>The distance between two baselines.</summary>
+    internal float LinePx => 1.3f * SizePx;
+
     /// <summary>Draws one line from its left end.</summary>
     internal void Draw(SKCanvas canvas, string text, float x, float baseline)
     {
@@ -104,6 +107,13 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     /// <summary>The same type, made smaller if the text would not fit otherwise.</summary>
     internal SlideText ShrunkTo(string text, float widthPx, float leastSizePx) =>
         this with { SizePx = Math.Clamp(MathF.Floor(SizePx * widthPx / (WidthPx(text) + 1)), leastSizePx, SizePx) };
+
+    /// <summary>A text that is too wide gets somewhat smaller type, and is then truncated.</summary>
+    internal (string Text, SlideText Font) Within(string text, float widthPx)
+    {
+        var font = ShrunkTo(text, widthPx, leastSizePx: 0.7f * SizePx);
+        return (font.Fitting(text, widthPx), font);
+    }
 
     /// <summary>The text, truncated with an ellipsis if needed.</summary>
     internal string Fitting(string text, float widthPx)

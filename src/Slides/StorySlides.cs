@@ -38,9 +38,7 @@ internal static class StorySlides
             scale -= 0.1f;
         }
 
-        var figure = LaidOut();
         var origin = new SKPoint(box.Left - (scale * MarginPx), box.Top - (1.7f * scale * MarginPx));
-        using var page = new SkiaCanvas(canvas, figure.StyleRules(isDark: false), origin, scale);
-        figure.Draw(page);
+        DiagramPlot.Draw(LaidOut(), canvas, origin, scale);
     }
 }

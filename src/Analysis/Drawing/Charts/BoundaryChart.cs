@@ -26,11 +26,11 @@ internal static class BoundaryChart
         var x = new ChartAxis(kind == BoundaryKind.ReplayRate
             ? new Axis("ratio", ratio, AxisUnit.None, AxisScale.Linear, 0, Math.Ceiling(10 * last) / 10, 1)
             : new Axis("ratio", ratio, AxisUnit.None, AxisScale.Logarithmic, RoundNumber.AtMost(first), RoundUp(last), 1));
-        List<Panel.Layer> lines = [Chart.VerticalLine(1, Theme.BandStyle)];
+        List<(double, string)> lines = [(1, Theme.BandStyle)];
         if (marked is { } limit)
         {
             x = x with { OwnTicks = [(limit, BoundaryVerdict.RatioText(limit))] };
-            lines.Add(Chart.VerticalLine(limit, Theme.CurveStyle(1)));
+            lines.Add((limit, Theme.CurveStyle(1)));
         }
 
         double[] all = [.. curves.SelectMany(curve => curve.Points).Select(point => point.Y)];
@@ -55,7 +55,7 @@ internal static class BoundaryChart
         }
 
         var series = curves.Select(curve => WithinAxes(curve, neverAt)).Where(curve => curve.Points.Count > 0);
-        return new(x with { Title = ratio }, y with { Title = "" }, [.. series]) { Heading = heading, Behind = lines };
+        return new(x with { Title = ratio }, y with { Title = "" }, [.. series]) { Heading = heading, VerticalLines = lines };
     }
 
     internal static Series CurveOf(ProtocolVersion version, int style, IEnumerable<(double Ratio, Measured Found)> points) =>

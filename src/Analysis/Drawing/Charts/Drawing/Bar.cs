@@ -5,7 +5,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A horizontal bar of a <see cref="Chart"/>. Rows count from the top, and each is one unit of the vertical axis.</summary>
 internal sealed record Bar(int Row, double From, double To, string Style)
 {
-    private const double _narrowestPx = 1.5, _notePx = 8.5;
+    private const double _narrowestPx = 1.5;
 
     /// <summary>The share of its row that it fills.</summary>
     internal double Thickness { get; init; } = 0.8;
@@ -15,7 +15,7 @@ internal sealed record Bar(int Row, double From, double To, string Style)
 
     internal string? Tooltip { get; init; }
 
-    /// <summary>Lines of small text. The first is above the bar, and the others are below it.</summary>
+    /// <summary>Lines of small text, on slides only. The first is above the bar, and the others are below it.</summary>
     internal IReadOnlyList<(string Text, string Style)> Notes { get; init; } = [];
 
     internal void Draw(ICanvas canvas, PlotArea area)
@@ -27,11 +27,6 @@ internal sealed record Bar(int Row, double From, double To, string Style)
         if (Band is var (low, high))
         {
             canvas.Line([new(area.XOf(low), middle), new(area.XOf(high), middle)], Theme.BandStyle);
-        }
-
-        foreach (var (line, (text, style)) in Notes.Index())
-        {
-            canvas.Text(new(left, line == 0 ? box.Y - 3 : box.Bottom + (line * _notePx)), text, style);
         }
     }
 }

@@ -12,13 +12,13 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
 
     internal bool HasGrid { get; init; } = true;
 
-    /// <summary>What is drawn behind the series.</summary>
+    /// <summary>What the page draws behind the series. Slides have no layers.</summary>
     internal IReadOnlyList<Panel.Layer> Behind { get; init; } = [];
 
     internal IReadOnlyList<Panel.Layer> InFront { get; init; } = [];
 
-    internal static Panel.Layer VerticalLine(double x, string style) =>
-        (canvas, area) => canvas.Line([new(area.XOf(x), area.Box.Y), new(area.XOf(x), area.Box.Bottom)], style);
+    /// <summary>Lines behind the series, each at a value of the horizontal axis.</summary>
+    internal IReadOnlyList<(double X, string Style)> VerticalLines { get; init; } = [];
 
     /// <summary>Where each series has room for its name; null if it has none.</summary>
     internal List<PointPx?> PlaceNames(BoxPx box)
@@ -31,6 +31,11 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     {
         void DrawSeries(ICanvas canvas, PlotArea area)
         {
+            foreach (var (x, style) in VerticalLines)
+            {
+                canvas.Line([new(area.XOf(x), area.Box.Y), new(area.XOf(x), area.Box.Bottom)], style);
+            }
+
             foreach (var bar in Bars)
             {
                 bar.Draw(canvas, area);

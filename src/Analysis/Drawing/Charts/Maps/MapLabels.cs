@@ -14,6 +14,9 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     internal (PointPx From, PointPx To) Spine =>
         (Middle.Moved(Direction, (RadiusPx - WidthPx) / 2), Middle.Moved(Direction, (WidthPx - RadiusPx) / 2));
 
+    /// <summary>The middle of the baseline.</summary>
+    internal PointPx Baseline => Middle.Moved(Direction.Turned, SizePx / 3);
+
     internal double WidthPx { get; init; } = DisplayText.WidthPx(Text, IsOfEdge ? SizePx : SizePx * DisplayText.BoldFactor);
 
     /// <summary>A curve's name is anchored at the end near the curve, because its width is only an estimate.</summary>
@@ -44,14 +47,13 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
 
     internal void Draw(ICanvas canvas)
     {
-        var baseline = Middle.Moved(Direction.Turned, SizePx / 3);
         if (Direction.Y == 0)
         {
-            canvas.Text(baseline.Moved(Direction, ToAnchorPx(Anchor, WidthPx)), Text, Style, Anchor);
+            canvas.Text(Baseline.Moved(Direction, ToAnchorPx(Anchor, WidthPx)), Text, Style, Anchor);
         }
         else
         {
-            canvas.TextAlong(baseline, Direction, Text, Style);
+            canvas.TextAlong(Baseline, Direction, Text, Style);
         }
     }
 

@@ -37,8 +37,7 @@ internal sealed class MapLayout
     {
         var labelsPx = y.TicksAlong(size.PanelHeightPx, isVertical: true).Max(tick => DisplayText.WidthPx(tick.Label, Theme.NoteSizePx));
         var leftPx = Math.Ceiling(36 + labelsPx);
-        var partPx = maps.SelectMany(map => map.HeadingParts).Max(part => DisplayText.WidthPx(part, _headingSizePx)) - _overhangPx;
-        var leastPx = Math.Max(size.LeastPanelPx, Math.Max(partPx, DisplayText.WidthPx(x.Title, Theme.TextSizePx)));
+        var leastPx = Math.Max(size.LeastPanelPx, LeastWidthPx(maps.SelectMany(map => map.HeadingParts), x.Title));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;
         var columns = Columns(maps.Count, fitting: Math.Max(1, (int)(roomPx / (Math.Ceiling(leastPx) + _gapPx))), size.GroupSize);
         var widthPx = Math.Min(size.MostPanelPx, Math.Floor(roomPx / columns) - _gapPx);
@@ -47,7 +46,7 @@ internal sealed class MapLayout
         var canMove = maps[0].Texts is not null;
         foreach (var row in maps.Chunk(columns))
         {
-            topPx += (canMove ? maps : row).Max(map => (_headingPx * HeadingOf(map, widthPx).Count) + BarRoomPx(map));
+            topPx += (canMove ? maps : row).Max(map => (_headingPx * HeadingOf(map.HeadingParts, widthPx).Count) + BarRoomPx(map));
             foreach (var (index, map) in row.Index())
             {
                 var box = new BoxPx(leftPx + (index * (widthPx + _gapPx)), topPx, widthPx, size.PanelHeightPx);
@@ -59,7 +58,7 @@ internal sealed class MapLayout
             topPx += size.PanelHeightPx + size.AxisPx;
         }
 
-        (BottomPx, IsOneRow) = (topPx, columns == maps.Count);
+        BottomPx = topPx;
     }
 
     internal List<Panel> Panels { get; } = [];
@@ -68,8 +67,6 @@ internal sealed class MapLayout
     internal List<Lazy<MapPicture>> Pictures { get; } = [];
 
     internal double BottomPx { get; }
-
-    internal bool IsOneRow { get; }
 
     /// <summary>Rows have about equal length: three and three, not five and one.</summary>
     private static int Columns(int maps, int fitting, int groupSize)
@@ -81,10 +78,14 @@ internal sealed class MapLayout
 
     private static double BarRoomPx(HeadedMap map) => map.Shares.Count > 0 ? 2 * _barPx : 0;
 
-    private static List<string> HeadingOf(HeadedMap map, double mapPx)
+    /// <summary>The width that a map needs for its heading and the title of its axis.</summary>
+    internal static double LeastWidthPx(IEnumerable<string> headingParts, string title) => Math.Max(
+        headingParts.Max(part => DisplayText.WidthPx(part, _headingSizePx)) - _overhangPx, DisplayText.WidthPx(title, Theme.TextSizePx));
+
+    internal static List<string> HeadingOf(IEnumerable<string> parts, double mapPx)
     {
         List<string> lines = [];
-        foreach (var part in map.HeadingParts)
+        foreach (var part in parts)
         {
             if (lines.Count > 0 && DisplayText.WidthPx($"{lines[^1]} {part}", _headingSizePx) <= mapPx + _overhangPx)
             {
@@ -101,7 +102,7 @@ internal sealed class MapLayout
 
     private static void DrawHeading(ICanvas canvas, HeadedMap map, BoxPx box)
     {
-        var lines = HeadingOf(map, box.Width);
+        var lines = HeadingOf(map.HeadingParts, box.Width);
         var y = box.Y - BarRoomPx(map) - 6 - ((lines.Count - 1) * _headingPx);
         Figure.DrawLines(canvas, lines, "headline", box.X, _headingPx, ref y);
         if (map.Shares.Count == 0)

@@ -3,7 +3,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A line on a map. A wider one in the style <c>Ground</c> lies under it, so that it shows on every colour.</summary>
 internal sealed record MapLine(PointPx[] Points, string Style, string Ground = "halo", string Tooltip = "");
 
-/// <summary>Paints a map, from the bottom up: cells or regions, lines, marks and labels. Every map of a page or a slide is one.</summary>
+/// <summary>Paints a map, from the bottom up: cells or regions, lines, marks and labels. Every map of a page is one.</summary>
 internal sealed record MapPicture
 {
     /// <summary>By column and row. A cell without a look is hatched.</summary>

@@ -20,7 +20,7 @@ internal sealed class MapRowFigure : Figure
     {
     }
 
-    internal MapRowFigure(MapRow row, MapSize size)
+    private MapRowFigure(MapRow row, MapSize size)
         : base(row.Name, row.Title, row.Subtitle, size.WidthPx, mostTitleLines: 6, mostSubtitleLines: 8)
     {
         _row = row;
@@ -47,8 +47,6 @@ internal sealed class MapRowFigure : Figure
         + $"{AxisText.Span(_row.Y)}. {string.Join(' ', _row.Panels.Select(Describe).Concat(_row.Notes))}";
 
     internal MapLayout Layout { get; }
-
-    internal bool HasNumberedEdges => _numbered.Count > 0;
 
     public override string StyleRules(bool isDark) =>
         TracedMap.StyleRules(_row.Looks, isDark) + (_row.Marks.Count > 0 ? TracedMap.MarkRules : "");

@@ -90,7 +90,7 @@ public sealed class KnobFigure : Figure
         var series = _content.Versions.Select((_, version) => SeriesOf(cost, knob, version)).Where(one => one.Points.Count > 1).ToList();
         return new(x, CostAxes.Labelled(cost, axis) with { Title = "" }, series)
         {
-            Behind = knob.Knob.DefaultSetting >= 0 ? [Chart.VerticalLine(knob.Knob.Default, "curve")] : [],
+            VerticalLines = knob.Knob.DefaultSetting >= 0 ? [(knob.Knob.Default, "curve")] : [],
             InFront = [(canvas, area) => DrawMissing(canvas, cost, knob, area, hasAxis: axis is not null)],
         };
     }

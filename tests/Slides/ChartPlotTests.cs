@@ -1,0 +1,81 @@
+using System.Xml.Linq;
+using SkiaSharp;
+
+namespace WalSweep.Tests.Slides;
+
+/// <summary>Charts and maps as ScottPlot draws them.</summary>
+public sealed class ChartPlotTests
+{
+    private const string _label = "<b>V2 & co</b>";
+
+    private static readonly Axis _outage = new("outage_s", "outage", AxisUnit.Seconds, AxisScale.Logarithmic, 1, 3600, 1);
+    private static readonly Axis _share = new("share", "caught up", AxisUnit.None, AxisScale.Linear, 0, 1, 1);
+
+    [Fact]
+    public void A_saved_plot_has_each_label_once_as_text_in_the_embedded_font()
+    {
+        using var plot = ChartPlot.Of(ChartOf(new(1, 0.2), new(3600, 0.8)), 16);
+        var texts = XElement.Parse(plot.GetSvgXml(800, 500)).Descendants().Where(one => one.Name.LocalName == "text").ToList();
+        Assert.All([_label, "Heading", "caught up"], label => Assert.Single(texts, text => text.Value.Trim() == label));
+        Assert.All(texts, text => Assert.StartsWith("Inter", (string?)text.Attribute("font-family"), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Ticks_follow_the_size_of_the_picture()
+    {
+        using var plot = ChartPlot.Of(ChartOf(), 16);
+        List<ScottPlot.Tick> TicksAt(int widthPx)
+        {
+            plot.GetSvgXml(widthPx, 300);
+            return [.. plot.Axes.Bottom.TickGenerator.Ticks.Where(tick => tick.Label.Length > 0)];
+        }
+
+        Assert.InRange(TicksAt(260).Count, 1, TicksAt(1200).Count - 1);
+        Assert.Equal(0.5, TicksAt(1200).Single(tick => ReviewTests.Packed(tick.Label) == "1min").Position, tolerance: 1e-6);
+    }
+
+    [Fact]
+    public void A_missing_value_interrupts_the_line_and_a_lone_point_is_visible()
+    {
+        var chart = ChartOf(new(1, 0.6, new(0.5, 0.7)), new(4, 0.6, new(0.5, 0.7)), new(15, double.NaN), new(60, 0.6));
+        using var plot = ChartPlot.Of(chart with { HasGrid = false }, 22);
+        using var picture = SKBitmap.Decode(plot.GetImageBytes(800, 500, ScottPlot.ImageFormat.Png));
+        SKColor At(double outageS, double share) => ColourAt(plot, picture, _outage.DrawnAt(outageS), share);
+        var line = SKColor.Parse(VersionTheme.ColourOf(0, isDark: false));
+        Assert.Equal([line, SKColors.White, line, SKColors.White], [At(2, 0.6), At(15, 0.6), At(60, 0.6), At(2, 0.75)]);
+        Assert.NotEqual(SKColors.White, At(2, 0.65));
+    }
+
+    [Fact]
+    public void Nested_regions_keep_their_colours()
+    {
+        static int KindAt(double x, double y) => (int)(10 * Math.Max(Math.Abs(x - 0.5), Math.Abs(y - 0.5))) % 3;
+        var looks = ShareScale.CaughtUp.Looks;
+        using var plot = ChartPlot.Blank(11);
+        ChartPlot.SetAxes(plot, new(_outage), new(_share));
+        MapShapes.AddRegions(plot, Outlines.Trace(128, KindAt), looks, new(11, TracedMap.StyleRules(looks, isDark: false)));
+        using var picture = SKBitmap.Decode(plot.GetImageBytes(400, 400, ScottPlot.ImageFormat.Png));
+        Assert.All(
+            [0.05, 0.15, 0.25, 0.35, 0.5], x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), ColourAt(plot, picture, x, 0.5)));
+    }
+
+    [Fact]
+    public void A_slide_has_the_same_bytes_when_several_threads_draw_it()
+    {
+        var chart = ChartOf(new(1, 0.2), new(3600, 0.8));
+        var slide = new Slide("Title", "", new SlideCharts(chart, chart) { Names = [new(chart.Series[0], "很长")] }.Draw);
+        var files = new byte[4][];
+        Parallel.For(0, files.Length, index => files[index] = [.. slide.ToPng(), .. Slide.ToPdf("", [slide])]);
+        Assert.All(files, file => Assert.Equal(files[0], file));
+        Assert.Single(DrawnLabel.Of(slide), label => label.Text == _label);
+    }
+
+    private static Chart ChartOf(params ChartPoint[] points) =>
+        new(new(_outage), ChartAxis.InQuarters(_share), [new(_label, 0, points)]) { Heading = "Heading" };
+
+    private static SKColor ColourAt(ScottPlot.Plot plot, SKBitmap picture, double x, double y)
+    {
+        var at = plot.GetPixel(new(x, y));
+        return picture.GetPixel((int)at.X, (int)at.Y);
+    }
+}
