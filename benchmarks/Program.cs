@@ -1,5 +1,6 @@
 using System.Globalization;
 using WalSweep.Benchmarks;
+using WalSweep.Benchmarks.Analysis;
 using WalSweep.Benchmarks.Engine;
 using WalSweep.Benchmarks.Rows;
 using WalSweep.Benchmarks.Sweeps;
@@ -11,5 +12,6 @@ return args switch
         ManyParts.Run(folder, int.Parse(parts, CultureInfo.InvariantCulture), config, isFull: full is ["full"]),
     [SearchSpeed.Verb] => SearchSpeed.Run(),
     [MixSpeed.Verb] => MixSpeed.Run(),
+    [PlotSpeed.Verb, var folder] => PlotSpeed.Run(folder),
     _ => Tables.Run(args),
 };

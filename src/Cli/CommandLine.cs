@@ -18,7 +18,7 @@ public static class CommandLine
     internal static readonly (string Heading, Verb[] Verbs)[] Groups =
     [
         ("Run a sweep", [new RunVerb(), new PlanVerb(), new StatusVerb(), new MergeVerb(), new VerifyVerb()]),
-        ("Read its results", [new ReportVerb(), new AnalyzeVerb()]),
+        ("Read its results", [new ReportVerb(), new PlotVerb(), new AnalyzeVerb()]),
         ("Answer a question",
             [new CheckVerb(), new RulesVerb(), new SettingsVerb(), new SizeVerb(), new WhyVerb(), new ServerVerb(), new ExploreVerb()]),
         ("Inspect a scenario", [new ReplayVerb(), new DiffVerb(), new CompareVerb()]),

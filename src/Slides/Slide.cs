@@ -22,18 +22,21 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     internal bool IsBlank { get; init; }
 
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
-    internal static byte[] ToPdf(string title, IEnumerable<Slide> slides)
+    internal static byte[] ToPdf(string title, IEnumerable<Slide> slides) =>
+        ToPdf(title, new(WidthPx, HeightPx), slides.Select(slide => (Action<SKCanvas>)slide.DrawOn));
+
+    internal static byte[] ToPdf(string title, SKSizeI size, IEnumerable<Action<SKCanvas>> pages)
     {
         // 960 by 540 points is the usual size of a 16:9 slide.
         const float PointsPerPx = 0.5f;
         using var file = new MemoryStream();
         using (var document = SKDocument.CreatePdf(file, SKDocumentPdfMetadata.Default with { Title = title, Creator = "WalSweep" }))
         {
-            foreach (var slide in slides)
+            foreach (var draw in pages)
             {
-                var canvas = document.BeginPage(PointsPerPx * WidthPx, PointsPerPx * HeightPx);
+                var canvas = document.BeginPage(PointsPerPx * size.Width, PointsPerPx * size.Height);
                 canvas.Scale(PointsPerPx);
-                slide.DrawOn(canvas);
+                draw(canvas);
                 document.EndPage();
             }
 
@@ -43,10 +46,12 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
         return file.ToArray();
     }
 
-    internal byte[] ToPng()
+    internal byte[] ToPng() => ToPng(new(WidthPx, HeightPx), DrawOn);
+
+    internal static byte[] ToPng(SKSizeI size, Action<SKCanvas> draw)
     {
-        using var surface = SKSurface.Create(new SKImageInfo(WidthPx, HeightPx, SKColorType.Rgba8888, SKAlphaType.Opaque));
-        DrawOn(surface.Canvas);
+        using var surface = SKSurface.Create(new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Opaque));
+        draw(surface.Canvas);
         return ToPng(surface);
     }
 

@@ -25,7 +25,7 @@ public sealed class CompletionTests
             ("walsweep size --outages l", "log.csv"),
             ("walsweep compare flapping --protocols v2,v1", "v2,v1 v2,v1_5 v2,v1_5_built"),
             ("walsweep analyze results --format ", "csv json md text"),
-            ("walsweep help pl", "plan"),
+            ("walsweep help pl", "plan plot"),
         ];
         string calls = string.Concat(expected.Select(call => $"offer '{call.Line}'\n"));
         File.WriteAllText(folder["script"], TestCli.Run("completion", "bash").Output + $$"""

@@ -9,7 +9,16 @@ namespace WalSweep.Tests.Repository;
 public sealed partial class SnippetTests
 {
     private static readonly string[] _pages =
-        ["README.md", "docs/engine.md", "docs/why.md", "src/Engine/README.md", "src/Sweep/README.md", "src/Analysis/README.md"];
+    [
+        "README.md", "docs/engine.md", "docs/plot.md", "docs/why.md", "src/Engine/README.md", "src/Sweep/README.md",
+        "src/Analysis/README.md",
+    ];
+
+    /// <summary>A type from each package that the programs use.</summary>
+    private static readonly Type[] _packages =
+    [
+        typeof(Simulation), typeof(SweepConfig), typeof(SweepReport), typeof(SweepPlot), typeof(ScottPlot.Plot), typeof(SkiaSharp.SKCanvas),
+    ];
 
     /// <summary>
     /// The usings of a new console project, and a console that keeps what is printed. It hides the real one, which all
@@ -38,6 +47,7 @@ public sealed partial class SnippetTests
         var programs = _pages.SelectMany(page => Program().Matches(Golden.Read(page))).ToArray();
         Assert.Equal(_pages.Sum(page => Golden.Read(page).Split("```csharp").Length - 1), programs.Length);
         using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "regions", "--count", "1000", "--out", folder["results/regions"], "--no-report");
         var compiled = Compile(
         [
             _project,
@@ -72,7 +82,7 @@ public sealed partial class SnippetTests
             return folder[$"{index}.cs"];
         });
         var references = Directory.GetFiles(Path.GetDirectoryName(typeof(object).Assembly.Location)!, "System*.dll")
-            .Concat([typeof(Simulation).Assembly.Location, typeof(SweepConfig).Assembly.Location, typeof(SweepReport).Assembly.Location]);
+            .Concat(_packages.Select(type => type.Assembly.Location));
         var compiler =
             typeof(SnippetTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Compiler").Value!;
         string[] options =

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -82,6 +83,12 @@ internal sealed class ReportVerb : Verb
         var figure = Array.Find(figures, figure => figure.Name == name) ?? throw new UsageException(figures.Length == 0
             ? $"--figure: the report of {layout.Root} has no figures, found \"{name}\""
             : NotOneOf("--figure", figures.Select(figure => figure.Name), name));
+        if (map.Length > 0 && !name.StartsWith(ClusterMap.Name, StringComparison.Ordinal))
+        {
+            streams.Say($"warning: the figure {name} ignores --across, --up and --at, which only change {ClusterMap.Name}.");
+            streams.Say($"To plot the sweep over other axes, use {CommandText.Of("plot", layout.Root)} with --across, --up and --where.");
+        }
+
         streams.Output.Write(Encoding.UTF8.GetString(SvgWriter.ToBytes(figure)));
         return sweep.CheckFinished("the figure covers", streams);
     }

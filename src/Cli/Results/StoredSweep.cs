@@ -117,7 +117,5 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
     }
 
     private static StoredSweep Find(ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, CancellationToken stop) =>
-        new(layout, config, FolderAudit.Of(
-            layout, new PartPlan(config.Count, config.RowsEvery), SweepIdentity.Of(config, SweepTally.FormatOf(config)),
-            config.Protocols.Count, Shard.Whole, visit, stop));
+        new(layout, config, SweepTally.Audit(layout, config, visit, stop));
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
@@ -153,7 +154,9 @@ internal sealed class RowTrials : IRowSink
             Copy(cursor[place], first, step, values.AsSpan(0, isOfScenario ? _batch.ScenarioCount : _batch.TrialCount)));
     }
 
-    private static void Copy(ColumnBuffer column, int first, int step, Span<double> values)
+    /// <summary>Copies every <paramref name="step"/>th row as a number, with NaN for NULL.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Copy(ColumnBuffer column, int first, int step, Span<double> values)
     {
         var type = column.Column.Type;
         if (type == ColumnType.Double && step == 1)

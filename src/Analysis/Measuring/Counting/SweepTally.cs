@@ -3,6 +3,7 @@ using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
@@ -43,6 +44,11 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
     /// <summary>The <see cref="Format"/> of a sweep's tally.</summary>
     public static string FormatOf(SweepConfig config) =>
         FormattableString.Invariant($"counts {VersionOf(config)}, {new MapPlan(config).Cells}");
+
+    /// <summary>Finds the finished parts of a folder that this tally counted.</summary>
+    internal static FolderAudit Audit(ResultsLayout layout, SweepConfig config, Action<PartReceipt>? visit, CancellationToken stop) =>
+        FolderAudit.Of(layout, new PartPlan(config.Count, config.RowsEvery), SweepIdentity.Of(config, FormatOf(config)),
+            config.Protocols.Count, Shard.Whole, visit, stop);
 
     /// <summary>The version of a sweep's counts. A folder keeps the one with which it began.</summary>
     internal static int VersionOf(SweepConfig config) => Math.Min(_version, SweepConfig.CountsVersionOf(config.StoredTally) ?? _version);

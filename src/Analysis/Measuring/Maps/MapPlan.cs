@@ -189,7 +189,7 @@ public sealed class MapPlan
         var (min, max) =
             _specs[VolumeParameters.CatchupRate] is RelativeSpec relative && relative.BaseParameter == VolumeParameters.WriteRate
                 ? relative.Ratio is FamilySpec ? Inverse(Product((1, 1), relative.Ratio)) : Wider(Inverse(Product((1, 1), relative.Ratio)))
-                : Quotient(Range(VolumeParameters.WriteRate), Range(VolumeParameters.CatchupRate));
+                : Quotient(Range(_specs, VolumeParameters.WriteRate), Range(_specs, VolumeParameters.CatchupRate));
         return min > 0 && min < max
             ? MapQuantity.Ratio(
                 OfMap(new Axis(LoadColumn, Label, AxisUnit.None, ScaleOf(min, max), min, max, _yCellCount)), writes, catchup)
@@ -227,7 +227,7 @@ public sealed class MapPlan
             return Axis.OfValues(column, label, unit, values);
         }
 
-        var (min, max) = Range(definition);
+        var (min, max) = Range(_specs, definition);
         var even = min < max ? new Axis(column, label, unit, ScaleOf(min, max), min, max, cellCount) : null;
         return even is null ? null
             : _isRound && cellCount == _settingCellCount ? RoundEdges.OfSetting(even, definition.IsWhole)
@@ -248,14 +248,14 @@ public sealed class MapPlan
         min > 0 && max >= _logarithmicRatio * min ? AxisScale.Logarithmic : AxisScale.Linear;
 
     /// <summary>The range of a parameter's values, without the tails of its distribution.</summary>
-    private (double Min, double Max) Range(ParameterDefinition definition) => _specs[definition] switch
+    internal static (double Min, double Max) Range(SpaceSpecs specs, ParameterDefinition definition) => specs[definition] switch
     {
         FamilySpec { Family.IsPair: false } spec => (spec.Distribution.Sample(_tailShare), spec.Distribution.Sample(1 - _tailShare)),
         EmpiricalSpec spec => (spec.Distribution.Sample(_tailShare), spec.Distribution.Sample(1 - _tailShare)),
-        RelativeSpec spec => Rounded(Product(Range(spec.BaseParameter), spec.Ratio), definition.IsWhole),
+        RelativeSpec spec => Rounded(Product(Range(specs, spec.BaseParameter), spec.Ratio), definition.IsWhole),
         AutoSpec => (0, 0),
         ChoiceSpec spec when spec.Values.Any(double.IsFinite) => (spec.Values.Min(), spec.Values.Where(double.IsFinite).Max()),
-        _ => _specs.Support(definition),
+        _ => specs.Support(definition),
     };
 
     private static (double Min, double Max) Product((double Min, double Max) range, ParameterSpec ratio) => ratio switch

@@ -251,7 +251,7 @@ public sealed class LogHistogram : ICounts
         }
     }
 
-    private static int SlotOf(double value) => (int)SlotsOf(Vector256.Create(value))[0];
+    internal static int SlotOf(double value) => (int)SlotsOf(Vector256.Create(value))[0];
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector256<long> SlotsOf(Vector256<double> values)
@@ -275,7 +275,7 @@ public sealed class LogHistogram : ICounts
 
     private static double StartOf(int slot) => BitConverter.Int64BitsToDouble((_lowestPrefix + slot - 1) << _shift);
 
-    private static double MiddleOf(int slot) => slot == 0 ? 0 : (StartOf(slot) + StartOf(slot + 1)) / 2;
+    internal static double MiddleOf(int slot) => slot == 0 ? 0 : (StartOf(slot) + StartOf(slot + 1)) / 2;
 }
 
 /// <summary>A non-empty slot of a histogram.</summary>

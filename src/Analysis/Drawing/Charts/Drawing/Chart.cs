@@ -71,6 +71,9 @@ internal sealed record ChartAxis(Axis Axis)
     /// <summary>These replace the usual ticks near them.</summary>
     internal IReadOnlyList<(double Value, string Label)> OwnTicks { get; init; } = [];
 
+    /// <summary>Above 1, the usual ticks are chosen as if their labels were this much larger.</summary>
+    internal double LabelSpacing { get; init; } = 1;
+
     private List<string> Names { get; init; } = [];
 
     /// <summary>Equally spaced names, from the left or from the bottom. The first is at 0.5, the next at 1.5.</summary>
@@ -92,7 +95,7 @@ internal sealed record ChartAxis(Axis Axis)
         List<Tick> ticks = Names.Count > 0 ? [.. TicksOfNames(lengthPx, isVertical)] : [];
         if (LabelOf is not null)
         {
-            ticks.AddRange(Ticks.Choose(Axis, lengthPx, Theme.NoteSizePx, isVertical)
+            ticks.AddRange(Ticks.Choose(Axis, lengthPx, LabelSpacing * Theme.NoteSizePx, isVertical)
                 .Select(tick => tick.Label.Length == 0 ? tick : tick with { Label = LabelOf(tick) }));
         }
 

@@ -1,0 +1,113 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Sweep.Parquet;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>The values that a field takes: their range and scale, and the values themselves if they are few.</summary>
+internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IReadOnlyList<double>? Values)
+{
+    private const int _mostValues = 32;
+
+    /// <summary>Results can be tiny by rounding, so their axes span at most this ratio.</summary>
+    private const double _widestRatio = 1e7;
+
+    /// <summary>Whether a logarithmic scale needs one more bin, from 0 up to <see cref="Min"/>.</summary>
+    internal bool StartsAtZero { get; private init; }
+
+    /// <summary>What the config and the filters allow; null if only the rows can tell.</summary>
+    internal static FieldExtent? InConfig(RowField field, IReadOnlyList<SpaceSpecs> specs, IEnumerable<RowFilter> allFilters)
+    {
+        RowFilter[] filters = [.. allFilters.Where(filter => filter.Field == field)];
+        bool Passes(double value) => filters.All(filter => filter.Passes(value));
+
+        // A scenario without an outage stores its length as 0.
+        var hasZero = field.Parameter == WeatherParameters.Outage && specs[0].Support(WeatherParameters.Outages).Min == 0 && Passes(0);
+        if (ListedIn(field, specs) is { } listed)
+        {
+            return OfValues([.. (hasZero ? listed.Prepend(0) : listed).Where(Passes)]);
+        }
+
+        if (field.Parameter is not { } parameter || specs.Any(one => one[parameter] is AutoSpec))
+        {
+            return null;
+        }
+
+        var ranges = specs.Select(one => MapPlan.Range(one, parameter)).Where(range => double.IsFinite(range.Max)).DefaultIfEmpty();
+        var min = filters.Select(filter => filter.Bounds.Min).Append(ranges.Min(range => range.Min)).Max();
+        var max = filters.Select(filter => filter.Bounds.Max).Append(ranges.Max(range => range.Max)).Min();
+        if (!(min < max) || (field.IsWhole && max - min < _mostValues))
+        {
+            return null;
+        }
+
+        var scale = specs[0][parameter] switch
+        {
+            FamilySpec { Family.Name: "uniform" } => AxisScale.Linear,
+            FamilySpec { Family.Name: "log_uniform" } when min > 0 => AxisScale.Logarithmic,
+            _ => MapPlan.ScaleOf(min, max),
+        };
+        return scale == AxisScale.Linear
+            ? new(hasZero ? 0 : min, max, scale, null)
+            : new(min, max, scale, null) { StartsAtZero = hasZero };
+    }
+
+    /// <summary>Scans the selected rows. Null if none of them has a value.</summary>
+    internal static FieldExtent? InRows(RowField field, PlotRows rows, int[] placeOfVersion, RowFilter[] filters)
+    {
+        var (distinct, min, leastPositive, max) = (new HashSet<double>(), double.PositiveInfinity, double.PositiveInfinity, 0.0);
+        rows.Scan([field, .. filters.Select(filter => filter.Field)], needsOutcomes: false, batch =>
+        {
+            batch.Select(placeOfVersion, filters);
+            var cells = batch.Cells;
+            var values = batch.ValuesOf(field);
+            lock (distinct)
+            {
+                for (var row = 0; row < values.Length; row++)
+                {
+                    if (cells[row] >= 0 && values[row] is var value && double.IsFinite(value))
+                    {
+                        (min, max) = (Math.Min(min, value), Math.Max(max, value));
+                        leastPositive = value > 0 ? Math.Min(leastPositive, value) : leastPositive;
+                        if (distinct.Count <= _mostValues)
+                        {
+                            distinct.Add(value);
+                        }
+                    }
+                }
+            }
+        });
+        return distinct.Count <= _mostValues ? OfValues([.. distinct.Order()]) : OfRange(min, leastPositive, max);
+    }
+
+    private static FieldExtent? OfValues(double[] ascending)
+    {
+        if (ascending.Length == 0)
+        {
+            return null;
+        }
+
+        var range = OfRange(ascending[0], ascending.FirstOrDefault(value => value > 0), ascending.LastOrDefault(double.IsFinite));
+        return ascending.Length <= _mostValues ? range with { Values = ascending } : range;
+    }
+
+    private static FieldExtent OfRange(double min, double leastPositive, double max)
+    {
+        var start = Math.Max(leastPositive, max / _widestRatio);
+        return MapPlan.ScaleOf(start, max) == AxisScale.Linear
+            ? new(min, max, AxisScale.Linear, null)
+            : new(start, max, AxisScale.Logarithmic, null) { StartsAtZero = min < start };
+    }
+
+    private static IEnumerable<double>? ListedIn(RowField field, IReadOnlyList<SpaceSpecs> specs)
+    {
+        if (field.Parameter is not { } parameter)
+        {
+            return field.Column.Type == ColumnType.Boolean ? [0, 1] : null;
+        }
+
+        var lists = specs.Distinct()
+            .Select(one => (one[parameter] as EmpiricalSpec)?.Values ?? new ChoiceValues(one).Of(parameter)).ToList();
+        return lists.Contains(null) ? null : lists.SelectMany(values => values!).Distinct().Order();
+    }
+}

@@ -1,0 +1,77 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>A field cut into bins, for an axis or for the panels. A bin is one value, or a range without its upper end.</summary>
+/// <param name="Field">What is cut.</param>
+/// <param name="Axis">Has a cell for each bin. The last includes its upper end.</param>
+/// <param name="StartsAtZero">Whether the first bin reaches down to 0, which a logarithmic axis cannot.</param>
+internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = false)
+{
+    private const int _mostPanelValues = 8, _panelRanges = 3;
+
+    internal int Count => Axis.CellCount;
+
+    internal ChartAxis ChartAxis => Axis.HasListedValues
+        ? ChartAxis.OfNames(Field.Label, Enumerable.Range(0, Count).Select(TextOf))
+        : new(Axis)
+        {
+            Title = Field.Label,
+            LabelOf = tick => tick.Label + Field.Suffix,
+            OwnTicks = StartsAtZero ? [(Axis.Min, "0")] : [],
+        };
+
+    internal static PlotBins OfAxis(RowField field, FieldExtent extent, int count)
+    {
+        if (extent.Values is { } values)
+        {
+            return new(field, Axis.OfValues(field.Column.Name, field.Label, field.Unit, values));
+        }
+
+        return OfRanges(field, extent, EvenAxis(field, extent, count));
+    }
+
+    internal static PlotBins OfPanels(RowField field, FieldExtent extent) =>
+        field.Names is not null || extent.Values is { Count: <= _mostPanelValues } or [.., double.PositiveInfinity]
+            ? OfAxis(field, extent, _panelRanges)
+            : OfRanges(field, extent, RoundEdges.OfMap(EvenAxis(field, extent, _panelRanges)));
+
+    /// <summary>Writes the bin of each value, or −1. It may change the values.</summary>
+    internal void Find(Span<double> values, Span<int> bins)
+    {
+        foreach (ref var value in StartsAtZero ? values : [])
+        {
+            value = Math.Max(value, Axis.Min);
+        }
+
+        Axis.FindCells(values, bins);
+    }
+
+    internal (double From, double To) RangeOf(int bin) => StartsAtZero && bin == 0 ? (0, Axis.EdgeAt(1)) : Axis.RangeOf(bin);
+
+    /// <summary>Such as "1 GiB" or "10 s to 5 min".</summary>
+    internal string TextOf(int bin) => RangeOf(bin) switch
+    {
+        var (from, to) when from == to => Field.Text(from),
+        var (from, to) when Field is { IsWhole: true, Unit: AxisUnit.None } && bin < Count - 1 =>
+            from == to - 1 ? Field.Text(from) : $"{Field.Text(from)} to {Field.Text(to - 1)}",
+        var (from, to) => $"{Field.Text(from)} to {Field.Text(to)}",
+    };
+
+    private static Axis EvenAxis(RowField field, FieldExtent extent, int count) =>
+        new(field.Column.Name, field.Label, field.Unit, extent.Scale, extent.Min, extent.Max, count);
+
+    private static PlotBins OfRanges(RowField field, FieldExtent extent, Axis axis)
+    {
+        // Whole edges leave no bin between two whole numbers, where it would always be empty.
+        var exact = Enumerable.Range(0, axis.CellCount + 1).Select(axis.EdgeAt);
+        List<double> edges = [.. (field.IsWhole ? exact.Select(Math.Ceiling) : exact).Distinct()];
+        if (extent.StartsAtZero)
+        {
+            edges.Insert(0, edges[0] * edges[0] / edges[1]);
+        }
+
+        return new(field, axis.WithEdges([.. edges], isDrawnEvenly: false), extent.StartsAtZero);
+    }
+}

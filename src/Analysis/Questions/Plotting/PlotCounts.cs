@@ -1,0 +1,112 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>The numbers of a plot, counted from a sweep's rows. A <c>panel</c> is a bin of <c>--by</c>.</summary>
+internal sealed class PlotCounts
+{
+    /// <summary>More would be too small to read.</summary>
+    private const int _mostMaps = 100;
+
+    private readonly int _panelCount;
+
+    private PlotCounts(PlotPlan plan, PlotRows rows, FolderAudit audit)
+    {
+        (Plan, Audit, _panelCount) = (plan, audit, plan.By?.Count ?? 1);
+        if (plan.Up is not null && plan.Versions.Length * _panelCount is > _mostMaps and var maps)
+        {
+            throw PlotRequest.Refusal("--by", $"this needs {maps} maps, and {_mostMaps} fit. Choose fewer with --protocols or --where.");
+        }
+
+        Values = CellValues.For(plan.Measure, plan.Versions.Length * _panelCount * Width * Height);
+        SelectedRows = Scan(rows);
+        var (versions, panels) = (Enumerable.Range(0, plan.Versions.Length), Enumerable.Range(0, _panelCount));
+        long[][] trials = [.. versions.Select(version => panels.Select(panel => CellsOf(version, panel).Sum(Values.TrialsIn)).ToArray())];
+        UsedRows = trials.Sum(ofVersion => ofVersion.Sum());
+        Panels = [.. panels.Where(panel => trials.Any(ofVersion => ofVersion[panel] > 0))];
+        Versions = [.. versions.Where(version => trials[version].Sum() > 0)];
+
+        // The regions of a version that always rebuilds are one colour, so a sentence replaces them.
+        var isOfRegions = plan is { HasDefaultAxes: true, Up: not null, Request: { Protocols: [], Show: null } };
+        int[] rebuilding = isOfRegions ? [.. Versions.Where(version => ShareOf(PlotMeasure.Rebuilt, AllCellsOf(version)) == 1)] : [];
+        AlwaysRebuilding = rebuilding.Length < Versions.Count ? rebuilding : [];
+    }
+
+    internal PlotPlan Plan { get; }
+
+    internal FolderAudit Audit { get; }
+
+    internal CellValues Values { get; }
+
+    /// <summary>The rows of the chosen versions that pass the filters.</summary>
+    internal long SelectedRows { get; }
+
+    /// <summary>Those of them that lie within the axes and have a value.</summary>
+    internal long UsedRows { get; }
+
+    /// <summary>The panels that have rows.</summary>
+    internal IReadOnlyList<int> Panels { get; }
+
+    /// <summary>The versions that have rows, as indexes of <see cref="PlotPlan.Versions"/>.</summary>
+    internal IReadOnlyList<int> Versions { get; }
+
+    internal IReadOnlyList<int> AlwaysRebuilding { get; }
+
+    internal IReadOnlyList<int> DrawnVersions => [.. Versions.Except(AlwaysRebuilding)];
+
+    internal int Width => Plan.Across.Count;
+
+    internal int Height => Plan.Up?.Count ?? 1;
+
+    /// <summary>Counts the finished parts of a folder, which must have rows.</summary>
+    /// <exception cref="ConfigException">The request does not fit the sweep, or leaves no row.</exception>
+    internal static PlotCounts Of(
+        ResultsLayout layout, SweepConfig config, FolderAudit audit, PlotRequest request, IProgressSink? progress, CancellationToken stop)
+    {
+        var rows = new PlotRows(layout, audit) { Progress = progress, Stop = stop };
+        var plan = new PlotPlan(config, rows, request);
+        var counts = new PlotCounts(plan, rows, audit);
+        var needed = plan.Splits.Select(bins => bins.Field).Union(counts.Values.Fields).Select(field => field.Key);
+        return counts switch
+        {
+            { SelectedRows: 0 } => throw plan.NoMatch(),
+            { UsedRows: 0 } => throw PlotRequest.Refusal(
+                layout.Root, $"no selected row has a value to plot for {DisplayText.Listed(needed)}. Choose other columns or rows."),
+
+            // Only the scan can tell how few rows the filters leave.
+            _ => plan.CoarserFor(counts.SelectedRows / counts.Versions.Count) is { } coarser ? new(coarser, rows, audit) : counts,
+        };
+    }
+
+    internal int CellAt(int version, int panel, int x, int y = 0) => (((((version * _panelCount) + panel) * Height) + y) * Width) + x;
+
+    /// <summary>Row by row, from the bottom left.</summary>
+    internal IEnumerable<int> CellsOf(int version, int panel) => Enumerable.Range(CellAt(version, panel, 0), Width * Height);
+
+    internal IEnumerable<int> AllCellsOf(int version) => Panels.SelectMany(panel => CellsOf(version, panel));
+
+    /// <summary>The share of any outcome in some cells. The plot's own measure must be an outcome too.</summary>
+    internal double ShareOf(PlotMeasure outcome, IEnumerable<int> cells) =>
+        (double)cells.Sum(cell => ((CellShares)Values).CountOf(outcome, cell)) / cells.Sum(Values.TrialsIn);
+
+    private long Scan(PlotRows rows)
+    {
+        var (splits, selected) = (Plan.Splits, 0L);
+        RowField[] fields = [.. splits.Select(bins => bins.Field), .. Plan.Filters.Select(filter => filter.Field), .. Values.Fields];
+        rows.Scan(fields, needsOutcomes: Values.Fields.Count == 0, batch =>
+        {
+            batch.Select(Plan.PlaceOfVersion, Plan.Filters);
+            Interlocked.Add(ref selected, batch.Cells.Length - batch.Cells.Count(-1));
+            foreach (var bins in splits)
+            {
+                batch.Split(bins);
+            }
+
+            Values.Add(batch);
+        });
+        return selected;
+    }
+}

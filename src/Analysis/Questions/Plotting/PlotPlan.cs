@@ -1,0 +1,153 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Readers.Files;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>A request that is checked against a sweep, with its defaults filled in and its bins chosen.</summary>
+internal sealed record PlotPlan
+{
+    private const int _fewestBins = 6, _mostBins = 32, _mostDefaultPanels = 6;
+
+    /// <summary>Limits the memory for the histograms of a quantile.</summary>
+    private const int _mostHistograms = 8192;
+
+    private readonly PlotRows _rows;
+    private readonly FieldExtent _across;
+    private readonly FieldExtent? _up;
+
+    /// <exception cref="ConfigException">The request does not fit the sweep.</exception>
+    internal PlotPlan(SweepConfig config, PlotRows rows, PlotRequest request)
+    {
+        (Config, _rows, Request) = (config, rows, request);
+        Versions = request.Protocols.Count > 0
+            ? [.. request.Protocols.Select(VersionNamed).Distinct()]
+            : [.. config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
+        PlaceOfVersion = [.. config.Protocols.Select(version => Array.IndexOf(Versions, version))];
+        Fields = new SweepFields(config, rows.Schema, Versions);
+        Measure = PlotMeasure.Parse(request.Show, Fields);
+        Filters = [.. request.Where.Select(text => RowFilter.Parse(text, Fields))];
+
+        var (across, up, by) = ChooseFields();
+        By = by is null ? null : PlotBins.OfPanels(by, ExtentOf(by));
+        (_across, _up) = (ExtentOf(across), up is null ? null : ExtentOf(up));
+        (Across, Up) = Cut(across, up, rows.Scenarios);
+    }
+
+    internal SweepConfig Config { get; }
+
+    internal PlotRequest Request { get; }
+
+    internal ProtocolVersion[] Versions { get; }
+
+    /// <summary>For each version of the rows, its place in <see cref="Versions"/>, or −1.</summary>
+    internal int[] PlaceOfVersion { get; }
+
+    internal SweepFields Fields { get; }
+
+    internal PlotMeasure Measure { get; }
+
+    internal RowFilter[] Filters { get; }
+
+    internal PlotBins Across { get; private init; }
+
+    /// <summary>Null for lines.</summary>
+    internal PlotBins? Up { get; private init; }
+
+    internal PlotBins? By { get; }
+
+    /// <summary>Cells are numbered by version, and then by these bins.</summary>
+    internal PlotBins[] Splits => [.. new[] { By, Up, Across }.OfType<PlotBins>()];
+
+    internal bool HasDefaultAxes => Request is { Across: null, Up: null };
+
+    /// <summary>The plan with bins that suit this many scenarios; null if they are the same.</summary>
+    internal PlotPlan? CoarserFor(long scenarios) =>
+        Cut(Across.Field, Up?.Field, scenarios) is var (across, up) && (across.Count, up?.Count) != (Across.Count, Up?.Count)
+            ? this with { Across = across, Up = up }
+            : null;
+
+    /// <summary>Says which values each filter's column has, so that the user can correct it.</summary>
+    internal ConfigException NoMatch()
+    {
+        string ValuesOf(RowField field) => FieldExtent.InRows(field, _rows, PlaceOfVersion, []) switch
+        {
+            null => $"{field.Key} has no values.",
+            { Values: { } values } => $"{field.Key} is {string.Join(" or ", values.Select(field.Text))}.",
+            var range => $"{field.Key} runs from {field.Text(range.StartsAtZero ? 0 : range.Min)} to {field.Text(range.Max)}.",
+        };
+        var lines = Filters.Select(filter => filter.Field).Distinct().Select(field => $"\n  {ValuesOf(field)}");
+        return PlotRequest.Refusal("--where", $"no row has {DisplayText.Listed(Filters.Select(filter => filter.Text))}. "
+            + $"Change or drop a condition. In this sweep:{string.Concat(lines)}");
+    }
+
+    private ProtocolVersion VersionNamed(string name)
+    {
+        string[] known = [.. Config.Protocols.Select(version => version.Name)];
+        return ProtocolVersion.Find(name, Config.Protocols) ?? throw PlotRequest.Refusal(
+            "--protocols", $"this sweep has no version {QuotedText.Of(name)}. It has {DisplayText.Listed(known)}.");
+    }
+
+    private (RowField Across, RowField? Up, RowField? By) ChooseFields()
+    {
+        List<RowField> taken = [];
+        RowField? Named(string option, string? name)
+        {
+            if (name is null)
+            {
+                return null;
+            }
+
+            var field = Fields.Find(option, name, prefersFlag: option == "--by");
+            if (field.Column == _rows.Schema.Protocol)
+            {
+                throw PlotRequest.Refusal(option, "each version already has its own map or line. Choose versions with --protocols.");
+            }
+
+            if (taken.Contains(field))
+            {
+                throw PlotRequest.Refusal(option, $"{field.Key} is already an axis. Choose another.");
+            }
+
+            taken.Add(field);
+            return field;
+        }
+
+        var (across, up, by) = (Named("--across", Request.Across), Named("--up", Request.Up), Named("--by", Request.By));
+        List<RowField> free = [.. Fields.Varied.Except(taken).Where(field => ValueCount(field) != 1)];
+        across ??= free.FirstOrDefault() ?? throw PlotRequest.Refusal(
+            "--across", "no varying parameter is left for this axis. Name a column, such as restarted, or vary more in the config.");
+        if (HasDefaultAxes)
+        {
+            up = free.ElementAtOrDefault(1);
+            by ??= free.Skip(2)
+                .FirstOrDefault(one => one.Parameter == VolumeParameters.RetentionBytes && ValueCount(one) <= _mostDefaultPanels);
+        }
+
+        return (across, up, by);
+    }
+
+    private int? ValueCount(RowField field) => FieldExtent.InConfig(field, Fields.Specs, Filters)?.Values?.Count;
+
+    /// <summary>If no selected row has a value, any extent will do: counting then finds nothing, and says why.</summary>
+    private FieldExtent ExtentOf(RowField field) => FieldExtent.InConfig(field, Fields.Specs, Filters)
+        ?? FieldExtent.InRows(field, _rows, PlaceOfVersion, Filters)
+        ?? new(0, 0, default, [0]);
+
+    /// <summary>Few scenarios get few bins, so that the cells are not mostly noise.</summary>
+    private (PlotBins Across, PlotBins? Up) Cut(RowField across, RowField? up, long scenarios)
+    {
+        // Noise shows more in a line than in a colour, and most in a measure of rare events.
+        var cells = scenarios / (up is null ? 300.0 : 30.0) / (Measure.PerMille > 500 || Measure.IsFailure ? 7 : 1);
+        if (Measure.PerMille is not null)
+        {
+            cells = Math.Min(cells, _mostHistograms / Versions.Length);
+        }
+
+        cells /= By?.Count ?? 1;
+        var listedBins = _up is null ? 1 : (_across.Values ?? _up.Values)?.Count;
+        var bins = (int)Math.Clamp(cells / listedBins ?? Math.Sqrt(cells), _fewestBins, _mostBins);
+        return (PlotBins.OfAxis(across, _across, bins), up is null ? null : PlotBins.OfAxis(up, _up!, bins));
+    }
+}

@@ -1,0 +1,30 @@
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>What to plot. Each property is an option of <c>walsweep plot</c>, and an empty request draws the regions.</summary>
+public sealed record PlotRequest
+{
+    /// <summary>The horizontal axis: a config's key or a column of the rows. Without <see cref="Up"/>, each version gets a line.</summary>
+    public string? Across { get; init; }
+
+    /// <summary>The vertical axis. Each version then gets a heat map.</summary>
+    public string? Up { get; init; }
+
+    /// <summary>Adds a panel for each value of this key or column, or for a few ranges.</summary>
+    public string? By { get; init; }
+
+    /// <summary>Conditions that a row must all meet, such as <c>outage&lt;1min</c>.</summary>
+    public IReadOnlyList<string> Where { get; init; } = [];
+
+    /// <summary>A share such as <c>rebuilt</c>, or a statistic such as <c>recovery_p99</c>. The default is <c>caught_up</c>.</summary>
+    public string? Show { get; init; }
+
+    /// <summary>The names of the versions to draw, in order; empty for all.</summary>
+    public IReadOnlyList<string> Protocols { get; init; } = [];
+
+    /// <summary>Replaces the title.</summary>
+    public string? Title { get; init; }
+
+    internal static ConfigException Refusal(string option, string message) => new([new(new(option), "", message)]);
+}

@@ -1,0 +1,57 @@
+using System.Diagnostics;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Running;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>Scans the rows of a folder's finished parts on several threads, and reports its progress.</summary>
+internal sealed class PlotRows
+{
+    /// <summary>Each thread has its own buffers, but all add to the same cells. More threads would only take memory.</summary>
+    private const int _mostThreads = 8;
+
+    private readonly string _root;
+    private readonly RowScan _scan;
+
+    internal PlotRows(ResultsLayout layout, FolderAudit audit)
+    {
+        _root = layout.Root;
+        _scan = StorageException.Guard(_root, () => RowScan.Open([.. audit.Finished.Select(receipt => layout.RowsPath(receipt.Part))]));
+        Scenarios = audit.FinishedRows / Schema.Protocols.Count;
+    }
+
+    internal RowSchema Schema => _scan.Schema;
+
+    /// <summary>The scenarios that have rows.</summary>
+    internal long Scenarios { get; }
+
+    internal IProgressSink? Progress { get; init; }
+
+    internal CancellationToken Stop { get; init; }
+
+    /// <summary>Passes every batch to <paramref name="take"/>, which several threads call at once.</summary>
+    internal void Scan(IReadOnlyList<RowField> fields, bool needsOutcomes, Action<PlotBatch> take)
+    {
+        RowColumn[] ofOutcomes = needsOutcomes || fields.Any(field => field.CanBeNever) ? [RowColumns.Ended, RowColumns.Path] : [];
+        RowColumn[] columns = [.. fields.Select(field => field.Column).Union(ofOutcomes)];
+        var (clock, gate, done) = (Stopwatch.StartNew(), new Lock(), 0L);
+        var reportAt = Progress?.Interval;
+        void TakeAndReport(PlotBatch batch)
+        {
+            take(batch);
+            lock (gate)
+            {
+                done += batch.Cells.Length / Schema.Protocols.Count;
+                if (clock.Elapsed >= reportAt)
+                {
+                    Progress!.Report(new RunProgress(Scenarios, 0, done, clock.Elapsed.TotalSeconds));
+                    reportAt = clock.Elapsed + Progress.Interval;
+                }
+            }
+        }
+
+        var threads = Math.Min(InParallel.Threads, _mostThreads);
+        StorageException.Guard(_root, () => _scan.Run(columns, () => new PlotBatch(columns, TakeAndReport), threads, Stop));
+    }
+}

@@ -1,0 +1,69 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Parquet;
+using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>A column of the rows as a plot uses it: with a label, a unit, and the parameter that it stores, if any.</summary>
+internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter)
+{
+    private static readonly Dictionary<RowColumn, string> _labels = new()
+    {
+        [RowColumns.OutageTotalS] = "total outage",
+        [RowColumns.RecoveryS] = "recovery time",
+        [RowColumns.HoldS] = "promotion hold",
+        [RowColumns.WorstRecoveryS] = "longest recovery",
+        [RowColumns.BestRecoveryS] = "fastest possible recovery",
+        [RowColumns.CatchupTimeS] = "time in catch-ups",
+        [RowColumns.RebuildTimeS] = "time in rebuilds",
+        [RowColumns.BlockedS] = "time with writes blocked",
+        [RowColumns.UnavailableS] = "time without a primary",
+        [RowColumns.ExposedS] = "time with too few copies",
+        [RowColumns.WalPeakBytes] = "peak WAL",
+        [RowColumns.WalPinnedByteS] = "WAL kept over time",
+    };
+
+    /// <summary>The config's key, or else the column's name without its unit.</summary>
+    internal string Key => Parameter?.Key ?? Column.Unit switch
+    {
+        "s" or "bytes" or "entries" => Column.Name[..Column.Name.LastIndexOf('_')],
+        "byte·s" => Column.Name[..^"_byte_s".Length],
+        _ => Column.Name,
+    };
+
+    internal string Label => Parameter is null
+        ? _labels.GetValueOrDefault(Column, Column.Name.Replace('_', ' '))
+        : SettingNames.Of(Parameter).Replace(" bytes", " size", StringComparison.Ordinal);
+
+    /// <summary>The words for 0, 1, …; null if its values are numbers.</summary>
+    internal IReadOnlyList<string>? Names => Column.Type == ColumnType.Boolean ? ["false", "true"] : Column.Names;
+
+    internal bool IsWhole => Column.Type != ColumnType.Double;
+
+    /// <summary>Whether a trial without a recovery has the value "never".</summary>
+    internal bool CanBeNever => Column is { Unit: "s", NullMeans: not null };
+
+    internal string WordForInfinity => CanBeNever ? NumberText.Never : Units.None;
+
+    internal UnitKind Kind => Parameter?.Unit ?? Column.Unit switch
+    {
+        "s" => UnitKind.Duration,
+        "bytes" => UnitKind.Size,
+        _ => UnitKind.Count,
+    };
+
+    internal AxisUnit Unit => Kind switch
+    {
+        UnitKind.ByteRate => AxisUnit.Bytes,
+        _ when Column == RowColumns.WalPinnedByteS => AxisUnit.ByteSeconds,
+        _ => MapPlan.UnitOf(Kind),
+    };
+
+    /// <summary>What follows a value in <see cref="Unit"/>.</summary>
+    internal string Suffix => Kind == UnitKind.ByteRate ? "/s" : "";
+
+    internal string Text(double value) =>
+        Names?[(int)value] ?? (double.IsInfinity(value) ? WordForInfinity : NumberText.Value(value, Unit) + Suffix);
+}

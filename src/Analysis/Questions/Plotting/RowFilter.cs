@@ -1,0 +1,111 @@
+using System.Runtime.CompilerServices;
+using WalSweep.Readers.Files;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Plotting;
+
+/// <summary>One condition of <c>--where</c>. As in SQL, a NULL meets no condition.</summary>
+internal sealed class RowFilter
+{
+    private const string _option = "--where";
+
+    /// <summary>The longer signs come first, because they begin like the shorter ones.</summary>
+    private static readonly string[] _signs = ["<=", ">=", "!=", "<>", "==", "<", ">", "="];
+
+    private readonly double[] _listed;
+    private readonly bool _keepsListed;
+    private readonly double _least, _most;
+
+    private RowFilter(RowField field, string text, string sign, double[] values)
+    {
+        (Field, Text, _keepsListed) = (field, text, sign is "=" or "==");
+        Bounds = sign switch
+        {
+            "<" or "<=" => (0, values[0]),
+            ">" or ">=" => (values[0], double.PositiveInfinity),
+            "=" or "==" => (values.Min(), values.Max()),
+            _ => (0, double.PositiveInfinity),
+        };
+        (_least, _most) = Bounds;
+
+        // A strict comparison is its bounds without the value itself.
+        _listed = sign is "<=" or ">=" ? [] : values;
+    }
+
+    internal RowField Field { get; }
+
+    internal string Text { get; }
+
+    /// <summary>No value outside these passes.</summary>
+    internal (double Min, double Max) Bounds { get; }
+
+    /// <exception cref="ConfigException">The condition cannot be read.</exception>
+    internal static RowFilter Parse(string text, SweepFields fields)
+    {
+        var at = text.AsSpan().IndexOfAny("<>=!");
+        var sign = (at > 0 ? Array.Find(_signs, one => text.AsSpan(at).StartsWith(one)) : null) ?? throw PlotRequest.Refusal(
+            _option, $"expected a condition such as restarted=true or \"outage<1min\", found {QuotedText.Of(text)}. "
+                + "Put quotes around a condition with < or >.");
+        var (name, rest) = (SweepFields.Normalised(text[..at]), text[(at + sign.Length)..].Trim());
+        if (rest.AsSpan().ContainsAny("<>="))
+        {
+            throw PlotRequest.Refusal(
+                _option, $"expected one comparison (=, !=, <, <=, > or >=), found {QuotedText.Of(text)}. Repeat --where for each.");
+        }
+
+        var isOrder = sign is "<" or "<=" or ">" or ">=";
+        var field = fields.Find(_option, name, prefersFlag: bool.TryParse(rest, out _));
+        if (isOrder && field.Names is { } names)
+        {
+            throw PlotRequest.Refusal(_option, $"{name} is not a number. Use = or != with one of {string.Join(", ", names)}.");
+        }
+
+        // Numbers take no list, because 1,000 and 1,5 would be read as two values.
+        string[] words = field.Names is null ? [rest] : rest.Split(',', StringSplitOptions.TrimEntries);
+        return new(field, $"{name} {sign} {rest}", sign, [.. words.Select(word => ValueOf(word.Trim('\'', '"'), name, field, fields))]);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool Passes(double value)
+    {
+        var isListed = false;
+        foreach (var listed in _listed)
+        {
+            isListed |= value == listed;
+        }
+
+        return (value >= _least) & (value <= _most) & (isListed == _keepsListed);
+    }
+
+    private static double ValueOf(string word, string name, RowField field, SweepFields fields)
+    {
+        if (field.Names is { } names)
+        {
+            var index = names.ToList().IndexOf(word.ToLowerInvariant());
+            return index >= 0 ? index : throw PlotRequest.Refusal(_option, $"{name} has no value {QuotedText.Of(word)}. "
+                + SweepFields.Suggestion(word, names, $"Its values are {string.Join(", ", names)}."));
+        }
+
+        if (word == field.WordForInfinity)
+        {
+            return double.PositiveInfinity;
+        }
+
+        // A column's name ends in its unit, so its values need none.
+        if (Quantity.TryParse(word, field.Kind, out var value)
+            || (Units.TryParse(word, UnitKind.Ratio, out value) && (name == field.Column.Name || value == 0)))
+        {
+            return value;
+        }
+
+        if (field.Kind == UnitKind.EntryRate && Quantity.TryParse(word, UnitKind.ByteRate, out var bytesPerS))
+        {
+            return bytesPerS / SweepFields.FixedValue(VolumeParameters.EntryBytes, fields.Specs)
+                ?? throw PlotRequest.Refusal(_option, $"entry_bytes varies, so give {name} in entries per second, such as 5k/s.");
+        }
+
+        var hint = Units.Nearest(word, field.Kind) is { } meant ? $" Did you mean {meant}?" : "";
+        throw PlotRequest.Refusal(_option, $"{name}: expected {Units.Describe(field.Kind)}, found {QuotedText.Of(word)}.{hint}");
+    }
+}

@@ -1,0 +1,90 @@
+using System.CommandLine;
+using WalSweep.Analysis.Plotting;
+using WalSweep.Slides;
+using WalSweep.Sweep.Results;
+using WalSweep.Sweep.Running;
+using static WalSweep.Cli.CommandSyntax;
+
+namespace WalSweep.Cli;
+
+/// <summary><c>plot</c>: draws a sweep's rows, with axes, panels and a filter that are chosen after the run.</summary>
+internal sealed class PlotVerb : Verb
+{
+    private const string _defaultFile = "plot.png";
+
+    public override string Name => "plot";
+
+    public override string Example => "walsweep plot results/regions --across outage --show recovery_p99";
+
+    public override Command Build(Streams streams)
+    {
+        var folder = SweepArguments.Folder();
+        var across = TextOption("--across", "KEY", "The horizontal axis: a config key or a column. Without --up, each version is a line.");
+        var up = TextOption("--up", "KEY", "The vertical axis. Each version is then a heat map.");
+        var by = TextOption("--by", "KEY", "Adds a panel for each value, or for three ranges.");
+        var where = new Option<string[]>("--where")
+        {
+            Description = "Keeps only some rows, such as restarted=true or \"outage<1min\". Can be repeated.",
+            HelpName = "CONDITION",
+        };
+        var show = TextOption("--show", "MEASURE", "caught_up, rebuilt, not_recovered, lost_writes, or a numeric column with _mean, "
+            + "_median or _p99, such as recovery_p99. [default: caught_up]");
+        show.CompletionSources.Add([.. PlotMeasure.Shares.Select(share => share.Name)]);
+        var protocols = TextOption("--protocols", "LIST", "The versions to draw, separated by commas. [default: all]");
+        var picture = TextOption("--out", "FILE", $"A PNG, SVG or PDF file. [default: {_defaultFile} in the results folder]")
+            .Expecting("a file that ends in .png, .svg or .pdf", path => PlotFigure.Extensions.Contains(ExtensionOf(path)));
+        var size = ParsedOption(
+            "--size", "WxH", "The size in pixels. [default: 1600x900, or more for many panels]", PlotSize.Limits, PlotSize.Parse);
+        var title = TextOption("--title", "TEXT", "Replaces the title.");
+        var csv = OutputFile.Option("--csv", "Also writes the plotted numbers.");
+        var threads = SweepArguments.Threads();
+        const string Purpose = "Plots a sweep's rows over any axes. Without options, draws where replicas catch up. "
+            + "If the sweep is unfinished, uses the finished parts and exits with 3.";
+        var command = new Command(Name, Purpose) { folder, across, up, by, where, show, protocols, picture, size, title, csv, threads };
+        command.SetAction(call =>
+        {
+            var request = new PlotRequest
+            {
+                Across = call.GetValue(across),
+                Up = call.GetValue(up),
+                By = call.GetValue(by),
+                Where = call.GetValue(where) ?? [],
+                Show = call.GetValue(show),
+                Protocols = call.GetValue(protocols) is { } names and not "all" ? names.Split(',', StringSplitOptions.TrimEntries) : [],
+                Title = call.GetValue(title),
+            };
+            var layout = new ResultsLayout(call.GetRequiredValue(folder));
+            var path = call.GetValue(picture) ?? Path.Combine(layout.Root, _defaultFile);
+            return InParallel.Within(
+                SweepArguments.OrAllProcessors(call.GetValue(threads)),
+                () => Plot(layout, request, path, call.GetValue(size), call.GetValue(csv), streams));
+        });
+        return command;
+    }
+
+    public override string? Hint(Exception failure) => StoredSweep.Hint(failure, Name);
+
+    private static int Plot(ResultsLayout layout, PlotRequest request, string picture, PlotSize? size, string? csv, Streams streams)
+    {
+        var sweep = StoredSweep.Look(layout, streams, CancellationToken.None);
+        if (sweep.Audit.FinishedRows == 0)
+        {
+            throw new UsageException($"The sweep in {layout.Root} has no rows to plot. {sweep.ResumeHint}");
+        }
+
+        OutputFile.Require(picture);
+        OutputFile.Require(csv);
+        var counts = ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
+            PlotCounts.Of(layout, sweep.Config, sweep.Audit, request, progress, CancellationToken.None));
+        streams.Give(PlotText.Footer(counts));
+        OutputFile.Write(picture, PlotFigure.Of(counts, size).ToFile(ExtensionOf(picture)), streams);
+        if (csv is not null)
+        {
+            OutputFile.WriteText(csv, writer => PlotText.WriteCsv(counts, writer), streams);
+        }
+
+        return sweep.CheckFinished("the plot covers", streams);
+    }
+
+    private static string ExtensionOf(string path) => Path.GetExtension(path).ToLowerInvariant();
+}

@@ -1,0 +1,49 @@
+using ScottPlot;
+using SkiaSharp;
+using WalSweep.Analysis.Plotting;
+
+namespace WalSweep.Slides;
+
+/// <summary>The picture of <c>walsweep plot</c>, and its files.</summary>
+internal sealed record PlotFigure(Multiplot Multiplot, PlotSize Size, string Title)
+{
+    internal static readonly string[] Extensions = [".png", ".svg", ".pdf"];
+
+    /// <summary>Without a size, it is 1600 by 900 pixels, or larger if it has many panels.</summary>
+    internal static PlotFigure Of(PlotCounts counts, PlotSize? wanted)
+    {
+        var (columns, rows) = GridOf(counts);
+        var size = wanted ?? new(Math.Clamp(400 * columns, 1600, 8000), Math.Clamp(300 * (rows + 1), 900, 8000));
+        var textPx = Math.Min(size.Width / Math.Max(72f, 18 * columns), size.Height / Math.Max(40f, 12 * (rows + 1)));
+        var panels = counts.Plan.Up is null ? LinePanels.Of(counts, textPx) : HeatPanels.Of(counts, textPx);
+        var title = PlotText.Title(counts.Plan);
+        var figure = new Multiplot(panels.Frame);
+        panels.Plots.ForEach(figure.AddPlot);
+        figure.Layout = new PlotGrid(panels, columns, title, string.Join(' ', [PlotText.Footer(counts), .. panels.Notes]));
+        return new(figure, size, title);
+    }
+
+    /// <summary>The file's content, for one of the <see cref="Extensions"/>.</summary>
+    internal byte[] ToFile(string extension) => extension switch
+    {
+        ".png" => Slide.ToPng(new SKSizeI(Size.Width, Size.Height), DrawOn),
+        ".pdf" => Slide.ToPdf(Title, new SKSizeI(Size.Width, Size.Height), [DrawOn]),
+        _ => PlotSvg.Of(Size, DrawOn),
+    };
+
+    /// <summary>Maps have a row for each version and a column for each panel. A single list is wrapped.</summary>
+    private static (int Columns, int Rows) GridOf(PlotCounts counts)
+    {
+        var versions = counts.Plan.Up is null ? 1 : counts.DrawnVersions.Count;
+        if (versions > 1 && counts.Panels.Count > 1)
+        {
+            return (counts.Panels.Count, versions);
+        }
+
+        var count = versions * counts.Panels.Count;
+        var rows = (int)Math.Sqrt(count);
+        return ((count + rows - 1) / rows, rows);
+    }
+
+    private void DrawOn(SKCanvas canvas) => Multiplot.Render(canvas, new PixelRect(0, Size.Width, Size.Height, 0));
+}

@@ -1,0 +1,80 @@
+using WalSweep.Analysis.Plotting;
+
+namespace WalSweep.Tests.Analysis.Plotting;
+
+public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSweep>
+{
+    [Fact]
+    public void The_default_is_the_regions_for_each_retention()
+    {
+        var counts = sweep.Count(new());
+        Assert.Equal(["retention_bytes", "write_rate", "outage"], counts.Plan.Splits.Select(bins => bins.Field.Key));
+        Assert.Equal("Sweep plotted: 36,000 rows.", PlotText.Footer(counts));
+    }
+
+    [Fact]
+    public void A_version_that_always_rebuilds_gets_a_sentence_unless_it_was_asked_for()
+    {
+        var request = new PlotRequest { Where = ["outage>10s", "ended=completed", "primary_lost=false"] };
+        Assert.EndsWith("V1 always rebuilds.", PlotText.Footer(sweep.Count(request)), StringComparison.Ordinal);
+        Assert.Equal([0, 1], sweep.Count(request with { Protocols = ["v1", "V2"] }).DrawnVersions);
+    }
+
+    [Theory]
+    [InlineData("outage", AxisScale.Logarithmic, 0.1, 30)]
+    [InlineData("parameters.control_cycle", AxisScale.Linear, 1, 60)]
+    public void An_axis_has_the_scale_of_the_config_and_ends_where_the_filter_does(string key, AxisScale scale, double min, double max)
+    {
+        var axis = sweep.Count(new() { Across = key, Where = ["outage<30s", "outage>0"] }).Plan.Across.Axis;
+        Assert.Equal((scale, min, max), (axis.Scale, axis.Min, axis.Max));
+    }
+
+    [Fact]
+    public void An_axis_of_whole_numbers_has_no_empty_stripes()
+    {
+        var counts = sweep.Count(new() { Across = "max_rounds" });
+        Assert.DoesNotContain(0, counts.AllCellsOf(0).Select(counts.Values.TrialsIn));
+    }
+
+    [Theory]
+    [InlineData("recovery_mean")]
+    [InlineData("recovery_s_median")]
+    [InlineData("p99_recovery")]
+    public void A_replica_that_does_not_recover_counts_as_never(string measure)
+    {
+        var counts = sweep.Count(new() { Across = "restarted", Show = measure, Where = ["ended!=completed"], Protocols = ["v2"] });
+        Assert.Equal([double.PositiveInfinity, double.PositiveInfinity], counts.AllCellsOf(0).Select(counts.Values.ValueOf));
+        Assert.Equal(counts.SelectedRows, counts.UsedRows);
+    }
+
+    [Theory]
+    [InlineData("v2", "retention_bytes>64MiB", 1L << 30)]
+    [InlineData("roomy", "restarted=true", 4L << 30)]
+    public void The_mark_lies_where_the_missed_WAL_equals_the_retention(string version, string filter, double retentionBytes)
+    {
+        var plan = sweep.Count(new() { Across = "write_rate", Up = "outage", Where = [filter], Protocols = [version] }).Plan;
+        var inside = RetentionLine.Of(plan, 0, 0).FindAll(point => point.X is >= 0 and <= 1);
+        Assert.NotEmpty(inside);
+        Assert.All(inside, at => Assert.Equal(1, plan.Across.Axis.ValueAt(at.X) * plan.Up!.Axis.ValueAt(at.Y) * 4096 / retentionBytes, 6));
+    }
+
+    [Fact]
+    public void A_map_that_mixes_retentions_has_no_mark() =>
+        Assert.Empty(RetentionLine.Of(sweep.Count(new() { Across = "outage", Up = "write_rate" }).Plan, 2, 0));
+
+    [Fact]
+    public void A_scan_reports_its_progress_up_to_the_last_scenario()
+    {
+        var progress = new Shares();
+        sweep.Count(new(), progress);
+        Assert.InRange(progress[0], 0.001, 0.9);
+        Assert.Equal(1, progress[^1]);
+    }
+
+    private sealed class Shares : List<double>, IProgressSink
+    {
+        public TimeSpan Interval => TimeSpan.Zero;
+
+        public void Report(in RunProgress progress) => Add(progress.Share);
+    }
+}
