@@ -153,6 +153,7 @@ internal static class ScenarioRules
         Require(p.EventBudget >= 1, "event_budget must be at least 1");
         Require(Enum.IsDefined(p.Durability), "durability must be best_effort, sync_quorum or sync_all");
         Require(Enum.IsDefined(p.RebuildTail), "rebuild_tail must be held, rolling, streamed or shared");
+        Require(Enum.IsDefined(p.RebuildTarget), "rebuild_target must be in_place or beside");
         Require(p.ChangedFraction >= 0, "changed_fraction must not be negative");
         Require(p.RestartNoticeS >= 0 && p.ProbeFromRatePerS >= 0, "restart_notice and probe_from_rate must not be negative");
         return problems;

@@ -91,6 +91,8 @@ internal static class ScenarioGuard
         RequireAmount(p.WalSlowRatePerS, nameof(p.WalSlowRatePerS));
         var isTail = p.RebuildTail is >= RebuildTail.Held and <= RebuildTail.Shared;
         Require(isTail, (int)p.RebuildTail, nameof(p.RebuildTail), "a value that its type defines");
+        var isTarget = p.RebuildTarget is RebuildTarget.InPlace or RebuildTarget.Beside;
+        Require(isTarget, (int)p.RebuildTarget, nameof(p.RebuildTarget), "a value that its type defines");
     }
 
     private static void CheckRecovery(in ScenarioParameters p)

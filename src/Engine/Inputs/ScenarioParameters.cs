@@ -181,6 +181,9 @@ public struct ScenarioParameters
     /// <summary>What happens to the WAL written during a copy.</summary>
     public RebuildTail RebuildTail = RebuildTail.Held;
 
+    /// <summary>Whether a rebuild overwrites the replica's data.</summary>
+    public RebuildTarget RebuildTarget = RebuildTarget.InPlace;
+
     /// <summary>
     /// Share of the missed writes that went to different blocks. A rebuild then copies only these blocks. +∞ copies the
     /// whole volume.
@@ -268,4 +271,14 @@ public enum RebuildTail
 
     /// <summary>It is streamed over the copy's link, so the copy gets the rebuild rate less the usual writes.</summary>
     Shared,
+}
+
+/// <summary>Where a rebuild writes its copy (docs/model.md §8).</summary>
+public enum RebuildTarget
+{
+    /// <summary>Over the replica's data, which is gone as soon as the copy begins.</summary>
+    InPlace,
+
+    /// <summary>Beside the replica's data. The replica keeps that data, and can be promoted on it, until the rebuild has ended.</summary>
+    Beside,
 }

@@ -125,8 +125,9 @@ public readonly struct ProtocolV2 : IProtocol
         for (var index = 0; index < reports.Length; index++)
         {
             ref readonly var report = ref reports[index];
-            var eligible = report.Epoch == view.Epoch && report.RecoverablePrefixLsn >= committed
-                && report.State is not (ReplicaState.NeedsRebuild or ReplicaState.Rebuilding or ReplicaState.Failed);
+            var isUsable = report.State is not (ReplicaState.NeedsRebuild or ReplicaState.Rebuilding or ReplicaState.Failed)
+                || (view.RebuildsBeside && report.HasValidDisk);
+            var eligible = report.Epoch == view.Epoch && report.RecoverablePrefixLsn >= committed && isUsable;
             if (eligible && (best < 0 || report.RecoverablePrefixLsn > reports[best].RecoverablePrefixLsn))
             {
                 best = index;

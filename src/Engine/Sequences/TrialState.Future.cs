@@ -23,6 +23,14 @@ public partial struct TrialState
             Believed = other.Believed;
         }
 
+        for (var node = 0; other.Parameters.RebuildTarget == RebuildTarget.Beside && node <= other.ReplicaCount; node++)
+        {
+            if (other.Replicas[node].IsRebuild)
+            {
+                OldData[node] = other.OldData[node];
+            }
+        }
+
         if (other.TermCount > 1)
         {
             other.Terms[..other.TermCount].CopyTo(Terms);
@@ -62,6 +70,11 @@ public partial struct TrialState
         for (var node = 0; node <= ReplicaCount; node++)
         {
             AddNode(ref target, in Replicas[node], atS);
+            if (Replicas[node] is { KeptOldData: true, IsRebuild: true })
+            {
+                target.Add(OldData[node].Position, OldData[node].BaseLsn);
+                OldData[node].Content.AddTo(ref target, withHeldLsn: TermCount > 1 && atS < Replicas[node].BrokenAtS + Parameters.FsyncS);
+            }
         }
 
         AddRareParts(ref target, atS);
@@ -74,8 +87,9 @@ public partial struct TrialState
     {
         var print = target;
         var isPrimary = node.State == ReplicaState.Primary;
-        var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank);
-        print.Add(node.BaseLsn, flags + (32 * ((int)node.State + (16 * ((int)node.Stage + (8 * (int)node.Hindered))))));
+        var hasOldData = node.KeptOldData && node.IsRebuild;
+        var flags = Fingerprint.Flags(node.Pinned, node.Live, node.Known || isPrimary, node.DiskValid, node.Blank, hasOldData);
+        print.Add(node.BaseLsn, flags + (64 * ((int)node.State + (16 * ((int)node.Stage + (8 * (int)node.Hindered))))));
         var noticesLater = Parameters.RestartNoticeS > 0 && node.Is(Hindrances.ProcessDown);
         var hasPosition = isPrimary ? !Role.Runs : !node.Live || node.Pinned;
         print.Add(noticesLater ? node.ProcessDownSinceS : 0, hasPosition ? node.Position.Value : 0);

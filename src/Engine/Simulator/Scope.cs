@@ -76,7 +76,8 @@ internal static class Scopes
     public static Scope Of(in Scenario scenario)
     {
         ref readonly var p = ref scenario.Parameters;
-        if (p.RebuildTail != RebuildTail.Held || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0)
+        if (p.RebuildTail != RebuildTail.Held || p.SyncIntervalS > 0 || p.WalSlowBytes < double.PositiveInfinity || p.ProbeFromRatePerS > 0
+            || p.RebuildTarget != RebuildTarget.InPlace)
         {
             return Scope.Full;
         }

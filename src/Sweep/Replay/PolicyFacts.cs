@@ -135,7 +135,9 @@ internal static class PolicyFacts
         var node = chosen < 0 ? primary : reports[chosen].Node;
         var verdict = chosen < 0 ? "nobody" : string.Create(CultureInfo.InvariantCulture, $"node_{node}");
         Fact[] gate = limitsLag ? [Fact.Of("heartbeat_lsn", view.HeartbeatLsn), Fact.Of("lag_limit_entries", view.LagLimitEntries)] : [];
-        Fact[] facts = [Fact.Of("durability", view.Durability), Fact.Of("nodes", view.Nodes), Fact.Of("epoch", view.Epoch), .. gate];
+        Fact[] target = view.RebuildsBeside ? [Fact.Of("rebuild_target", RebuildTarget.Beside)] : [];
+        Fact[] facts =
+            [Fact.Of("durability", view.Durability), Fact.Of("nodes", view.Nodes), Fact.Of("epoch", view.Epoch), .. gate, .. target];
         return new(PolicyHooks.Promotion, node, verdict, chosen < 0 ? Cause.NoEligibleCandidate : null, facts) { Reports = reported };
     }
 

@@ -118,6 +118,12 @@ public static class RecoveryParameters
         + "so a copy that takes too long must start again. \"streamed\" sends it to the replica beside the copy, so none is kept. "
         + "\"shared\" streams it over the copy's link, so the usual writes are subtracted from rebuild_rate.");
 
+    internal static readonly ParameterDefinition RebuildTarget = _all.Add(
+        98, "rebuild_target", UnitKind.RebuildTarget, (double)Engine.RebuildTarget.InPlace, (double)Engine.RebuildTarget.Beside,
+        new((ref p) => ref Unsafe.As<RebuildTarget, int>(ref p.RebuildTarget)),
+        "Where a rebuild writes its copy. \"in_place\" overwrites the replica's data at once. With \"beside\", the replica keeps its old "
+        + "data, and can be promoted on it, until the rebuild has ended. That needs space for a second copy.");
+
     internal static readonly ParameterDefinition ChangedFraction = _all.Add(
         88, "changed_fraction", UnitKind.Ratio, 1e-3, 1, new((ref p) => ref p.ChangedFraction),
         "Share of the missed writes that went to different blocks. A rebuild then copies only these blocks. none copies the whole volume.",

@@ -37,6 +37,8 @@ public static class Units
 
     private static readonly string[] _rebuildTails = [.. Enum.GetValues<RebuildTail>().Select(Spelling.Of)];
 
+    private static readonly string[] _rebuildTargets = [.. Enum.GetValues<RebuildTarget>().Select(Spelling.Of)];
+
     /// <summary>Each kind's name, example and units, largest first.</summary>
     private static readonly Dictionary<UnitKind, (string Name, string Example, Unit[] Units)> _kinds = new()
     {
@@ -49,6 +51,7 @@ public static class Units
         [UnitKind.Probability] = ("a probability from 0 to 1", "", _pure),
         [UnitKind.Ratio] = ("a number", "", _pure),
         [UnitKind.RebuildTail] = ($"\"{string.Join("\", \"", _rebuildTails[..^1])}\" or \"{_rebuildTails[^1]}\"", "", _pure),
+        [UnitKind.RebuildTarget] = ($"\"{_rebuildTargets[0]}\" or \"{_rebuildTargets[1]}\"", "", _pure),
     };
 
     private readonly record struct Unit(string Suffix, double Size, int PowerOfTen = 0);
@@ -60,7 +63,12 @@ public static class Units
     public static string BaseSuffix(UnitKind kind) => _kinds[kind].Units.First(unit => unit.Size == 1).Suffix;
 
     /// <summary>The words for 0, 1, … of an enum kind; empty for numeric kinds.</summary>
-    internal static string[] Words(UnitKind kind) => kind == UnitKind.RebuildTail ? _rebuildTails : [];
+    internal static string[] Words(UnitKind kind) => kind switch
+    {
+        UnitKind.RebuildTail => _rebuildTails,
+        UnitKind.RebuildTarget => _rebuildTargets,
+        _ => [],
+    };
 
     /// <summary>The kinds whose units a value may use. An entry rate may also be given in bytes per second.</summary>
     internal static IReadOnlyList<UnitKind> WrittenAs(UnitKind kind) => kind == UnitKind.EntryRate ? [kind, UnitKind.ByteRate] : [kind];
@@ -192,4 +200,7 @@ public enum UnitKind
 
     /// <summary>A word for a value of <see cref="Engine.RebuildTail"/>.</summary>
     RebuildTail,
+
+    /// <summary>A word for a value of <see cref="Engine.RebuildTarget"/>.</summary>
+    RebuildTarget,
 }

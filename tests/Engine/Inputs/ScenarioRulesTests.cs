@@ -72,6 +72,7 @@ public class ScenarioRulesTests
         (Inflight, (ref p) => p.InflightEntries = 5),
         ("durability…best_effort, sync_quorum or sync_all", (ref p) => p.Durability = (Durability)3),
         ("rebuild_tail…held, rolling, streamed or shared", (ref p) => p.RebuildTail = (RebuildTail)(-1)),
+        ("rebuild_target…in_place or beside", (ref p) => p.RebuildTarget = (RebuildTarget)(-1)),
         ("changed_fraction…negative…", (ref p) => p.ChangedFraction = double.NaN),
         ("restart_notice…probe_from_rate…negative…", (ref p) => p.RestartNoticeS = -1),
         ("restart_notice…probe_from_rate…negative…", (ref p) => p.ProbeFromRatePerS = double.NaN),

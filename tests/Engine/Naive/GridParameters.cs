@@ -49,6 +49,7 @@ internal sealed class GridParameters
         InflightEntries = p.InflightEntries;
         RebuildTailRolls = p.RebuildTail == RebuildTail.Rolling;
         StreamsBesideCopies = p.RebuildTail == RebuildTail.Streamed;
+        KeepsOldData = p.RebuildTarget == RebuildTarget.Beside;
         MaxCatchupEntries = p.MaxCatchupEntries;
         SnapshotLag = Entries(p.SnapshotLagBytes, "snapshot_lag");
         Capacity = Entries(p.WalCapacityBytes, "wal_capacity");
@@ -276,6 +277,8 @@ internal sealed class GridParameters
 
     /// <summary>Whether the pin of a rebuild has a limit, where nothing is reserved.</summary>
     public bool RebuildTailRolls { get; }
+
+    public bool KeepsOldData { get; }
 
     /// <summary>Whether live WAL flows to a replica while it is copied, so that none is kept for it.</summary>
     public bool StreamsBesideCopies { get; }

@@ -135,7 +135,7 @@ internal sealed partial class NaiveTrial
             var position =
                 r.State is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild ? r.Position : Math.Min(r.Position, r.AgreesUpTo);
             var holds = IsWhole(r) && (r.Live || (!_volume.Committing && r.DiskValid && position >= _volume.Committed));
-            holders += holds ? 1 : 0;
+            holders += holds || OldDiskHoldsCommitted(r) ? 1 : 0;
         }
 
         return holders < _p.PromisedCopies;

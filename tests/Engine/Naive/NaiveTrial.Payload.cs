@@ -55,8 +55,9 @@ internal sealed partial class NaiveTrial
     private bool AreCompleteLogsHollow()
     {
         var complete = Array.FindAll(
-            _nodes, node => node.Content is not null && !IsBlankPrimary(node) && _safety.Lost([node.Content], serves: false) == 0);
-        return complete.Length > 0 && complete.All(node => HollowFrom(node) < Math.Floor(_volume.Committed));
+            _nodes, node => LastingContentOf(node) is { } content && _safety.Lost([content], serves: false) == 0);
+        return complete.Length > 0
+            && complete.All(node => (OldDiskOf(node)?.HollowFrom ?? HollowFrom(node)) < Math.Floor(_volume.Committed));
     }
 
     /// <summary>Where the node's hollow stretch begins, including that of its present session; +∞ if it has none.</summary>

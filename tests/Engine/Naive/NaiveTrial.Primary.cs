@@ -100,6 +100,12 @@ internal sealed partial class NaiveTrial
 
     private Report ReportOf(Replica r)
     {
+        if (OldDiskOf(r.Node) is { } old)
+        {
+            _measures.Words.Add("old data reported");
+            return new Report(r, old.Content.Last, Math.Min(old.Content.Last, old.HollowFrom), r.Node.PossiblyCommitted);
+        }
+
         if (r.Node.Content is null || r.Rebuilds)
         {
             return new Report(r, r.Node.BaseClaims, double.NegativeInfinity, r.Node.PossiblyCommitted);
@@ -145,8 +151,9 @@ internal sealed partial class NaiveTrial
         var ofLastEpoch = reports.Where(report => report.Epoch == epoch).ToList();
         var possiblyCommitted = ofLastEpoch.Select(report => report.PossiblyCommitted).DefaultIfEmpty(double.PositiveInfinity).Max();
         return ofLastEpoch
-            .Where(report => report.RecoverablePrefix >= possiblyCommitted && report.Replica.State != ReplicaState.NeedsRebuild
-                && !report.Replica.Rebuilds)
+            .Where(report => report.RecoverablePrefix >= possiblyCommitted)
+            .Where(report => report.Replica is { State: not ReplicaState.NeedsRebuild, Rebuilds: false }
+                || (_p.KeepsOldData && double.IsFinite(report.RecoverablePrefix)))
             .MaxBy(report => report.RecoverablePrefix);
     }
 }

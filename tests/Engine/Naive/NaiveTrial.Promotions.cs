@@ -54,7 +54,7 @@ internal sealed partial class NaiveTrial
             return true;
         }
 
-        var (isValid, isNear) = (report.Replica is { DiskValid: true, Rebuilds: false }, report.Last + _p.LagLimitEntries >= _heartbeatLsn);
+        var (isValid, isNear) = (double.IsFinite(report.RecoverablePrefix), report.Last + _p.LagLimitEntries >= _heartbeatLsn);
         Note(!isValid, "lag limit refuses an invalid disk");
         Note(isValid && !isNear, "lag limit refuses a node that is behind");
         var isOfOldEpoch = _p.DemandsLostEpoch && report.Epoch != CurrentTerm.Epoch;

@@ -163,10 +163,11 @@ internal sealed partial class NaiveTrial
         Enter(r, ReplicaState.Rebuilding, Cause.RebuildOrdered);
         _measures.Rebuilds++;
         r.Recovery!.BeganRebuild = true;
+        StopFollowing(r.Node);
+        SetOldDiskAside(r);
         r.Position = Math.Floor(_volume.Head - _p.SnapshotLag);
         r.Node.BaseClaims = r.Position;
         r.BaseIsNewer = _baseIsNewer;
-        StopFollowing(r.Node);
         LoseDisk(r);
         StartReplenishing(r);
         r.CopiedBytes = 0;
@@ -354,6 +355,7 @@ internal sealed partial class NaiveTrial
         r.PinExpires = Grid.Never;
         r.Replenishing = false;
         LoseDisk(r);
+        TakeOldDiskBack(r);
         r.LastSessionEnd = _now;
         Enter(r, ReplicaState.NeedsRebuild, cause);
     }

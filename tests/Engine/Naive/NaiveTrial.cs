@@ -234,7 +234,7 @@ internal sealed partial class NaiveTrial
     {
         if (!Serves)
         {
-            return _safety.Lost([.. _nodes.Select(node => IsBlankPrimary(node) ? null : node.Content)], serves: false);
+            return _safety.Lost([.. _nodes.Select(LastingContentOf)], serves: false);
         }
 
         var hollow = Math.Min(_primary.HollowTo, Math.Floor(_volume.Committed)) - _primary.HollowFrom;

@@ -37,6 +37,7 @@ public sealed class FingerprintTests
     [InlineData(typeof(CommitPoint))]
     [InlineData(typeof(PrimaryRole))]
     [InlineData(typeof(Replica))]
+    [InlineData(typeof(OldData))]
     [InlineData(typeof(Term))]
     public void Every_field_is_in_the_fingerprint_or_has_a_reason_not_to_be(Type type)
     {

@@ -24,6 +24,7 @@ public sealed class ScopeTests
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
             parameters.Replicas = random.Next(timeline.Take(faults).Max(fault => fault.Node), ScenarioParameters.MaxReplicas + 1);
             parameters.RebuildTail = index % 8 == 0 ? (RebuildTail)random.Next(3) : RebuildTail.Held;
+            parameters.RebuildTarget = index % 16 == 0 ? RebuildTarget.Beside : RebuildTarget.InPlace;
             parameters.Durability = (Durability)random.Next(3);
             parameters.EventBudget = index % 2 == 0 ? random.Next(1, 60) : parameters.EventBudget;
             var scenario = new Scenario(in parameters, timeline.AsSpan(0, faults));

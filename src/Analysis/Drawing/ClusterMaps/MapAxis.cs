@@ -19,7 +19,7 @@ internal sealed class MapAxis(ParameterRange range)
     /// <summary>A value of a parameter as people read it.</summary>
     internal static string Text(double value, UnitKind unit) => unit switch
     {
-        UnitKind.RebuildTail => Units.Format(value, unit),
+        UnitKind.RebuildTail or UnitKind.RebuildTarget => Units.Format(value, unit),
         UnitKind.ByteRate => $"{NumberText.Bytes(value)}/s",
         _ => NumberText.Value(value, MapPlan.UnitOf(unit)),
     };

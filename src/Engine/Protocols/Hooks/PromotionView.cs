@@ -11,6 +11,9 @@ public readonly record struct PromotionView(Durability Durability, int Nodes, in
 
     /// <summary>The setting of the same name, for <c>lag_limit</c>.</summary>
     internal double LagLimitEntries { get; init; }
+
+    /// <summary>Whether rebuilds leave the old data alone, so that a node that needs one can still be promoted.</summary>
+    internal bool RebuildsBeside { get; init; }
 }
 
 /// <summary>What a running node reports when a primary is to be chosen.</summary>

@@ -22,7 +22,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             ref var replica = ref ReplicaAt(node);
             if (!IsPrimary(node) && replica.Heard && replica.State != ReplicaState.Failed && !replica.Blank)
             {
-                all[count++] = ReportOf(node, in replica);
+                all[count++] = HasOldData(in replica) ? ReportOfOldData(node, in replica) : ReportOf(node, in replica);
             }
         }
 
@@ -31,6 +31,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             HeartbeatLsn = Rules.ReadsHeartbeats ? _s.HeartbeatLsn : 0,
             LagLimitEntries = Rules.ReadsHeartbeats ? _s.Parameters.LagLimitEntries : 0,
+            RebuildsBeside = RebuildsBeside,
         };
         var chosen = Rules.PromotionPolicy(reports, in view);
         if (chosen >= count)

@@ -231,7 +231,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
-            if (!IsPrimary(node) && replica.DiskValid
+            if (HasOldData(in replica))
+            {
+                // The unfinished copy has nothing that the primary lacks, but the old data may.
+                _s.Contents[node].CopyFrom(in _s.OldData[node].Content);
+                replica.Hollow = _s.OldData[node].Hollow;
+            }
+            else if (!IsPrimary(node) && replica.DiskValid
                 && (replica.Live || replica.State is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild))
             {
                 FollowPrimary(node, Math.Floor(replica.Live ? HeadAt(SentByS(in replica, _s.NowS)) : replica.Position.Value));

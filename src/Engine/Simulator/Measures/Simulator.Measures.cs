@@ -52,6 +52,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double HoldsCommittedAfterS(int node, in Replica replica)
     {
+        if (HasOldData(in replica) && OldDataHoldsCommitted(node))
+        {
+            return 0;
+        }
+
         if (replica.Live || !replica.DiskValid
             || (TScope.AllRules && (replica.State == ReplicaState.Primary || replica.WholeUpToLsn < double.PositiveInfinity)))
         {

@@ -137,6 +137,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             Unpin(node, ref replica);
         }
 
+        if (TScope.AllRules && RebuildsBeside)
+        {
+            KeepOldData(node, ref replica);
+        }
+
         Enter(node, ref replica, ReplicaState.Rebuilding, Cause.RebuildOrdered);
         replica.RefusedAtS = double.NaN;
         KeptWal.Place(ref replica, Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries), _s.NowS);
@@ -270,11 +275,17 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         replica.NotBeforeS = notBeforeS;
     }
 
-    /// <summary>A rebuild that did not succeed leaves nothing valid; the node still claims its base.</summary>
+    /// <summary>A rebuild that did not succeed leaves the old data if that was kept. Otherwise the node only claims its base.</summary>
     private void EndRebuild(int node, ref Replica replica)
     {
         EndStage(node, ref replica);
         Unpin(node, ref replica);
+        if (HasOldData(in replica))
+        {
+            ReturnToOldData(node, ref replica);
+            return;
+        }
+
         KeptWal.Place(ref replica, replica.SessionStart, _s.NowS);
         InvalidateDisk(node, ref replica);
     }

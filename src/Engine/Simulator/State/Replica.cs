@@ -54,6 +54,7 @@ public struct Replica
     // Its data. A node is blank from the loss of its disk until it is live again.
     internal bool DiskValid;
     internal bool Blank;
+    internal bool KeptOldData; // Meaningless outside a rebuild.
     internal double AcknowledgedLsn;
     internal double PossiblyCommittedLsn;
     internal double BaseLsn;

@@ -137,6 +137,7 @@ public partial struct TrialState
     internal Terms Terms;
     internal LogContents Contents;
     internal StalePrimaries Stale;
+    internal OldDataByNode OldData;
 
     // Only observers need this, so it comes after the rest.
     internal double WatchedCommitted;
