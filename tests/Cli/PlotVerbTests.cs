@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using SkiaSharp;
 using UglyToad.PdfPig;
+using WalSweep.Analysis.Plotting;
 using WalSweep.Tests.Analysis.Plotting;
 using WalSweep.Tests.Sweep.Results;
 using WalSweep.Tests.Sweep.Running;
@@ -27,6 +28,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     [InlineData("--where 1s<outage<1min", "Repeat --where")]
     [InlineData("--where path=rebuilt", "Did you mean rebuild?")]
     [InlineData("--where retention_bytes=1GB", "no row has retention_bytes = 1GB", "64 MiB or 1 GiB or 4 GiB")]
+    [InlineData("--where retention_bytes!=1GB", "is never 1GB", "1 GiB")]
     [InlineData("--where outage>2h", "no row has outage > 2h", "outage runs from")]
     [InlineData("--protocols v2_3", "v1, v1_5, v2 and roomy")]
     [InlineData("--size 100000x900", "8000x8000")]
@@ -68,6 +70,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     /// <summary>An address changes only in a restart, so the top left cell is empty.</summary>
     [Theory]
     [InlineData("caught_up", "path=catchup", "ended=completed", Palette.Blue)]
+    [InlineData("caught_up", "outage>1s", "ended!=completed", Palette.Vermillion)]
     [InlineData("recovery_p99", "outage>1s", "ended!=completed", Palette.Vermillion)]
     public void Cells_have_the_colour_of_their_value_and_empty_ones_are_white(string show, string filter, string ending, string colour)
     {
@@ -88,6 +91,26 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
 
         Assert.Equal(SKColors.White, At(0.45, 0.55));
         Assert.All([At(0.45, 0.45), At(0.55, 0.45), At(0.55, 0.55)], found => Assert.Equal(SKColor.Parse(colour), found));
+    }
+
+    [Fact]
+    public void A_line_has_a_point_for_each_counted_share()
+    {
+        var request = new PlotRequest { Across = "restarted", Protocols = ["v1_5"] };
+        var line = SweepPlot.Draw(sweep.Root, request).Subplots.GetPlot(1).GetPlottables<ScottPlot.Plottables.Scatter>().Single();
+        var values = sweep.Count(request).Values;
+        Assert.Equal([new(0.25, values.ValueOf(0)), new(0.75, values.ValueOf(1))], line.Data.GetScatterPoints());
+    }
+
+    [Fact]
+    public void A_damaged_part_is_named_with_its_remedy()
+    {
+        StoredFolder.CopyFiles(sweep.Root, _folder["out"]);
+        var part = new ResultsLayout(_folder["out"]).RowsPath(0);
+        var bytes = File.ReadAllBytes(part);
+        bytes[100] ^= 1;
+        File.WriteAllBytes(part, bytes);
+        MessageAssert.Names(TestCli.Expect(ExitCode.Unequal, "plot", _folder["out"]).Errors, "part-00000", "Remove it");
     }
 
     [Fact]

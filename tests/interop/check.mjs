@@ -4,6 +4,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { tableFromIPC } from 'apache-arrow';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
+import { decompress } from 'fzstd';
 import { readParquet, readSchema } from 'parquet-wasm';
 import { openDuckDB } from './duckdb.mjs';
 import { same } from './same.mjs';
@@ -62,9 +63,7 @@ async function hyparquet(file) {
   for (const [key, value] of Object.entries(file.metadata)) {
     same(value, metadata.key_value_metadata.find(pair => pair.key === key)?.value, `metadata ${key}`);
   }
-  // Without a plug-in, hyparquet cannot decompress Zstd.
-  if (metadata.row_groups[0]?.columns[0].meta_data.codec === 'ZSTD') return;
-  const rows = await parquetReadObjects({ file: buffer });
+  const rows = await parquetReadObjects({ file: buffer, compressors: { ZSTD: bytes => decompress(bytes) } });
   same(file.columns[0].values.length, rows.length, 'rows');
   sameColumns(file, (column, row) => rows[row][column.name]);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using WalSweep.Analysis.Plotting;
 using WalSweep.Slides;
+using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 using static WalSweep.Cli.CommandSyntax;
@@ -21,7 +22,7 @@ internal sealed class PlotVerb : Verb
         var folder = SweepArguments.Folder();
         var across = TextOption("--across", "KEY", "The horizontal axis: a config key or a column. Without --up, each version is a line.");
         var up = TextOption("--up", "KEY", "The vertical axis. Each version is then a heat map.");
-        var by = TextOption("--by", "KEY", "Adds a panel for each value, or for three ranges.");
+        var by = TextOption("--by", "KEY", "Adds a panel for each value, or for a few ranges.");
         var where = new Option<string[]>("--where")
         {
             Description = "Keeps only some rows, such as restarted=true or \"outage<1min\". Can be repeated.",
@@ -62,7 +63,9 @@ internal sealed class PlotVerb : Verb
         return command;
     }
 
-    public override string? Hint(Exception failure) => StoredSweep.Hint(failure, Name);
+    public override string? Hint(Exception failure) => failure is ParquetFormatException
+        ? StoredSweep.RunAgainHint("That file is damaged. Remove it", "run the sweep")
+        : StoredSweep.Hint(failure, Name);
 
     private static int Plot(ResultsLayout layout, PlotRequest request, string picture, PlotSize? size, string? csv, Streams streams)
     {

@@ -28,9 +28,11 @@ internal sealed class HeatPanels
     {
         (_counts, _scale, _colours) = (counts, ValueScale.Of(counts), ColoursOf(counts.Plan.Measure));
         _panels = new(counts.Plan.Across, counts.Plan.Up!.ChartAxis with { LabelSpacing = 1.5 }, textPx);
-        _panels.Plots.AddRange(from version in counts.DrawnVersions from panel in counts.Panels select MapOf(version, panel));
+        _panels.Plots.AddRange(counts.Maps.Select(map => MapOf(map.Version, map.Panel)));
         AddColourBar();
     }
+
+    private bool ShowsRegions => _counts.Plan.Measure is { Field: null, IsFailure: false };
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;
 
@@ -50,7 +52,7 @@ internal sealed class HeatPanels
         ChartPlot.SetHeading(plot, plan.Versions[version].Label + (PlotText.Heading(plan, panel) is { } heading ? $", {heading}" : ""));
         AddCells(plot, version, panel);
         _panels.MarkRetention(plot, RetentionLine.Of(plan, version, panel), "Dashed");
-        if (plan.Measure == PlotMeasure.CaughtUp || plan.Measure == PlotMeasure.Rebuilt)
+        if (ShowsRegions)
         {
             NameRegion(plot, version, panel, PlotMeasure.CaughtUp, "catch-up", [(0, 0), (0, 1), (1, 0), (1, 1)]);
             NameRegion(plot, version, panel, PlotMeasure.Rebuilt, "rebuild", [(1, 1), (1, 0), (0, 1), (0, 0)]);
@@ -63,27 +65,28 @@ internal sealed class HeatPanels
     private void AddCells(Plot plot, int version, int panel)
     {
         var shades = new double[_counts.Height, _counts.Width];
-        foreach (var (place, value) in _counts.CellsOf(version, panel).Select(_counts.Values.ValueOf).Index())
+        foreach (var (place, cell) in _counts.CellsOf(version, panel).Index())
         {
             var (y, x) = Math.DivRem(place, _counts.Width);
-            shades[y, x] = value switch
+            (shades[y, x], var note) = ShadeOf(cell);
+            if (note is not null)
             {
-                double.NaN => _emptyShade,
-                double.PositiveInfinity => _neverShade,
-                _ => Math.Clamp(_scale.Axis.FractionOf(value), 0, 1),
-            };
-            if (!double.IsFinite(value))
-            {
-                _panels.Note(double.IsNaN(value) ? "White: no rows." : $"Orange: {_counts.Plan.Measure.Field!.WordForInfinity}.");
-            }
-            else if (value == 0 && _colours is FailureColours)
-            {
-                _panels.Note("Blue: 0 %.");
+                _panels.Note(note);
             }
         }
 
         plot.Add.Plottable(new Heatmap(shades) { ManualRange = new(0, 1), Colormap = _colours, RenderStrategy = new OverlappingCells() });
     }
+
+    /// <summary>The note explains a colour that the colour bar lacks.</summary>
+    private (double Shade, string? Note) ShadeOf(int cell) => _counts.Values.ValueOf(cell) switch
+    {
+        double.NaN => (_emptyShade, "White: no rows."),
+        double.PositiveInfinity => (_neverShade, $"Orange: {_counts.Plan.Measure.Field!.WordForInfinity}."),
+        0 when _counts.Plan.Measure.IsFailure => (0, "Blue: 0 %."),
+        _ when ShowsRegions && _counts.ShareOf(PlotMeasure.NotRecovered, [cell]) > 0.5 => (_neverShade, "Orange: mostly not recovered."),
+        var value => (Math.Clamp(_scale.Axis.FractionOf(value), 0, 1), null),
+    };
 
     /// <summary>Writes the name into the first corner where the outcome clearly prevails.</summary>
     private void NameRegion(Plot plot, int version, int panel, PlotMeasure outcome, string name, (int Right, int Top)[] corners)
@@ -94,10 +97,9 @@ internal sealed class HeatPanels
             var cells = from x in Enumerable.Range(right * (_counts.Width - width), width)
                         from y in Enumerable.Range(top * (_counts.Height - height), height)
                         select _counts.CellAt(version, panel, x, y);
-            if (_counts.ShareOf(outcome, cells) >= _clearShare && cells.All(cell => _counts.Values.TrialsIn(cell) > 0))
+            if (cells.Average(cell => _counts.ShareOf(outcome, [cell])) >= _clearShare)
             {
-                var isDark = _colours.GetColor(_counts.ShareOf(_counts.Plan.Measure, cells)).Luminance < 0.6;
-                var font = new SlideText(textPx, IsBold: true, isDark ? SKColors.White : SlideTheme.Ink);
+                var font = new SlideText(textPx, IsBold: true, outcome == PlotMeasure.Rebuilt ? SlideTheme.Ink : SKColors.White);
                 plot.Add.Plottable(new PlotLabel(name, new(right, top), font, right == 1 ? Anchor.End : Anchor.Start)
                 {
                     OffsetX = (0.5f - right) * textPx,

@@ -31,16 +31,16 @@ internal sealed record PlotFigure(Multiplot Multiplot, PlotSize Size, string Tit
         _ => PlotSvg.Of(Size, DrawOn),
     };
 
-    /// <summary>Maps have a row for each version and a column for each panel. A single list is wrapped.</summary>
+    /// <summary>Maps have a row for each version and a column for each panel. A list, or a grid with gaps, is wrapped.</summary>
     private static (int Columns, int Rows) GridOf(PlotCounts counts)
     {
         var versions = counts.Plan.Up is null ? 1 : counts.DrawnVersions.Count;
-        if (versions > 1 && counts.Panels.Count > 1)
+        var count = counts.Plan.Up is null ? counts.Panels.Count : counts.Maps.Count;
+        if (versions > 1 && counts.Panels.Count > 1 && count == versions * counts.Panels.Count)
         {
             return (counts.Panels.Count, versions);
         }
 
-        var count = versions * counts.Panels.Count;
         var rows = (int)Math.Sqrt(count);
         return ((count + rows - 1) / rows, rows);
     }

@@ -28,7 +28,7 @@ public static class SweepPlot
     {
         ArgumentException.ThrowIfNullOrEmpty(folder);
         ArgumentNullException.ThrowIfNull(request);
-        var size = PlotSize.Of(widthPx, heightPx) ?? throw new ArgumentOutOfRangeException(nameof(widthPx), $"expected {PlotSize.Limits}");
+        var size = PlotSize.Of(widthPx, heightPx) ?? throw new ArgumentException($"expected {PlotSize.Limits}, found {widthPx}x{heightPx}");
         var layout = new ResultsLayout(folder);
         var config = SweepFolder.ReadLocked(layout) ?? throw PlotRequest.Refusal(folder, "this is not a results folder.");
         var audit = SweepTally.Audit(layout, config, visit: null, stop);

@@ -123,8 +123,8 @@ public sealed class StoredFolderTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         string cells = new ResultsLayout(folder.Path).CellsFolder;
-        Dictionary<string, string> Data() =>
-            Directory.GetFiles(cells, "*.parquet").ToDictionary(path => path, path => string.Join('\n', Parquet.TestTable.LinesOf(path)));
+        Dictionary<string, string> Data() => Directory.GetFiles(cells).ToDictionary(path => path, path =>
+            Path.GetExtension(path) == ".parquet" ? string.Join('\n', Parquet.TestTable.LinesOf(path)) : File.ReadAllText(path));
         var before = Data();
         Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
         Assert.Equal(before, Data());

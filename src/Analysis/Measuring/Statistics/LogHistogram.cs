@@ -273,9 +273,9 @@ public sealed class LogHistogram : ICounts
         return slot;
     }
 
-    private static double StartOf(int slot) => BitConverter.Int64BitsToDouble((_lowestPrefix + slot - 1) << _shift);
+    internal static double StartOf(int slot) => BitConverter.Int64BitsToDouble((_lowestPrefix + slot - 1) << _shift);
 
-    internal static double MiddleOf(int slot) => slot == 0 ? 0 : (StartOf(slot) + StartOf(slot + 1)) / 2;
+    private static double MiddleOf(int slot) => slot == 0 ? 0 : (StartOf(slot) + StartOf(slot + 1)) / 2;
 }
 
 /// <summary>A non-empty slot of a histogram.</summary>

@@ -22,8 +22,8 @@ internal sealed class SparseHistogram
         (_min, _max) = (Branchless.Min(_min, value), Branchless.Max(_max, value));
     }
 
-    /// <summary>The <paramref name="rank"/>th smallest number, counted from 1; ∞ if there are fewer.</summary>
-    internal double ValueAtRank(long rank)
+    /// <summary>Bounds on the <paramref name="rank"/>th smallest number, counted from 1; ∞ if there are fewer.</summary>
+    internal Interval BoundsAtRank(long rank)
     {
         for (var page = 0; page < _pages.Length; page++)
         {
@@ -32,11 +32,16 @@ internal sealed class SparseHistogram
                 rank -= _pages[page]![slot];
                 if (rank <= 0)
                 {
-                    return Math.Clamp(LogHistogram.MiddleOf((page * _pageSlots) + slot), _min, _max);
+                    return BoundsOf((page * _pageSlots) + slot);
                 }
             }
         }
 
-        return double.PositiveInfinity;
+        return Interval.At(double.PositiveInfinity);
     }
+
+    /// <summary>The first slot has zero, and what is too small to tell from it.</summary>
+    private Interval BoundsOf(int slot) => slot == 0
+        ? Interval.At(_min)
+        : new(Math.Max(LogHistogram.StartOf(slot), _min), Math.Min(LogHistogram.StartOf(slot + 1), _max));
 }

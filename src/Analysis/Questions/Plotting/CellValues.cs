@@ -144,20 +144,20 @@ internal sealed class CellQuantiles(RowField field, int perMille, int cellCount)
     private readonly double _unit = field.Unit is AxisUnit.Bytes or AxisUnit.ByteSeconds ? 1 << 16 : 1;
 
     internal override double ValueOf(int cell) =>
-        TrialsIn(cell) == 0 ? double.NaN : At(cell, QuantileRanks.Nearest(TrialsIn(cell), perMille));
+        TrialsIn(cell) > 0 && At(cell, QuantileRanks.Nearest(TrialsIn(cell), perMille)) is var (low, high) ? (low + high) / 2 : double.NaN;
 
     internal override Interval IntervalOf(int cell)
     {
         var (low, high) = QuantileRanks.Of(TrialsIn(cell), perMille);
-        return new(low < 1 ? double.NaN : At(cell, low), high > TrialsIn(cell) ? double.NaN : At(cell, high));
+        return new(low < 1 ? double.NaN : At(cell, low).Low, high > TrialsIn(cell) ? double.NaN : At(cell, high).High);
     }
 
     protected override void AddFinite(int cell, double value) => _histograms[cell].Add(value / _unit);
 
-    /// <summary>A small whole number is alone in its slot, at the lower end.</summary>
-    private double At(int cell, long rank)
+    /// <summary>A small integer is the lower edge of its slot and alone in it, so it is known exactly.</summary>
+    private Interval At(int cell, long rank)
     {
-        var value = _histograms[cell].ValueAtRank(rank) * _unit;
-        return _isWhole ? Math.Floor(value) : value;
+        var (low, high) = _histograms[cell].BoundsAtRank(rank);
+        return _isWhole && low * _unit < 1 / LogHistogram.RelativeError ? Interval.At(low * _unit) : new(low * _unit, high * _unit);
     }
 }

@@ -15,6 +15,9 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
     /// <summary>Whether a logarithmic scale needs one more bin, from 0 up to <see cref="Min"/>.</summary>
     internal bool StartsAtZero { get; private init; }
 
+    /// <summary>Whether a range needs one more bin, for "never" or "none".</summary>
+    internal bool HasInfinity { get; private init; }
+
     /// <summary>What the config and the filters allow; null if only the rows can tell.</summary>
     internal static FieldExtent? InConfig(RowField field, IReadOnlyList<SpaceSpecs> specs, IEnumerable<RowFilter> allFilters)
     {
@@ -25,7 +28,8 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
         var hasZero = field.Parameter == WeatherParameters.Outage && specs[0].Support(WeatherParameters.Outages).Min == 0 && Passes(0);
         if (ListedIn(field, specs) is { } listed)
         {
-            return OfValues([.. (hasZero ? listed.Prepend(0) : listed).Where(Passes)]);
+            var isMeasured = field.Parameter is not null && specs.Any(one => one[field.Parameter] is EmpiricalSpec);
+            return OfValues([.. (hasZero ? listed.Prepend(0) : listed).Where(Passes)], mayList: !isMeasured);
         }
 
         if (field.Parameter is not { } parameter || specs.Any(one => one[parameter] is AutoSpec))
@@ -36,7 +40,10 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
         var ranges = specs.Select(one => MapPlan.Range(one, parameter)).Where(range => double.IsFinite(range.Max)).DefaultIfEmpty();
         var min = filters.Select(filter => filter.Bounds.Min).Append(ranges.Min(range => range.Min)).Max();
         var max = filters.Select(filter => filter.Bounds.Max).Append(ranges.Max(range => range.Max)).Min();
-        if (!(min < max) || (field.IsWhole && max - min < _mostValues))
+
+        // The range omits a distribution's tails, which may be just what a filter selects.
+        var mayNeedTails = filters.Length > 0 && specs.Any(one => MapPlan.Range(one, parameter) != one.Support(parameter));
+        if (!(min < max) || mayNeedTails || (field.IsWhole && max - min < _mostValues))
         {
             return null;
         }
@@ -47,16 +54,18 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
             FamilySpec { Family.Name: "log_uniform" } when min > 0 => AxisScale.Logarithmic,
             _ => MapPlan.ScaleOf(min, max),
         };
-        return scale == AxisScale.Linear
-            ? new(hasZero ? 0 : min, max, scale, null)
-            : new(min, max, scale, null) { StartsAtZero = hasZero };
+        return new(hasZero && scale == AxisScale.Linear ? 0 : min, max, scale, null)
+        {
+            StartsAtZero = hasZero && scale == AxisScale.Logarithmic,
+            HasInfinity = specs.Any(one => double.IsInfinity(one.Support(parameter).Max)) && Passes(double.PositiveInfinity),
+        };
     }
 
     /// <summary>Scans the selected rows. Null if none of them has a value.</summary>
-    internal static FieldExtent? InRows(RowField field, PlotRows rows, int[] placeOfVersion, RowFilter[] filters)
+    internal static FieldExtent? InRows(RowField field, PlotScan rows, int[] placeOfVersion, RowFilter[] filters)
     {
         var (distinct, min, leastPositive, max) = (new HashSet<double>(), double.PositiveInfinity, double.PositiveInfinity, 0.0);
-        rows.Scan([field, .. filters.Select(filter => filter.Field)], needsOutcomes: false, batch =>
+        rows.Run([field, .. filters.Select(filter => filter.Field)], needsOutcomes: false, batch =>
         {
             batch.Select(placeOfVersion, filters);
             var cells = batch.Cells;
@@ -65,22 +74,27 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
             {
                 for (var row = 0; row < values.Length; row++)
                 {
-                    if (cells[row] >= 0 && values[row] is var value && double.IsFinite(value))
+                    var value = values[row];
+                    if (cells[row] >= 0 && double.IsFinite(value))
                     {
                         (min, max) = (Math.Min(min, value), Math.Max(max, value));
                         leastPositive = value > 0 ? Math.Min(leastPositive, value) : leastPositive;
-                        if (distinct.Count <= _mostValues)
-                        {
-                            distinct.Add(value);
-                        }
+                    }
+
+                    if (cells[row] >= 0 && (distinct.Count <= _mostValues ? !double.IsNaN(value) : double.IsInfinity(value)))
+                    {
+                        distinct.Add(value);
                     }
                 }
             }
         });
-        return distinct.Count <= _mostValues ? OfValues([.. distinct.Order()]) : OfRange(min, leastPositive, max);
+        return distinct.Count <= _mostValues
+            ? OfValues([.. distinct.Order()], field.IsWhole || distinct.DistinctBy(field.Text).Count() == distinct.Count)
+            : OfRange(min, leastPositive, max) with { HasInfinity = distinct.Contains(double.PositiveInfinity) };
     }
 
-    private static FieldExtent? OfValues(double[] ascending)
+    /// <summary>Values that were measured, or differ only by rounding, belong on a scale rather than in a list.</summary>
+    private static FieldExtent? OfValues(double[] ascending, bool mayList)
     {
         if (ascending.Length == 0)
         {
@@ -88,14 +102,18 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
         }
 
         var range = OfRange(ascending[0], ascending.FirstOrDefault(value => value > 0), ascending.LastOrDefault(double.IsFinite));
-        return ascending.Length <= _mostValues ? range with { Values = ascending } : range;
+        return range with
+        {
+            Values = ascending.Length <= (mayList ? _mostValues : 1) ? ascending : null,
+            HasInfinity = double.IsInfinity(ascending[^1]),
+        };
     }
 
     private static FieldExtent OfRange(double min, double leastPositive, double max)
     {
         var start = Math.Max(leastPositive, max / _widestRatio);
         return MapPlan.ScaleOf(start, max) == AxisScale.Linear
-            ? new(min, max, AxisScale.Linear, null)
+            ? new(max - min < max / _widestRatio ? 0 : min, max, AxisScale.Linear, null)
             : new(start, max, AxisScale.Logarithmic, null) { StartsAtZero = min < start };
     }
 

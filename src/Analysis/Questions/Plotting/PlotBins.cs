@@ -6,20 +6,25 @@ namespace WalSweep.Analysis.Plotting;
 /// <summary>A field cut into bins, for an axis or for the panels. A bin is one value, or a range without its upper end.</summary>
 /// <param name="Field">What is cut.</param>
 /// <param name="Axis">Has a cell for each bin. The last includes its upper end.</param>
-/// <param name="StartsAtZero">Whether the first bin reaches down to 0, which a logarithmic axis cannot.</param>
-internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = false)
+internal sealed record PlotBins(RowField Field, Axis Axis)
 {
     private const int _mostPanelValues = 8, _panelRanges = 3;
 
     internal int Count => Axis.CellCount;
+
+    /// <summary>Whether the first bin reaches down to 0, which a logarithmic axis cannot.</summary>
+    private bool StartsAtZero { get; init; }
+
+    /// <summary>The largest finite value, if one more bin follows it for ∞.</summary>
+    private double? LastFinite { get; init; }
 
     internal ChartAxis ChartAxis => Axis.HasListedValues
         ? ChartAxis.OfNames(Field.Label, Enumerable.Range(0, Count).Select(TextOf))
         : new(Axis)
         {
             Title = Field.Label,
-            LabelOf = tick => tick.Label + Field.Suffix,
-            OwnTicks = StartsAtZero ? [(Axis.Min, "0")] : [],
+            LabelOf = tick => tick.Value > LastFinite ? "" : tick.Label + Field.Suffix,
+            OwnTicks = [.. OwnTicks()],
         };
 
     internal static PlotBins OfAxis(RowField field, FieldExtent extent, int count)
@@ -33,7 +38,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = f
     }
 
     internal static PlotBins OfPanels(RowField field, FieldExtent extent) =>
-        field.Names is not null || extent.Values is { Count: <= _mostPanelValues } or [.., double.PositiveInfinity]
+        field.Names is not null || extent.Values is { Count: <= _mostPanelValues }
             ? OfAxis(field, extent, _panelRanges)
             : OfRanges(field, extent, RoundEdges.OfMap(EvenAxis(field, extent, _panelRanges)));
 
@@ -45,10 +50,24 @@ internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = f
             value = Math.Max(value, Axis.Min);
         }
 
+        foreach (ref var value in LastFinite is null ? [] : values)
+        {
+            if (value > LastFinite)
+            {
+                value = double.IsInfinity(value) ? Axis.Max : double.NaN;
+            }
+        }
+
         Axis.FindCells(values, bins);
     }
 
-    internal (double From, double To) RangeOf(int bin) => StartsAtZero && bin == 0 ? (0, Axis.EdgeAt(1)) : Axis.RangeOf(bin);
+    internal (double From, double To) RangeOf(int bin)
+    {
+        var (from, to) = Axis.RangeOf(bin);
+        return from > LastFinite
+            ? (double.PositiveInfinity, double.PositiveInfinity)
+            : (StartsAtZero && bin == 0 ? 0 : from, Math.Min(to, LastFinite ?? to));
+    }
 
     /// <summary>Such as "1 GiB" or "10 s to 5 min".</summary>
     internal string TextOf(int bin) => RangeOf(bin) switch
@@ -58,6 +77,19 @@ internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = f
             from == to - 1 ? Field.Text(from) : $"{Field.Text(from)} to {Field.Text(to - 1)}",
         var (from, to) => $"{Field.Text(from)} to {Field.Text(to)}",
     };
+
+    private IEnumerable<(double Value, string Label)> OwnTicks()
+    {
+        if (StartsAtZero)
+        {
+            yield return (Axis.Min, "0");
+        }
+
+        if (LastFinite is not null)
+        {
+            yield return (Axis.ValueAt(1 - (0.5 / Count)), Field.WordForInfinity);
+        }
+    }
 
     private static Axis EvenAxis(RowField field, FieldExtent extent, int count) =>
         new(field.Column.Name, field.Label, field.Unit, extent.Scale, extent.Min, extent.Max, count);
@@ -72,6 +104,12 @@ internal sealed record PlotBins(RowField Field, Axis Axis, bool StartsAtZero = f
             edges.Insert(0, edges[0] * edges[0] / edges[1]);
         }
 
-        return new(field, axis.WithEdges([.. edges], isDrawnEvenly: false), extent.StartsAtZero);
+        double? lastFinite = extent.HasInfinity ? edges[^1] : null;
+        if (lastFinite is { } last)
+        {
+            edges = [.. edges[..^1], Math.BitIncrement(last), last + (last - edges[^2])];
+        }
+
+        return new(field, axis.WithEdges([.. edges], isDrawnEvenly: false)) { StartsAtZero = extent.StartsAtZero, LastFinite = lastFinite };
     }
 }

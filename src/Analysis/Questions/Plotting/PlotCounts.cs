@@ -13,12 +13,12 @@ internal sealed class PlotCounts
 
     private readonly int _panelCount;
 
-    private PlotCounts(PlotPlan plan, PlotRows rows, FolderAudit audit)
+    private PlotCounts(PlotPlan plan, PlotScan rows, FolderAudit audit)
     {
         (Plan, Audit, _panelCount) = (plan, audit, plan.By?.Count ?? 1);
         if (plan.Up is not null && plan.Versions.Length * _panelCount is > _mostMaps and var maps)
         {
-            throw PlotRequest.Refusal("--by", $"this needs {maps} maps, and {_mostMaps} fit. Choose fewer with --protocols or --where.");
+            throw PlotRequest.Refusal("--by", $"this needs {maps} maps, but the limit is {_mostMaps}. Use --protocols or --where.");
         }
 
         Values = CellValues.For(plan.Measure, plan.Versions.Length * _panelCount * Width * Height);
@@ -57,6 +57,15 @@ internal sealed class PlotCounts
 
     internal IReadOnlyList<int> DrawnVersions => [.. Versions.Except(AlwaysRebuilding)];
 
+    /// <summary>The maps that have rows. A variant with its own value of <c>--by</c> has only one.</summary>
+    internal IReadOnlyList<(int Version, int Panel)> Maps =>
+    [
+        .. from version in DrawnVersions
+           from panel in Panels
+           where CellsOf(version, panel).Any(cell => Values.TrialsIn(cell) > 0)
+           select (version, panel),
+    ];
+
     internal int Width => Plan.Across.Count;
 
     internal int Height => Plan.Up?.Count ?? 1;
@@ -66,7 +75,7 @@ internal sealed class PlotCounts
     internal static PlotCounts Of(
         ResultsLayout layout, SweepConfig config, FolderAudit audit, PlotRequest request, IProgressSink? progress, CancellationToken stop)
     {
-        var rows = new PlotRows(layout, audit) { Progress = progress, Stop = stop };
+        var rows = new PlotScan(layout, audit) { Progress = progress, Stop = stop };
         var plan = new PlotPlan(config, rows, request);
         var counts = new PlotCounts(plan, rows, audit);
         var needed = plan.Splits.Select(bins => bins.Field).Union(counts.Values.Fields).Select(field => field.Key);
@@ -92,11 +101,11 @@ internal sealed class PlotCounts
     internal double ShareOf(PlotMeasure outcome, IEnumerable<int> cells) =>
         (double)cells.Sum(cell => ((CellShares)Values).CountOf(outcome, cell)) / cells.Sum(Values.TrialsIn);
 
-    private long Scan(PlotRows rows)
+    private long Scan(PlotScan rows)
     {
         var (splits, selected) = (Plan.Splits, 0L);
         RowField[] fields = [.. splits.Select(bins => bins.Field), .. Plan.Filters.Select(filter => filter.Field), .. Values.Fields];
-        rows.Scan(fields, needsOutcomes: Values.Fields.Count == 0, batch =>
+        rows.Run(fields, needsOutcomes: Values.Fields.Count == 0, batch =>
         {
             batch.Select(Plan.PlaceOfVersion, Plan.Filters);
             Interlocked.Add(ref selected, batch.Cells.Length - batch.Cells.Count(-1));

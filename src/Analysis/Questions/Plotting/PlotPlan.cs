@@ -13,12 +13,12 @@ internal sealed record PlotPlan
     /// <summary>Limits the memory for the histograms of a quantile.</summary>
     private const int _mostHistograms = 8192;
 
-    private readonly PlotRows _rows;
+    private readonly PlotScan _rows;
     private readonly FieldExtent _across;
     private readonly FieldExtent? _up;
 
     /// <exception cref="ConfigException">The request does not fit the sweep.</exception>
-    internal PlotPlan(SweepConfig config, PlotRows rows, PlotRequest request)
+    internal PlotPlan(SweepConfig config, PlotScan rows, PlotRequest request)
     {
         (Config, _rows, Request) = (config, rows, request);
         Versions = request.Protocols.Count > 0
@@ -75,7 +75,8 @@ internal sealed record PlotPlan
         {
             null => $"{field.Key} has no values.",
             { Values: { } values } => $"{field.Key} is {string.Join(" or ", values.Select(field.Text))}.",
-            var range => $"{field.Key} runs from {field.Text(range.StartsAtZero ? 0 : range.Min)} to {field.Text(range.Max)}.",
+            var range => $"{field.Key} runs from {field.Text(range.StartsAtZero ? 0 : range.Min)} to {field.Text(range.Max)}"
+                + (range.HasInfinity ? $", or is {field.WordForInfinity}." : "."),
         };
         var lines = Filters.Select(filter => filter.Field).Distinct().Select(field => $"\n  {ValuesOf(field)}");
         return PlotRequest.Refusal("--where", $"no row has {DisplayText.Listed(Filters.Select(filter => filter.Text))}. "
@@ -121,6 +122,9 @@ internal sealed record PlotPlan
         if (HasDefaultAxes)
         {
             up = free.ElementAtOrDefault(1);
+
+            // A durability mode decides whether writes can be lost at all.
+            by ??= Measure == PlotMeasure.LostWrites ? Fields.All.FirstOrDefault(one => one.Key == DurabilitySpec.Column) : null;
             by ??= free.Skip(2)
                 .FirstOrDefault(one => one.Parameter == VolumeParameters.RetentionBytes && ValueCount(one) <= _mostDefaultPanels);
         }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -21,12 +22,19 @@ internal static class PlotText
         List<string> sentences = [$"Sweep {plan.Config.Name}{unfinished}{filter}: {NumberText.Counted(counts.UsedRows, "row")}."];
         if (plan.Config.RowsEvery > 1)
         {
-            sentences.Add($"One scenario in {NumberText.Count(plan.Config.RowsEvery)} has rows.");
+            sentences.Add($"It stores one scenario in {NumberText.Count(plan.Config.RowsEvery)}.");
         }
 
         if (counts.SelectedRows - counts.UsedRows is > 0 and var unused)
         {
-            var reason = plan.Measure.Field is { Column.NullMeans: not null } field ? $"with no {field.Label} or " : "";
+            var optional = plan.Splits.Select(bins => bins.Field).Concat(counts.Values.Fields)
+                .FirstOrDefault(field => field.Column.NullMeans is not null);
+            var reason = optional switch
+            {
+                null => "",
+                _ when optional.Column == RowColumns.RecoveryS => "with nothing to recover from, or ",
+                _ => $"with no {optional.Label}, or ",
+            };
             sentences.Add($"Left out: {NumberText.Counted(unused, "row")} {reason}outside the axes.");
         }
 
@@ -35,6 +43,7 @@ internal static class PlotText
             sentences.Add($"No rows for {DisplayText.Listed(absent.Select(version => version.Label))}.");
         }
 
+        sentences.AddRange(PlotCaveats.Of(plan));
         sentences.AddRange(counts.AlwaysRebuilding.Select(version => $"{plan.Versions[version].Label} always rebuilds."));
         return string.Join(' ', sentences);
     }

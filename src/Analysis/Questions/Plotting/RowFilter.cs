@@ -29,7 +29,7 @@ internal sealed class RowFilter
         };
         (_least, _most) = Bounds;
 
-        // A strict comparison is its bounds without the value itself.
+        // For < and >, the bound itself is excluded.
         _listed = sign is "<=" or ">=" ? [] : values;
     }
 
@@ -63,7 +63,13 @@ internal sealed class RowFilter
 
         // Numbers take no list, because 1,000 and 1,5 would be read as two values.
         string[] words = field.Names is null ? [rest] : rest.Split(',', StringSplitOptions.TrimEntries);
-        return new(field, $"{name} {sign} {rest}", sign, [.. words.Select(word => ValueOf(word.Trim('\'', '"'), name, field, fields))]);
+        double[] values = [.. words.Select(word => ValueOf(word.Trim('\'', '"'), name, field, fields))];
+        if (sign is "!=" or "<>" && FieldExtent.InConfig(field, fields.Specs, [])?.Values is { } listed && !values.Any(listed.Contains))
+        {
+            throw PlotRequest.Refusal(_option, $"{name} is never {rest}. It is {string.Join(" or ", listed.Select(field.Text))}.");
+        }
+
+        return new(field, $"{name} {sign} {rest}", sign, values);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -38,7 +38,7 @@ internal sealed class SweepFields(SweepConfig config, RowSchema schema, IReadOnl
         var (byColumn, byKey) = (All.FirstOrDefault(one => one.Column.Name == name), All.FirstOrDefault(one => one.Key == name));
         var found = prefersFlag ? byColumn ?? byKey : byKey ?? byColumn;
         var parameter = found is null ? ParameterSpace.All.FirstOrDefault(one => one.Key == name || one.Column == name) : found.Parameter;
-        if (parameter is not null && FixedValue(parameter, Specs) is { } value)
+        if (parameter is not null && FixedValue(parameter, config.Protocols.Select(config.Specs.For)) is { } value)
         {
             throw Fixed(option, parameter.Key, Units.Format(value, parameter.Unit));
         }

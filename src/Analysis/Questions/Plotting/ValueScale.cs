@@ -28,15 +28,26 @@ internal static class ValueScale
         var least = Math.Max(positive.Append(max).Min(), max / _widestRatio);
         var isLogarithmic = MapPlan.ScaleOf(least, max) == AxisScale.Logarithmic;
         var axis = new Axis(measure.Name, measure.Label, field.Unit, MapPlan.ScaleOf(least, max), isLogarithmic ? least : 0, max, 1);
-        List<(double, string)> ownTicks = values.Min() < axis.Min ? [(axis.Min, $"≤ {field.Text(axis.Min)}")] : [];
+        List<(double, string)> ownTicks = [];
+        var (first, eighth) = (axis.Min, axis.ValueAt(1.0 / 8));
+        if (values.Min() < first)
+        {
+            // Zero gets an extra eighth at the bottom, so that it does not look like the smallest value.
+            axis = new(axis.Column, axis.Label, axis.Unit, axis.Scale, least * least / eighth, max, 1);
+            ownTicks.Add((axis.Min, values.Any(value => value > 0 && value < least) ? "≈ 0" : "0"));
+        }
+
         if (isOfLines && values.Any(double.IsInfinity))
         {
             // "Never" gets an extra eighth at the top.
-            var step = axis.ValueAt(1.0 / 8);
-            axis = new(axis.Column, axis.Label, axis.Unit, axis.Scale, axis.Min, isLogarithmic ? max * step / least : max + step, 1);
+            axis = new(axis.Column, axis.Label, axis.Unit, axis.Scale, axis.Min, isLogarithmic ? max * eighth / least : max + eighth, 1);
             ownTicks.Add((axis.Max, field.WordForInfinity));
         }
 
-        return new(axis) { LabelOf = tick => tick.Value <= max ? tick.Label + field.Suffix : "", OwnTicks = ownTicks };
+        return new(axis)
+        {
+            LabelOf = tick => tick.Value >= first && tick.Value <= max ? tick.Label + field.Suffix : "",
+            OwnTicks = ownTicks,
+        };
     }
 }

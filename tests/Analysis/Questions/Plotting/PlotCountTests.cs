@@ -9,7 +9,7 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     {
         var counts = sweep.Count(new());
         Assert.Equal(["retention_bytes", "write_rate", "outage"], counts.Plan.Splits.Select(bins => bins.Field.Key));
-        Assert.Equal("Sweep plotted: 36,000 rows.", PlotText.Footer(counts));
+        Assert.Equal("Sweep plotted: 36,000 rows. Durability modes are mixed.", PlotText.Footer(counts));
     }
 
     [Fact]
@@ -56,6 +56,38 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         var inside = RetentionLine.Of(plan, 0, 0).FindAll(point => point.X is >= 0 and <= 1);
         Assert.NotEmpty(inside);
         Assert.All(inside, at => Assert.Equal(1, plan.Across.Axis.ValueAt(at.X) * plan.Up!.Axis.ValueAt(at.Y) * 4096 / retentionBytes, 6));
+    }
+
+    [Fact]
+    public void Never_has_its_own_bin_on_an_axis()
+    {
+        var counts = sweep.Count(new() { Across = "recovery", Show = "not_recovered", Protocols = ["v2"] });
+        var shares = counts.AllCellsOf(0).Select(counts.Values.ValueOf).ToList();
+        Assert.Equal(("never", 1), (counts.Plan.Across.TextOf(counts.Width - 1), shares[^1]));
+        Assert.DoesNotContain(shares[..^1], share => share > 0);
+    }
+
+    [Fact]
+    public void Lost_writes_get_a_panel_for_each_durability_mode() =>
+        Assert.Equal("durability", sweep.Count(new() { Show = "lost_writes" }).Plan.By!.Field.Key);
+
+    [Theory]
+    [InlineData("restarted=true", true)]
+    [InlineData("outages>=1", false)]
+    public void The_footer_says_if_rows_lack_the_fault_that_a_filter_measures(string filter, bool isMixed)
+    {
+        var footer = PlotText.Footer(sweep.Count(new() { Across = "write_rate", Where = ["outage<10s", filter] }));
+        Assert.Equal(isMixed, footer.Contains("without an outage; --where \"outages>=1\"", StringComparison.Ordinal));
+    }
+
+    /// <summary>The control cycle is uniform from 1 s to 1 min, whatever the outage and the write rate.</summary>
+    [Theory]
+    [InlineData("control_cycle_mean")]
+    [InlineData("control_cycle_median")]
+    public void About_95_percent_of_the_intervals_contain_the_true_value(string measure)
+    {
+        var counts = sweep.Count(new() { Across = "outage", Up = "write_rate", Show = measure, Protocols = ["v2"] });
+        Assert.InRange(counts.AllCellsOf(0).Average(cell => counts.Values.IntervalOf(cell).Contains(30.5) ? 1 : 0), 0.9, 0.99);
     }
 
     [Fact]

@@ -45,7 +45,7 @@ internal sealed class SlideMaps : IDisposable
         var top = _box.Top + (headings.Max(lines => lines.Count) * _heading.LinePx);
         var bottom = _box.Bottom - colours.HeightPx - (notes.Count * _text.LinePx);
 
-        // The list of numbers takes room from the maps, and lower maps can need more numbers.
+        // The list of numbers takes room from the maps, and shorter maps can need more numbers.
         var (numbersPx, (names, numbers)) = (0f, PlaceNames(top, bottom));
         while (numbers.HeightPx > numbersPx)
         {

@@ -52,7 +52,10 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
 
             if (series.HasErrorBars || run.Count < 2)
             {
-                run.ForEach(bar => plot.Add.Line(bar.X, bar.Bottom, bar.X, bar.Top).LineStyle = styles.Line(Theme.BandStyle));
+                var style = series.HasErrorBars
+                    ? styles.Line(Theme.BandStyle)
+                    : new(_dotPx * styles.Scale, styles.Fill(VersionTheme.BandOf(series.Style)));
+                run.ForEach(bar => plot.Add.Line(bar.X, bar.Bottom, bar.X, bar.Top).LineStyle = style);
             }
             else
             {

@@ -6,7 +6,7 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Plotting;
 
 /// <summary>Scans the rows of a folder's finished parts on several threads, and reports its progress.</summary>
-internal sealed class PlotRows
+internal sealed class PlotScan
 {
     /// <summary>Each thread has its own buffers, but all add to the same cells. More threads would only take memory.</summary>
     private const int _mostThreads = 8;
@@ -14,7 +14,7 @@ internal sealed class PlotRows
     private readonly string _root;
     private readonly RowScan _scan;
 
-    internal PlotRows(ResultsLayout layout, FolderAudit audit)
+    internal PlotScan(ResultsLayout layout, FolderAudit audit)
     {
         _root = layout.Root;
         _scan = StorageException.Guard(_root, () => RowScan.Open([.. audit.Finished.Select(receipt => layout.RowsPath(receipt.Part))]));
@@ -31,7 +31,7 @@ internal sealed class PlotRows
     internal CancellationToken Stop { get; init; }
 
     /// <summary>Passes every batch to <paramref name="take"/>, which several threads call at once.</summary>
-    internal void Scan(IReadOnlyList<RowField> fields, bool needsOutcomes, Action<PlotBatch> take)
+    internal void Run(IReadOnlyList<RowField> fields, bool needsOutcomes, Action<PlotBatch> take)
     {
         RowColumn[] ofOutcomes = needsOutcomes || fields.Any(field => field.CanBeNever) ? [RowColumns.Ended, RowColumns.Path] : [];
         RowColumn[] columns = [.. fields.Select(field => field.Column).Union(ofOutcomes)];
