@@ -73,7 +73,7 @@ internal static partial class MutantTable
             "_s.Contents[Primary].Truncate(primary.Position.Value);", ""),
         new("the-promoted-follow-on", "Simulator.StalePrimary.cs", "if (node != promoted && replica.State", "if (replica.State"),
         new("stale-primaries-go-without-limit", "Simulator.StalePrimary.cs",
-            "stale.LimitLsn = Branchless.Max(stale.HeadAt(_s.NowS), stale.CommittedLsn + _s.Parameters.InflightEntries);", ""),
+            "stale.LimitLsn = Branchless.Max(stale.HeadAt(_s.NowS), stale.CommittedLsn + StaleUncommittedEntries);", ""),
         new("a-stale-primary-crashes-without-loss", "Simulator.StalePrimary.cs", "_s.Stale[node].HeadAt(_s.NowS - _s.Parameters.FsyncS)",
             "_s.Stale[node].HeadAt(_s.NowS)"),
         new("replaced-primaries-are-not-measured", "Simulator.Failover.cs", "if (_s.FirstStreamEndedS >= lostSinceS)", "if (false)"),

@@ -7,6 +7,7 @@ internal static partial class MutantTable
     public static IReadOnlyList<Mutant> All =>
     [
         .. Hooks(), .. Simulator(), .. Failover(), .. Options(), .. Parts(), .. Disks(), .. RebuildRates(), .. V22(), .. V23(),
+        .. OldData(), .. Corrections(),
         .. Rules().Select(mutant => mutant with
         {
             Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests", "WalSweep.Tests.Engine.Rules.PromotionRuleTests"],

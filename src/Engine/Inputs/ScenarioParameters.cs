@@ -220,6 +220,9 @@ public struct ScenarioParameters
     /// <summary>Events after which the trial ends, faults included.</summary>
     public int EventBudget = 10_000;
 
+    /// <summary>Leaves out the corrections of docs/model.md §24, to tell rows that were stored without them from damaged ones.</summary>
+    internal bool IsUncorrected;
+
     internal readonly bool StreamsBesideCopy => RebuildTail >= RebuildTail.Streamed;
 
     /// <summary>The part of the rebuild rate that the live stream takes.</summary>

@@ -5,13 +5,17 @@ namespace WalSweep.Engine;
 /// because it slows every event. Allocates only on a violation.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public struct InvariantObserver : ITrialObserver
+public partial struct InvariantObserver : ITrialObserver
 {
     private double _lastTimeS;
     private double _lastHead;
     private double _lastCommitted;
     private int _setBacks;
     private int _lastTerms;
+    private int _lastPrimary;
+    private double _droppedLsn;
+    private double _sendableBytes;
+    private double _sendsBytesPerS;
 
     /// <summary>Starts over; to be called before each trial.</summary>
     public void Reset()
@@ -21,6 +25,7 @@ public struct InvariantObserver : ITrialObserver
         _lastCommitted = double.NegativeInfinity;
         _setBacks = 0;
         _lastTerms = 1;
+        (_droppedLsn, _sendableBytes, _sendsBytesPerS, _lastPrimary) = (double.NegativeInfinity, 0, 0, 0);
     }
 
     /// <inheritdoc/>
@@ -107,6 +112,9 @@ public struct InvariantObserver : ITrialObserver
             CheckReplica(in check, in state, number);
         }
 
+        CheckUncommittedFits(in check, in state);
+        CheckReplaysKeptWal(in check, in state);
+        CheckBytesSent(in check, in state);
         _lastTimeS = state.NowS;
         _lastHead = state.HeadEntries;
         _lastCommitted = state.Commit.Lsn;
@@ -141,8 +149,8 @@ public struct InvariantObserver : ITrialObserver
 
     private static void CheckPacing(in Check check, in TrialState state, in ScenarioParameters parameters)
     {
-        check.Require(state.AdmittedPerS == state.OfferedPerS || state.Commit.BlocksWrites || state.Full || state.Slowed || state.IsPaced,
-            "writes are held back without a reason");
+        check.Require(state.AdmittedPerS == state.OfferedPerS || state.Commit.BlocksWrites || state.Full || state.Slowed || state.IsPaced
+            || (state.InFlight.IsWatched && state.InFlight.IsLimited), "writes are held back without a reason");
         check.Require(!state.IsPaced || state.AdmittedPerS >= parameters.MinWriteShare * state.OfferedPerS,
             "pacing admits less than min_write_share");
         for (var number = 0; number <= state.ReplicaCount; number++)

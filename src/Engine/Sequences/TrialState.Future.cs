@@ -151,9 +151,15 @@ public partial struct TrialState
         }
     }
 
-    /// <summary>Estimates, and what exists only after the first term.</summary>
+    /// <summary>The limit on writes in flight, estimates, and what exists only after the first term.</summary>
     private readonly void AddRareParts(ref Fingerprint print, double atS)
     {
+        if (InFlight.IsWatched)
+        {
+            print.Add(InFlight.LimitPerS, InFlight.StoppedAtS);
+            print.Add(OtherVolumeDue.AtS, OtherVolumeDue.AtS < double.PositiveInfinity ? OtherVolumeDue.Rank : 0);
+        }
+
         if (Estimates)
         {
             print.Add(ReplayEstimate, CopyEstimate);

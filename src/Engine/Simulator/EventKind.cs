@@ -76,6 +76,12 @@ public enum EventKind : byte
 
     /// <summary>Replays or copies have gone on for long enough that their true rate replaces a wrong estimate.</summary>
     RateLearned,
+
+    /// <summary>The writes that wait for their acknowledgements fill the WAL device, so the head stops.</summary>
+    InFlightFull,
+
+    /// <summary>Those writes are acknowledged, so the head moves again.</summary>
+    InFlightDrained,
 }
 
 /// <summary>

@@ -87,16 +87,23 @@ internal static class Scopes
             | Bit(FaultKind.RestartNewAddress);
         var spikes = Bit(FaultKind.SpikeStart) | Bit(FaultKind.SpikeEnd);
         var ofVolume = Bit(FaultKind.WriteRate) | Bit(FaultKind.ControlPlaneDown) | Bit(FaultKind.ControlPlaneUp);
-        var (kinds, nodes) = (0, 0);
+        var (kinds, nodes, highest) = (0, 0, p.WriteRatePerS);
         foreach (ref readonly var fault in scenario.Timeline)
         {
             kinds |= Bit(fault.Kind);
+            highest = Branchless.Max(highest, fault.Value);
             var namesNode = (ofVolume & Bit(fault.Kind)) == 0;
             nodes |= (namesNode ? 1 : 0) << fault.Node;
         }
 
         const int Primary = 1 << 0, FirstReplica = 1 << 1;
         if ((kinds & ~(outages | spikes | ofVolume)) != 0 || (nodes & Primary) != 0)
+        {
+            return Scope.Full;
+        }
+
+        // No write rate exceeds the highest value, which spares most timelines a second look.
+        if (((kinds & spikes) != 0 || InFlight.CanFill(in p, highest, extraS: 0)) && InFlight.CanFill(in scenario))
         {
             return Scope.Full;
         }

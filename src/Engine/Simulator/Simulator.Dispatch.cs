@@ -64,6 +64,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             case EventKind.BarrierDone:
                 EndFinalBarrier(node, ref replica);
                 break;
+            case EventKind.PinLimit or EventKind.HistoryLost when CommitsCanRest && TiedVolumeEvent() is not EventKind.None and var tied:
+                ApplyVolume(tied);
+                break;
             case EventKind.PinLimit:
                 ReachPinLimit(node, ref replica);
                 break;

@@ -115,7 +115,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.AlwaysKept = Reserves
             ? Branchless.Min(_s.KeepEntries, _s.CapacityEntries)
             : _s.Parameters.CheckpointWindowBytes / _s.Parameters.EntryBytes;
-        _s.Wal.Begin(ref _s);
+        _s.Wal.Begin(ref _s, _s.Parameters.WriteRatePerS);
         _s.PacingNodes = 0;
         _s.Full = _s.Slowed = false;
         if (Rules.WatchesForNeed)
@@ -131,6 +131,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.FirstReplica = -1;
         _s.FirstIsOver = _s.FirstCaughtUp = _s.FirstRebuilt = _s.FirstHasRebuildCause = _s.NeedlessIfRebuilt = false;
         _s.Outcome.BacklogEntries = _s.Outcome.RecoveryS = _s.Outcome.HoldS = _s.Outcome.WorstRecoveryS = double.NaN;
+        if (TScope.AllRules)
+        {
+            BeginInFlight();
+        }
     }
 
     // Not inlined, because this loop uses much of the JIT's inlining budget. Once that is used up, the JIT calls even the smallest
@@ -187,6 +191,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
                 return;
             }
 
+            rank = isWatched ? RankAfterTies(rank) : rank;
             Apply(rank, timeline);
             Settle();
             nextOfNodes = ScheduleNodes();
@@ -244,12 +249,17 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             UpdateCommitting();
         }
 
+        if (TScope.AllRules && WatchesInFlight)
+        {
+            UpdateInFlightLimit();
+        }
+
         if (DeviceIsFull)
         {
             UpdateFull();
         }
 
-        if (Blocked || DeviceIsFull || IsThrottled || PacingNodes != 0)
+        if (Blocked || DeviceIsFull || IsThrottled || PacingNodes != 0 || (TScope.AllRules && _s.InFlight.IsLimited))
         {
             Admit();
         }
@@ -267,6 +277,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (_s.VolumeDirty)
         {
             ScheduleVolume();
+        }
+        else if (TScope.AllRules && WatchesInFlight)
+        {
+            ScheduleInFlight();
         }
     }
 

@@ -50,6 +50,7 @@ internal sealed class GridParameters
         RebuildTailRolls = p.RebuildTail == RebuildTail.Rolling;
         StreamsBesideCopies = p.RebuildTail == RebuildTail.Streamed;
         KeepsOldData = p.RebuildTarget == RebuildTarget.Beside;
+        IsUncorrected = p.IsUncorrected;
         MaxCatchupEntries = p.MaxCatchupEntries;
         SnapshotLag = Entries(p.SnapshotLagBytes, "snapshot_lag");
         Capacity = Entries(p.WalCapacityBytes, "wal_capacity");
@@ -279,6 +280,9 @@ internal sealed class GridParameters
     public bool RebuildTailRolls { get; }
 
     public bool KeepsOldData { get; }
+
+    /// <summary>Whether the WAL in flight may exceed the device.</summary>
+    public bool IsUncorrected { get; }
 
     /// <summary>Whether live WAL flows to a replica while it is copied, so that none is kept for it.</summary>
     public bool StreamsBesideCopies { get; }

@@ -40,6 +40,10 @@ internal sealed class Link
     /// <summary>The time up to which everything sent has been acknowledged.</summary>
     public long Acknowledged { get; private set; }
 
+    /// <summary>The same just before the next tick: one tick more if the next acknowledgement brings anything new.</summary>
+    public long AcknowledgedSoon =>
+        Acknowledged + (_acknowledgements.TryPeek(out var next) && next.Arrives <= _now + 1 && next.SentAt > Acknowledged ? 1 : 0);
+
     /// <summary>The time up to which everything sent had arrived at an earlier tick.</summary>
     public long ReceivedAt(long tick) => _receivedAt[tick - _start];
 

@@ -29,7 +29,6 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [InlineData(38953UL, "the last heartbeat was before the trial")]
     [InlineData(63595UL, "a content returns to an earlier term")]
     [InlineData(86827UL, "a primary restarts after its lease has run out")]
-    [InlineData(90065UL, "a fenced primary commits again at once")]
     [InlineData(90241UL, "an epoch is established as it begins")]
     [InlineData(94645UL, "a handshake leaves a follower with an invalid disk")]
     [InlineData(1019032UL, "a catch-up without a pin loses the history that a rebuild kept")]
@@ -38,6 +37,11 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     [InlineData(2019600UL, "a term begins at the same offered rate while a refused replica waits")]
     public void Both_simulators_agree_on_mixes_where_they_once_differed(ulong seed, string what) =>
         Assert.True(Compare(seed).Outcome is not null, $"off the grid: {what}");
+
+    /// <summary>The limit on writes in flight would take this trial off the grid.</summary>
+    [Fact]
+    public void Both_simulators_agree_when_a_fenced_primary_commits_again_at_once() =>
+        Assert.NotNull(Compare(90065, isUncorrected: true).Outcome);
 
     [Fact]
     public void Both_simulators_skip_a_rate_that_lasts_for_no_time_before_the_replica_leaves_sync()
@@ -65,9 +69,10 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
         Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= leastCount, $"too few compared trials: {word}"));
     }
 
-    private static NaiveResult Compare(ulong seed)
+    private static NaiveResult Compare(ulong seed, bool isUncorrected = false)
     {
         var (version, scenario) = GridMixes.Draw(seed);
+        scenario = scenario with { Parameters = scenario.Parameters with { IsUncorrected = isUncorrected } };
         var result = scenario.RunNaively(version);
         if (result.Outcome is { } naive)
         {

@@ -6,6 +6,7 @@ internal sealed partial class NaiveTrial
     private enum Happening
     {
         Fault,
+        InFlight,
         HeadBlocked,
         WalFull,
         WalSlow,
@@ -33,9 +34,9 @@ internal sealed partial class NaiveTrial
             return true;
         }
 
-        if (HeadBlockedIsDue())
+        if (InFlightEventIsDue() || HeadBlockedIsDue())
         {
-            happening = Happening.HeadBlocked;
+            happening = _volume.Committing ? Happening.InFlight : Happening.HeadBlocked;
             return true;
         }
 
@@ -127,6 +128,9 @@ internal sealed partial class NaiveTrial
         {
             case Happening.Fault:
                 Befall(_timeline[_nextFault++]);
+                break;
+            case Happening.InFlight:
+                StopOrResumeInFlight();
                 break;
             case Happening.HeadBlocked:
                 _volume.Blocked = true;

@@ -25,7 +25,8 @@ internal sealed partial class NaiveTrial
         }
     }
 
-    private double HeartbeatBeforeTrial() => Math.Floor(_p.WriteRate * ((_p.ControlPhase % _p.HeartbeatInterval) - _p.HeartbeatInterval));
+    private double HeartbeatBeforeTrial() =>
+        Math.Floor(_volume.Admitted * ((_p.ControlPhase % _p.HeartbeatInterval) - _p.HeartbeatInterval));
 
     /// <summary>After every event: the first heartbeat after a pause, or of a new term.</summary>
     private void SendHeartbeatAtOnce()

@@ -166,6 +166,8 @@ internal sealed partial class NaiveTrial
         StopFollowing(r.Node);
         SetOldDiskAside(r);
         r.Position = Math.Floor(_volume.Head - _p.SnapshotLag);
+        r.HasPin = false;
+        r.Position = _p.StreamsBesideCopies ? r.Position : Math.Max(r.Position, Math.Floor(Math.Max(_volume.Tail, LowestKept())));
         r.Node.BaseClaims = r.Position;
         r.BaseIsNewer = _baseIsNewer;
         LoseDisk(r);
@@ -175,7 +177,6 @@ internal sealed partial class NaiveTrial
         r.HeadAtCopyStart = _volume.Head;
         r.WriteLimit = _p.PacesCopiesByEstimate ? LimitOfCopy(r)!.Value : _noLimit;
         r.Copying = true;
-        r.HasPin = false;
         if (_p.StreamsBesideCopies)
         {
             return;

@@ -17,6 +17,7 @@ internal sealed partial class NaiveTrial
         }
 
         CheckPace();
+        Require(!InFlightWouldOverflow(), "in flight full");
         AddTimes();
         Watch(1);
         _now++;

@@ -130,6 +130,7 @@ internal sealed partial class NaiveTrial
         _awaitingResume = false;
         _mayAskForPrimary = true;
         _inSyncMembers = 0;
+        _limitsInFlight = false;
         foreach (var r in _replicas)
         {
             r.MissesFrom = double.NegativeInfinity;

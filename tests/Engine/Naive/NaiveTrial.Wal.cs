@@ -4,7 +4,8 @@ namespace WalSweep.Tests.Engine.Naive;
 internal sealed partial class NaiveTrial
 {
     /// <summary>Entries per tick at which the head would move if the device were not full and nobody paced it.</summary>
-    private double Unpaced => _volume.Blocked ? 0 : _slowed ? Math.Min(_volume.Offered, _p.WalSlowRate) : _volume.Offered;
+    private double Unpaced =>
+        _volume.Blocked ? 0 : Math.Min(Math.Min(_volume.Offered, _inFlightLimit), _slowed ? _p.WalSlowRate : _noLimit);
 
     private void UpdateRates()
     {

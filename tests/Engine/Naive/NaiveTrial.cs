@@ -45,8 +45,9 @@ internal sealed partial class NaiveTrial
             .Select(number =>
                 new Node(number, new Link(parameters.Latency, parameters.Fsync, _start, parameters.Horizon), Content.Of(firstLsn, 0, 0)))];
         _primary = _nodes[0];
-        _volume =
-            new Volume(parameters, _start, 0, 0, parameters.WriteRate) { Offered = parameters.WriteRate, Admitted = parameters.WriteRate };
+        _limitsInFlight = parameters.Durability != Durability.BestEffort && !parameters.IsUncorrected;
+        var admitted = Math.Min(_clientRate, _limitsInFlight ? LimitInFlight(_clientRate, parameters.RoundTrip) : _noLimit);
+        _volume = new Volume(parameters, _start, 0, 0, admitted) { Offered = parameters.WriteRate, Admitted = admitted };
         _terms.Add(new Term(0, 0, _primary, _primary.Content!.CopyUpTo(0), double.NegativeInfinity, _volume));
         _replicas = [.. _nodes.Skip(1).Select(node => new Replica(node) { StreamedFrom = _volume })];
         _positionsBefore = new double[parameters.Replicas];
@@ -171,6 +172,7 @@ internal sealed partial class NaiveTrial
         SendHeartbeatAtOnce();
         ShareOutClients();
         UpdateCommit();
+        UpdateInFlight();
         UpdateRates();
         Watch(0);
         WakeRefused();

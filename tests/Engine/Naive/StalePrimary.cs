@@ -27,7 +27,7 @@ internal sealed class StalePrimary(
     public double Committed { get; private set; } = committed;
 
     /// <summary>Whether it has come to the in-flight limit.</summary>
-    public bool IsBlocked => !_commits && Head >= Committed + parameters.InflightEntries;
+    public bool IsBlocked => !_commits && Head >= Committed + parameters.MostUncommitted;
 
     public double Head { get; private set; } = term.Volume.Head;
 
@@ -49,7 +49,7 @@ internal sealed class StalePrimary(
     public void Step(long now)
     {
         var next = Head + _rate;
-        Head = _commits ? next : Math.Max(Head, Math.Min(next, Committed + parameters.InflightEntries));
+        Head = _commits ? next : Math.Max(Head, Math.Min(next, Committed + parameters.MostUncommitted));
         _heads[now] = Head;
         Node.Content!.Write(Term.Number, Math.Floor(Head));
         Commit(now);

@@ -27,6 +27,7 @@ public class InvariantTests
         ["more WAL is kept than the device holds"] = (ref TrialState state) => KeepOnlyAfter(ref state, -1e12),
         ["a pinned entry was dropped"] = (ref TrialState state) => state.Wal.KeepOnlyAfter(state.Replicas[1].Position.At(state.NowS) + 1),
         ["uncommitted WAL was dropped"] = (ref TrialState state) => KeepOnlyAfter(ref state, state.Commit.Lsn + 1),
+        ["more bytes were sent than the rates allow"] = (ref TrialState state) => state.Outcome.TransferredBytes = 1,
         ["the counts of replicas do not agree with the replicas"] = (ref TrialState state) => state.Replicas[1].Pinned = false,
         ["something is due in the past"] = (ref TrialState state) => state.DueTimes[1].AtS = state.NowS - 1,
         ["a stream goes to a node that is not there"] = (ref TrialState state) => state.Replicas[2].Set(Hindrances.LinkDown, on: true),

@@ -28,7 +28,7 @@ public sealed class FingerprintTests
 
         // Only faults that a search lacks can change them.
         "PayloadMarkLsn", "BaseNewer", "SpikeStartS", "SpikeEndS", "ExtraS", "AppliesPerS", "Hollow", "HollowSinceLsn", "SecondWayDecides",
-        "BarrierFails", "CopiesNewerBase",
+        "BarrierFails", "CopiesNewerBase", "_highestRatePerS", "_longestExtraS",
     ];
 
     [Theory]
@@ -37,6 +37,7 @@ public sealed class FingerprintTests
     [InlineData(typeof(CommitPoint))]
     [InlineData(typeof(PrimaryRole))]
     [InlineData(typeof(Replica))]
+    [InlineData(typeof(InFlight))]
     [InlineData(typeof(OldData))]
     [InlineData(typeof(Term))]
     public void Every_field_is_in_the_fingerprint_or_has_a_reason_not_to_be(Type type)

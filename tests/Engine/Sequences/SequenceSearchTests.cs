@@ -152,6 +152,7 @@ public sealed class SequenceSearchTests
             (p.SyncIntervalS, p.RebuildTail) = (Sometimes(p.ControlCycleS, 0), Sometimes((RebuildTail)random.Next(4), RebuildTail.Held));
             (p.WalSlowBytes, p.ProbeFromRatePerS) = (Sometimes(p.WalCapacityBytes / 2, double.PositiveInfinity), Sometimes(1.0, 0));
             RandomProtocol.Seed = (ulong)seed;
+            p.RebuildTarget = seed % 3 == 0 ? RebuildTarget.Beside : RebuildTarget.InPlace;
             var version = seed % 2 == 0 ? RandomProtocol.Version : ProtocolVersion.All[random.Next(ProtocolVersion.All.Count)];
 
             // Fewer kinds leave time for more steps.

@@ -36,4 +36,41 @@ public class WalDeviceTests
         Assert.Equal(Cause.NotRetained, outcome.Reason);
         Assert.InRange(outcome.WalPeakBytes, 0, p.WalCapacityBytes + p.EntryBytes);
     }
+
+    /// <summary>
+    /// At 1,000 writes per second, 3 entries are in flight when acknowledgements pause, so 500 fill the device 0.497 s later. They drain
+    /// in one round trip of 2.003 s. Until the spike ends, 7/8 of the device is admitted per round trip.
+    /// </summary>
+    [Fact]
+    public void Writes_in_flight_stop_when_they_fill_the_device_and_then_go_on_at_a_rate_that_fits()
+    {
+        var outcome = Spike(entries: 500).Run(ProtocolVersion.V2);
+        var limitedS = 11 - (1.001 + 0.497 + 2.003);
+        Assert.Equal(2.003 + (limitedS * (1 - (0.875 * 500 / 2.003 / 1000))), outcome.BlockedS, tolerance: 1e-9);
+    }
+
+    [Theory]
+    [InlineData(2002, true)]
+    [InlineData(2004, false)]
+    public void Writes_are_held_back_only_if_a_round_trip_of_them_exceeds_the_device(int entries, bool isHeldBack) =>
+        Assert.Equal(isHeldBack, Spike(entries).Run(ProtocolVersion.V2).BlockedS > 0);
+
+    [Fact]
+    public void Usual_writes_that_exceed_the_device_are_limited_from_the_start()
+    {
+        Fault[] timeline = [new(10, FaultKind.ControlPlaneDown)];
+        var outcome = new TestScenario(Spike(entries: 2).Parameters, timeline).Run(ProtocolVersion.V2);
+        Assert.Equal(10 * (1 - (0.875 * 2 / 3)), outcome.BlockedS, tolerance: 1e-9);
+    }
+
+    private static TestScenario Spike(int entries) => new(
+        new ScenarioParameters
+        {
+            Durability = Durability.SyncAll,
+            BarrierTimeoutS = 5,
+            CheckpointWindowBytes = 4096,
+            SnapshotLagBytes = 4096,
+            WalCapacityBytes = entries * 4096,
+        },
+        [new(1, FaultKind.SpikeStart, 1, 1), new(11, FaultKind.SpikeEnd, 1)]);
 }

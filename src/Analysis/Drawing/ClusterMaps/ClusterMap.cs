@@ -34,10 +34,7 @@ internal sealed class ClusterMap
 
     private const int _coarsestCells = 64;
 
-    /// <summary>
-    /// More regions are speckles, where rounding decides a tie. They would only bloat the page. One such tie: if V1.5's retention equals
-    /// its WAL device, it reaches both limits at once, and either drops the WAL or blocks writes.
-    /// </summary>
+    /// <summary>More regions are speckles, which would only bloat the page.</summary>
     private const int _mostRegions = 200;
 
     /// <summary>

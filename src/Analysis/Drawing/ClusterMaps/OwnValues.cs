@@ -60,7 +60,7 @@ internal sealed class OwnValues(SweepConfig config)
         var valid = drawn.Where(double.IsFinite).Select(bytes => Math.Round(bytes)).Where(bytes =>
             cluster.Allows(new Dictionary<ParameterDefinition, ParameterSpec> { [RetentionBytes] = new ConstantSpec(bytes) }));
 
-        // A retention that equals the device is the last choice: V1.5 reaches both limits at once there, which speckles its map.
+        // A retention that equals the device is the last choice: V1.5 blocks writes there before it drops any WAL.
         valid = valid.OrderBy(bytes => bytes == cluster.Specs.Support(WalCapacityBytes).Min);
         return [.. valid.Prepend(cluster.Specs.Support(RetentionBytes).Min).Union(cluster.Retentions()).Take(_retentions)];
     }

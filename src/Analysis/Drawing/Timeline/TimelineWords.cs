@@ -211,6 +211,8 @@ internal static class TimelineWords
         EventKind.WalSlow => "writes slowed down, or at full speed again",
         EventKind.Synced => "WAL made durable",
         EventKind.RateLearned => "true rate learned",
+        EventKind.InFlightFull => "writes in flight fill the WAL",
+        EventKind.InFlightDrained => "writes in flight acknowledged",
         EventKind.Fence => "lease expired: the primary takes no more writes",
         EventKind.Resume => "the primary resumes in a new term",
         EventKind.TooSlow => "applies entries too slowly to stay in sync",

@@ -229,6 +229,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.Best.MeetNewHead(startLsn);
         _s.Wal.RestartHead<TScope>(ref _s, startLsn);
         _s.Full = false;
+        _s.InFlight.Lift();
         ServeOrWait(newEpoch);
         _s.Commit.SetAdvancing(_s.Parameters.Durability == Durability.BestEffort);
         KeepUncommitted();

@@ -6,6 +6,8 @@ namespace WalSweep.Engine;
 // docs/model.md §13: a primary that was replaced and does not know it.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
+    private readonly double StaleUncommittedEntries => _s.Parameters.IsUncorrected ? _s.Parameters.InflightEntries : _s.UncommittedEntries;
+
     /// <summary>The nodes that keep acknowledging to the old primary after a promotion, if it still serves.</summary>
     private int FollowersOfStalePrimary(int promoted)
     {
@@ -63,7 +65,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (!goesOn)
         {
             stale.Acknowledges = false;
-            stale.LimitLsn = Branchless.Max(_s.HeadEntries, stale.CommittedLsn + _s.Parameters.InflightEntries);
+            stale.LimitLsn = Branchless.Max(_s.HeadEntries, stale.CommittedLsn + StaleUncommittedEntries);
         }
 
         CountStaleClients();
@@ -135,7 +137,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (stale.Acknowledges && BitOperations.PopCount((uint)stale.Followers) < AlwaysRequired)
         {
             stale.Acknowledges = false;
-            stale.LimitLsn = Branchless.Max(stale.HeadAt(_s.NowS), stale.CommittedLsn + _s.Parameters.InflightEntries);
+            stale.LimitLsn = Branchless.Max(stale.HeadAt(_s.NowS), stale.CommittedLsn + StaleUncommittedEntries);
         }
     }
 

@@ -38,6 +38,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             case FaultKind.WriteRate:
                 _s.ClientsPerS = fault.Value;
+                ExpectInFlight(fault.Value, extraS: 0);
                 TakeClients();
                 MoveStalePrimaries();
                 return;
@@ -171,6 +172,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         replica.SpikeStartS = _s.NowS;
         replica.SpikeEndS = double.PositiveInfinity;
         replica.ExtraS = extraS;
+        ExpectInFlight(ratePerS: 0, extraS);
         var isSlow = _s.RoundTripS + extraS + extraS > _s.Parameters.BarrierTimeoutS;
         replica.Set(Hindrances.Slow, isSlow);
         if (!replica.Live || !isSlow || replica.ExpectsOverdue)

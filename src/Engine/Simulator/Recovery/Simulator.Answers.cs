@@ -10,7 +10,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private GapView ViewGap(in Replica replica, double divergentEntries) => new(
         Math.Floor(_s.HeadEntries) - replica.Position.Value,
         replica.DiskValid && replica.Position.Value >= Math.Floor(TailEntries),
-        _s.HeadEntries - replica.Position.Value - _s.AlwaysKept,
+        WithoutOvershoot(_s.HeadEntries - replica.Position.Value - _s.AlwaysKept, _s.ReservationEntries),
         ReservesFromBreak ? double.PositiveInfinity : _s.ReservationEntries,
         divergentEntries,
         replica.Position.Value >= _s.PayloadMarkLsn);

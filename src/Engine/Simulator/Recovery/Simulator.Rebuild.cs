@@ -145,6 +145,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         Enter(node, ref replica, ReplicaState.Rebuilding, Cause.RebuildOrdered);
         replica.RefusedAtS = double.NaN;
         KeptWal.Place(ref replica, Math.Floor(_s.HeadEntries - _s.SnapshotLagEntries), _s.NowS);
+        if (IsLaterTerm && !StreamsBesideCopy && !_s.Parameters.IsUncorrected)
+        {
+            // A new term can begin with less WAL than snapshot_lag, and no replay could follow an older base.
+            KeptWal.Place(ref replica, Branchless.Max(replica.Position.Value, Math.Floor(TailEntries)), _s.NowS);
+        }
+
         replica.SessionStart = replica.Position.Value;
         replica.HollowSinceLsn = double.PositiveInfinity;
         replica.CopiesNewerBase = _s.BaseNewer;

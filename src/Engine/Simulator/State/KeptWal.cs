@@ -19,10 +19,10 @@ internal struct KeptWal
     public double FloorLsn { get; private set; }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Begin(ref TrialState trial)
+    public void Begin(ref TrialState trial, double ratePerS)
     {
-        trial.HeadMotion = new Motion { RatePerS = trial.Parameters.WriteRatePerS };
-        trial.Head.Begin(trial.Parameters.WriteRatePerS);
+        trial.HeadMotion = new Motion { RatePerS = ratePerS };
+        trial.Head.Begin(ratePerS);
         FloorLsn = -trial.AlwaysKept;
         Pins = 0;
         _meter.Begin(trial.AlwaysKept);

@@ -161,6 +161,10 @@ public struct Replica
         return timeS < SpikeStartS + latencyS + ExtraS ? SpikeStartS : timeS - latencyS - ExtraS;
     }
 
+    /// <summary>When everything sent up to a time has arrived: the inverse of <see cref="SentByS"/>.</summary>
+    internal readonly double ArrivalS(double sentS, double latencyS) =>
+        latencyS + (sentS <= SpikeStartS ? sentS : Branchless.Max(sentS, Branchless.Min(sentS, SpikeEndS) + ExtraS));
+
     internal readonly bool Is(Hindrances hindrance) => (Hindered & hindrance) != 0;
 
     internal void Set(Hindrances hindrance, bool on) => Hindered = on ? Hindered | hindrance : Hindered & ~hindrance;

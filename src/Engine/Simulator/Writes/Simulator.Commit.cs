@@ -187,7 +187,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void ApplyVolume(EventKind kind)
     {
         _s.VolumeDirty = true;
-        if (kind == EventKind.HeadBlocked)
+        if (kind == EventKind.HeadBlocked || (kind == EventKind.WalFull && HeadBlocksFirst()))
         {
             _s.HeadEntries = Branchless.Max(_s.HeadEntries, _s.Commit.Lsn + _s.UncommittedEntries);
             _s.Commit.Block();
@@ -195,6 +195,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         else if (kind == EventKind.WalSlow)
         {
             ChangeSlowing();
+        }
+        else if (TScope.AllRules && kind == EventKind.InFlightFull)
+        {
+            _s.InFlight.Stop(_s.NowS);
+        }
+        else if (TScope.AllRules && kind == EventKind.InFlightDrained)
+        {
+            FitInFlight();
         }
         else if (kind == EventKind.Synced)
         {
@@ -254,6 +262,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             // On a tie, volume events come first.
             _s.VolumeAtS = _s.PrimaryAtS;
             _s.VolumeRank = _s.PrimaryRank;
+        }
+
+        if (TScope.AllRules && WatchesInFlight)
+        {
+            _s.OtherVolumeDue = new(_s.VolumeAtS, _s.VolumeRank);
+            ScheduleInFlight();
         }
     }
 

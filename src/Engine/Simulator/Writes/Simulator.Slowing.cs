@@ -27,7 +27,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private double SlowedPerS
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules && _s.Slowed ? Branchless.Min(_s.OfferedPerS, _s.Parameters.WalSlowRatePerS) : _s.OfferedPerS;
+        get => TScope.AllRules && _s.Slowed ? Branchless.Min(FittingPerS, _s.Parameters.WalSlowRatePerS) : FittingPerS;
     }
 
     private readonly int PacingNodes

@@ -153,7 +153,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             if (limit < double.PositiveInfinity)
             {
                 var lag = _s.HeadEntries - replica.Position.At(_s.NowS);
-                return CrossingS(limit - lag, HeadRatePerS - replica.Position.RatePerS);
+                var growsPerS = HeadRatePerS - replica.Position.RatePerS;
+                return (CommitsCanRest && lag > limit) || (!Reserves && limit == _s.CapacityEntries)
+                    ? TiedLimitS(limit, lag, growsPerS)
+                    : CrossingS(limit - lag, growsPerS);
             }
         }
         else if (!Reserves && IsReplaying(in replica))
@@ -190,11 +193,13 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var position = replica.Position.At(_s.NowS);
         var fromS = _s.NowS;
         var untilS = double.PositiveInfinity;
-        Overtakes(_s.HeadEntries - _s.AlwaysKept - position, HeadRatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
+        var windowAhead = WithoutOvershoot(_s.HeadEntries - _s.AlwaysKept - position, limit: 0);
+        Overtakes(windowAhead, HeadRatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
         for (var pinned = _s.Wal.Pins; pinned != 0; pinned = RestOf(pinned))
         {
             ref var other = ref ReplicaAt(FirstOf(pinned));
-            Overtakes(other.Position.At(_s.NowS) - position, other.Position.RatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
+            var pinAhead = WithoutOvershoot(other.Position.At(_s.NowS) - position, limit: 0);
+            Overtakes(pinAhead, other.Position.RatePerS - replica.Position.RatePerS, ref fromS, ref untilS);
         }
 
         return fromS < untilS ? fromS : double.PositiveInfinity;

@@ -1,0 +1,81 @@
+namespace WalSweep.Tests.Engine.Metamorphic;
+
+/// <summary>
+/// With equal settings, two limits are reached at the same moment. A trial that is a tiny bit slower is rounded differently, and that
+/// must not change what happens then.
+/// </summary>
+public sealed class EqualSettingsTests
+{
+    [Fact]
+    public void Rounding_decides_nothing_when_sizes_are_equal() => Assert.Empty(DecidedByRounding(isUncorrected: false));
+
+    [Fact]
+    public void Without_the_corrections_it_does() => Assert.NotEmpty(DecidedByRounding(isUncorrected: true));
+
+    [Fact]
+    public void An_observer_changes_no_tie()
+    {
+        var (state, invariants) = (new TrialState(), default(InvariantObserver));
+        for (var seed = 0; seed < 3_000; seed++)
+        {
+            var (scenario, version) = (Draw(seed, isUncorrected: false), ProtocolVersion.Generations[seed % 3]);
+            invariants.Reset();
+            Assert.Equal(scenario.Run(version), Simulation.Run(version, scenario.Scenario, ref state, ref invariants));
+        }
+    }
+
+    private static IEnumerable<string> DecidedByRounding(bool isUncorrected)
+    {
+        ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V15, ProtocolVersion.V22];
+        for (var seed = 0; seed < (LongTier.IsOn ? 100_000 : 6_000); seed++)
+        {
+            var (scenario, version) = (Draw(seed, isUncorrected), versions[seed % versions.Length]);
+            var (one, other) = (Decisions(scenario.Run(version)), Decisions(Slower(scenario, 1 + 1e-11).Run(version)));
+            if (one != other)
+            {
+                yield return $"seed {seed}, {version}: {one} or {other}";
+            }
+        }
+    }
+
+    private static string Decisions(Outcome outcome) =>
+        $"{outcome.Ended} {outcome.Reason} {outcome.Explicit} {outcome.Catchups} {outcome.Rebuilds} {outcome.Aborts}";
+
+    private static TestScenario Draw(int seed, bool isUncorrected)
+    {
+        var random = new Random(seed);
+        double Around(double value) => value * (0.5 + random.NextDouble());
+        double Size(params double[] units) => units[random.Next(units.Length)] * 1024 * 4096;
+        var p = new ScenarioParameters
+        {
+            IsUncorrected = isUncorrected,
+            Durability = (Durability)random.Next(3),
+            WriteRatePerS = Around(300),
+            CatchupRatePerS = Around(2_000),
+            LatencyS = Around(0.0005),
+            FsyncS = Around(0.0005),
+            ControlPhaseS = Around(5),
+            ReconnectIntervalS = Around(1),
+            VolumeBytes = Around(1e9),
+            InflightEntries = Size(1, 2, 4) / 4096,
+            SnapshotLagBytes = Size(0.5, 1),
+            RetentionBytes = Size(1, 2, 4),
+            WalCapacityBytes = Size(2, 4, 64),
+            ReservationBytes = Size(0, 1, 2, 64),
+            RebuildReservationBytes = Size(2, 4, 64),
+            WalSlowBytes = Size(2, 4, double.PositiveInfinity, double.PositiveInfinity),
+            WalSlowRatePerS = Around(100),
+            RebuildTail = (RebuildTail)random.Next(3),
+        };
+        Fault[] timeline =
+        [
+            new(Around(2), FaultKind.LinkDown, 1), new(Around(3), FaultKind.LinkDown, 2),
+            new(Around(15), FaultKind.LinkUp, 1), new(Around(30), FaultKind.LinkUp, 2),
+        ];
+        return new(p, [.. timeline.OrderBy(fault => fault.TimeS)]);
+    }
+
+    private static TestScenario Slower(TestScenario scenario, double factor) => new(
+        scenario.Parameters with { WriteRatePerS = scenario.Parameters.WriteRatePerS / factor },
+        Array.ConvertAll(scenario.Timeline, fault => fault with { TimeS = fault.TimeS * factor }));
+}
