@@ -161,6 +161,8 @@ internal sealed class ReplayVerb : Verb
         StoredVerdict.Equal => ["Equal to the stored row."],
         StoredVerdict.Absent => [$"{subject.Layout!.Root} has no row of this trial."],
         StoredVerdict.Different => ["Differs from the stored row:", .. Differences(row, stored!)],
+        StoredVerdict.OtherModel when subject.Source is SweepReplay { StoredModelVersion: Simulation.ModelVersion } =>
+            ["The stored row is intact, but an earlier release simulated this trial wrongly:", .. Differences(row, stored!)],
         StoredVerdict.OtherModel =>
         [
             $"The stored row is from model version {((SweepReplay)subject.Source).StoredModelVersion}, "
@@ -183,8 +185,9 @@ internal sealed class ReplayVerb : Verb
         var stored = replay.StoredRow(layout, version);
         var verdict = stored is null ? StoredVerdict.Absent
             : row.DifferencesFrom(stored).Count == 0 ? StoredVerdict.Equal
-            : replay.StoredModelVersion == Simulation.ModelVersion ? StoredVerdict.Different
-            : StoredVerdict.OtherModel;
+            : replay.StoredModelVersion == Simulation.ModelVersion && replay.UncorrectedRow(version).DifferencesFrom(stored).Count > 0
+                ? StoredVerdict.Different
+                : StoredVerdict.OtherModel;
         return (verdict, stored);
     }
 }

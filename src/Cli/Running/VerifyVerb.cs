@@ -83,10 +83,17 @@ internal sealed class VerifyVerb : Verb
 
         streams.Give($"{NumberText.Count(audit.Finished.Count)} of {NumberText.Counted(audit.Plan.PartCount, "part")} compared "
             + "with their checksums");
-        int disputed = 0;
+        var (disputed, outdated) = (0, 0);
         foreach (var receipt in again.Where(receipt =>
             PartSimulator.DigestOf(sweep.Config, receipt.Range, layout.Root, stop) != receipt.Sha256))
         {
+            if (PartSimulator.DigestOf(sweep.Config.Uncorrected(), receipt.Range, layout.Root, stop) == receipt.Sha256)
+            {
+                streams.Give($"{layout.RowsPath(receipt.Part)} has trials that an earlier release simulated wrongly");
+                outdated++;
+                continue;
+            }
+
             streams.Say($"{layout.RowsPath(receipt.Part)} differs from a new simulation");
             disputed++;
         }
@@ -100,7 +107,7 @@ internal sealed class VerifyVerb : Verb
 
         if (damaged + disputed == 0)
         {
-            streams.Give("All are equal.");
+            streams.Give(outdated == 0 ? "All are equal." : "Nothing is damaged. To correct those trials, run into a new folder.");
 
             // Missing parts are not a failure: a shard's folder is always incomplete.
             sweep.CheckFinished("this check covers", streams);

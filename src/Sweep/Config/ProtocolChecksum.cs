@@ -12,7 +12,8 @@ internal static class ProtocolChecksum
     /// <summary>Hashes the outcomes of a fixed number of scenarios, regardless of the sweep's count.</summary>
     public static string Of(SweepConfig config, ProtocolVersion version)
     {
-        var (drawn, state) = (new ScenarioBuffer(config.CreateSource()), new TrialState());
+        // A correction of the engine must not look like a change of the protocol.
+        var (drawn, state) = (new ScenarioBuffer(config.Uncorrected().CreateSource()), new TrialState());
         using var sum = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         for (long number = 0; number < _scenarios; number++)
         {

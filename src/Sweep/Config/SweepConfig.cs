@@ -16,6 +16,7 @@ public sealed class SweepConfig
     private const int _firstReleasedCounts = 9;
 
     private long _count;
+    private bool _isUncorrected;
 
     internal SweepConfig()
     {
@@ -104,11 +105,19 @@ public sealed class SweepConfig
         && int.TryParse(number, CultureInfo.InvariantCulture, out int version) && version >= _firstReleasedCounts ? version : null;
 
     /// <summary>The scenarios of this sweep.</summary>
-    public ScenarioSource CreateSource() => new(Specs, Durability, Seed);
+    public ScenarioSource CreateSource() => new(Specs, Durability, Seed, mix: null, _isUncorrected);
 
     /// <summary>The same scenarios as one version meets them: for a variant, with its own settings.</summary>
     /// <param name="version">One of <see cref="Protocols"/>. Run the scenarios under its <see cref="ProtocolVersion.Base"/>.</param>
-    public ScenarioSource CreateSource(ProtocolVersion version) => new(Specs.For(version), Durability, Seed);
+    public ScenarioSource CreateSource(ProtocolVersion version) => new(Specs.For(version), Durability, Seed, mix: null, _isUncorrected);
+
+    /// <summary>The same sweep without the corrections of docs/model.md §24.</summary>
+    internal SweepConfig Uncorrected()
+    {
+        var copy = (SweepConfig)MemberwiseClone();
+        copy._isUncorrected = true;
+        return copy;
+    }
 
     /// <summary>The same sweep without the protocols that only another program can simulate.</summary>
     /// <exception cref="ConfigException">No protocol is left.</exception>

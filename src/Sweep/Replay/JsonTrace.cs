@@ -186,6 +186,6 @@ public enum StoredVerdict : byte
     /// <summary>A column differs.</summary>
     Different,
 
-    /// <summary>A column differs, but another model version simulated the stored row.</summary>
+    /// <summary>A column differs, but the stored row is from another model version, or from before a correction.</summary>
     OtherModel,
 }

@@ -61,10 +61,15 @@ public sealed class SweepReplay : ReplaySource
     public override IReadOnlyList<RowColumn> ColumnsOf(TrialRow row) => row.Schema.Columns;
 
     /// <inheritdoc/>
-    public override TrialRow Row(ProtocolVersion protocol)
+    public override TrialRow Row(ProtocolVersion protocol) => Row(protocol, _job);
+
+    /// <summary>The row without the corrections of docs/model.md §24.</summary>
+    internal TrialRow UncorrectedRow(ProtocolVersion protocol) => Row(protocol, _job.Uncorrected());
+
+    private TrialRow Row(ProtocolVersion protocol, SweepJob job)
     {
         using var file = new MemoryStream();
-        new PartSimulator(_job).TryWrite(new Part(0, _scenario, 1), file, CancellationToken.None, out _);
+        new PartSimulator(job).TryWrite(new Part(0, _scenario, 1), file, CancellationToken.None, out _);
         using var reader = RowReader.Open(file.ToArray(), "replay");
         return TrialRow.Read(reader, Array.IndexOf(_job.Protocols, protocol));
     }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Sweep.Results;
 
@@ -27,7 +28,8 @@ internal static class PartMerger
         RequireSameLength(here, there, from);
         var present = here.Finished.ToDictionary(receipt => receipt.Part);
         bool Differs(PartReceipt receipt) =>
-            present.TryGetValue(receipt.Part, out var own) && own.Scenarios == receipt.Scenarios && own.Sha256 != receipt.Sha256;
+            present.TryGetValue(receipt.Part, out var own) && own.Scenarios == receipt.Scenarios && own.Sha256 != receipt.Sha256
+            && !DifferByCorrections(own, receipt, folder, stop);
         if (there.Finished.FirstOrDefault(Differs) is { } different)
         {
             var difference =
@@ -40,10 +42,10 @@ internal static class PartMerger
         {
             var whole = parts.Where(part => part.Range == there.Plan[part.Part]).ToList();
             var ownBundle = ReceiptFile.ReadBundle(folder.Layout, parts.Key, withTally: false);
-            Require(ownBundle, folder.Layout, whole);
+            Require(ownBundle, folder.Layout, whole, folder, stop);
             if (whole.Count == parts.Count() && ReceiptFile.ReadBundle(other, parts.Key, withTally: false) is { } bundle)
             {
-                CopyBundle(bundle, whole, present, other, folder.Layout, stop);
+                CopyBundle(bundle, whole, present, other, folder, stop);
                 continue;
             }
 
@@ -90,18 +92,36 @@ internal static class PartMerger
         }
     }
 
-    private static void Require(ReceiptFile? bundle, ResultsLayout layout, IEnumerable<PartReceipt> parts)
+    /// <summary>Whether both copies of a part are intact, but only one has the corrections of docs/model.md §24.</summary>
+    private static bool DifferByCorrections(PartReceipt one, PartReceipt other, SweepFolder folder, CancellationToken stop)
+    {
+        SweepConfig[] configs = [folder.Config, folder.Config.Uncorrected()];
+        var digests = configs.Select(config => PartSimulator.DigestOf(config, one.Range, folder.Layout.Root, stop));
+        return one.Sha256 != other.Sha256 && folder.Config.Protocols.All(version => version.IsBuiltIn)
+            && digests.ToHashSet().SetEquals([one.Sha256, other.Sha256]);
+    }
+
+    private static void Require(
+        ReceiptFile? bundle, ResultsLayout layout, IEnumerable<PartReceipt> parts, SweepFolder folder, CancellationToken stop)
     {
         if (bundle is not null && parts.FirstOrDefault(part => !bundle.Describes(part)) is { } other)
         {
+            if (DifferByCorrections(other, bundle.Parts[other.Part - bundle.First], folder, stop))
+            {
+                // A bundle has only the sum of its parts' counts, so one part cannot be exchanged.
+                throw new OtherSweepException(
+                    layout.Root, [FormattableString.Invariant($"part {other.Part} has corrected trials in only one of the folders")]);
+            }
+
             throw bundle.Refuse(other, layout);
         }
     }
 
     /// <summary>A bundle is the receipt of all its parts. It is copied after new rows, but before rows that replace others.</summary>
     private static void CopyBundle(ReceiptFile bundle, List<PartReceipt> missing, Dictionary<int, PartReceipt> present,
-        ResultsLayout from, ResultsLayout to, CancellationToken stop)
+        ResultsLayout from, SweepFolder folder, CancellationToken stop)
     {
+        var to = folder.Layout;
         void Copy(PartReceipt receipt)
         {
             using var rows = AtomicFile.CreateShared(to.RowsPath(receipt.Part));
@@ -112,7 +132,7 @@ internal static class PartMerger
         // A bundle also describes parts whose rows its folder has lost, and these have not been compared yet.
         int number = ReceiptBundle.Of(bundle.First);
         var own = ReceiptBundle.PartsOf(number).ToLookup(present.ContainsKey);
-        Require(bundle, from, own[true].Select(part => present[part]).Where(part => part.Scenarios == missing[0].Scenarios));
+        Require(bundle, from, own[true].Select(part => present[part]).Where(part => part.Scenarios == missing[0].Scenarios), folder, stop);
 
         // Rows without a receipt are unverified, and the bundle would make them count.
         foreach (int part in own[false])

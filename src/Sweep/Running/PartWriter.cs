@@ -39,7 +39,26 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
         AtomicFile? file = AtomicFile.CreateShared(target.Layout.RowsPath(part.Index));
         try
         {
-            if (Simulate(shared, file, target, cancel) is { } receipt)
+            var receipt = Simulate(shared, _simulator, file, target, cancel);
+            if (receipt is not null && StoredDigestOf(part, target.Layout) is { } stored && stored != receipt.Sha256)
+            {
+                // A lost part is restored as it was counted, even if some of its trials have been corrected since (docs/model.md §24).
+                var uncorrected = new PartSimulator(job.Uncorrected());
+                _hashing.Begin(Stream.Null);
+                if (!uncorrected.TryWrite(part, _hashing, cancel, out _))
+                {
+                    return;
+                }
+
+                if (_hashing.End() == stored)
+                {
+                    file.Dispose();
+                    file = AtomicFile.CreateShared(target.Layout.RowsPath(part.Index));
+                    receipt = Simulate(new SharedPart(part), uncorrected, file, target, cancel);
+                }
+            }
+
+            if (receipt is not null)
             {
                 Finish();
                 AtomicFile simulated = file;
@@ -67,13 +86,22 @@ internal sealed class PartWriter(SweepJob job, PartTarget? target) : IDisposable
         _hashing.Dispose();
     }
 
-    private PartReceipt? Simulate(SharedPart shared, AtomicFile file, PartTarget target, CancellationToken cancel)
+    /// <summary>The SHA-256 in the folder's receipt for exactly these scenarios; null if it has none.</summary>
+    private static string? StoredDigestOf(Part part, ResultsLayout layout)
+    {
+        var bundle = ReceiptFile.ReadBundle(layout, ReceiptBundle.Of(part.Index), withTally: false);
+        var receipt = bundle?.Parts[part.Index - bundle.First]
+            ?? (File.Exists(layout.ReceiptPath(part.Index)) ? ReceiptFile.Read(layout, part.Index, withTally: false)?.Parts[0] : null);
+        return receipt?.Range == part ? receipt.Sha256 : null;
+    }
+
+    private PartReceipt? Simulate(SharedPart shared, PartSimulator simulator, AtomicFile file, PartTarget target, CancellationToken cancel)
     {
         var part = shared.Part;
         _hashing.Begin(job.Options.Interpose?.Invoke(file.Content) ?? file.Content);
         try
         {
-            return !_simulator.TryWrite(shared, _hashing, cancel, out var content) ? null : new PartReceipt
+            return !simulator.TryWrite(shared, _hashing, cancel, out var content) ? null : new PartReceipt
             {
                 Part = part.Index,
                 FirstScenario = part.FirstScenario,

@@ -28,6 +28,10 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
     /// <summary>Whether threads can share a part. Each counts its own scenarios, so the tally must be able to add counts.</summary>
     public bool CanShareParts() => Options.CreateTally() is var tally && (tally is IBulkTally || tally.TryAdd(tally.Save()));
 
+    /// <summary>The job without the corrections of docs/model.md §24. Such trials can break invariants, so it checks none.</summary>
+    public SweepJob Uncorrected() =>
+        new(Config.Uncorrected(), new RunOptions { Origin = Options.Origin, Threads = 1, CreateTally = Options.CreateTally }, RowsEvery);
+
     public TrialFailedException FailureOf(long scenario, int protocolIndex, Exception cause) =>
         new(Options.Origin, Config.Seed, scenario, Protocols[protocolIndex].Name, cause);
 

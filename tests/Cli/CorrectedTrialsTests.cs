@@ -1,0 +1,81 @@
+using System.Text.Json;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Cli;
+
+/// <summary>A folder with trials that were stored before a correction (docs/model.md §24) is not damaged.</summary>
+public sealed class CorrectedTrialsTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public void Verify_and_replay_explain_the_difference()
+    {
+        string root = Run("old", Config(8).Uncorrected());
+        Assert.Contains("Nothing is damaged.", TestCli.Expect(ExitCode.Done, "verify", root).Output, StringComparison.Ordinal);
+        string replay = TestCli.Expect(ExitCode.Done, "replay", root, "--scenario", "0").Output;
+        Assert.Contains("The stored row is intact", replay, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Other_rows_are_still_damage_even_with_a_matching_checksum()
+    {
+        var (own, other) = (new ResultsLayout(Run("old", Config(8).Uncorrected())), new ResultsLayout(Run("other", Config(8, seed: 2))));
+        var (before, after) = (ReceiptOf(own), ReceiptOf(other));
+        File.Copy(other.RowsPath(0), own.RowsPath(0), overwrite: true);
+        var receipt = before with { Sha256 = after.Sha256, Bytes = after.Bytes };
+        File.WriteAllBytes(own.ReceiptPath(0), JsonSerializer.SerializeToUtf8Bytes(receipt, ResultsJson.Default.PartReceipt));
+        Assert.Contains("differs from a new", TestCli.Expect(ExitCode.Unequal, "verify", own.Root).Errors, StringComparison.Ordinal);
+        TestCli.Expect(ExitCode.Unequal, "replay", own.Root, "--scenario", "0");
+    }
+
+    [Fact]
+    public void The_folder_can_be_extended()
+    {
+        Run("old", Config(8).Uncorrected());
+        TestCli.Expect(ExitCode.Done, "verify", Run("old", Config(16)));
+    }
+
+    [Fact]
+    public void A_merge_accepts_both_copies_of_a_part()
+    {
+        var (old, config) = (Run("old", Config(8).Uncorrected()), Config(8));
+        using var folder = SweepFolder.Open(Run("new", config), config);
+        Assert.Equal(0, PartMerger.Take(folder, old, SweepTally.FormatOf(config), CancellationToken.None));
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_lost_part_of_a_bundle_is_restored_as_the_bundle_counted_it()
+    {
+        var config = Config(8 * (ReceiptBundle.PartCount + 1));
+        string path = new ResultsLayout(Run("old", config.Uncorrected(), partLength: 8)).RowsPath(3);
+        byte[] rows = File.ReadAllBytes(path);
+        File.Delete(path);
+        Run("old", config, partLength: 8);
+        Assert.Equal(rows, File.ReadAllBytes(path));
+    }
+
+    private static PartReceipt ReceiptOf(ResultsLayout layout) => ReceiptFile.Read(layout, 0, withTally: true)!.Sum;
+
+    /// <summary>A round trip of writes is four times the device.</summary>
+    private static SweepConfig Config(int count, int seed = 1) => Configs.Parse(
+        $$"""
+        {
+          "name": "far", "count": {{count}}, "seed": {{seed}}, "protocols": ["v2"],
+          "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB" },
+          "weather": { "outage": { "uniform": ["1s", "9s"] } }
+        }
+        """);
+
+    private string Run(string name, SweepConfig config, int partLength = PartPlan.ScenariosPerFullPart)
+    {
+        using var folder = SweepFolder.OpenUnchanged(_folder[name], config, partLength);
+        var runner = new SweepRunner(folder, SmallSweep.Options(1, config) with { MostSingleReceipts = 10 });
+        runner.Run(runner.Audit(), new SmallSweep.Silence(), CancellationToken.None);
+        return _folder[name];
+    }
+}
