@@ -22,8 +22,13 @@ internal static class ChangeSection
         ["can be left without a primary if a disk dies", "lets a new primary wait for replicas to join before it takes writes"],
     ];
 
-    internal static bool IsAmended(ProtocolVersion version) =>
-        version.Equals(Variant.V2Amended) && Design.Of(version) == Design.Of(Variant.V2Amended);
+    private static readonly string[] _fifthAmendment = ["gives a replica up after too many failed copies", "keeps trying"];
+
+    /// <summary>With today's five rules, or with the four that a folder of Release 7 keeps.</summary>
+    internal static bool IsAmended(ProtocolVersion version) => version.Equals(Variant.V2Amended)
+        && (HasAllAmendments(version) || Design.Of(version) == Design.Of(Variant.V2Amended.AsInRelease7()));
+
+    internal static bool HasAllAmendments(ProtocolVersion version) => Design.Of(version) == Design.Of(Variant.V2Amended);
 
     /// <summary>Its first paragraph is its claim. Null if the sweep lacks V2 amended, and no other value of a setting helps.</summary>
     internal static ReportSection? Of(SweepFindings findings, SweepAnswer answer)
@@ -51,7 +56,7 @@ internal static class ChangeSection
             return section with
             {
                 Paragraphs = [$"{amended.Label} {gain}."],
-                Tables = [Table(["V2", amended.Label], _amendments)],
+                Tables = [Table(["V2", amended.Label], HasAllAmendments(amended) ? [.. _amendments, _fifthAmendment] : _amendments)],
                 Remarks =
                 [
                     $"The effect: {Effects([Measure.NotRecovered, Measure.CaughtUp, .. gains.Take(1).Select(one => one.Measure)])}.",

@@ -21,7 +21,9 @@ internal static class VariantText
     {
         if (ChangeSection.IsAmended(variant))
         {
-            return $"{variant.Label} is V2 with four rules changed.";
+            return ChangeSection.HasAllAmendments(variant)
+                ? $"{variant.Label} is V2 with five rules changed."
+                : $"{variant.Label} is V2 with four rules changed. This sweep lacks the fifth, rebuild_retries.";
         }
 
         if (variant.Equals(Variant.V15AsBuilt) && Design.Of(variant) == Design.Of(Variant.V15AsBuilt))

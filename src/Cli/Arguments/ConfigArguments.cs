@@ -89,6 +89,13 @@ internal sealed class ConfigArguments(Argument<string> path)
             sweep = new SweepToRun(earlier.Config, root, Origin: root);
         }
 
+        if (StoredRules.ApplyTo(sweep.Config, new(root)) is var kept && kept != sweep.Config)
+        {
+            streams.Say($"{root} was started when v2_amended had four rules, and keeps them.\n"
+                + "To add the fifth, rebuild_retries, choose another folder with --out.");
+            sweep = new SweepToRun(kept, root, Origin: root);
+        }
+
         streams.Warn(sweep.Config.Warnings);
         foreach (string warning in UnworkableClusters.Warnings(sweep.Config))
         {

@@ -35,7 +35,8 @@ internal sealed record EarlierConfig(string Name, SweepConfig Config, ResultsLay
             return null;
         }
 
-        bool Fits(SweepConfig? config) => config is not null && ConfigLock.Digest(config) == digest && config.Count >= count;
+        bool Fits(SweepConfig? config) =>
+            config is not null && ConfigLock.Digest(StoredRules.ApplyTo(config, layout)) == digest && config.Count >= count;
         if (Fits(today) || !IsAsShipped(path, name, configs))
         {
             return null;
@@ -49,9 +50,9 @@ internal sealed record EarlierConfig(string Name, SweepConfig Config, ResultsLay
     public static IEnumerable<string> FilesOf(string name, string configs) =>
         PathText.FilesIn(Path.Combine(configs, Folder), $"{name}.*.json").Order(StringComparer.Ordinal);
 
-    /// <summary>A config's line in <see cref="DigestsFile"/>.</summary>
+    /// <summary>A config's line in <see cref="DigestsFile"/>. The fifth rule of V2 amended is no change to a config's file.</summary>
     public static string LineOf(string name, SweepConfig config) =>
-        FormattableString.Invariant($"{name} {config.Count} {ConfigLock.Digest(config)}");
+        FormattableString.Invariant($"{name} {config.Count} {ConfigLock.Digest(config.AsInRelease7())}");
 
     /// <summary>The last line for a config in <see cref="DigestsFile"/>; null if it has none.</summary>
     public static string? LatestLine(string name, IEnumerable<string> lines) =>

@@ -25,7 +25,7 @@ internal sealed class StoredValues(string? folder)
             return (kept, null);
         }
 
-        if (ConfigLock.Digest(kept) != ConfigLock.Digest(_stored!))
+        if (ConfigLock.Digest(StoredRules.ApplyTo(kept, new(_root!))) != ConfigLock.Digest(_stored!))
         {
             return (read(null), null);
         }

@@ -17,6 +17,7 @@ public sealed class SweepConfig
 
     private long _count;
     private bool _isUncorrected;
+    private IReadOnlyList<ProtocolVersion> _protocols = [];
 
     internal SweepConfig()
     {
@@ -38,7 +39,7 @@ public sealed class SweepConfig
     public required long Count { get => _count; init => _count = value; }
 
     /// <summary>The versions in row order: as in <see cref="ProtocolVersion.All"/>, then variants and others by name.</summary>
-    public required IReadOnlyList<ProtocolVersion> Protocols { get; init; }
+    public required IReadOnlyList<ProtocolVersion> Protocols { get => _protocols; init => _protocols = value; }
 
     /// <summary>Which nodes must store a write before it is acknowledged.</summary>
     public required DurabilitySpec Durability { get; init; }
@@ -178,6 +179,20 @@ public sealed class SweepConfig
     {
         var copy = (SweepConfig)MemberwiseClone();
         copy._count = count;
+        return copy;
+    }
+
+    /// <summary>A copy in which <c>v2_amended</c> has four rules. If the config does not use that name, the config itself.</summary>
+    internal SweepConfig AsInRelease7()
+    {
+        if (!Protocols.Any(version => version is Variant { InheritsFifthRule: true }))
+        {
+            return this;
+        }
+
+        var copy = (SweepConfig)MemberwiseClone();
+        copy._protocols = [.. Protocols.Select(version => (version as Variant)?.AsInRelease7() ?? version)];
+        copy.Digest = null;
         return copy;
     }
 

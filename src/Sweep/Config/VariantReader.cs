@@ -47,7 +47,8 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
             return null;
         }
 
-        var variant = new Variant(name, label, of.Origin, rules, settings);
+        var inherits = of is Variant { InheritsFifthRule: true } && item.Find(ConfigKeys.Rules)?.Find(Rule.RebuildRetries.Name) is null;
+        var variant = new Variant(name, label, of.Origin, rules, settings) { InheritsFifthRule = inherits };
         if (errors.IsEmpty)
         {
             RequireSameFaults(variant, item);

@@ -89,6 +89,7 @@ public sealed class SweepFolder : IDisposable
         {
             // Read again, because another process may have written to the folder before the lock was taken.
             var before = ReadLock(layout);
+            config = StoredRules.ApplyTo(config, layout);
             PartPlan PlanOf(SweepConfig sweep) => new(sweep.Count, sweep.RowsEvery, scenariosPerFullPart);
             var planBefore = before is null ? null : FolderAudit.InFolder(layout, PlanOf(before));
             long finished = mayShrink && planBefore is not null ? FolderAudit.FinishedCount(layout, planBefore) : 0;

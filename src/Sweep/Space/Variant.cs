@@ -12,7 +12,7 @@ internal sealed class Variant(
     public static readonly Variant V15AsBuilt =
         new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
-    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List);
+    public static readonly Variant V2Amended = new("v2_amended", "V2 amended", V2, AmendedRules.List) { InheritsFifthRule = true };
 
     public Variant(string name, string label, ProtocolVersion of, RuleSet rules)
         : this(name, label, of, rules, new Dictionary<ParameterDefinition, ParameterSpec>())
@@ -23,6 +23,9 @@ internal sealed class Variant(
     public static IReadOnlyList<ProtocolVersion> Named { get; } = [.. All, V15AsBuilt, V2Amended];
 
     public IReadOnlyDictionary<ParameterDefinition, ParameterSpec> Settings => settings;
+
+    /// <summary>Whether its <c>rebuild_retries</c> comes from the name <c>v2_amended</c>, which lacked that rule in Release 7.</summary>
+    public bool InheritsFifthRule { get; init; }
 
     /// <summary>The rules in which it differs from its origin, each with its choice as a config spells it.</summary>
     public IEnumerable<(Rule Rule, string Word)> OwnRules =>
@@ -41,6 +44,10 @@ internal sealed class Variant(
         new($"{Name} is a variant: draw its scenarios with SweepConfig.CreateSource(version), and run them under version.Base");
 
     public Variant WithSettings(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> other) => new(Name, Label, Origin, rules, other);
+
+    /// <summary>What the same words in a config meant to Release 7.</summary>
+    public Variant AsInRelease7() =>
+        InheritsFifthRule ? new(Name, Label, Origin, rules.With(Rule.RebuildRetries, Behaviour.V2), settings) : this;
 
     /// <summary>The parameters that its settings change: those that it sets, and all multiples of them.</summary>
     public HashSet<ParameterDefinition> ChangesIn(SpaceSpecs specs)

@@ -9,7 +9,7 @@ internal readonly struct AmendedRules : IRules
     /// <summary>V2 with one changed rule for each place where it does harm (docs/versions.md).</summary>
     public static RuleSet List => RuleSet.Of(Behaviour.V2)
         .With(Rule.Retention, Behaviour.V23).With(Rule.Convergence, Behaviour.V23).With(Rule.RebuildGrant, Behaviour.V23)
-        .With(Rule.Promotion, Behaviour.Established);
+        .With(Rule.RebuildRetries, Behaviour.V23).With(Rule.Promotion, Behaviour.Established);
 
     // retention
     public RetentionRule Retention => ProtocolV23.Retention;
@@ -30,6 +30,9 @@ internal readonly struct AmendedRules : IRules
     public ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view) => ProtocolV23.CatchupConvergencePolicy(in view);
 
     public RebuildVerdict GrantsRebuild(in RebuildView view) => ProtocolV23.GrantsRebuild(in view);
+
+    // rebuild_retries
+    public bool GivesUpReplicas => ProtocolV23.GivesUpReplicas;
 
     // promotion
     public bool EstablishesEpochs => true;
@@ -61,8 +64,6 @@ internal readonly struct AmendedRules : IRules
     public RejoinRoute RestartRejoinPolicy(in RestartView view) => ProtocolV2.RestartRejoinPolicy(in view);
 
     public bool ReplaysSmallestGapFirst => default(Compiled<ProtocolV2>).ReplaysSmallestGapFirst;
-
-    public bool GivesUpReplicas => default(Compiled<ProtocolV2>).GivesUpReplicas;
 
     public bool ReadsHeartbeats => default(Compiled<ProtocolV2>).ReadsHeartbeats;
 
