@@ -18,6 +18,9 @@ internal sealed record CheckCluster(int Number, Example Scenario)
 /// <summary>The clusters that a config allows: five with a purpose each, and any number of random ones.</summary>
 internal sealed class ClusterSpace
 {
+    /// <summary>The random clusters from here on are for <see cref="Setbacks"/>. No other search draws so many.</summary>
+    public const long FirstDrawForSetbacks = 1L << 40;
+
     /// <summary>Each moves the ratios that change what a protocol does (docs/check.md, "The clusters").</summary>
     private static readonly Action<ClusterFitting>[] _purposes =
     [
@@ -78,6 +81,20 @@ internal sealed class ClusterSpace
         var (fitting, dice) = (new ClusterFitting(_specs, _variants), new Dice(Seed, draw, Dice.OfCluster));
         fitting.Scatter(ref dice);
         _purposes[draw % 2 == 0 ? 0 : 1 + (draw / 2 % (_purposes.Length - 1))](fitting);
+        if (draw >= FirstDrawForSetbacks)
+        {
+            // A copy fails most easily if its WAL just fits the device. Small counters keep the examples short.
+            if (draw % 2 == 0)
+            {
+                fitting.Overflow(dice.LogUniform(0.5, 4));
+            }
+
+            foreach (var counter in Setbacks.Counters)
+            {
+                fitting.SetNear(counter, 1);
+            }
+        }
+
         return new(0, fitting.ToScenario()) { Draw = draw };
     }
 }

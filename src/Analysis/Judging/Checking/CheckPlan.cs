@@ -16,7 +16,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Beyond these, a report's random sequences are fewer in proportion.</summary>
     private const int _eventsForAllRandom = 50;
 
-    private const int _lostDiskSequencesPerRandom = 8;
+    private const int _lostDiskSequencesPerRandom = 8, _mostSetbackSequences = 1024;
 
     public IReadOnlyList<CheckCluster> Clusters { get; init; } = ClusterSpace.Fitted;
 
@@ -41,8 +41,7 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>Undecided trials are slow, and a search that has one can no longer show that a promise holds.</summary>
     public bool EndsIfUndecided { get; init; }
 
-    /// <summary>Whether every random sequence gets one more step, in which the first primary loses its disk.</summary>
-    public bool EndsWithLostDisk { get; private init; }
+    public SequenceShape Shape { get; private init; }
 
     /// <summary>The kinds of fault that can occur.</summary>
     public StepKinds TriedKinds =>
@@ -93,11 +92,16 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
         {
             Random = count,
             Kinds = kinds,
-            EndsWithLostDisk = true,
+            Shape = SequenceShape.EndsWithLostDisk,
             EndsAt = Promises.Only(Promise.Lost),
             WantsExamplesWithoutLostDisk = false,
         };
     }
+
+    /// <summary>Random sequences of <see cref="Setbacks"/>. Null if this plan rules them out.</summary>
+    public CheckPlan? SetbackPlan() => Random == 0 || (Kinds & (StepKinds.Link | StepKinds.Crash)) == 0
+        ? null
+        : this with { Random = Math.Min(Random ?? long.MaxValue, _mostSetbackSequences), Shape = SequenceShape.Setbacks };
 
     /// <summary>The space of the sequences of one length.</summary>
     public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster, int length = 1) =>

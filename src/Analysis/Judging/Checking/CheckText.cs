@@ -172,6 +172,13 @@ internal static class CheckText
                 + "loses its disk.");
         }
 
+        if (!result.IsInterrupted && plan.SetbackPlan() is { Random: { } setbacks })
+        {
+            yield return ("  counters",
+                $"Up to {NumberText.Count(setbacks)} more repeat one fault during a recovery, to use up rebuild_attempts or max_sessions. "
+                + $"They use the smallest values that the config allows, and count to at most {Setbacks.MostRepeats}.");
+        }
+
         if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)
         {
             var hint = plan.ClusterSpace.HasPayloadsOutsideWal ? "" : " If you store payloads outside the WAL, set extent_fraction.";

@@ -70,6 +70,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         var end = Promise switch
         {
             Promise.NotRecovered => $" {WhyNotRecovered()}",
+            Promise.NoPrimary => WhyNoPrimary(),
             Promise.TwoPrimaries => " A replaced primary keeps serving.",
             _ => "",
         };
@@ -122,6 +123,15 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         return steps.Length > 0 && Space.TimelineOf(steps) is var timeline
             && Episode.Of(timeline, Space.Parameters.WriteRatePerS).TrueForAll(IsAllowed)
             && new Scenario(in Space.Parameters, timeline).Validate().Count == 0 && Promises.Has(Space.BrokenBy(steps), Promise);
+    }
+
+    /// <summary>The steps do not show that a replica was given up. Empty if none was.</summary>
+    private string WhyNoPrimary()
+    {
+        var end = new TrialState();
+        Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline), ref end);
+        return Enumerable.Range(0, end.ReplicaCount + 1).Where(node => end.ReplicaOf(node).State == ReplicaState.Failed)
+            .Select(node => $" Node {node} has used up rebuild_attempts, and no longer reports.").FirstOrDefault("");
     }
 
     private string WhyNotRecovered()

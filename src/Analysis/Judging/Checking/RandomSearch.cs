@@ -12,6 +12,9 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
     /// <summary>Drawing a cluster then takes a small part of the time.</summary>
     private const int _sequencesPerCluster = 256;
 
+    /// <summary>Setbacks are much alike on one cluster, so they get more clusters.</summary>
+    private const int _setbacksPerCluster = 64;
+
     /// <summary>Rounds grow, so that a common flaw ends a search early, and a long search keeps many threads busy.</summary>
     private const int _clustersOfFirstRound = 16, _mostClustersOfRound = 1024;
 
@@ -19,6 +22,8 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
     private const int _exhaustivePerRandom = 100;
 
     private readonly int _fewestByDefault = FewestOf(plan);
+    private readonly int _perCluster = plan.Shape == SequenceShape.Setbacks ? _setbacksPerCluster : _sequencesPerCluster;
+    private readonly long _firstDraw = plan.Shape == SequenceShape.Setbacks ? ClusterSpace.FirstDrawForSetbacks : 0;
 
     /// <summary>The least default. No other search loses payloads, so a config that can lose them gets more.</summary>
     public static int FewestOf(CheckPlan plan) => (plan.TriedKinds.HasFlag(StepKinds.Payload) ? 128 : 8) * _sequencesPerCluster;
@@ -30,13 +35,13 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
         var count = _clustersOfFirstRound;
         for (var first = 0L; ; first += count, count = Math.Min(2 * count, _mostClustersOfRound))
         {
-            var open = subjects.Where(one => one.Wanted != 0 && TargetOf(one) > first * _sequencesPerCluster).ToList();
+            var open = subjects.Where(one => one.Wanted != 0 && TargetOf(one) > first * _perCluster).ToList();
             if (open.Count == 0)
             {
                 return;
             }
 
-            var clusters = ((open.Max(TargetOf) - 1) / _sequencesPerCluster) + 1;
+            var clusters = ((open.Max(TargetOf) - 1) / _perCluster) + 1;
             Round(open, first, (int)Math.Min(count, clusters - first));
             if (plan.Random is { } all && clock.Elapsed.TotalSeconds >= nextReportS)
             {
@@ -52,15 +57,19 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
     private void Round(List<VersionSearch> subjects, long first, int count)
     {
         var pieces = new List<Piece>[count];
-        InParallel.For(count, options, () => new RandomSequences(plan.ClusterSpace.Seed, plan.EndsWithLostDisk), (sequences, index) =>
+        InParallel.For(count, options, () => new RandomSequences(plan.ClusterSpace.Seed, plan.Shape), (sequences, index) =>
         {
-            var cluster = plan.ClusterSpace.Random(first + index);
+            var cluster = plan.ClusterSpace.Random(_firstDraw + first + index);
             pieces[index] = subjects.ConvertAll(subject => Try(sequences, subject, cluster));
         });
         foreach (var (index, subject) in subjects.Index())
         {
             var own = Array.ConvertAll(pieces, ofCluster => ofCluster[index]);
-            Array.ForEach(own, piece => subject.AddRandom(piece.Counts));
+            if (plan.Shape == SequenceShape.Any)
+            {
+                Array.ForEach(own, piece => subject.AddRandom(piece.Counts));
+            }
+
             foreach (var found in own.SelectMany(piece => piece.Examples).GroupBy(example => example.Key, example => example.Value))
             {
                 subject.Add(found.Key, found.MinBy(example => example.Steps.Length)!.Shrunk());
@@ -70,8 +79,8 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
 
     private Piece Try(RandomSequences sequences, VersionSearch subject, CheckCluster cluster)
     {
-        var (version, first) = (subject.Result.Version, cluster.Draw!.Value * _sequencesPerCluster);
-        var (space, end) = (plan.SpaceOf(version, subject.Result.Mode, cluster), Math.Min(first + _sequencesPerCluster, TargetOf(subject)));
+        var (version, first) = (subject.Result.Version, (cluster.Draw!.Value - _firstDraw) * _perCluster);
+        var (space, end) = (plan.SpaceOf(version, subject.Result.Mode, cluster), Math.Min(first + _perCluster, TargetOf(subject)));
         var (counts, examples, wanted) = (default(SequenceCounts), new Dictionary<int, Counterexample>(), subject.Wanted);
         for (var number = first; number < end; number++)
         {

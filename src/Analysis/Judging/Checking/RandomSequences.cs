@@ -2,11 +2,23 @@ using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Checking;
 
+/// <summary>How random sequences are drawn.</summary>
+internal enum SequenceShape
+{
+    Any,
+
+    /// <summary>In one more step, the first primary loses its disk.</summary>
+    EndsWithLostDisk,
+
+    /// <summary>See <see cref="Checking.Setbacks"/>.</summary>
+    Setbacks,
+}
+
 /// <summary>
 /// Draws and judges long sequences of faults, on one thread and without allocating. Each has its own subset of the kinds of fault, as in
 /// TigerBeetle's VOPR, because a flaw that needs three lost links rarely shows among all kinds.
 /// </summary>
-internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
+internal sealed class RandomSequences(ulong seed, SequenceShape shape = SequenceShape.Any)
 {
     public const int FewestSteps = 2, MostSteps = 10;
 
@@ -15,7 +27,7 @@ internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
     /// <summary>A burst, a slow disk and a slow link. Each comes at most once in a sequence, and has a start and an end.</summary>
     private const int _spellCount = 3;
 
-    private readonly Fault[] _timeline = new Fault[(2 * MostSteps) + _spellCount + OpenFaults.MostSteps];
+    private readonly Fault[] _timeline = new Fault[Math.Max((2 * MostSteps) + _spellCount, Setbacks.MostSteps) + OpenFaults.MostSteps];
     private readonly Fault[] _choices = new Fault[OpenFaults.MostSteps + _spellCount];
 
     /// <summary>The next step of each spell; null if it has none.</summary>
@@ -32,7 +44,17 @@ internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
     /// <summary>Simulates the sequence with this number, and returns what <see cref="Promises.BrokenIn"/> says of it.</summary>
     public int Try(SequenceSpace space, long number)
     {
-        Draw(space, new(seed, number, Dice.OfSequence));
+        var dice = new Dice(seed, number, Dice.OfSequence);
+        if (shape == SequenceShape.Setbacks)
+        {
+            _length = Setbacks.Draw(space, dice, _timeline);
+            _open = OpenFaults.After(Steps);
+        }
+        else
+        {
+            Draw(space, dice);
+        }
+
         var repairs = _length == 0 ? 0 : _open.Repairs(space.AfterWaitS(Steps[^1].TimeS), _timeline.AsSpan(_length));
         try
         {
@@ -46,16 +68,20 @@ internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
         return Promises.BrokenIn(in _trial);
     }
 
+    public static double DrawBurstPerS(in ScenarioParameters p, ref Dice dice)
+    {
+        // The model needs room for two round trips of writes in flight.
+        var fastestPerS = Math.Floor(0.99 * p.InflightEntries / (2 * ScenarioParameters.RoundTripS(p.LatencyS, p.FsyncS)));
+        return Math.Min(p.WriteRatePerS * dice.LogUniform(1.5, 10), fastestPerS);
+    }
+
     private void Draw(SequenceSpace space, Dice dice)
     {
         ref readonly var p = ref space.Parameters;
         var kinds = space.Kinds & (StepKinds)dice.Below((int)StepKinds.All + 1);
         kinds = kinds == 0 ? space.Kinds : kinds;
         var (slowNode, hasSlow) = (dice.Below(p.Replicas + 1), (kinds & StepKinds.Slow) != 0);
-
-        // The model needs room for two round trips of writes in flight.
-        var fastestPerS = Math.Floor(0.99 * p.InflightEntries / (2 * ScenarioParameters.RoundTripS(p.LatencyS, p.FsyncS)));
-        var burstPerS = Math.Min(p.WriteRatePerS * dice.LogUniform(1.5, 10), fastestPerS);
+        var burstPerS = DrawBurstPerS(in p, ref dice);
         _spells[0] = (kinds & StepKinds.Burst) != 0 && burstPerS > p.WriteRatePerS ? new(0, FaultKind.WriteRate, 0, burstPerS) : null;
         _spells[1] = hasSlow ? new(0, FaultKind.SlowStart, slowNode, Math.Max(1, p.WriteRatePerS * dice.Uniform())) : null;
         _spells[2] = hasSlow ? new(0, FaultKind.SpikeStart, dice.Below(p.Replicas + 1), dice.LogUniform(0.001, 5)) : null;
@@ -96,7 +122,7 @@ internal sealed class RandomSequences(ulong seed, bool endsWithLostDisk = false)
             }
         }
 
-        if (endsWithLostDisk)
+        if (shape == SequenceShape.EndsWithLostDisk)
         {
             Take(new(0, FaultKind.DiskLoss, 0), atS + dice.LogUniform(1, _longestGapS), in p);
         }

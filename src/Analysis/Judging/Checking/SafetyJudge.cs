@@ -59,6 +59,11 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
 
             new RandomSearch(plan, options, Progress).Run(subjects);
             ShareExamples([.. TryLostDisks(subjects), .. subjects], subjects);
+            if (plan.SetbackPlan() is { } setbacks)
+            {
+                new RandomSearch(setbacks, options, progress: null).Run(subjects);
+                ShareExamples([.. subjects], subjects);
+            }
         }
         catch (OperationCanceledException) when (length > 1)
         {
