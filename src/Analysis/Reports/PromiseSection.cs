@@ -29,7 +29,7 @@ internal static class PromiseSection
         var config = $"{findings.UsualFolder}/config.lock.json";
         var sequences =
             from promise in Promises.InOrder
-            from same in check.Versions.GroupBy(one => one.ExampleOf(promise)?.Text(), one => one.Version.Label)
+            from same in check.Versions.GroupBy(one => Finding(one, promise), one => one.Version.Label)
             where same.Key is not null
             select $"How {DisplayText.Listed(same)} can {CheckText.Harm(promise)}: {same.Key}";
         return new(Id, Question)
@@ -37,7 +37,7 @@ internal static class PromiseSection
             Paragraphs = [CheckText.Verdict(check.Versions)],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [Table(check)],
-            Remarks = [Scope(check)],
+            Remarks = [Scope(check), .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
@@ -76,17 +76,21 @@ internal static class PromiseSection
         return table with { IsOfPageOnly = true, IsTurned = table.Rows.Count > _mostRows };
     }
 
+    private static string? Finding(VersionResult found, Promise promise) =>
+        found.ExampleOf(promise) is { } example ? CheckText.Finding(example) : null;
+
     private static ReportColumn Words(string name, string heading) => new(name, heading, IsNumber: false);
 
     private static ReportCell Cell(VersionResult found, Promise promise)
     {
-        var (example, kept) = (found.ExampleOf(promise), found.Keeps(promise));
+        var kept = found.Keeps(promise);
         if (kept is Kept.Yes or Kept.Undecided)
         {
             return ReportCell.Of(kept == Kept.Yes ? "holds" : "undecided");
         }
 
         var text = kept == Kept.No ? "broken" : "broken if a disk dies";
-        return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {example?.Text() ?? "in the random scenarios"}" };
+        var finding = Finding(found, promise) ?? "in the random scenarios";
+        return new(text, "") { IsBroken = true, Detail = $"{found.Version.Label}: {finding}" };
     }
 }

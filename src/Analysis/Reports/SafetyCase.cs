@@ -19,6 +19,9 @@ internal sealed record SafetyCase
     /// <summary>Null if no version lost a write.</summary>
     internal LossStory? Loss { get; private init; }
 
+    /// <summary>The versions that lose writes because they rebuild in place.</summary>
+    internal IReadOnlyList<InPlaceLoss> InPlaceLosses { get; private init; } = [];
+
     internal static SafetyCase Of(SweepFindings findings)
     {
         var (config, modes) = (findings.Config, VersionMeasure.ModesOf(findings));
@@ -44,8 +47,9 @@ internal sealed record SafetyCase
                 loss = LossStory.Of(check, Ask(config, longer, saved, stop));
             }
 
+            var inPlace = check.Versions.Select(one => InPlaceLoss.Of(findings, one)).OfType<InPlaceLoss>().ToList();
             stop.ThrowIfCancellationRequested();
-            return new() { Check = check, Loss = loss };
+            return new() { Check = check, Loss = loss, InPlaceLosses = inPlace };
         }
         catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
         {

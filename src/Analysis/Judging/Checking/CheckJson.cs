@@ -44,5 +44,9 @@ internal static class CheckJson
 
     private static JsonObject Of(Counterexample? shortest, bool isUndecided) => ConfigLock.WithoutNulls(
         ("result", shortest is not null ? "broken" : isUndecided ? "undecided" : "holds"),
-        ("shortest", shortest is null ? null : Of(shortest)));
+        ("shortest", shortest is null ? null : Of(shortest)),
+        ("fixed_by", shortest is null ? null : Of(SettingFix.Of(shortest))));
+
+    private static JsonObject? Of(SettingFix? fix) =>
+        fix is null ? null : new() { [fix.Parameter.Key] = Example.ToJson(fix.Value, fix.Parameter.Unit) };
 }

@@ -44,7 +44,7 @@ internal static class CheckText
     {
         if (found.Shortest[(int)promise] is { } example)
         {
-            return $"BROKEN on {(example.IsRandom ? "random " : "")}cluster {example.Cluster.Number}. {example.Text()}";
+            return $"BROKEN on {(example.IsRandom ? "random " : "")}cluster {example.Cluster.Number}. {Finding(example)}";
         }
 
         var all = found.Counts.Sequences + found.RandomCounts.Sequences;
@@ -53,6 +53,14 @@ internal static class CheckText
                 + (found.Decided > 0 ? "; holds in the others" : "")
             : $"holds in {(found.Decided == all ? "all " : "")}{NumberText.Counted(found.Decided, "sequence")}";
     }
+
+    /// <summary>An example's steps, and the setting that fixes it, if any.</summary>
+    public static string Finding(Counterexample example) => example.Text() + SettingFix.Of(example) switch
+    {
+        null => "",
+        var fix when example.Promise == Promise.NotRecovered => $" With {fix.Setting}, it recovers.",
+        var fix => $" With {fix.Setting}, these steps lose no write{(fix.LeavesNoPrimary ? ", but leave no primary" : "")}.",
+    };
 
     /// <summary>The results of one mode in a sentence.</summary>
     public static string Verdict(IReadOnlyList<VersionResult> versions)

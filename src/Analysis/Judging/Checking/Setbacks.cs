@@ -34,6 +34,12 @@ internal static class Setbacks
         var recoveryS = hitsCopy ? p.VolumeBytes / p.RebuildRateBytesPerS : awayS * p.WriteRatePerS / p.CatchupRatePerS;
         var pauseS = (hitsCopy ? space.WaitS + p.RebuildBackoffS : p.ReconnectIntervalS) + (recoveryS * dice.LogUniform(0.01, 0.5));
         var lengthS = recoveryS * dice.LogUniform(0.25, 4);
+        if (!hitsCopy && (space.Kinds & StepKinds.Slow) != 0 && dice.Below(3) == 0)
+        {
+            // A replay that barely gains on the writes uses up its rounds. None of them takes longer than the outage.
+            setback = new(FaultKind.SlowStart, FaultKind.SlowEnd, outage.Nodes, p.WriteRatePerS * dice.LogUniform(1.01, 1.2));
+            lengthS = Math.Min(p.MaxRounds * (awayS + pauseS), p.HorizonS / 4);
+        }
 
         var (count, atS) = (outage.Write(space.StartS, awayS, steps), space.StartS + awayS + pauseS);
         var counter = hitsCopy ? p.RebuildAttempts : p.MaxSessions;

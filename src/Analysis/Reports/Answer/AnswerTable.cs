@@ -62,7 +62,7 @@ internal static class AnswerTable
             _ => "undecided",
         };
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
-        return new(text, "") { IsBroken = kept == Kept.No, Detail = example?.Text() };
+        return new(text, "") { IsBroken = kept == Kept.No, Detail = example is null ? null : CheckText.Finding(example) };
     }
 
     private static string Otherwise(CutOffTrials unrecovered) => unrecovered.Usual switch

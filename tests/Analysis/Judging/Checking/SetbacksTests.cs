@@ -52,7 +52,7 @@ public sealed class SetbacksTests
 
     [Theory]
     [InlineData("Link, Burst", "", "LinkDown LinkUp WriteRate")]
-    [InlineData("Link, Burst", """ "write_rate": "0/s", "catchup_rate": "1k/s" """, "LinkDown LinkUp")]
+    [InlineData("Link, Burst", """ "write_rate": "0.001/s" """, "LinkDown LinkUp WriteRate")]
     [InlineData("Crash, Slow, Disk", """ "replicas": 4, "max_sessions": 32 """, "Crash DiskLoss RestartSameAddress SlowEnd SlowStart")]
     public void Sequences_are_valid_and_keep_to_their_kinds(string kinds, string parameters, string expected)
     {

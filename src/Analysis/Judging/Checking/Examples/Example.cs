@@ -127,7 +127,7 @@ internal sealed record Example(
             (ScenarioKeys.Value, form.Value is { } value ? ToJson(fault.Value, value.Unit) : null));
     }
 
-    private static JsonNode ToJson(double value, UnitKind unit) =>
+    public static JsonNode ToJson(double value, UnitKind unit) =>
         Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
 
     /// <summary>NaN stands for "auto", as in <see cref="ScenarioParameters.For"/>.</summary>
