@@ -14,7 +14,8 @@ public sealed class PublishedResultsTests
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
-        var config = ConfigReader.Load(Golden.PathOf(Config));
+        // As results/README.md says, the published V2 amended lacks its fifth rule.
+        var config = ConfigReader.Load(Golden.PathOf(Config)).AsInRelease7();
         var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
         Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
         Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");

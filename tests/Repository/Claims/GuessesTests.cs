@@ -25,6 +25,18 @@ public sealed class GuessesTests
             Run(disks, version, 40_000).SelectMany(some => some).Average(one => one.LostEntries > 0 ? 100 : 0);
         Assert.Equal((0, 0), (Lost(ProtocolVersion.V15), Lost(Variant.V2Amended)));
         AssertSays($"V2 loses writes in {Lost(ProtocolVersion.V2):0.0} %, and V1.5 and V2 amended in none");
+        var beside = Change.Tuning("beside", (RecoveryParameters.RebuildTarget, new ConstantSpec((double)RebuildTarget.Beside)));
+        Assert.Equal(0, Lost(Design.Of(ProtocolVersion.V2).With(beside).AsVariant()));
+    }
+
+    [Fact]
+    public void V2_amended_recovers_more_than_V1_5_almost_only_where_writes_outrun_the_replay()
+    {
+        VersionTrials old = new(_sweep, ProtocolVersion.V15, default), amended = new(_sweep, Variant.V2Amended, default);
+        static bool Recovers(Outcome trial) => Fates.Of(trial.Ended, trial.Path, trial.Explicit) != Fate.NotRecovered;
+        var share = Enumerable.Range(0, 100_000).Where(index => !Recovers(old.Run(index).Result) && Recovers(amended.Run(index).Result))
+            .Average(_ => old.Parameters.WriteRatePerS >= old.Parameters.CatchupRatePerS ? 100 : 0);
+        AssertSays($"{share:0} % of its lead");
     }
 
     [Fact]
