@@ -73,13 +73,49 @@ public sealed class FindingsTests
     }
 
     [Theory]
-    [InlineData("barrier_timeout", "5s", true)]
-    [InlineData("barrier_timeout", "100ms", false)]
-    [InlineData("wal_capacity_bytes", "1GiB", false)]
-    public void V2_amended_can_lose_writes_if_the_WAL_device_fills_within_a_barrier_timeout(string key, string value, bool loses)
+    [InlineData("barrier_timeout", "5s")]
+    [InlineData("barrier_timeout", "100ms")]
+    [InlineData("wal_capacity_bytes", "1GiB")]
+    public void V2_amended_loses_no_write_however_soon_the_WAL_device_fills(string key, string value)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/seaweedfs.json"), [new("--set", $"parameters.{key}", value)]);
-        Assert.Equal(loses, SafetyCheck.Run(Variant.V2Amended, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
+        Assert.False(SafetyCheck.Run(Variant.V2Amended, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
+    }
+
+    [Theory]
+    [InlineData("boundaries", Promises.All)]
+    [InlineData("seaweedfs", Promises.OfWrites)]
+    [Heavy]
+    public void V2_amended_keeps_its_promises_on_the_shipped_clusters(string name, int promises)
+    {
+        var plan = CheckPlan.Of(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")), [Variant.V2Amended]);
+        var found = Run(plan with { Modes = [Durability.SyncQuorum, Durability.SyncAll] }).Versions;
+        Assert.Equal([(0, false), (0, false)], found.Select(one => (one.Broken & promises, one.IsUndecided)));
+    }
+
+    [Theory]
+    [InlineData("in_place", true)]
+    [InlineData("beside", false)]
+    [Heavy]
+    public void With_payloads_outside_the_WAL_V2_amended_loses_writes_only_if_it_rebuilds_in_place(string target, bool loses)
+    {
+        var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"),
+            [new("--set", "parameters.extent_fraction", "0.5"), new("--set", "parameters.rebuild_target", target)]);
+        var found = Run(CheckPlan.Of(config, [Variant.V2Amended]) with { Faults = 1, Random = 200_000 }).Versions[0];
+        Assert.Equal(loses, Promises.Has(found.Broken, Promise.Lost));
+    }
+
+    [Theory]
+    [InlineData(Durability.SyncQuorum)]
+    [InlineData(Durability.SyncAll)]
+    [Heavy]
+    public void V2_loses_no_write_in_two_million_sequences_if_it_rebuilds_beside_the_old_data(Durability mode)
+    {
+        var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.rebuild_target", "beside")]);
+        var plan = CheckPlan.Of(config, [ProtocolVersion.V2]) with { Modes = [mode], Faults = 3, Random = 2_000_000 };
+        var found = Run(plan with { MostLostDiskSequences = 200_000 }).Versions[0];
+        Assert.Equal((Kept.Yes, plan.Random), (found.Keeps(Promise.Lost), found.RandomCounts.Sequences));
+        Assert.Equal(Kept.UnlessDiskDies, found.Keeps(Promise.NoPrimary));
     }
 
     [Fact]

@@ -57,9 +57,7 @@ public sealed class WideningTests(ITestOutputHelper log)
     private static VersionResult Check(string design, List<string> parameters)
     {
         var config = Configs.With($$""" "protocols": [{{design}}], "parameters": { {{string.Join(',', parameters)}} } """);
-
-        // The extra sequences with a lost disk only add findings. Some are so rare that luck decides which config shows them.
-        var plan = CheckPlan.Of(config) with { Faults = 3, MostLostDiskSequences = 0 };
+        var plan = CheckPlan.Of(config) with { Faults = 3 };
         return new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 1 }).Run().Versions[0];
     }
 }
