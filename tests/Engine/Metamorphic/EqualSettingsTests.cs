@@ -12,6 +12,25 @@ public sealed class EqualSettingsTests
     [Fact]
     public void Without_the_corrections_it_does() => Assert.NotEmpty(DecidedByRounding(isUncorrected: true));
 
+    /// <summary>Setting the same write rate again rounds the time of the block anew, but not that of the pin's limit.</summary>
+    [Fact]
+    public void A_head_that_is_blocked_at_the_limit_of_a_pin_leaves_the_pin_alone()
+    {
+        var random = new Random(5);
+        for (var trial = 0; trial < 500; trial++)
+        {
+            var p = new ScenarioParameters { Durability = Durability.SyncAll, WriteRatePerS = 50 + (50 * random.NextDouble()) };
+            Fault[] timeline =
+            [
+                new(1 + random.NextDouble(), FaultKind.LinkDown, 1), new(5 + random.NextDouble(), FaultKind.WriteRate, 0, p.WriteRatePerS),
+                new(40, FaultKind.LinkUp, 1),
+            ];
+            var equal = new TestScenario(p with { RetentionBytes = p.InflightEntries * p.EntryBytes }, timeline).Run(ProtocolVersion.V15);
+            var larger = new TestScenario(p, timeline).Run(ProtocolVersion.V15);
+            Assert.Equal((larger.Events, 0), (equal.Events, equal.Rebuilds));
+        }
+    }
+
     [Fact]
     public void An_observer_changes_no_tie()
     {
