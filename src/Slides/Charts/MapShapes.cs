@@ -31,8 +31,7 @@ internal static class MapShapes
         foreach (var name in names)
         {
             var at = new Coordinates((name.Baseline.X - box.X) / box.Width, (box.Bottom - name.Baseline.Y) / box.Height);
-            var degrees = (float)double.RadiansToDegrees(Math.Atan2(name.Direction.Y, name.Direction.X));
-            plot.Add.Plottable(new PlotLabel(name.Text, at, styles.Text(name.Style), Anchor.Middle) { LabelRotation = degrees });
+            plot.Add.Plottable(new PlotLabel(name.Text, at, styles.Text(name.Style), Anchor.Middle) { Direction = name.Direction });
         }
     }
 

@@ -16,13 +16,17 @@ internal sealed class PlotLabel : ScottPlot.Plottables.Text
         Alignment = anchor switch { Anchor.Start => Alignment.LowerLeft, Anchor.End => Alignment.LowerRight, _ => Alignment.LowerCenter };
     }
 
+    /// <summary>A unit vector along the baseline.</summary>
+    internal PointPx Direction { get; init; } = new(1, 0);
+
     public override void Render(RenderPack rp)
     {
         var font = new SlideText(LabelFontSize, LabelBold, LabelFontColor.ToSKColor()) { HaloPx = _haloPx };
         var at = Axes.GetPixel(Location);
         rp.CanvasState.DisableClipping();
         rp.CanvasState.Save();
-        rp.CanvasState.Translate(at.X + OffsetX, at.Y + OffsetY);
+        var (x, y) = ((float)Direction.X, (float)Direction.Y);
+        rp.Canvas.Concat(new SkiaSharp.SKMatrix(x, -y, at.X + OffsetX, y, x, at.Y + OffsetY, 0, 0, 1));
         rp.CanvasState.RotateDegrees(LabelRotation);
         font.Draw(rp.Canvas, LabelText, -font.WidthPx(LabelText) * Alignment.HorizontalFraction(), 0);
         rp.CanvasState.Restore();

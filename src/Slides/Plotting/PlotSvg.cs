@@ -1,6 +1,7 @@
 using System.Xml;
 using System.Xml.Linq;
 using SkiaSharp;
+using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;
 

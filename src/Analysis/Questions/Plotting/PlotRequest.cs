@@ -28,3 +28,19 @@ public sealed record PlotRequest
 
     internal static ConfigException Refusal(string option, string message) => new([new(new(option), "", message)]);
 }
+
+/// <summary>The size of a picture, in pixels.</summary>
+internal readonly record struct PlotSize(int Width, int Height)
+{
+    internal const string Limits = "a size from 400x300 to 8000x8000";
+
+    /// <summary>Null outside the <see cref="Limits"/>.</summary>
+    internal static PlotSize? Of(int width, int height) =>
+        width is >= 400 and <= 8000 && height is >= 300 and <= 8000 ? new(width, height) : null;
+
+    internal static PlotSize? Parse(string text) => text.Split('x', 'X', '×') is [var across, var up]
+        && int.TryParse(across, CultureInfo.InvariantCulture, out var width)
+        && int.TryParse(up, CultureInfo.InvariantCulture, out var height)
+        ? Of(width, height)
+        : null;
+}
