@@ -57,7 +57,9 @@ public sealed class WideningTests(ITestOutputHelper log)
     private static VersionResult Check(string design, List<string> parameters)
     {
         var config = Configs.With($$""" "protocols": [{{design}}], "parameters": { {{string.Join(',', parameters)}} } """);
-        var plan = CheckPlan.Of(config) with { Faults = 3 };
+
+        // The extra sequences with a lost disk only add findings. Some are so rare that luck decides which config shows them.
+        var plan = CheckPlan.Of(config) with { Faults = 3, MostLostDiskSequences = 0 };
         return new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 1 }).Run().Versions[0];
     }
 }
