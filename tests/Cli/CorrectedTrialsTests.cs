@@ -11,6 +11,22 @@ public sealed class CorrectedTrialsTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    /// <summary>One sweep for each correction. The digests are those of the files that Release 7 writes.</summary>
+    [Theory]
+    [InlineData("ea24be3af933abe1", "v2", """ "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB" """, "")]
+    [InlineData("0c25590ceac57eca", "v1_5", """ "write_rate": { "uniform": ["1k/s", "5k/s"] }, "wal_capacity_bytes": "64MiB" """, "")]
+    [InlineData("7d4eb835c16a72a9", "v1", """ "write_rate": { "log_uniform": ["10/s", "1k/s"] } """,
+        """, "primary_losses": 1, "disk_loss_probability": 1, "correlated_probability": 1, "primary_loss_delay": "70s" """)]
+    public void Without_the_corrections_rows_have_the_bytes_of_Release_7(string digest, string version, string parameters, string weather)
+    {
+        var config = Configs.Parse($$"""
+            { "name": "old", "count": 200, "protocols": ["{{version}}"], "parameters": { {{parameters}} },
+              "weather": { "outage": { "uniform": ["1s", "90s"] }{{weather}} } }
+            """);
+        Assert.Equal(digest, ReceiptOf(new(Run("old", config.Uncorrected()))).Sha256[..16]);
+        Assert.NotEqual(digest, ReceiptOf(new(Run("new", config))).Sha256[..16]);
+    }
+
     [Fact]
     public void Verify_and_replay_explain_the_difference()
     {
@@ -33,10 +49,11 @@ public sealed class CorrectedTrialsTests : IDisposable
     }
 
     [Fact]
-    public void The_folder_can_be_extended()
+    public void Extending_a_folder_corrects_its_short_last_part()
     {
         Run("old", Config(8).Uncorrected());
         TestCli.Expect(ExitCode.Done, "verify", Run("old", Config(16)));
+        Assert.Equal(ReceiptOf(new(Run("new", Config(16)))).Sha256, ReceiptOf(new(_folder["old"])).Sha256);
     }
 
     [Fact]

@@ -8,6 +8,8 @@ internal static partial class MutantTable
         OfLaws("spikes-never-fill-the-device", "Simulator.Faults.cs", "ExpectInFlight(ratePerS: 0, extraS);", ""),
         OfLaws("bursts-never-fill-the-device", "Simulator.Faults.cs", "ExpectInFlight(fault.Value, extraS: 0);", ""),
         OfLaws("in-flight-drains-without-fsync", "Simulator.InFlight.cs", " + _s.Parameters.FsyncS;", ";"),
+        OfLaws("in-flight-has-twice-the-room", "InFlightForecast.cs", "+ trial.CapacityEntries", "+ (2 * trial.CapacityEntries)"),
+        OfLaws("narrow-scopes-overfill", "Scope.cs", "&& InFlight.CanFill(in scenario)", "&& !InFlight.CanFill(in scenario)"),
         OfLaws("bases-precede-the-tail", "Simulator.Rebuild.cs", "IsLaterTerm && !StreamsBesideCopy", "IsLaterTerm && StreamsBesideCopy"),
         OfLaws("blocked-heads-overshoot", "Simulator.Ties.cs", "? limit : entries;", "? entries : entries;"),
         OfLaws("limits-precede-blocking", "Simulator.Ties.cs", "!Blocked && HeadRatePerS > 0", "!Blocked && HeadRatePerS < 0"),

@@ -162,7 +162,7 @@ internal sealed class ReplayVerb : Verb
         StoredVerdict.Absent => [$"{subject.Layout!.Root} has no row of this trial."],
         StoredVerdict.Different => ["Differs from the stored row:", .. Differences(row, stored!)],
         StoredVerdict.OtherModel when subject.Source is SweepReplay { StoredModelVersion: Simulation.ModelVersion } =>
-            ["The stored row is intact, but an earlier release simulated this trial wrongly:", .. Differences(row, stored!)],
+            ["The stored row is intact, but this release corrects the trial:", .. Differences(row, stored!)],
         StoredVerdict.OtherModel =>
         [
             $"The stored row is from model version {((SweepReplay)subject.Source).StoredModelVersion}, "

@@ -33,6 +33,11 @@ internal static class SweepDiff
         }
 
         string causes = one.Config.ModelVersion == other.Config.ModelVersion ? "the settings" : "the settings and the model";
+        if (pairs is not null && RunRecord.FirstProgramVersion(one.Layout) != RunRecord.FirstProgramVersion(other.Layout))
+        {
+            causes += ", or from an update of walsweep";
+        }
+
         streams.Give(pairs is null
             ? "Not paired: the seed, the weather or the stored rows differ. So part of each difference may be due to chance."
             : $"Paired: the same {NumberText.Counted(compared, "scenario")} with the same faults. All differences come from {causes}.");

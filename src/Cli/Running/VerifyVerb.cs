@@ -89,7 +89,7 @@ internal sealed class VerifyVerb : Verb
         {
             if (PartSimulator.DigestOf(sweep.Config.Uncorrected(), receipt.Range, layout.Root, stop) == receipt.Sha256)
             {
-                streams.Give($"{layout.RowsPath(receipt.Part)} has trials that an earlier release simulated wrongly");
+                streams.Give($"{layout.RowsPath(receipt.Part)} is intact, but this release corrects some of its trials");
                 outdated++;
                 continue;
             }

@@ -3,7 +3,7 @@ namespace WalSweep.Engine;
 // Physical laws. They do not follow from the model's text, so they can find a fault that both simulators share.
 public partial struct InvariantObserver
 {
-    /// <summary>The head may be beyond the device at the start of a trial or a term, but it never moves there.</summary>
+    /// <summary>A trial or a term can start with too much uncommitted WAL. The head must then not advance.</summary>
     private readonly void CheckUncommittedFits(in Check check, in TrialState state)
     {
         // A write that waits only for the primary's own fsync is not on the device yet.

@@ -102,7 +102,7 @@ internal static class Scopes
             return Scope.Full;
         }
 
-        // No write rate exceeds the highest value, which spares most timelines a second look.
+        // The largest fault value bounds the write rate, so most timelines need no second pass.
         if (((kinds & spikes) != 0 || InFlight.CanFill(in p, highest, extraS: 0)) && InFlight.CanFill(in scenario))
         {
             return Scope.Full;

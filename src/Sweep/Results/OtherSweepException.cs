@@ -38,7 +38,7 @@ public sealed class OtherSweepException : ResultsFolderException
         folder,
         [FormattableString.Invariant($"{model.Source} has model version {model.Version}, and this program has {Simulation.ModelVersion}")]);
 
-    private static OtherSweepException OfOtherProgram(string folder, IReadOnlyList<string> changes) =>
+    internal static OtherSweepException OfOtherProgram(string folder, IReadOnlyList<string> changes) =>
         new($"{folder} was written by another version of walsweep, and was not changed", changes, isOtherVersion: true);
 
     internal static OtherSweepException OfOtherProcess(string folder, IReadOnlyList<string> changes) =>

@@ -42,7 +42,7 @@ internal static class PartMerger
         {
             var whole = parts.Where(part => part.Range == there.Plan[part.Part]).ToList();
             var ownBundle = ReceiptFile.ReadBundle(folder.Layout, parts.Key, withTally: false);
-            Require(ownBundle, folder.Layout, whole, folder, stop);
+            Require(ownBundle, folder.Layout, whole, folder, from, stop);
             if (whole.Count == parts.Count() && ReceiptFile.ReadBundle(other, parts.Key, withTally: false) is { } bundle)
             {
                 CopyBundle(bundle, whole, present, other, folder, stop);
@@ -102,15 +102,15 @@ internal static class PartMerger
     }
 
     private static void Require(
-        ReceiptFile? bundle, ResultsLayout layout, IEnumerable<PartReceipt> parts, SweepFolder folder, CancellationToken stop)
+        ReceiptFile? bundle, ResultsLayout layout, IEnumerable<PartReceipt> parts, SweepFolder folder, string from, CancellationToken stop)
     {
         if (bundle is not null && parts.FirstOrDefault(part => !bundle.Describes(part)) is { } other)
         {
             if (DifferByCorrections(other, bundle.Parts[other.Part - bundle.First], folder, stop))
             {
                 // A bundle has only the sum of its parts' counts, so one part cannot be exchanged.
-                throw new OtherSweepException(
-                    layout.Root, [FormattableString.Invariant($"part {other.Part} has corrected trials in only one of the folders")]);
+                throw OtherSweepException.OfOtherProgram(
+                    from, [FormattableString.Invariant($"part {other.Part} has corrected trials in only one of the folders")]);
             }
 
             throw bundle.Refuse(other, layout);
@@ -132,7 +132,8 @@ internal static class PartMerger
         // A bundle also describes parts whose rows its folder has lost, and these have not been compared yet.
         int number = ReceiptBundle.Of(bundle.First);
         var own = ReceiptBundle.PartsOf(number).ToLookup(present.ContainsKey);
-        Require(bundle, from, own[true].Select(part => present[part]).Where(part => part.Scenarios == missing[0].Scenarios), folder, stop);
+        var whole = own[true].Select(part => present[part]).Where(part => part.Scenarios == missing[0].Scenarios);
+        Require(bundle, from, whole, folder, from.Root, stop);
 
         // Rows without a receipt are unverified, and the bundle would make them count.
         foreach (int part in own[false])

@@ -10,7 +10,25 @@ public sealed class EqualSettingsTests
     public void Rounding_decides_nothing_when_sizes_are_equal() => Assert.Empty(DecidedByRounding(isUncorrected: false));
 
     [Fact]
-    public void Without_the_corrections_it_does() => Assert.NotEmpty(DecidedByRounding(isUncorrected: true));
+    public void Rounding_decides_ties_without_the_corrections() => Assert.NotEmpty(DecidedByRounding(isUncorrected: true));
+
+    /// <summary>The slow replica has the only other copy. If rounding drops the WAL that it needs, a rebuild overwrites it.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_retention_equal_to_the_writes_in_flight_loses_writes_only_without_the_corrections(bool isUncorrected)
+    {
+        Fault[] timeline =
+        [
+            new(2, FaultKind.SlowStart, 2, 300), new(2, FaultKind.LinkDown, 1), new(8, FaultKind.LinkUp, 1), new(14, FaultKind.SlowEnd, 2),
+            new(60, FaultKind.DiskLoss, 0), new(200, FaultKind.RestartSameAddress, 0),
+        ];
+        var random = new Random(95);
+        var volume = new ScenarioParameters { IsUncorrected = isUncorrected, RetentionBytes = 1024 * 4096, VolumeBytes = 1e11 };
+        var losses = Enumerable.Range(0, 500).Count(_ => new TestScenario(
+            volume with { WriteRatePerS = 1_000 + (2_000 * random.NextDouble()) }, timeline).Run(ProtocolVersion.V15).LostEntries > 0);
+        Assert.True(isUncorrected == losses > 0, $"{losses} of 500 trials lose writes");
+    }
 
     /// <summary>Setting the same write rate again rounds the time of the block anew, but not that of the pin's limit.</summary>
     [Fact]

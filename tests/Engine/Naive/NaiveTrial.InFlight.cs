@@ -14,7 +14,7 @@ internal sealed partial class NaiveTrial
     private IEnumerable<Replica> Acknowledging => _replicas.Where(r => CountsAsInSync(r) && r.Live && r.OverdueLookFrom == Grid.Never);
 
     private double LimitInFlight(double offered, long roundTrip) => offered * roundTrip > _p.Capacity
-        ? _grid.PerTick(7 * _p.Capacity / 8 / roundTrip / _grid.DtS, "the limit on writes in flight")
+        ? _grid.PerTick(1023 * _p.Capacity / 1024 / roundTrip / _grid.DtS, "the limit on writes in flight")
         : _noLimit;
 
     private void UpdateInFlight()

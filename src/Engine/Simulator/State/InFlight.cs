@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 internal struct InFlight
 {
     /// <summary>At the full rate that fits, the device would stay exactly full, and rounding would stop the head again and again.</summary>
-    private const double _usedShare = 0.875;
+    private const double _usedShare = 1023.0 / 1024;
 
     private double _highestRatePerS;
     private double _longestExtraS;

@@ -69,7 +69,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
     private static bool Acknowledges(in Replica replica) => replica is { State: ReplicaState.InSync, Live: true, ExpectsOverdue: false };
 
-    /// <summary>The volume's other events keep their times. Finding them again would round them anew, and change released rows.</summary>
+    /// <summary>The volume's other events keep their times. Recomputing them would round differently, and change stored rows.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void ScheduleInFlight()
     {

@@ -6,7 +6,7 @@ namespace WalSweep.Engine;
 // Positions keep their rounding errors, because removing those would change the last bits of rows that are right.
 internal partial struct Simulator<TRules, TScope, TObserver>
 {
-    /// <summary>Some dozens of the smallest steps of a double.</summary>
+    /// <summary>About 64 ulps.</summary>
     private const double _roundingShare = 1.0 / (1L << 46);
 
     /// <summary>Whether a distance from the head is within the rounding of positions, and of rate × time.</summary>
