@@ -28,11 +28,12 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
         if (losses.Count > 0)
         {
             yield return $"With {SettingFix.RebuildBeside.Setting}, a rebuild keeps the old data, and needs space for a second copy. "
-                + $"We retried losses that involve a dead disk. It prevented {DisplayText.Listed(losses.Select(one => one.Text()))}.";
+                + "We simulated losses that involve a dead disk again with this setting. "
+                + $"It prevented {DisplayText.Listed(losses.Select(one => one.Text()))}.";
         }
     }
 
-    private string Text() => (Tried == 1 ? "the only one" : $"{NumberText.Count(Removed)} of {NumberText.Count(Tried)}")
+    private string Text() => (Tried == 1 ? "the loss that we tried" : $"{NumberText.Count(Removed)} of {NumberText.Count(Tried)}")
         + $" under {Version.Label}";
 
     /// <summary>For each loss, whether it is removed.</summary>

@@ -53,7 +53,7 @@ internal static class SafetySection
             [
                 SweepTally.CanLoseDisk(findings.Config)
                     ? "Disks die in this sweep (disk_loss_probability), and what no disk holds is lost. "
-                        + "A catch-up keeps the replica's data. A rebuild in place (rebuild_target) destroys it."
+                        + "A catch-up keeps the replica's data. With rebuild_target = in_place, a rebuild overwrites it at once."
                     : "These results assume that no disk is lost: a node that crashes keeps everything that it had made durable.",
             ],
             Guide =

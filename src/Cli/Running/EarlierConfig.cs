@@ -50,7 +50,7 @@ internal sealed record EarlierConfig(string Name, SweepConfig Config, ResultsLay
     public static IEnumerable<string> FilesOf(string name, string configs) =>
         PathText.FilesIn(Path.Combine(configs, Folder), $"{name}.*.json").Order(StringComparer.Ordinal);
 
-    /// <summary>A config's line in <see cref="DigestsFile"/>. The fifth rule of V2 amended is no change to a config's file.</summary>
+    /// <summary>A config's line in <see cref="DigestsFile"/>. With Release 7's rules, an unchanged file keeps its digest.</summary>
     public static string LineOf(string name, SweepConfig config) =>
         FormattableString.Invariant($"{name} {config.Count} {ConfigLock.Digest(config.AsInRelease7())}");
 

@@ -41,7 +41,8 @@ internal sealed class MergeVerb : Verb
         OtherSweepException { IsOfReceipt: true } => StoredSweep.StrayReceiptHint,
         OtherSweepException { IsOfCount: true } =>
             "Run the shards of the smaller sweep again with the larger --count. Finished parts are kept.",
-        OtherSweepException => "Only parts of one config and one version of walsweep go together.",
+        OtherSweepException => "Only parts of one config and one version of walsweep go together. "
+            + "To run a missing shard, give the sweep's config.lock.json as its config.",
         _ => StoredSweep.Hint(failure, Name),
     };
 

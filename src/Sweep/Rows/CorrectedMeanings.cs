@@ -19,6 +19,8 @@ internal static class CorrectedMeanings
         [BestRecovery] = "The shortest time in which any protocol could have made the first recovery, by catching up or by a rebuild.",
         [WalPinned] = "WAL kept for recovering replicas beyond what is kept anyway, summed over time.",
         [WalPinnedInCell] = "WAL kept for recovering replicas beyond what is kept anyway, summed over time and over all trials.",
+        [Space.VolumeParameters.CatchupRate.Meaning] =
+            "Entries that a replica replays per second to catch up. Replicas that replay at the same time share this rate.",
         [Space.RecoveryParameters.MinWriteShare.Meaning] =
             "The least share of the offered writes that V2.3 admits while it slows them down for a recovery. At 1 it never slows them.",
         [Space.RecoveryParameters.RebuildAttempts.Meaning] =

@@ -103,7 +103,7 @@ public static class RecoveryParameters
 
     public static readonly ParameterDefinition RebuildAttempts = _all.Add(
         33, "rebuild_attempts", UnitKind.Count, 1, 1e6, new((ref p) => ref p.RebuildAttempts),
-        "Failed rebuilds after which a replica is given up. V2.2 and V2.3 wait for rebuild_backoff instead, and try again. "
+        "Failed rebuilds after which a replica is given up. V2 amended, V2.2 and V2.3 wait for rebuild_backoff instead, and try again. "
         + "Rebuilds that a fault cuts off do not count.", allowsNone: true);
 
     public static readonly ParameterDefinition RebuildBackoff = _all.Add(

@@ -26,7 +26,8 @@ public static class VolumeParameters
 
     public static readonly ParameterDefinition CatchupRate = _all.Add(
         4, "catchup_rate", UnitKind.EntryRate, 1e-3, 1e8, new((ref p) => ref p.CatchupRatePerS),
-        "Entries that a replica replays per second to catch up. Replicas that replay at the same time share this rate.",
+        "A throttle on replay, in entries per second. Replicas that replay at the same time share it. "
+        + "It does not limit a replica that is in sync.",
         ifAbsent: new RelativeSpec(WriteRate, new ConstantSpec(AutoRule.CatchupOfWriteRate)), defaultCut: 1);
 
     public static readonly ParameterDefinition Latency = _all.Add(

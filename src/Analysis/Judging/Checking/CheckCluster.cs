@@ -75,6 +75,10 @@ internal sealed class ClusterSpace
 
     public bool HasPayloadsOutsideWal => _variants.Select(_specs.For).Prepend(_specs).Any(own => own.Support(ExtentFraction).Max > 0);
 
+    /// <summary>The counters that can run out, but only after more repeats than <see cref="Setbacks"/> has.</summary>
+    public IEnumerable<ParameterDefinition> CountersBeyondReach => Setbacks.Counters.Where(counter => _variants.Select(_specs.For)
+        .Prepend(_specs).Any(own => own.Support(counter).Min is > Setbacks.MostRepeats and < double.PositiveInfinity));
+
     /// <summary>Starts from random values. Half of these clusters then move towards one of the purposes.</summary>
     public CheckCluster Random(long draw)
     {

@@ -58,7 +58,7 @@ internal static class CheckText
     public static string Finding(Counterexample example) => example.Text() + SettingFix.Of(example) switch
     {
         null => "",
-        var fix when example.Promise == Promise.NotRecovered => $" With {fix.Setting}, it recovers.",
+        var fix when example.Promise == Promise.NotRecovered => $" With {fix.Setting}, it recovers, but writes may slow without limit.",
         var fix => $" With {fix.Setting}, these steps lose no write{(fix.LeavesNoPrimary ? ", but leave no primary" : "")}.",
     };
 
@@ -92,7 +92,7 @@ internal static class CheckText
             lines.AddRange([.. Prose(Verdict([.. ofMode]) + excuse), "", .. Table([.. ofMode], width)]);
         }
 
-        foreach (var note in Undecided(result))
+        foreach (var note in Undecided(result).Concat(EarlierRules(result.Plan)))
         {
             lines.AddRange([.. Prose(note), ""]);
         }
@@ -104,6 +104,10 @@ internal static class CheckText
             + "\"What your implementation must also do\" in docs/versions.md."));
         return lines;
     }
+
+    private static IEnumerable<string> EarlierRules(CheckPlan plan) => plan.Versions
+        .Where(version => version.Equals(Variant.V2Amended) && version.Rules == Variant.V2Amended.AsInRelease7().Rules)
+        .Select(version => $"This {version.Label} has the four rules of Release 7. It lacks rebuild_retries.");
 
     private static IEnumerable<string> Undecided(CheckResult result)
     {
@@ -182,9 +186,10 @@ internal static class CheckText
 
         if (!result.IsInterrupted && plan.SetbackPlan() is { Random: { } setbacks })
         {
+            var unreached = plan.ClusterSpace.CountersBeyondReach.Select(counter => $" Your {counter.Key} is too large to use up.");
             yield return ("  counters",
-                $"Up to {NumberText.Count(setbacks)} more repeat one fault during a recovery, to use up rebuild_attempts or max_sessions. "
-                + $"They use the smallest values that the config allows, and count to at most {Setbacks.MostRepeats}.");
+                $"Up to {NumberText.Count(setbacks)} more sequences repeat one fault, at most {Setbacks.MostRepeats} times, to use up "
+                + $"rebuild_attempts or max_sessions.{string.Concat(unreached)}");
         }
 
         if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)

@@ -130,8 +130,9 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     {
         var end = new TrialState();
         Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline), ref end);
+        var failures = NumberText.Counted((long)Space.Parameters.RebuildAttempts, "failed rebuild");
         return Enumerable.Range(0, end.ReplicaCount + 1).Where(node => end.ReplicaOf(node).State == ReplicaState.Failed)
-            .Select(node => $" Node {node} has used up rebuild_attempts, and no longer reports.").FirstOrDefault("");
+            .Select(node => $" Node {node} is given up after {failures} (rebuild_attempts), and stops reporting.").FirstOrDefault("");
     }
 
     private string WhyNotRecovered()

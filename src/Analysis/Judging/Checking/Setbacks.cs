@@ -13,7 +13,7 @@ internal static class Setbacks
     /// <summary>The first outage and each setback have a start and an end on every replica. The primary fails once.</summary>
     public const int MostSteps = (2 * (1 + MostRepeats) * ScenarioParameters.MaxReplicas) + 1;
 
-    /// <summary>The counters that can take a fault for each count. Rounds run out during a single slow replay.</summary>
+    /// <summary>The counters that need one fault per attempt to run out. Rounds run out during a single slow replay.</summary>
     public static IReadOnlyList<ParameterDefinition> Counters { get; } =
         [RecoveryParameters.RebuildAttempts, RecoveryParameters.MaxSessions];
 

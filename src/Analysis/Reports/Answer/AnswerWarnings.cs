@@ -61,6 +61,7 @@ internal static class AnswerWarnings
             yield return assumption;
         }
 
+        yield return "We assume that catchup_rate is a throttle on replay, not the limit of a replica's disk.";
         if (RebuildRisk.Sentence(findings, findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)]) is { } risk)
         {
             yield return risk;

@@ -21,9 +21,18 @@ public sealed class SetbacksTests
         var found = Run(PlanOf(parameters)).Versions;
         var example = found[0].Shortest[(int)Promise.NoPrimary]!;
         Assert.Equal(attempts, example.Space.Parameters.RebuildAttempts);
-        MessageAssert.Names(example.Text(), "rebuild_attempts");
+        MessageAssert.Names(example.Text(), $"after {attempts} failed rebuild", "rebuild_attempts");
         Assert.All(ScenarioComparison.Run(ScenarioReader.Parse(example.ToJson(), "found.json")).Results, one => Assert.Empty(one.Failed));
         Assert.Equal(0, found[1].Broken & Promises.OfSafety);
+    }
+
+    [Theory]
+    [InlineData(32, false)]
+    [InlineData(33, true)]
+    public void A_counter_that_is_too_large_to_use_up_is_named(int attempts, bool isNamed)
+    {
+        var words = CheckText.Lines(Run(PlanOf($"\"rebuild_attempts\": {attempts}") with { Random = 1 }), 120).Select(line => line.Trim());
+        Assert.Equal(isNamed, string.Join(' ', words).Contains("Your rebuild_attempts is too large", StringComparison.Ordinal));
     }
 
     [Fact]
