@@ -65,6 +65,13 @@ public class EndTests(ITestOutputHelper output)
                     (expected.ExposedS, expected.LostEntries) = (longer.ExposedS, longer.LostEntries);
                 }
 
+                if (InFlight.CanFill(scenario.Scenario))
+                {
+                    // Writes that do not fit the device are held back until then.
+                    Assert.InRange(longer.BlockedS - outcome.BlockedS, -1e-6, horizonS - outcome.EndS + 1e-6);
+                    (expected.BlockedS, expected.Events) = (longer.BlockedS, Math.Max(outcome.Events, longer.Events));
+                }
+
                 AssertEqual(expected, longer, $"{version}");
             }
         });

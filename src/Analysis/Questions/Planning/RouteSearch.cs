@@ -108,7 +108,7 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws
     private List<Change>? NextStep(Design design, List<Change> changes, int kept)
     {
         var tunings = changes.FindAll(change => change.Kind == ChangeKind.Tuning && design.With(change).Suits(specs));
-        if (BestSafe(design, Gaining(design, Subsets(tunings, 1)), kept) is { } tuning)
+        if (BestSafe(design, Gaining(design, Subsets(tunings, 1)), kept, cures: []) is { } tuning)
         {
             return tuning;
         }
@@ -116,8 +116,8 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws
         var singles = Gaining(design, Subsets(changes.FindAll(change => change.Kind != ChangeKind.Tuning), 1));
         var rules = changes.FindAll(change => change.Kind == ChangeKind.Rule);
         List<Change> idle = [.. rules.Except(singles.SelectMany(single => single))];
-        return BestSafe(design, [.. singles, .. Gaining(design, Subsets(idle, 2))], kept)
-            ?? BestSafe(design, Gaining(design, [rules]).ConvertAll(all => Pruned(design, all)), kept);
+        return BestSafe(design, [.. singles, .. Gaining(design, Subsets(idle, 2))], kept, idle)
+            ?? BestSafe(design, Gaining(design, [rules]).ConvertAll(all => Pruned(design, all)), kept, idle);
     }
 
     private List<List<Change>> Gaining(Design design, IEnumerable<List<Change>> steps)
@@ -135,7 +135,8 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws
         return isNeeded || !samples.EffectOf(design.With(fewer), design).IsWorthIt ? step : fewer;
     });
 
-    private List<Change>? BestSafe(Design design, List<List<Change>> steps, int kept)
+    /// <summary>If the best step is unsafe, one of the <paramref name="cures"/> may join it to make it safe.</summary>
+    private List<Change>? BestSafe(Design design, List<List<Change>> steps, int kept, List<Change> cures)
     {
         while (steps.Count > 0)
         {
@@ -145,7 +146,12 @@ internal sealed class RouteSearch(SpaceSpecs specs, Samples samples, DesignFlaws
                 return best;
             }
 
+            var cured = from cure in best.TrueForAll(change => change.Kind == ChangeKind.Rule) ? cures.Except(best) : []
+                        let next = design.With([.. best, cure])
+                        where flaws.IsProven(next, kept) && samples.EffectOf(next, design).IsWorthIt
+                        select (List<Change>)[.. best, cure];
             steps.Remove(best);
+            steps.AddRange(cured.Take(1));
         }
 
         return null;

@@ -187,7 +187,7 @@ internal sealed class RulesText(RulesAnswer answer, int width, Func<LeftOut, str
             [{ Kind: ChangeKind.Assumption } one] =>
                 $"{DisplayText.Capital(one.Name)}: {spelled}. Its gain rests on the assumed registration_delay and plan_delay.",
             [{ Rules: [var (rule, choice)] }] => $"{spelled}: {rule.PhraseOf(choice)}.",
-            _ => $"{spelled}. These help only together.",
+            _ => $"{spelled}. These work only together.",
         };
     }
 

@@ -119,7 +119,7 @@ public sealed class RulesStudyTests
         var answer = Answer(new(config, _safe, RulesQuestion.DefaultTarget) { Scenarios = 200, Faults = 1, Changes = changes });
         Assert.Equal(["far long"], answer.Route.Steps.Select(step => Names(step.Changes)));
         Assert.Equal([("useless", true)], answer.LeftOut.Select(one => (one.Rule.Name, one.Effect.ChangesNothing)));
-        MessageAssert.Names(TextOf(answer), "Safe is safe already", "help only together", "It changes no scenario", "not help in any");
+        MessageAssert.Names(TextOf(answer), "Safe is safe already", "work only together", "It changes no scenario", "not help in any");
     }
 
     [Fact]
@@ -210,9 +210,9 @@ public sealed class RulesStudyTests
     public void A_step_that_later_ones_make_needless_is_taken_back()
     {
         var answer = Answer(_usual with { Scenarios = 4000 });
-        var (before, last) = (answer.Rows[^2], answer.Rows[^1]);
-        Assert.Equal(("take back step 2", true), (Names([.. last.Changes]), last.IsSafe));
-        Assert.InRange(last.Sample.WalBytes, 1, before.Sample.WalBytes / 4);
+        var (before, after) = Assert.Single(answer.Rows.Zip(answer.Rows.Skip(1)), rows => Names(rows.Second.Changes) == "take back step 2");
+        Assert.True(after.IsSafe);
+        Assert.InRange(after.Sample.WalBytes, 1, before.Sample.WalBytes / 4);
         MessageAssert.InOrder(TextOf(answer), "2. Keep more WAL", "Take back step 2", "It keeps less WAL");
     }
 
