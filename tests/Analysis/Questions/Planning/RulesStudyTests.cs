@@ -89,16 +89,16 @@ public sealed class RulesStudyTests
             new RulesStudy(question with { Faults = 3 }, _threads).FindRoute(1).Smallest.Select(Names));
     }
 
-    /// <summary>A slow replica then loses its history at once, and the rebuild overwrites the only other copy.</summary>
+    /// <summary>If rounding dropped the WAL of a slow replica, its rebuild would overwrite the only other copy.</summary>
     [Theory]
-    [InlineData("4MiB", true)]
-    [InlineData("8MiB", false)]
-    public void Four_rules_do_not_survive_a_lost_disk_if_the_retention_holds_only_the_writes_in_flight(string size, bool loses)
+    [InlineData("4MiB")]
+    [InlineData("8MiB")]
+    public void Four_rules_survive_a_lost_disk_even_if_the_retention_holds_only_the_writes_in_flight(string size)
     {
         var config = Parse($$"""
             "parameters": { "write_rate": "100/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "1TiB", "retention_bytes": "{{size}}" }
             """);
-        Assert.Equal(loses, SafetyCheck.Run(_safe, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
+        Assert.False(SafetyCheck.Run(_safe, faults: 1, config: config)[(int)Promise.Lost].IsBroken);
     }
 
     /// <summary>A replica that is away for an hour catches up only if its WAL is kept both far and long enough.</summary>
@@ -108,7 +108,7 @@ public sealed class RulesStudyTests
         static Change Planted(string name, ParameterDefinition setting, double value) =>
             Change.Tuning(name, (setting, new ConstantSpec(value))) with { Kind = ChangeKind.Rule };
         var config = Parse("""
-            "parameters": { "write_rate": "100/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "1TiB", "retention_bytes": "64MiB" },
+            "parameters": { "write_rate": "100/s", "volume_bytes": "1TiB", "wal_capacity_bytes": "1TiB" },
             "weather": { "outage": "1h" }
             """);
         List<Change> changes =

@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 
-namespace WalSweep.Sweep.Results;
+namespace WalSweep.Cli;
 
 /// <summary>Copies a sweep's parts from another machine's folder.</summary>
 internal static class PartMerger
