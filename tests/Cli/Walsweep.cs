@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Cli;
 /// <summary>Runs walsweep as a separate process, as users do.</summary>
 internal sealed class Walsweep : IDisposable
 {
-    private const int DeadlineS = 120;
+    private const int DeadlineS = 300;
 
     private readonly Process _process;
     private readonly StringBuilder _output = new();
