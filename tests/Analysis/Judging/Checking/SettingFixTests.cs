@@ -39,6 +39,6 @@ public sealed class SettingFixTests
         }
 
         MessageAssert.Names(Page("in_place"), "prevented 100 of 100 under V2");
-        Assert.DoesNotContain("With rebuild_target", Page("beside"), StringComparison.Ordinal);
+        Assert.DoesNotContain("It prevented", Page("beside"), StringComparison.Ordinal);
     }
 }
