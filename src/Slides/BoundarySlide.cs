@@ -1,37 +1,48 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Slides;
 
-/// <summary>One of V2's boundaries: two charts, and below them the evidence.</summary>
+/// <summary>One of V2's boundaries: its charts, and below them the caption.</summary>
 internal static class BoundarySlide
 {
-    private const float _linePx = 1.35f * SlideTheme.TextSizePx;
+    internal static string FileOf(BoundaryKind kind) => FileOf(BoundaryVerdict.NameOf(kind));
 
-    internal static string FileOf(BoundaryKind kind) => $"slide-boundary-{BoundaryVerdict.NameOf(kind).Replace('_', '-')}.png";
+    /// <summary>Each of the four ratios names one slide, which is a number's curve if there is one. The others have their own names.</summary>
+    internal static IEnumerable<(string File, Slide Slide)> All(SweepFindings findings) =>
+        from row in findings.BoundaryRows
+        let isMain = row.Kind is not null && row == findings.BoundaryRows.FindLast(other => other.Kind == row.Kind)
+        select (isMain ? FileOf(row.Kind!.Value) : FileOf(row.Name), Of(findings, row));
 
-    /// <summary>Null if the sweep does not cross this boundary.</summary>
-    internal static Slide? Of(SweepFindings findings, BoundaryKind kind)
+    internal static Slide Of(SweepFindings findings, BoundaryRow row)
     {
-        if (BoundarySection.Rows(findings).FindAll(found => found.Kind == kind) is not [var row, .. var others])
+        void NameCurves(PlotRow plots, PlotStyles styles)
         {
-            return null;
+            var (chart, box) = (row.Charts[0], plots.PageBox);
+            foreach (var (curve, place) in chart.Series.Zip(chart.PlaceNames(box)))
+            {
+                if (place is { } at)
+                {
+                    var font = styles.Text(VersionTheme.LabelOf(curve.Style));
+                    plots.Plots[0].Add.Plottable(new PlotLabel(curve.Label, new(at.X / box.Width, 1 - (at.Y / box.Height)), font));
+                }
+            }
         }
 
-        var charts = new SlideCharts(row.Charts) { Names = [.. row.Named.Select(curve => new CurveName(curve))] };
-        var text = row.Text + string.Concat(others.Select(other => $" {other.Title}."));
-        return new Slide(row.Title, $"{row.Origin.TrimEnd('.')}. Shaded: 95 % interval.", (canvas, box) =>
+        var charts = new SlideCharts(row.Charts)
         {
-            var lines = SlideTheme.Text.Wrap(DisplayText.Clean(text, 700), box.Width, 6);
-            var bottom = box.Bottom - (lines.Count * _linePx);
-            charts.Draw(canvas, box with { Bottom = bottom });
-            foreach (var (index, line) in lines.Index())
-            {
-                SlideTheme.Text.Draw(canvas, line, box.Left, bottom + (index * _linePx) + SlideTheme.TextSizePx);
-            }
-        })
-        { IsBlank = !row.IsOfLimit && findings.Limits is { Limits.Count: > 0 } };
+            Legend = [.. row.Named.Select(curve => (curve.Label, curve.LineStyle))],
+            Finish = row.Named.Count == 0 ? null : NameCurves,
+        };
+        var origin = row.IsCounted ? row.Origin : $"{findings.Config.Name} · {row.Origin}";
+        return new(row.Title, row.Name == ChoiceRow.Name ? origin : $"{origin.TrimEnd('.')}. Shaded: 95 % interval.", charts.Draw)
+        {
+            Caption = row.Text,
+            IsBlank = row.IsCounted && findings.Limits is { Limits.Count: > 0 },
+        };
     }
+
+    private static string FileOf(string name) => $"slide-boundary-{name.Replace('_', '-')}.png";
 }

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
@@ -19,7 +18,6 @@ internal static class ReportSlides
     [
         (_answer, StorySlides.Answer), (_loss, StorySlides.Loss),
         (_cluster, report => MapSlide.OfCluster(report.Findings())),
-        .. Enum.GetValues<BoundaryKind>().Select(kind => (BoundarySlide.FileOf(kind), BoundarySlideOf(kind))),
         (_regions, report => MapSlide.OfSweep(report.Findings())),
         ("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
         (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
@@ -31,6 +29,7 @@ internal static class ReportSlides
     [
         .. InParallel.Map(_all, one => (one.Name, Slide: one.Of(report)))
             .Where(one => one.Slide is not null).Select(one => (one.Name, one.Slide!)),
+        .. BoundarySlide.All(report.Findings()),
     ];
 
     /// <summary>The files, each with its name.</summary>
@@ -52,12 +51,10 @@ internal static class ReportSlides
         string[][] places =
         [
             [_answer], [_cluster, _regions], [_loss],
-            .. Enum.GetValues<BoundaryKind>().Select(kind => new[] { BoundarySlide.FileOf(kind) }),
+            .. BoundarySlide.All(report.Findings()).Select(one => new[] { one.File }),
             report.Answer().OwnSection == SettingSection.Id ? [_knobs, _changes] : [_changes],
         ];
         var named = slides.Where(one => !one.Slide.IsBlank).ToDictionary();
         return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];
     }
-
-    private static Func<SweepReport, Slide?> BoundarySlideOf(BoundaryKind kind) => report => BoundarySlide.Of(report.Findings(), kind);
 }

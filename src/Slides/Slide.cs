@@ -21,6 +21,9 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     /// <summary>Whether its maps have a single colour each, or its limit is not reached. The review then leaves it out.</summary>
     internal bool IsBlank { get; init; }
 
+    /// <summary>At most two lines below the picture. A longer text gets smaller type.</summary>
+    internal string Caption { get; init; } = "";
+
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
     internal static byte[] ToPdf(string title, IEnumerable<Slide> slides) =>
         ToPdf(title, new(WidthPx, HeightPx), slides.Select(slide => (Action<SKCanvas>)slide.DrawOn));
@@ -73,7 +76,26 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
         var origin = Analysis.Text.DisplayText.Clean(Origin);
         var footer = SlideTheme.Origin.ShrunkTo(origin, WidthPx - (2 * MarginPx), _smallestOriginPx);
         footer.Draw(canvas, footer.Fitting(origin, WidthPx - (2 * MarginPx)), MarginPx, HeightPx - 26);
-        Body(canvas, new SKRect(MarginPx, top + 24, WidthPx - MarginPx, HeightPx - MarginPx));
+        Body(canvas, new SKRect(MarginPx, top + 24, WidthPx - MarginPx, DrawCaption(canvas)));
+    }
+
+    /// <summary>Returns where the room for the picture ends.</summary>
+    private float DrawCaption(SKCanvas canvas)
+    {
+        var (font, text) = (SlideTheme.Text, Analysis.Text.DisplayText.Clean(Caption, 400));
+        while (font.SizePx > SlideTheme.OriginSizePx && font.Wrap(text, WidthPx - (2 * MarginPx), 3).Count > 2)
+        {
+            font = font with { SizePx = font.SizePx - 2 };
+        }
+
+        var (lines, linePx) = (text.Length == 0 ? [] : font.Wrap(text, WidthPx - (2 * MarginPx), 2), 1.35f * font.SizePx);
+        var top = HeightPx - MarginPx - (lines.Count * linePx);
+        foreach (var (index, line) in lines.Index())
+        {
+            font.Draw(canvas, line, MarginPx, top + (index * linePx) + font.SizePx);
+        }
+
+        return top;
     }
 
     internal static byte[] ToPng(SKSurface surface)

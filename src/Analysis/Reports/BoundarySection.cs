@@ -18,8 +18,9 @@ internal static class BoundarySection
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
-        "Lifted, the retention is V1.5's without a bound: WAL stays until the replica has it. A full device then blocks writes.",
-        "A chart leaves out scenarios that only another limit stopped. The typical recovery time counts those that recover both ways.",
+        "The advised value is the smallest that comes within 15 % of the best one. Safety counts first, then replicas not recovered, "
+            + "blocked writes, the mean and p99 of the recovery time, the WAL kept, and catch-ups.",
+        "The retention costs disk space all the time, so it may also give up a tenth of its gain in recovery time.",
     ];
 
     internal static ReportSection Build(SweepFindings findings)
@@ -34,7 +35,7 @@ internal static class BoundarySection
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
 
-        var rows = Rows(findings);
+        var rows = findings.BoundaryRows;
         static ReportFigure Draw(string name, string heading, string origin, List<BoundaryRow> drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, shape));
 
@@ -45,50 +46,25 @@ internal static class BoundarySection
         section = WithOwnScenarios(section, findings);
         return section with
         {
-            Paragraphs = [.. study is null ? [] : Introduction(study), .. LimitText.Cure(findings.Limits), .. section.Paragraphs],
+            Paragraphs = [.. LimitText.Summary(findings.Limits), .. section.Paragraphs],
+            Remarks = study is null ? [] : [.. Remarks(study, rows)],
             Tables =
             [
                 .. study is null ? [] : new[] { LimitTable.Of(study) },
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
+                .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
             ],
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,
             Verdicts = rows.ConvertAll(row =>
-                new ReportVerdict(Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, "", [row]), row.Text)),
+                new ReportVerdict(Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]), row.Text)),
             Guide =
             [
-                "Divide your own numbers to see where you are. The upright line marks a ratio of 1, and shading the 95 % interval.",
+                "An upright line marks a ratio of 1, or the advised value. Shading around a curve is its 95 % interval.",
                 .. study is null ? [] : _guideToLimits,
                 .. verdicts.Count == 0 ? [] : GuideToCounts(verdicts),
             ],
         };
-    }
-
-    /// <summary>
-    /// A row for each limit that the sweep reaches, or else the scenarios that its config sets aside for the charts. A boundary without
-    /// such a row shows the sweep's counts.
-    /// </summary>
-    internal static List<BoundaryRow> Rows(SweepFindings findings)
-    {
-        static IEnumerable<BoundaryRow> Of(LimitStudy? study) =>
-            from found in study?.Limits ?? []
-            let row = BoundaryRow.Of(study!, found)
-            where row is not null
-            select row with { Origin = MapFigures.Subtitle(study!.Config, study.Config.Count) };
-        var (rows, origin) = (Of(findings.Limits).ToList(), MapFigures.Subtitle(findings));
-        bool IsMissing(BoundaryKind kind) => !rows.Exists(row => row.Kind == kind);
-        if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
-        {
-            origin = MapFigures.Subtitle(own, own.Count);
-            bool IsCovered(BoundaryKind kind) => rows.Exists(row => row.Kind == kind && row.ReachesBoundary);
-            var others = Of(LimitStudy.Of(own, findings.Extra.Saved, findings.Extra.Stop)).Where(row => !IsCovered(row.Kind)).ToList();
-            rows.RemoveAll(row => others.Exists(other => other.Name == row.Name));
-            rows.AddRange(others.Select(row => row with { Text = $"These are the extra scenarios, not the sweep's. {row.Text}" }));
-        }
-
-        var counted = findings.Verdicts.Where(verdict => verdict.Exists && IsMissing(verdict.Boundary.Kind))
-            .Select(verdict => BoundaryRow.Of(verdict) with { Title = TitleOf(findings, verdict), Origin = origin });
-        return [.. rows.Concat(counted).OrderBy(row => (row.Kind, !row.ReachesBoundary))];
     }
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
@@ -96,16 +72,29 @@ internal static class BoundarySection
         LimitAt(findings, verdict) is { } found ? LimitText.Title(findings.Limits!, found) : verdict.Title;
 
     private static LimitFinding? LimitAt(SweepFindings findings, BoundaryVerdict verdict) => findings.Limits?.Limits
-        .Where(found => found.Limit.Kind == verdict.Boundary.Kind).MinBy(found => found.Advice == LimitAdvice.NotReached);
+        .Where(found => BoundaryRow.KindOf(found.Limit) == verdict.Boundary.Kind).MinBy(found => found.Advice == LimitAdvice.NotReached);
 
-    /// <summary>How the limits were judged, and the evidence for those that have no chart.</summary>
-    private static IEnumerable<string> Introduction(LimitStudy study)
+    /// <summary>The evidence for the limits that have no chart, and what the advice rests on.</summary>
+    private static IEnumerable<string> Remarks(LimitStudy study, List<BoundaryRow> rows)
     {
-        yield return $"The report ran {NumberText.Counted(study.Config.Count, "scenario")} under {study.Version.Label}, and again "
-            + $"without each limit{(study.Config.ModelVersion == Simulation.ModelVersion ? "" : ", with today's model")}.";
-        foreach (var found in study.Limits.Where(one => one.Advice != LimitAdvice.NotReached && BoundaryRow.Of(study, one) is null))
+        foreach (var found in study.Limits.Where(one => one.Advice != LimitAdvice.NotReached))
         {
-            yield return $"{LimitText.Title(study, found)}. {LimitText.Evidence(study, found)}";
+            if (found.Curve is null || !rows.Exists(row => row.Name == found.Limit.Name))
+            {
+                yield return $"{LimitText.Title(study, found)}. {LimitText.Evidence(found)}";
+            }
+        }
+
+        if (study.DecisiveDefaults is [_, ..] some)
+        {
+            var defaults = some.Select(one => $"{one.Setting.Key} ({one.Setting.Default.Text(one.Setting.Unit)})");
+            yield return $"Put your own values in the config for {DisplayText.Listed(defaults)}. "
+                + "A tenfold change in any of these defaults changes the advised retention.";
+        }
+
+        if (study.Config.ModelVersion != Simulation.ModelVersion)
+        {
+            yield return "These experiments ran with today's model.";
         }
     }
 
@@ -146,7 +135,7 @@ internal static class BoundarySection
 
     private static ReportTable Positions(SweepFindings findings)
     {
-        string Setting(BoundaryVerdict verdict) => LimitAt(findings, verdict)?.Remedy is { } remedy ? LimitText.Of(remedy) : "";
+        string Setting(BoundaryVerdict verdict) => LimitAt(findings, verdict) is { Curve.Move: not null } found ? ValueRow.Instruction(found) : "";
         static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(string.Join(' ', sentences).Replace('\u00a0', ' '));
         static Measured LimitOf(BoundaryVerdict verdict) => verdict.Boundary.Limit ?? new(double.NaN, Interval.Unbounded);
         static ReportCell Number(double ratio) => TableCells.Number(ratio, double.IsNaN(ratio) ? "–" : BoundaryVerdict.RatioText(ratio));
@@ -191,15 +180,11 @@ internal static class BoundarySection
             columns.Add(Fates.Column(outcome), Fates.Label(outcome), line => TableCells.Count(line.Sample.Outcomes[outcome]));
         }
 
-        (string, BoundaryMeasure)[] measures =
-        [
-            ("caught_up_share", BoundaryMeasure.CaughtUp), ("not_recovered_share", BoundaryMeasure.NotRecovered),
-            ("recovery_or_never_s_median", BoundaryMeasure.Recovery), ("blocked_s_mean", BoundaryMeasure.Blocked),
-        ];
-        foreach (var (name, measure) in measures)
+        BoundaryMeasure[] measures = [BoundaryMeasure.CaughtUp, BoundaryMeasure.NotRecovered, BoundaryMeasure.Recovery, BoundaryMeasure.Blocked];
+        foreach (var measure in measures)
         {
             var heading = measure.IsShare ? null : measure.Label;
-            columns.Add(new ReportColumn(name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
+            columns.Add(new ReportColumn(measure.Name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
         }
 
         return columns.Of(Id, "The versions along each ratio", lines, line => line.Version.Name) with

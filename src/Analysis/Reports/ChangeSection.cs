@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -38,8 +39,6 @@ internal static class ChangeSection
             return null;
         }
 
-        List<Remedy> remedies = [.. study.Limits.Select(found => found.Remedy).OfType<Remedy>()];
-        remedies.AddRange(study.Cure is { } cure && !remedies.Exists(cure.IsSameAs) ? [cure] : []);
         var section = new ReportSection(Id, $"What should change in {study.Version.Label}, and at what price?");
         if (study.Version == ProtocolVersion.V2 && findings.Versions.Find(IsAmended) is { } amended
             && answer.Versions is { } verdict && verdict.Verdict.Alternatives.Count == findings.Versions.Count)
@@ -61,21 +60,20 @@ internal static class ChangeSection
                 [
                     $"The effect: {Effects([Measure.NotRecovered, Measure.CaughtUp, .. gains.Take(1).Select(one => one.Measure)])}.",
                     $"The price: {Effects([Measure.WalKept, blocked, .. prices.Select(one => one.Measure)])}.",
-                    .. new[] { study.Cure }.OfType<Remedy>()
-                        .Select(one => $"To recover more without new code, set {LimitText.Moves(one)}. {LimitText.Effect(one)}"),
                 ],
             };
         }
 
-        var rows = remedies.Select(one => new[] { LimitText.Moves(one), LimitText.Effect(one), LimitText.Price(one) ?? "none seen" });
-        return remedies.Count == 0 ? null : section with
+        var rows = study.Limits.Where(one => one.Curve?.Move is not null).Select(one => new[] { ValueRow.Instruction(one), LimitText.Reason(one) });
+        return study.Moves.Count == 0 ? null : section with
         {
             Paragraphs = [$"{study.Version.Label} does better with other settings."],
-            Tables = [Table(["Set", $"Effect on {study.Version.Label}", "Price"], rows)],
+            Tables = [Table(["Change", "Why"], rows)],
+            Remarks = [.. LimitText.Summary(study)],
             Commands =
             [
-                new("Run the sweep with the last of these changes", $"walsweep run {findings.UsualFolder}/config.lock.json"
-                    + string.Concat(remedies[^1].Moves.Select(move => $" --set {move.Setting.SectionKey}.{LimitTable.Spelled(move)}"))),
+                new("Run the sweep with these changes", $"walsweep run {findings.UsualFolder}/config.lock.json"
+                    + string.Concat(study.Moves.Select(move => $" --set {move.Setting.SectionKey}.{move}"))),
             ],
         };
     }

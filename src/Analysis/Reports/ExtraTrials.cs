@@ -27,6 +27,16 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal Lazy<TypicalScenarios> Typical { get; } = new(() => TypicalScenarios.Of(config, counts, start.Typical, start.Saved, stop));
 
+    /// <summary>
+    /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.
+    /// </summary>
+    internal static double EstimateS(SweepConfig sweep, double trialsPerS)
+    {
+        const double DrawingS = 3, OtherTrials = 500_000, LeastTrialsPerS = 50_000;
+        var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
+        return DrawingS + ((OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts) / Math.Max(trialsPerS, LeastTrialsPerS));
+    }
+
     internal CutOffTrials CutOffOf(ProtocolVersion version, long scenarios) =>
         _cutOff.GetOrAdd(version, _ => new(() => CutOffTrials.Of(config, version, scenarios, stop, start.Saved))).Value;
 

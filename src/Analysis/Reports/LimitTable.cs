@@ -1,67 +1,104 @@
 using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
-using WalSweep.Sweep.Space;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The verdict on each of V2's limits: as <c>v2-limits.csv</c>, and in short for the answer.</summary>
+/// <summary>The tables of V2's limits: the verdicts, their short form for the answer, and the points of the charts.</summary>
 internal static class LimitTable
 {
-    internal static string Question(LimitStudy study) => $"Should {study.Version.Label} keep its limits?";
+    internal const string PointsName = "v2-chart-points";
 
-    /// <summary>A line for each limit that the sweep reaches; null if there is none.</summary>
+    internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
+
+    /// <summary>A line for each limit that the sweep reaches, except for lesser numbers that can stay. Null if there is none.</summary>
     internal static ReportTable? Brief(SweepFindings findings)
     {
-        if (findings.Limits is not { } study || study.Limits.FindAll(one => one.Advice != LimitAdvice.NotReached) is not [_, ..] reached)
+        static bool IsShown(LimitFinding found) => found.Advice != LimitAdvice.NotReached
+            && (found.Curve is not { Move: null } || BoundaryRow.KindOf(found.Limit) is not null);
+        if (findings.Limits is not { } study || study.Limits.FindAll(IsShown) is not [_, ..] shown)
         {
             return null;
         }
 
         var columns = new TableColumns<LimitFinding>
         {
-            { Words("limit", $"{study.Version.Label}'s limits"), found => ReportCell.Of(LimitText.Name(study, found.Limit)) },
+            { Words("limit", $"{study.Version.Label}'s limits"), found => ReportCell.Of(found.Limit.Label) },
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
-            { "decides", "affects", found => TableCells.Harm((found.Decided.Scenarios, study.Config.Count)) },
-            { Words("effect", "in those, if lifted or raised"), found => ReportCell.Of(LimitText.BriefEffect(found)) },
+            { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
         };
-        return columns.Of("limits", "The answer on each limit", reached) with { IsOfPageOnly = true };
+        return columns.Of("limits", "The answer on each limit", shown.OrderBy(found => found.Curve is null)) with { IsOfPageOnly = true };
     }
-
-    internal static string Spelled(Move move) => $"{move.Setting.Key}={Units.Format(move.Value, move.Setting.Unit)}";
 
     internal static ReportTable Of(LimitStudy study)
     {
-        static ReportCell Number(double? value) => TableCells.Number(value ?? double.NaN, "");
         var columns = new TableColumns<LimitFinding>
         {
             { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Name) },
-            { "scenarios", null, _ => TableCells.Count(study.Config.Count) },
-            { "decides", "scenarios that it decides", found => TableCells.Count(found.Decided.Scenarios) },
+            { "scenarios", "scenarios", found => TableCells.Count(found.Studied) },
+            { "decides", "it decides", found => TableCells.Count(found.With.Scenarios) },
             { Words("advice", "advice"), found => new(LimitText.Advice(found), Spelling.Of(found.Advice)) },
-            { "value", null, found => Number(found.Remedy?.Moves[0].Value) },
+            { "value", null, found => Number(found.Curve?.Move?.Value) },
         };
-        void Add(LimitMeasure measure)
+        void Add(params IEnumerable<Measure> measures)
         {
-            columns.Add($"{measure.Name}_with", null, found => Number(found.Decided.Before(measure).Value));
-            columns.Add($"{measure.Name}_without", null, found => Number(found.Decided.After(measure).Value));
+            foreach (var measure in measures)
+            {
+                columns.Add($"{NameOf(measure)}_with", null, found => Number(found.With[measure]));
+                columns.Add($"{NameOf(measure)}_without", null, found => Number(found.Without[measure]));
+            }
         }
 
-        // New columns are appended, so only these six may come before the others.
-        List<LimitMeasure> first =
-        [
-            LimitMeasure.Lost, LimitMeasure.NotRecovered, LimitMeasure.WithoutWrites, LimitMeasure.Recovery, LimitMeasure.Sent,
-            LimitMeasure.Wal,
-        ];
-        first.ForEach(Add);
-        columns.Add(Words("changes", "to set"), found => ReportCell.Of(string.Join(' ', found.Remedy?.Moves.Select(Spelled) ?? [])));
-        columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(found.Remedy?.Measure.Name ?? ""));
-        columns.Add("confirmed_scenarios", null, found => Number(found.Remedy?.Confirmed.Scenarios));
-        columns.Add("confirmed_before", null, found => Number(found.Remedy?.Confirmed.Before(found.Remedy.Measure).Value));
-        columns.Add("confirmed_after", null, found => Number(found.Remedy?.Confirmed.After(found.Remedy.Measure).Value));
+        static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
+        static Measure? Deciding(LimitFinding found) => found.Curve is { Move: not null } curve ? curve.FaultOf(LimitText.Worst(curve)) : null;
+        ReportCell Confirmed(LimitFinding found, int side) => Number(Deciding(found) is { } measure ? study.Confirmed[side][measure] : null);
+
+        // Programs may read by position, so new columns come last.
+        Add(Measure.Lost, Measure.NotRecovered, Measure.WithoutWrites);
+        columns.Add("recovery_s_geomean_with", null, found => Geometric(found.Pairs.LogsWith));
+        columns.Add("recovery_s_geomean_without", null, found => Geometric(found.Pairs.LogsWithout));
+        Add(Measure.Sent, Measure.WalKept);
+        columns.Add(Words("changes", null), found => ReportCell.Of(string.Join(' ', study.MovesOf(found))));
+        columns.Add(Words("confirmed_measure", null), found => ReportCell.Of(Deciding(found) is { } measure ? NameOf(measure) : ""));
+        columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed[0].Scenarios));
+        columns.Add("confirmed_before", null, found => Confirmed(found, 0));
+        columns.Add("confirmed_after", null, found => Confirmed(found, 1));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(LimitText.Title(study, found).Replace('\u00a0', ' ')));
-        LimitMeasure.All.Except(first).ToList().ForEach(Add);
+        Add(StudyPoint.OfSafety.Except([Measure.Lost]));
         return columns.Of("v2-limits", "The verdict on each limit", study.Limits) with { IsFolded = true };
     }
 
+    internal static ReportTable Points(List<BoundaryRow> rows)
+    {
+        var points = from row in rows
+                     from chart in row.Plotted
+                     from curve in chart.Curves
+                     from point in curve.Points
+                     select new Plotted(row, chart.Measure, curve.Label == curve.Version?.Label ? curve.Version.Name : curve.Label, point);
+        return new TableColumns<Plotted>
+        {
+            { Words("chart", "chart"), one => ReportCell.Of(one.Row.Name) },
+            { Words("measure", "measure"), one => ReportCell.Of(one.Measure) },
+            { Words("line", "line"), one => ReportCell.Of(one.Line) },
+            { "x", "x", one => TableCells.Value(one.Point.X, Maps.AxisUnit.None) },
+            { "scenarios", "scenarios", one => TableCells.Count(one.Point.Scenarios) },
+            { "value", "value", one => TableCells.Value(one.Point.Y, Maps.AxisUnit.None) },
+            { "value_low", null, one => Number(one.Point.Band?.Low) },
+            { "value_high", null, one => Number(one.Point.Band?.High) },
+            { Words("changes", null), one => ReportCell.Of(one.Row.Setup) },
+        }.Of(PointsName, "Every point of these charts", points) with
+        { IsFileOnly = true, IsFolded = true };
+    }
+
+    private static string NameOf(Measure measure) =>
+        measure == Measure.Lost ? "loss_share" : measure == Measure.NotRecovered ? "not_recovered_share" : measure.Name;
+
+    private static ReportCell Number(double? value) => TableCells.Number(value ?? double.NaN, "");
+
     private static ReportColumn Words(string name, string? heading) => new(name, heading, IsNumber: false);
+
+    private sealed record Plotted(BoundaryRow Row, string Measure, string Line, ChartPoint Point);
 }

@@ -25,7 +25,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private IReadOnlyList<BoundaryVerdict>? _verdicts;
     private List<ComparedPair>? _pairs;
     private SafetyCase? _safety;
-    private object? _safetyLock;
+    private List<BoundaryRow>? _rows;
+    private object? _safetyLock, _rowsLock;
 
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
 
@@ -52,9 +53,12 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal ChartedScenarios? Charted => Extra.Charted.Value;
 
     /// <summary>Null without results, or if another program defines the main version.</summary>
-    internal LimitStudy? Limits => Scenarios == 0 ? null : LimitStudy.Of(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
+    internal LimitStudy? Limits => Scenarios == 0 ? null : field ??= LimitStudy.Of(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
 
-    internal bool HasCureFor(ProtocolVersion version) => Limits is { Cure: not null } study && study.Version.Equals(version);
+    /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
+    internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
+
+    internal bool HasCureFor(ProtocolVersion version) => Limits is { RecoversMore: true } study && study.Version.Equals(version);
 
     /// <summary>Null if primaries fail in the sweep itself.</summary>
     internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;

@@ -16,9 +16,11 @@ internal static class SettingNames
         [ReservationBytes] = "reservation size",
         [MaxRounds] = "round limit",
         [NoProgressRounds] = "rounds without progress",
+        [MaxSessions] = "limit on catch-up attempts",
+        [RebuildAttempts] = "limit on rebuild attempts",
         [MaxCatchupEntries] = "catch-up size limit",
         [MaxCatchupTime] = "catch-up time limit",
-        [RebuildReservationTtl] = "rebuild reservation time",
+        [RebuildReservationTtl] = "rebuild time limit",
         [RebuildReservationBytes] = "rebuild reservation size",
     };
 

@@ -136,7 +136,8 @@ internal sealed class AnalyzeVerb : Verb
 
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var sections = ReportSections.ForTables(report.Findings(), hasMap, wanted);
-            return (sweep, [.. sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)], isEqual);
+            var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables);
+            return (sweep, [.. tables.OrderBy(table => table.Name == LimitTable.PointsName)], isEqual);
         }
 
         private (StoredSweep Sweep, ReportTable Table) Map(string name, CancellationToken stop)

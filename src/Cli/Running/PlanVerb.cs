@@ -1,5 +1,6 @@
 using System.CommandLine;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
@@ -48,13 +49,16 @@ internal sealed class PlanVerb : Verb
         long free = SweepEstimate.FreeBytes(root);
         var (needed, there) = SweepEstimate.InWords(estimate.Bytes, free);
         string threadCount = NumberText.Counted(estimate.Threads, "thread");
+        double trialsPerS = estimate.ScenariosPerS * config.Protocols.Count / estimate.Threads;
+        double reportS = Math.Ceiling(ExtraTrials.EstimateS(config, trialsPerS));
         streams.GiveFacts(
         [
             ("scenarios", $"{NumberText.Count(estimate.Scenarios)} × {string.Join(", ", config.Protocols)}"),
             ("rows", $"{NumberText.Count(estimate.Rows)} in {NumberText.Counted(estimate.Parts, "part")}"),
             ("bytes", $"about {needed} of {there} free on the disk of {root}"),
             ("rate", $"{NumberText.Rate(estimate.ScenariosPerS)} scenarios on {threadCount}, without writing to disk"),
-            ("time", $"about {NumberText.Duration(estimate.ElapsedS)}"),
+            ("time", $"about {NumberText.Duration(estimate.ElapsedS + reportS)}"),
+            ("report", $"about {NumberText.Duration(reportS)} of that time"),
         ]);
         if (estimate.Bytes > free)
         {

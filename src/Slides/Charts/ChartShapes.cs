@@ -32,6 +32,15 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
         {
             AddLine(series);
         }
+
+        foreach (var label in chart.Labels)
+        {
+            plot.Add.Plottable(new PlotLabel(label.Text, At(label.X, label.Y), styles.Text(ChartLabel.Style), label.Anchor)
+            {
+                OffsetX = styles.Scale * (float)label.OffsetPx.X,
+                OffsetY = styles.Scale * (float)label.OffsetPx.Y,
+            });
+        }
     }
 
     /// <summary>Values above or below the axis move onto the frame.</summary>
@@ -41,7 +50,7 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
     private void AddBand(Series series)
     {
         List<(double X, double Top, double Bottom)> run = [];
-        foreach (var point in series.IsFaint ? [] : series.Points.Append(default))
+        foreach (var point in series.Points.Append(default))
         {
             if (point.Band is var (low, high) && !double.IsNaN(low + high + point.Y))
             {
@@ -78,7 +87,7 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
         Coordinates[] dots = [.. points.Where((_, at) => Has(at) && (series.Points[at].Tooltip is not null || IsAlone(at)))];
         if (dots.Length > 0)
         {
-            plot.Add.Markers(dots, MarkerShape.FilledCircle, _dotPx * styles.Scale, line.LineColor);
+            plot.Add.Markers(dots, MarkerShape.FilledCircle, Math.Max(_dotPx * styles.Scale, 2 * line.LineWidth), line.LineColor);
         }
     }
 

@@ -9,7 +9,7 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
     private readonly Dictionary<string, CheckResult> _checks = [];
-    private LimitCounts[]? _limits;
+    private LimitStudy? _limits;
 
     public bool IsValid => sweep.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
 
@@ -64,10 +64,10 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
     }
 
     /// <summary>V2 with a limit and without it, in the scenarios that it decides.</summary>
-    public PairedMeans Lifting(V2Limit limit)
+    public LimitFinding Lifting(V2Limit limit)
     {
-        _limits ??= LimitTrials.Count(Config.With([ProtocolVersion.V2]), Design.Of(ProtocolVersion.V2), _scenariosForLimits, default);
-        return _limits[V2Limit.All.ToList().IndexOf(limit)].Decided;
+        _limits ??= LimitStudy.Of(Config.With([ProtocolVersion.V2]).EndingAt(_scenariosForLimits), new(), default)!;
+        return _limits.Limits.Single(found => found.Limit == limit);
     }
 
     /// <summary>The same mix with one more number set.</summary>

@@ -1,5 +1,6 @@
 using UglyToad.PdfPig;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Tests.Repository.Claims;
 
@@ -19,13 +20,13 @@ public sealed class PublishedClaimsTests
     [
         ("Build V2 amended: it is safer than V2", mix => IsSafe(mix, _amended) && !IsSafe(mix, "v2")),
         ("V2 stops catching up when the missed WAL exceeds the retention",
-            mix => 2 * mix.Lifting(V2Limit.Retention).Scenarios > V2Limit.All.Sum(limit => mix.Lifting(limit).Scenarios)),
+            mix => 2 * mix.Lifting(V2Limit.Retention).With.Scenarios > V2Limit.All.Sum(limit => mix.Lifting(limit).With.Scenarios)),
         ("V1.5 loses acknowledged writes that V2 keeps",
             mix => mix.Keeps("v1_5", Promise.Lost) == Kept.No && mix.Keeps("v2", Promise.Lost) is Kept.Yes or Kept.UnlessDiskDies),
-        ("Limiting the retention avoids write stalls", mix => Bought(mix, V2Limit.Retention)?.Contains(LimitMeasure.WithoutWrites)),
+        ("Limiting the retention avoids write stalls", mix => Bought(mix, V2Limit.Retention)?.Contains(Measure.WithoutWrites)),
         ("Stopping after 32 rounds gains nothing", mix => Bought(mix, V2Limit.Rounds)?.Count.Equals(0)),
-        ("Ending a reservation after 5 min saves no WAL", mix => !Bought(mix, V2Limit.Expiry)?.Contains(LimitMeasure.Wal)),
-        ("Refusing a copy that cannot fit saves traffic", mix => Bought(mix, V2Limit.Grant)?.Contains(LimitMeasure.Sent)),
+        ("Ending a reservation after 5 min saves no WAL", mix => !Bought(mix, V2Limit.Expiry)?.Contains(Measure.WalKept)),
+        ("Refusing a copy that cannot fit saves traffic", mix => Bought(mix, V2Limit.Grant)?.Contains(Measure.Sent)),
         ("V2 amended catches up more often than V2", mix => IsRarer(mix, Fate.CaughtUp, "v2", _amended)),
     ];
 
@@ -84,6 +85,6 @@ public sealed class PublishedClaimsTests
     private static bool IsRarer(Mix mix, Fate fate, string under, string than) => mix.Share(under, fate) < mix.Share(than, fate);
 
     /// <summary>What clearly gets worse without a limit; null if it decides too few scenarios for a report to judge it.</summary>
-    private static List<LimitMeasure>? Bought(Mix mix, V2Limit limit) =>
-        mix.Lifting(limit) is { Scenarios: >= 30 } some ? some.Prices : null;
+    private static List<Measure>? Bought(Mix mix, V2Limit limit) =>
+        mix.Lifting(limit) is { With.Scenarios: >= 30 } some ? some.Buys : null;
 }

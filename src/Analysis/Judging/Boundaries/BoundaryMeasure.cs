@@ -6,10 +6,11 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>Something that changes at a boundary.</summary>
+/// <param name="Name">Its name in files.</param>
 /// <param name="Label">Its name above a chart.</param>
 /// <param name="Of">Its value in some scenarios.</param>
 /// <param name="Clause">What a version does, given the formatted value.</param>
-internal sealed record BoundaryMeasure(string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
+internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
 {
     /// <summary>A verdict omits smaller differences, however significant.</summary>
     private const double _leastShare = 0.05, _leastFactor = 1.25, _leastS = 1;
@@ -20,11 +21,11 @@ internal sealed record BoundaryMeasure(string Label, Func<BoundarySample, Measur
 
     internal static BoundaryMeasure NotRecovered { get; } = OfOutcome(Fate.NotRecovered, "fails to recover");
 
-    internal static BoundaryMeasure Recovery { get; } =
-        new("recovery time, median", sample => sample.MedianRecoveryS, time => $"has a median recovery time of {time}");
+    internal static BoundaryMeasure Recovery { get; } = new(
+        "recovery_or_never_s_median", "recovery time, median", sample => sample.MedianRecoveryS, time => $"has a median recovery time of {time}");
 
     internal static BoundaryMeasure Blocked { get; } =
-        new("writes blocked, mean", sample => sample.MeanBlockedS, time => $"blocks writes for {time} on average");
+        new("blocked_s_mean", "writes blocked, mean", sample => sample.MeanBlockedS, time => $"blocks writes for {time} on average");
 
     /// <summary>The most important first.</summary>
     internal static BoundaryMeasure[] All { get; } = [NotRecovered, Blocked, CaughtUp, Recovery, Accident];
@@ -48,6 +49,8 @@ internal sealed record BoundaryMeasure(string Label, Func<BoundarySample, Measur
         return matters && (low.Value == 0 && !IsShare ? 0 : low.Interval.High) < high.Interval.Low;
     }
 
-    private static BoundaryMeasure OfOutcome(Fate outcome, string verb) =>
-        new(Fates.Label(outcome), sample => sample.ShareOf(outcome), share => $"{verb} in {share} of the scenarios") { IsShare = true };
+    private static BoundaryMeasure OfOutcome(Fate outcome, string verb) => new(
+        $"{Fates.Column(outcome)}_share", Fates.Label(outcome), sample => sample.ShareOf(outcome),
+        share => $"{verb} in {share} of the scenarios")
+    { IsShare = true };
 }

@@ -60,14 +60,15 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
     }
 
     /// <summary>The verdict on ranges of settings, cheapest first. Each range has scenarios of its own, so nothing is paired.</summary>
-    internal static Verdict Decide(IReadOnlyList<(Alternative Range, SettingCosts Costs)> ranges, Alternative? usual)
+    internal static Verdict Decide(
+        IReadOnlyList<(Alternative Range, SettingCosts Costs)> ranges, Alternative? usual, List<Alternative>? eligible = null)
     {
         Measure[] measures = [Measure.NotRecovered, Measure.Median, Measure.Tail, Measure.CaughtUp];
         var values = ranges.ToDictionary(one => one.Range, one => Array.ConvertAll(measures, one.Costs.ValueOf));
         return new(
             [.. ranges.Select(one => one.Range)],
             (one, rival) => measures.Select((measure, at) => Contrast.OfEstimates(measure, values[one][at], values[rival][at])),
-            cheapestFirst: true, usual);
+            cheapestFirst: true, usual, eligible);
     }
 
     internal Measured ValueOf(Measure measure)

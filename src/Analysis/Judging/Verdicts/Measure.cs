@@ -112,6 +112,10 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         new("wal_peak_bytes_mean", "most WAL kept, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
         { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30), InTrial = trial => trial.Outcome.WalPeakBytes, IsInEveryTable = true };
 
+    /// <summary>Only the studies of V2's limits and choices use it.</summary>
+    internal static Measure Sent { get; } = new("transferred_bytes_mean", "data sent, mean", Topic.Wal, "saves traffic", "sends more data")
+    { Statistic = "mean", InTrial = trial => trial.Outcome.TransferredBytes };
+
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [

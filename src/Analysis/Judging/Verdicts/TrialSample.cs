@@ -53,6 +53,16 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         return this;
     }
 
+    public TrialSample Fill(VersionTrials trials, IEnumerable<long> some)
+    {
+        foreach (var scenario in some)
+        {
+            Add(in trials.Run(scenario));
+        }
+
+        return this;
+    }
+
     public void Add(in TrialState state)
     {
         var trial = new FinishedTrial(in state);
@@ -117,6 +127,23 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         }
 
         return sums.Mean;
+    }
+
+    /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
+    public double ErrorAgainst(TrialSample rival, Measure measure)
+    {
+        if (measure.Statistic is null)
+        {
+            var inOnlyOne = CountOf(measure).Count + rival.CountOf(measure).Count - (2 * ColumnOf(measure).SharedWith(rival.ColumnOf(measure)));
+            return 2 * Math.Sqrt(inOnlyOne) / scenarios;
+        }
+
+        // Values that are close come from nearly the same trials, so most of their errors cancel.
+        var (own, its) = (this[measure], rival[measure]);
+        var error = measure == Measure.Mean || measure == Measure.Blocked
+            ? ExcessOver(rival, measure).Interval.HalfWidth
+            : Math.Min(Math.Max(own.Interval.HalfWidth, its.Interval.HalfWidth), Math.Abs(own.Value - its.Value));
+        return double.IsNaN(error) ? 0 : error;
     }
 
     private Column ColumnOf(Measure measure) => Array.Find(_columns, column => column.InTrial == measure.InTrial)

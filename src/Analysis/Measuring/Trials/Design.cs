@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
@@ -59,6 +60,10 @@ internal sealed record Change(string Name, ChangeKind Kind)
 
     public ImmutableDictionary<ParameterDefinition, ParameterSpec> Settings { get; init; } = [];
 
+    /// <summary>In the words of a config, such as "promotion=established max_rounds=128".</summary>
+    public string Spelled => string.Join(' ', Rules.Select(one => $"{one.Rule}={Rule.WordOf(one.Choice)}")
+        .Concat(Settings.Select(one => $"{one.Key.Key}={one.Value.Text(one.Key.Unit)}").Order(StringComparer.Ordinal)));
+
     /// <summary>The rules in which a target differs, and then the settings that are worth a try.</summary>
     public static List<Change> Between(ProtocolVersion start, ProtocolVersion target)
     {
@@ -83,6 +88,8 @@ internal sealed record Change(string Name, ChangeKind Kind)
         changes.Add(new($"the settings of {target.Label}", ChangeKind.Tuning) { Settings = to.Settings });
         return changes.FindAll(change => from.With(change) != from);
     }
+
+    public static Change Of(Rule rule, Behaviour choice) => new(rule.Name, ChangeKind.Rule) { Rules = [(rule, choice)] };
 
     public static Change Tuning(string name, params (ParameterDefinition Parameter, ParameterSpec Value)[] settings) =>
         new(name, ChangeKind.Tuning) { Settings = settings.ToImmutableDictionary(one => one.Parameter, one => one.Value) };

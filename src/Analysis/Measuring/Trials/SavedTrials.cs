@@ -18,6 +18,7 @@ internal sealed class SavedTrials
     private readonly ConcurrentDictionary<string, Lazy<byte[]>> _used = [];
     private readonly Dictionary<string, byte[]> _earlier = [];
     private readonly List<string> _running = [];
+    private readonly ConcurrentDictionary<string, double> _progress = [];
     private int _simulated;
 
     /// <summary>How many results had to be simulated so far.</summary>
@@ -30,7 +31,7 @@ internal sealed class SavedTrials
         {
             lock (_running)
             {
-                return [.. _running.Distinct()];
+                return [.. _running.Distinct().Select(WithProgress)];
             }
         }
     }
@@ -70,6 +71,9 @@ internal sealed class SavedTrials
         return read(reader);
     }
 
+    /// <summary>Says which share of a long simulation is done.</summary>
+    public void NoteProgress(string what, double share) => _progress[what] = share;
+
     /// <summary>Saves the results that were used, if any of them is new.</summary>
     /// <exception cref="StorageException">The file could not be written.</exception>
     public void Save(ResultsLayout layout)
@@ -107,6 +111,9 @@ internal sealed class SavedTrials
             return [];
         }
     }
+
+    private string WithProgress(string what) =>
+        _progress.TryGetValue(what, out var share) ? FormattableString.Invariant($"{what} ({100 * share:0} %)") : what;
 
     private byte[] Simulate(string what, Action<BinaryWriter> simulate)
     {

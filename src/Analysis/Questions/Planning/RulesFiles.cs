@@ -69,8 +69,8 @@ internal static class RulesFiles
         }),
         ["v2_limits"] = List(answer.Limits, limit => new JsonObject
         {
-            ["setting"] = limit.Found.Limit.Settings[0].Key,
-            ["best"] = limit.Found.Remedy?.Moves[0] is { } best
+            ["setting"] = limit.Setting.Key,
+            ["best"] = limit.Best is { } best
                 ? JsonNode.Parse(ConfigLock.Write(new ConstantSpec(best.Value), best.Setting.Unit))
                 : null,
             ["effect"] = Of(limit.Effect),

@@ -52,7 +52,7 @@ internal sealed record RulesAnswer(RulesQuestion Question, Route Route, List<Rou
     public List<Trap> Traps { get; init; } = [];
 
     /// <summary>Only for the JSON, which has always had them. People get them from a report.</summary>
-    public List<(LimitFinding Found, Effect? Effect)> Limits { get; init; } = [];
+    public List<(ParameterDefinition Setting, Move? Best, Effect? Effect)> Limits { get; init; } = [];
 
     /// <summary>1 if the first step is the smallest safe change, else 0.</summary>
     public int SafetySteps => Route.Smallest is [[_, ..], ..] ? 1 : 0;
@@ -117,12 +117,14 @@ internal sealed class RulesStudy
         };
     }
 
-    private List<(LimitFinding, Effect?)> FindLimits()
+    private List<(ParameterDefinition, Move?, Effect?)> FindLimits()
     {
         var v2 = Design.Of(ProtocolVersion.V2);
         var study = LimitStudy.Of(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
-        Effect? EffectOf(Remedy? remedy) => remedy is null ? null : _reporting.EffectOf(v2.With(Remedy.ChangeOf(remedy.Moves)), v2);
-        return [.. study.Limits.Where(found => found.Limit != V2Limit.Progress).Select(found => (found, EffectOf(found.Remedy)))];
+        Effect? EffectOf(LimitFinding found) =>
+            study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
+        V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
+        return [.. from found in study.Limits where listed.Contains(found.Limit) select (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found))];
     }
 
     private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;

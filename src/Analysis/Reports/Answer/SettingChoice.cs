@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
@@ -57,6 +58,11 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             return null;
         }
 
+        if (FollowingAdvice(findings, version, compared) is { } advised)
+        {
+            return advised;
+        }
+
         var verdict = Decide(compared, compared.Find(one => one.IsDefault)).ExplainingSize();
         var choice = compared.Find(one => one.Name == verdict.Choice)!;
         var sentence = choice.Parts.Count == 1
@@ -75,6 +81,11 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         var (found, confidence) = (findings.Settings!, 1 - ((1 - Interval.DefaultConfidence) / pair.Compared.Count));
         var all = pair.Compared.ToDictionary(
             cell => cell, cell => new Values([.. pair.PartsOf(cell)], SettingCosts.Of(pair.Map, found.Main, [cell], confidence)));
+        if (FollowingAdvice(findings, found.Version, [.. all.Values]) is { } advised)
+        {
+            return advised;
+        }
+
         var usual = all[defaults.Setting];
         Values[] cheaper = defaults is { IsEfficient: false, Instead: { } instead } ? [all[instead.Setting]] : [];
         var better = pair.Compared.OrderBy(cell => Math.Abs(cell.X - defaults.Setting.X) + Math.Abs(cell.Y - defaults.Setting.Y))
@@ -88,8 +99,32 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         return Of(findings, found.Version, sentence, verdict, rows);
     }
 
-    private static Verdict Decide(IEnumerable<Values> among, Values? usual) =>
-        SettingCosts.Decide([.. among.Select(one => (one.Name, one.Costs))], usual?.Name);
+    /// <summary>The values that the study of V2's limits advises for these settings.</summary>
+    private static List<Move> AdviceOn(SweepFindings findings, ProtocolVersion version, Values any) =>
+    [
+        .. from part in any.Parts
+           where version.Equals(findings.Limits?.Version)
+           from move in findings.Limits!.Moves
+           where move.Setting == part.Knob.Definition
+           select move,
+    ];
+
+    /// <summary>A report advises one value for a setting, so the choice is the range nearest to it. Null without such advice.</summary>
+    private static SettingChoice? FollowingAdvice(SweepFindings findings, ProtocolVersion version, List<Values> all)
+    {
+        if (AdviceOn(findings, version, all[0]) is not [_, ..] advice)
+        {
+            return null;
+        }
+
+        var nearest = all.GroupBy(one => advice.Sum(one.FactorTo)).MinBy(same => same.Key)!;
+        var verdict = Decide(all, all.Find(one => one.IsDefault), [.. nearest.Select(one => one.Name)]).ExplainingSize();
+        var rows = Shown(all, all.Find(one => one.Name == verdict.Choice)!);
+        return Of(findings, version, $"For {version.Label}, set {LimitText.Moves(advice)}", verdict, rows);
+    }
+
+    private static Verdict Decide(IEnumerable<Values> among, Values? usual, List<Alternative>? eligible = null) =>
+        SettingCosts.Decide([.. among.Select(one => (one.Name, one.Costs))], usual?.Name, eligible);
 
     /// <summary>The choice, the two ends, and then the choice's neighbours.</summary>
     private static List<Values> Shown(List<Values> all, Values choice) =>
@@ -101,11 +136,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     private static SettingChoice Of(SweepFindings findings, ProtocolVersion version, string sentence, Verdict verdict, List<Values> rows)
     {
         var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
-        var isOutdone = findings.Limits?.Limits.Exists(found =>
-            found.Remedy?.Moves is [var first, _, ..] && rows[0].Parts.Exists(part => part.Knob.Definition == first.Setting)) == true;
+        var advice = AdviceOn(findings, version, rows[0]);
         string Remark(Values one) =>
             one.Parts.Exists(part => part.Knob.IsRetention && part.Knob.Axis.RangeOf(part.Range).From > deviceBytes) ? "exceeds the device"
-            : one.Name == verdict.Choice ? (isOutdone ? "best on its own" : "best")
+            : one.Name == verdict.Choice && advice.Count == 0 ? "best"
             : one.IsDefault ? (one.IsRange ? "includes default" : "default")
             : "";
 
@@ -167,6 +201,14 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         internal bool IsRange => parts.Exists(part => part.Knob.Axis.RangeOf(part.Range) is var (from, to) && from < to);
 
         internal bool IsDefault => parts.TrueForAll(part => part.Range == part.Knob.DefaultSetting);
+
+        /// <summary>How many times larger or smaller a value is than its range; 1 inside it.</summary>
+        internal double FactorTo(Move move)
+        {
+            var (knob, range) = parts.Find(part => part.Knob.Definition == move.Setting);
+            var (from, to) = knob.Axis.RangeOf(range);
+            return move.Value < from ? from / move.Value : move.Value > to ? move.Value / to : 1;
+        }
 
         internal bool Contains(ScenarioParameters scenario) =>
             parts.TrueForAll(part => part.Knob.Axis.CellOf(part.Knob.Definition.Field!.Value.Get(ref scenario)) == part.Range);

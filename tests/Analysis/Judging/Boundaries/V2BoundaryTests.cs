@@ -59,10 +59,10 @@ public sealed class V2BoundaryTests
     [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
     public void V2_refuses_a_copy_whose_WAL_does_not_fit(string reservation, double limit, string words, string setting)
     {
-        var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "1min" """);
+        var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "2h" """);
         var verdict = Assert.Single(findings.Verdicts);
         Assert.Equal((BoundaryKind.WalDevice, limit), (verdict.Boundary.Kind, verdict.Boundary.Limit?.Value));
-        Assert.Contains(setting, findings.Limits!.Cure!.Moves.Select(move => move.Setting.Key));
+        Assert.Contains(setting, findings.Limits!.Moves.Select(move => move.Setting.Key));
         Assert.EndsWith(words, verdict.Title, StringComparison.Ordinal);
         MessageAssert.InOrder(verdict.Costs[0], "does not fit", "V2 fails to recover", "100 %", "V1.5: 0 %");
         MessageAssert.InOrder(verdict.Gains[0], "does not fit", "V2 blocks writes", "0 s", "V1.5");
@@ -83,8 +83,7 @@ public sealed class V2BoundaryTests
     public void A_boundary_that_streaming_removes_is_only_in_the_tables()
     {
         var section = BoundarySection.Build(Sweep($"{AnyVolume}, \"rebuild_tail\": \"streamed\"", """ "outage": "1min" """));
-        Assert.Empty(section.Verdicts);
-        Assert.Empty(section.Figures);
+        Assert.DoesNotContain(section.Verdicts, one => one.Chart.Wide.Name is "boundary-wal-device" or "boundary-rebuild-grant");
 
         using var file = new StringWriter();
         section.Tables[1].WriteCsv(file);
@@ -189,7 +188,7 @@ public sealed class V2BoundaryTests
     public void A_sweep_that_crosses_no_boundary_says_that_no_limit_is_reached()
     {
         var section = BoundarySection.Build(Sweep(""" "replicas": 2 """, """ "outage": { "uniform": ["1s", "5s"] } """));
-        Assert.Equal(5, section.Tables[0].Rows.Count(row => row.Cells.Any(cell => cell.Value == "not_reached")));
+        Assert.Equal(V2Limit.All.Count, section.Tables[0].Rows.Count(row => row.Cells.Any(cell => cell.Value == "not_reached")));
         Assert.Empty(section.Figures);
     }
 

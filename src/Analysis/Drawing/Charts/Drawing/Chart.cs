@@ -10,6 +10,8 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
 
     internal IReadOnlyList<Bar> Bars { get; init; } = [];
 
+    internal IReadOnlyList<ChartLabel> Labels { get; init; } = [];
+
     internal bool HasGrid { get; init; } = true;
 
     /// <summary>What the page draws behind the series. Slides have no layers.</summary>
@@ -24,7 +26,7 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     internal List<PointPx?> PlaceNames(BoxPx box)
     {
         var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(new(box, X.Axis, Y.Axis)))]);
-        return [.. Series.Select((series, index) => series.IsFaint ? null : labels.Place(index, series.Label))];
+        return [.. Series.Select((series, index) => labels.Place(index, series.Label))];
     }
 
     internal Panel PanelIn(BoxPx box, List<PointPx?>? namesAt = null)
@@ -45,6 +47,12 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
             {
                 series.Draw(canvas, area, namesAt?[index]);
             }
+
+            foreach (var label in Labels)
+            {
+                var at = new PointPx(area.XOf(label.X) + label.OffsetPx.X, area.YOf(label.Y) + label.OffsetPx.Y);
+                canvas.Text(at, label.Text, ChartLabel.Style, label.Anchor);
+            }
         }
 
         return new(new PlotArea(box, X.Axis, Y.Axis))
@@ -58,6 +66,16 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
             Layers = [.. Behind, DrawSeries, .. InFront],
         };
     }
+}
+
+/// <summary>Text beside a place in a chart, and just above it.</summary>
+internal sealed record ChartLabel(double X, double Y, string Text, Anchor Anchor)
+{
+    internal const string Style = "curvelabel";
+
+    internal bool IsBelow { get; init; }
+
+    internal PointPx OffsetPx => new(Anchor == Anchor.End ? -4 : 4, IsBelow ? 14 : -7);
 }
 
 /// <summary>An axis with its title and ticks.</summary>

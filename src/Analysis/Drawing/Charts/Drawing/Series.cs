@@ -3,16 +3,17 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A point in the units of the axes. One with a tooltip gets a dot.</summary>
-internal readonly record struct ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null);
+internal readonly record struct ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null)
+{
+    /// <summary>How many it stands for, if a file lists that.</summary>
+    internal long Scenarios { get; init; }
+}
 
 /// <summary>A curve from left to right, with a band if all its points have one. <c>Style</c> is the index of its colour.</summary>
 internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint> Points)
 {
     /// <summary>Wide and solid, so that it stays visible under an identical curve.</summary>
     internal const string Main = "main-curve";
-
-    /// <summary>Only there for comparison, without a band or a name.</summary>
-    internal const string Faint = "faint-curve";
 
     /// <summary>Points closer than this are left out. The tables have them all.</summary>
     private const double _finestPx = 1.2;
@@ -28,13 +29,10 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     /// <summary>Whether each point has its interval as a vertical line, in place of a band.</summary>
     internal bool HasErrorBars { get; init; }
 
-    internal bool IsFaint => Emphasis == Faint;
-
     internal string LineStyle => $"{VersionTheme.StyleOf(Style)} {Emphasis}".TrimEnd();
 
     internal static string StyleRules(bool isDark) =>
-        $"{VersionTheme.Rules(isDark)}.ws path.{Main}{{stroke-dasharray:none;stroke-width:4.5px}}\n"
-        + $".ws path.{Faint}{{stroke-opacity:0.5;stroke-width:1.6px}}\n";
+        $"{VersionTheme.Rules(isDark)}.ws path.{Main}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
 
     internal List<PointPx> LineIn(PlotArea area) => LineIn(area, point => point.Y);
 
@@ -43,7 +41,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         canvas.BeginGroup("version", Version?.Name);
         if (LineIn(area) is { Count: > 0 } line)
         {
-            if (!IsFaint && !HasErrorBars && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
+            if (!HasErrorBars && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
             {
                 var lows = Polyline.Thinned(LineIn(area, point => point.Band!.Value.Low), _finestPx);
                 var highs = Polyline.Thinned(LineIn(area, point => point.Band!.Value.High), _finestPx);
@@ -61,7 +59,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
                 canvas.Line([At(low), At(high)], Theme.BandStyle);
             }
 
-            canvas.Rectangle(BoxPx.Around(At(point.Y), _dotPx), VersionTheme.FillOf(Style), point.Tooltip);
+            canvas.Rectangle(BoxPx.Around(At(point.Y), Emphasis == Main ? 2 * _dotPx : _dotPx), VersionTheme.FillOf(Style), point.Tooltip);
         }
 
         if (nameAt is { } at)

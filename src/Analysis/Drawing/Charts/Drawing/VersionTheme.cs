@@ -27,7 +27,7 @@ internal static class VersionTheme
         }
 
         var place = sweep.Except(_owners).TakeWhile(other => other != version).Count();
-        var spare = Enumerable.Range(Array.IndexOf(_owners, null), _owners.Length).Select(index => index % _owners.Length)
+        var spare = Enumerable.Range(Array.IndexOf(_owners, ProtocolVersion.V23), _owners.Length).Select(index => index % _owners.Length)
             .OrderBy(index => sweep.Contains(_owners[index])).ToList();
         return spare[place % spare.Count];
     }

@@ -1,155 +1,185 @@
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.RecoveryParameters;
+using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Boundaries;
 
-internal enum LimitAdvice
-{
-    Keep,
-    Raise,
-    Lower,
-    TradeOff,
-    NotReached,
-}
-
-/// <summary>What one limit buys and costs. <c>Decided</c> compares V2 (before) with V2 without the limit (after).</summary>
-internal sealed record LimitFinding(V2Limit Limit, PairedMeans Decided, LimitPoint[] Points)
-{
-    /// <summary>A limit is worth a cost if it cuts something else to a fifth, and strands fewer than a fifth of its replicas.</summary>
-    private const double _largeFactor = 5, _mostStranded = 0.2;
-
-    public LimitAdvice Advice { get; init; }
-
-    /// <summary>Null unless the advice is to raise or lower the limit.</summary>
-    public Remedy? Remedy { get; init; }
-
-    /// <summary>The most important thing that it buys a lot of, or else a little of; null if it buys nothing.</summary>
-    public LimitMeasure? Buys => Decided.Prices.Find(IsLarge) ?? Decided.Prices.FirstOrDefault();
-
-    public LimitMeasure? Costs => Decided.Gains.FirstOrDefault();
-
-    public bool IsWorthItsCost => Costs is null || (Decided.Prices.Exists(IsLarge) && !Costs.IsOfSafety
-        && Decided.Gain(LimitMeasure.NotRecovered) < _mostStranded * Decided.Scenarios);
-
-    private bool IsLarge(LimitMeasure measure) =>
-        Decided.After(measure).Value >= _largeFactor * Math.Max(Decided.Before(measure).Value, measure.LeastGap);
-}
-
-/// <summary>Lifts each of V2's limits on a config's first scenarios. Every change that it advises has been simulated.</summary>
-/// <param name="Config">Those scenarios, as a sweep.</param>
+/// <summary>Finds what each of V2's limits does, and which value it should have. Every change that it advises has been simulated.</summary>
+/// <param name="Config">The scenarios that it may use: the sweep's first.</param>
 /// <param name="Version">V2, or the version that the sweep has in its place.</param>
-/// <param name="Limits">Empty unless that version has V2's rules.</param>
-/// <param name="Cure">What lets its stranded replicas recover; null if there are few, or if no setting helps.</param>
-internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, List<LimitFinding> Limits, Remedy? Cure)
+/// <param name="Scenarios">How many of them an experiment usually takes.</param>
+internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, int Scenarios)
 {
-    /// <summary>A limit that decides fewer scenarios counts as not reached.</summary>
-    private const int _leastDecided = 30;
+    private const string _name = "V2's limits";
+    private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000, _sweptPerStudied = 200;
 
-    /// <summary>A sweep gives all its scenarios up to the usual number, and a long one a share of them.</summary>
-    private const int _fewestScenarios = 2_000, _usualScenarios = 100_000, _mostScenarios = 20_000_000, _sweptPerStudied = 200;
+    /// <summary>About how many trials the study and its charts take for each of the <see cref="Scenarios"/>.</summary>
+    private const int _trialsPerScenario = 20;
+
+    /// <summary>A number gets a curve if it decides this many scenarios.</summary>
+    private const int _leastDecided = 5;
+
+    /// <summary>Other hardware is advised if this share of the replicas cannot recover with any limits.</summary>
+    private const double _hopelessShare = 0.1;
+
+    /// <summary>Empty unless the version has V2's rules.</summary>
+    public List<LimitFinding> Limits { get; private init; } = [];
+
+    /// <summary>All the advice. A setting has at most one value in it.</summary>
+    public List<Move> Moves { get; private init; } = [];
+
+    /// <summary>The config as it is, and then with all the advice, on scenarios that had no part in choosing it. Empty without advice.</summary>
+    public List<StudyPoint> Confirmed { get; private init; } = [];
+
+    /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
+    public List<Move> DecisiveDefaults { get; private init; } = [];
+
+    public bool RecoversMore => Confirmed is [var before, var after] && before.IsWorseThan(after, Measure.NotRecovered);
+
+    public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * WantedOf(sweep);
 
     /// <summary>Null if another program defines the version.</summary>
     public static LimitStudy? Of(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
     {
         var version = sweep.Protocols.Where(one => one.Base == ProtocolVersion.V2).MinBy(one => one.IsVariant)
             ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
-        if (version.Rules is null)
+        var wanted = WantedOf(sweep);
+        LimitStudy Begin(int scenarios) => new(sweep.EndingAt(Math.Clamp(sweep.Count, scenarios, 5L * scenarios)), version, scenarios);
+        void Simulate(BinaryWriter writer)
+        {
+            var events = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
+            Begin(WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, events, stop))
+                .Run(share => saved.NoteProgress(_name, share), stop).Write(writer);
+        }
+
+        return version.Rules is null ? null
+            : saved.Of(_name, sweep, $"{wanted} {Begin(wanted).Config.Count}", Simulate, reader => Begin(reader.ReadInt32()).Read(reader));
+    }
+
+    /// <summary>The advice on a limit's setting, and then the rest of the advice if it needs that.</summary>
+    public List<Move> MovesOf(LimitFinding found) => Moves.Find(move => move.Setting == found.Limit.MovedBy) is not { } own ? []
+        : found.Curve is { Others: [] } ? [own]
+        : [own, .. Moves.Except([own])];
+
+    private static int WantedOf(SweepConfig sweep) =>
+        (int)Math.Clamp(sweep.Count, _fewestScenarios, Math.Clamp(sweep.Count / _sweptPerStudied, _usualScenarios, _mostScenarios));
+
+    /// <summary>A faster replay or a larger device, each only as far as it is needed.</summary>
+    private static List<Move> Hardware(LimitTrials trials, List<Move> lifted)
+    {
+        double Stranded(IEnumerable<Move> moves) => trials.Run([.. lifted, .. moves], Math.Min(trials.First, 1_000))[Measure.NotRecovered];
+        IEnumerable<Move> Raises(ParameterDefinition setting) => V2Limit.ValuesOf(setting, trials.Specs)
+            .Where(value => value > trials.Specs.Support(setting).Max).Select(value => new Move(setting, value))
+            .Where(move => trials.Suits([.. lifted, move]));
+        if (Stranded([]) < _hopelessShare)
+        {
+            return [];
+        }
+
+        List<Move> moves = [.. Raises(CatchupRate).TakeLast(1), .. Raises(WalCapacityBytes).TakeLast(1)];
+        var enough = Stranded(moves) + (_hopelessShare / 10);
+        foreach (var setting in moves.ConvertAll(move => move.Setting))
+        {
+            var others = moves.FindAll(move => move.Setting != setting);
+            moves = Raises(setting).Select(List<Move> (move) => [.. others, move]).Prepend(others).First(some => Stranded(some) <= enough);
+        }
+
+        return moves;
+    }
+
+    /// <summary>The limits that are still to be judged can hide this one's gain, so it is also tried with those lifted.</summary>
+    private static ValueCurve? Judge(LimitTrials trials, LimitFinding found, List<Move> advised, List<Move> lifted)
+    {
+        var (limit, isReached) = (found.Limit, found.With.Scenarios >= _leastDecided);
+        if (!isReached && limit != V2Limit.Retention && trials.CountDecided(limit, [.. advised, .. lifted]) < _leastDecided)
         {
             return null;
         }
 
-        // A scenario takes about four trials, and the budget grows with the sample.
-        var most = Math.Clamp(sweep.Count / _sweptPerStudied, _usualScenarios, _mostScenarios);
-        var wanted = (int)Math.Clamp(sweep.Count, _fewestScenarios, most);
-        var events = Math.Min(WorkBudget.Events * most / _usualScenarios, WorkBudget.EventsOnRequest) / 4;
-        return saved.Of("V2 without each limit", sweep, $"{wanted}", Simulate, reader => Read(reader, sweep, version));
-
-        void Simulate(BinaryWriter writer)
-        {
-            var probed = sweep.With([.. sweep.Protocols.Intersect([ProtocolVersion.V15, version])]).EndingAt(wanted);
-            Run(sweep.EndingAt(WorkBudget.ScenariosOf(probed, wanted, events, stop)), version, stop).Write(writer);
-        }
+        var (plain, open) = (trials.CurveOf(limit, [.. advised]), trials.CurveOf(limit, [.. advised, .. lifted]));
+        var curve = open.Move != plain.Move && open.Advised.Beats(plain.Advised) ? open : plain;
+        return isReached || curve.Move is not null || limit != V2Limit.Retention ? curve : null;
     }
 
-    private static LimitStudy Run(SweepConfig config, ProtocolVersion version, CancellationToken stop)
+    /// <summary>The curve that gives the same advice with the fewest other changes.</summary>
+    private static ValueCurve Simplest(LimitTrials trials, V2Limit limit, ValueCurve curve, List<Move> advice) =>
+        new List<Move>[] { [], advice.FindAll(move => move.Setting != limit.Setting) }.Select(others => trials.CurveOf(limit, others))
+            .FirstOrDefault(other => other.AgreesWith(curve), curve);
+
+    private LimitStudy Run(Action<double> progress, CancellationToken stop)
     {
-        var (design, scenarios) = (Design.Of(version), (int)config.Count);
-        var search = new SettingSearch(config, design, scenarios, stop);
-        var counted = version.Base == ProtocolVersion.V2 ? LimitTrials.Count(config, design, scenarios, stop) : [];
-        List<LimitFinding> limits = [.. V2Limit.All.Zip(counted, (limit, counts) => Judge(limit, counts, search))];
-        return new(config, version, limits, search.Cure());
-    }
+        var (trials, isV2) = (new LimitTrials(Config, Design.Of(Version), Scenarios, stop), Version.Base == ProtocolVersion.V2);
+        var numbers = V2Limit.All.Where(limit => limit.Setting is { } setting && trials.Specs[setting] is not AutoSpec
+            && trials.Specs.Support(setting) is (< double.MaxValue and var least, var most)
+            && trials.Suits([new(setting, least)]) && trials.Suits([new(setting, most)])).ToList();
 
-    private static LimitFinding Judge(V2Limit limit, LimitCounts counts, SettingSearch search)
-    {
-        var found = new LimitFinding(limit, counts.Decided, counts.Points());
-        if (counts.Decided.Scenarios < _leastDecided)
+        // Endless attempts would hide nothing, and take long.
+        List<Move> lifted = [.. numbers.Except([V2Limit.Attempts]).Select(one => Move.Lifting(one.Setting!)).Where(one => trials.Suits([one]))];
+        if (!isV2 && trials.Run([], trials.First)[Measure.NotRecovered] < _hopelessShare / 10)
         {
-            return found with { Advice = LimitAdvice.NotReached };
+            return this;
         }
 
-        if (found.Buys is null && search.Raise(limit, counts) is { } higher)
+        var (moves, limits) = (Hardware(trials, lifted), new List<LimitFinding>());
+        foreach (var limit in isV2 ? V2Limit.All : numbers)
         {
-            return found with { Advice = LimitAdvice.Raise, Remedy = higher };
+            progress(limits.Count / (V2Limit.All.Count + 2.0));
+            lifted.RemoveAll(move => move.Setting == limit.Setting);
+            var found = trials.Lift(limit);
+            limits.Add(numbers.Contains(limit) ? found with { Curve = Judge(trials, found, moves, lifted) } : found);
+            moves.AddRange(limits[^1].Curve?.Move is { } move ? [move] : []);
         }
 
-        if (limit == V2Limit.Retention && search.RaiseRetention(counts) is { } larger)
+        var study = this with
         {
-            return found with { Advice = LimitAdvice.Raise, Remedy = larger };
-        }
-
-        if (found is { Buys: not null, IsWorthItsCost: true } && search.Lower(limit) is { } lower)
-        {
-            return found with { Advice = LimitAdvice.Lower, Remedy = lower };
-        }
-
-        return found with { Advice = found.IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff };
-    }
-
-    private static LimitStudy Read(BinaryReader reader, SweepConfig sweep, ProtocolVersion version)
-    {
-        static ParameterDefinition Setting(string key) => ParameterSpace.All.First(one => one.Key == key);
-        PairedMeans ReadMeans() => reader.ReadAll<PairedMeans>()[0];
-        Remedy? ReadRemedy() =>
-            reader.ReadEach(_ => new Move(Setting(reader.ReadString()), reader.ReadDouble(), reader.ReadDouble())) is [_, ..] moves
-                ? new(moves, LimitMeasure.All[reader.ReadInt32()], ReadMeans()) { Changed = ReadMeans() }
-                : null;
-        LimitFinding ReadLimit(int index) => new(V2Limit.All[index], ReadMeans(), reader.ReadAll<LimitPoint>())
-        {
-            Advice = (LimitAdvice)reader.ReadInt32(),
-            Remedy = ReadRemedy(),
+            Moves = moves,
+            Confirmed = moves.Count == 0 ? [] : [trials.Run([], trials.First, Config.Count), trials.Run(moves, trials.First, Config.Count)],
         };
-        return new(sweep.EndingAt(reader.ReadInt64()), version, reader.ReadEach(ReadLimit), ReadRemedy());
+        return !isV2 ? (study.RecoversMore ? study : this) : study with
+        {
+            Limits = limits.ConvertAll(one => one.Curve is null ? one : one with { Curve = Simplest(trials, one.Limit, one.Curve, moves) }),
+            DecisiveDefaults = limits[0].Curve is { } retention ? FindDecisiveDefaults(retention, stop) : [],
+        };
     }
+
+    /// <summary>These three decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.</summary>
+    private List<Move> FindDecisiveDefaults(ValueCurve retention, CancellationToken stop)
+    {
+        var (few, own) = (Config.EndingAt(Math.Min(Scenarios, 1_000)), Design.Of(Version));
+        double Advised(Design design) => new LimitTrials(few, design, (int)few.Count, stop).CurveOf(V2Limit.Retention, retention.Others).Advised.At;
+        static ParameterSpec Scaled(ParameterSpec spec, double factor) => spec is RelativeSpec multiple
+            ? new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor))
+            : new ConstantSpec(((ConstantSpec)spec).Value * factor);
+        var usual = new Lazy<double>(() => Advised(own));
+        return
+        [
+            .. from factor in new Move[] { new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1) }
+               let setting = factor.Setting
+               where ConfigLock.Write(Config.Specs.For(Version)[setting], setting.Unit) == ConfigLock.Write(setting.Default, setting.Unit)
+               let design = own.With(Change.Tuning("", (setting, Scaled(setting.Default, factor.Value))))
+               where design.Suits(Config.Specs) && Advised(design) != usual.Value
+               select factor,
+        ];
+    }
+
+    private LimitStudy Read(BinaryReader reader) => this with
+    {
+        Limits = reader.ReadEach(at => LimitFinding.Read(reader, V2Limit.All[at], Config.Specs.For(Version))),
+        Moves = Move.ReadAll(reader),
+        Confirmed = StudyPoint.ReadAll(reader),
+        DecisiveDefaults = Move.ReadAll(reader),
+    };
 
     private void Write(BinaryWriter writer)
     {
-        void WriteRemedy(Remedy? remedy)
-        {
-            writer.WriteEach(remedy?.Moves ?? [], move =>
-            {
-                writer.Write(move.Setting.Key);
-                writer.Write(move.Value);
-                writer.Write(move.Alone);
-            });
-            if (remedy is not null)
-            {
-                writer.Write(remedy.Measure.Index);
-                writer.WriteAll([remedy.Confirmed]);
-                writer.WriteAll([remedy.Changed]);
-            }
-        }
-
-        writer.Write(Config.Count);
-        writer.WriteEach(Limits, found =>
-        {
-            writer.WriteAll([found.Decided]);
-            writer.WriteAll<LimitPoint>(found.Points);
-            writer.Write((int)found.Advice);
-            WriteRemedy(found.Remedy);
-        });
-        WriteRemedy(Cure);
+        writer.Write(Scenarios);
+        writer.WriteEach(Limits, found => found.Write(writer));
+        Move.WriteAll(writer, Moves);
+        StudyPoint.WriteAll(writer, Confirmed);
+        Move.WriteAll(writer, DecisiveDefaults);
     }
 }

@@ -1,5 +1,7 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
@@ -8,156 +10,132 @@ namespace WalSweep.Analysis.Boundaries;
 internal static class LimitText
 {
     /// <summary>The verdict on a limit in one line.</summary>
-    public static string Title(LimitStudy study, LimitFinding found) => $"{Subject(study, found.Limit)} " + found switch
+    public static string Title(LimitStudy study, LimitFinding found) => found switch
     {
-        { Advice: LimitAdvice.NotReached } => found.Decided.Scenarios == 0 ? "decides no scenario" : "decides too few scenarios to judge",
-        { Buys: null, Costs: null } => "makes no clear difference",
-        { Buys: null } => found.Limit == V2Limit.Expiry ? "saves no WAL" : "gains nothing",
-        { Advice: LimitAdvice.TradeOff, Costs: { } cost } => $"{found.Buys.Saves}, but {cost.Costs}",
-        _ => found.Buys.Saves,
+        { Curve: { } curve } => Title(study.Version, curve),
+        { Advice: LimitAdvice.NotReached } =>
+            $"{Subject(found.Limit)} decides {(found.With.Scenarios == 0 ? "no scenario" : "too few scenarios to judge")}",
+        { Buys: [], Costs: [] } => $"{Subject(found.Limit)} makes no clear difference",
+        { Buys: [] } => $"{Subject(found.Limit)} {Harm(found)}",
+        { Costs: [] } => Benefit(found),
+        _ => $"{Benefit(found)}, but {Harm(found)}",
     };
+
+    public static string Benefit(LimitFinding found) =>
+        $"{Subject(found.Limit)} {(found.Buys[0] == Measure.Blocked ? "protects writes" : found.Buys[0].Less)}";
 
     /// <summary>Such as "raise to 512".</summary>
-    public static string Advice(LimitFinding found) => found.Advice switch
+    public static string Advice(LimitFinding found) => found switch
     {
-        LimitAdvice.TradeOff => found.Buys is null ? "remove" : "trade-off",
-        LimitAdvice.NotReached => "not reached",
-        LimitAdvice.Keep => "keep",
-        _ => found.Remedy!.Moves is [var only] && only.Setting.Key == found.Limit.Name
-            ? $"{Spelling.Of(found.Advice)} to {ValueOf(only)}"
-            : "raise with others",
+        { Curve.IsInDoubt: true } => "unclear",
+        { Curve: { Move: { } move, Own: var (least, most) } } => $"{(least < most ? "set" : Spelling.Of(found.Advice))} to {ValueOf(move)}",
+        { Curve: { Own: var (least, most) } curve } when least == most => $"keep {ValueOf(new(curve.Setting, least))}",
+        { Advice: LimitAdvice.TradeOff } => found.Buys is [] || found.Costs[0].Topic == Topic.Safety ? "does harm" : "trade-off",
+        _ => found.Advice == LimitAdvice.Keep ? "keep" : "not reached",
     };
 
-    /// <summary>A limit in two or three words.</summary>
-    public static string Name(LimitStudy study, V2Limit limit) => ValueIn(study, limit) switch
+    /// <summary>The reason for the advice, in a few words.</summary>
+    public static string Reason(LimitFinding found)
     {
-        { } rounds when limit == V2Limit.Rounds => NumberText.Counted((long)rounds, "round"),
-        { } timeS when limit == V2Limit.Expiry => $"{NumberText.Duration(timeS)} reservation",
-        _ when limit == V2Limit.Retention => "limited retention",
-        _ when limit == V2Limit.Progress => "progress check",
-        _ => limit == V2Limit.Grant ? "copy must fit" : SettingNames.Of(limit.Settings[0]),
-    };
-
-    /// <summary>What the advised value changes, or else lifting the limit, such as "traffic ×17, unrecovered 92 % → 79 %".</summary>
-    public static string BriefEffect(LimitFinding found)
-    {
-        if (found.Remedy is { Measure: var gain } remedy)
+        if (found.Curve is not { } curve)
         {
-            var (means, scope) = found.Advice == LimitAdvice.Raise ? (remedy.Changed, "") : (remedy.Confirmed, " overall");
-            return $"{gain.ShortLabel} {gain.Text(means.Before(gain).Value)} → {gain.Text(means.After(gain).Value)}{scope}";
+            var changes = found.Buys.Take(1).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety).Take(1)
+                .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without");
+            return changes.FirstOrDefault("it makes no clear difference");
         }
 
-        string Change(LimitMeasure measure)
-        {
-            var (before, after) = (found.Decided.Before(measure).Value, found.Decided.After(measure).Value);
-            var factor = NumberText.TwoDigits(Math.Max(before, after) / Math.Min(before, after));
-            return $"{measure.ShortLabel} " + (!measure.IsShare && factor < 1000 && found is { Buys: not null, Costs: not null }
-                ? FormattableString.Invariant($"{(after > before ? '×' : '÷')}{factor:0.#}")
-                : $"{measure.Text(before)} → {measure.Text(after)}");
-        }
-
-        var isFutile = found.Costs is null && found.Decided.After(LimitMeasure.NotRecovered).Value > 0.5;
-        var changes = new[] { found.Buys, found.Costs }.OfType<LimitMeasure>().Select(Change).DefaultIfEmpty("no clear change");
-        return string.Join(", ", isFutile ? changes.Append("most still fail") : changes);
+        return curve.IsInDoubt ? "too few scenarios to choose a value"
+            : Worst(curve) is { } own ? Values(curve, curve.FaultOf(own)!, own, curve.Advised)
+            : curve.FaultOf(curve.TooHigh) is { } price ? Values(curve, price, curve.Advised, curve.TooHigh!)
+            : curve.TooLow is null ? "its value hardly matters" : "a higher value hardly helps";
     }
 
-    /// <summary>A line for a cure that saves one replica in twenty, and for each advice to raise several limits.</summary>
+    /// <summary>The config's own value that fails the most important criterion; null if all are good enough.</summary>
+    public static StudyPoint? Worst(ValueCurve curve) => new[] { curve.TooLow, curve.TooHigh }.OfType<StudyPoint>()
+        .Intersect(curve.OwnPoints).MinBy(point => StudyPoint.Criteria.IndexOf(curve.FaultOf(point)!));
+
+    /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128".</summary>
+    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points) => $"{Noun(measure)}: "
+        + string.Join(", ", points.Distinct().Select(point => $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}"));
+
+    /// <summary>What a rule does in the scenarios that it decides.</summary>
+    public static string Evidence(LimitFinding found)
+    {
+        var (stranded, byBursts) = (found.Pairs.Stranded, found.Pairs.StrandedByBursts);
+        var changes = Changes(found.With, found.Without, found.Buys.Concat(found.Costs));
+        return $"It decides {NumberText.Count(found.With.Scenarios)} of {NumberText.Counted(found.Studied, "scenario")}."
+            + (changes.Length == 0 ? "" : $" Removing it changes their results: {changes}.")
+            + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them, and without bursts in {stranded - byBursts}." : "");
+    }
+
+    /// <summary>Lines for the answer: advice that works only as a whole, and the defaults on which it rests.</summary>
     public static IEnumerable<string> Urgent(LimitStudy study)
     {
-        if (study.Cure is { Confirmed: var all, Measure: var measure } cure && 20 * all.Gain(measure) >= all.Scenarios)
+        if (study.Confirmed is [var before, var after] && before[Measure.NotRecovered] - after[Measure.NotRecovered] >= 0.05)
         {
-            yield return $"Set {Moves(cure)}: {study.Version.Label} then recovers {NumberText.Percent(1 - all.After(measure).Value)}.";
+            yield return $"Set {Moves(study.Moves)}: {study.Version.Label} then recovers {NumberText.Percent(1 - after[Measure.NotRecovered])}.";
         }
 
-        foreach (var remedy in study.Limits.Select(found => found.Remedy).Where(one => one?.Moves.Count > 1 && !one.IsSameAs(study.Cure)))
+        if (study.DecisiveDefaults is [_, ..] some)
         {
-            yield return $"To cut the {remedy!.Measure.Label}, set {Moves(remedy)}.";
+            yield return $"The advised retention depends on the default {DisplayText.Listed(some.Select(one => one.Setting.Key))}.";
         }
     }
 
-    /// <summary>The numbers behind the verdict, and what following its advice does.</summary>
-    public static string Evidence(LimitStudy study, LimitFinding found)
+    /// <summary>All the advice, and its simulated result; nothing if there is none.</summary>
+    public static IEnumerable<string> Summary(LimitStudy? study)
     {
-        var (limit, decided) = (found.Limit, found.Decided);
-        var start = limit.Behind is null ? "The limit" : "With unlimited rounds, the limit";
-        List<string> sentences =
-        [
-            found switch
-            {
-                { Remedy: { } change } => $"Advice: set {Moves(change)}.",
-                { Advice: LimitAdvice.Keep } => "Advice: keep it.",
-                _ => found.Buys is null ? "Advice: remove it." : "This is a trade-off.",
-            },
-            $"{start} affects {NumberText.RarePercent((double)decided.Scenarios / study.Config.Count)} of the scenarios.",
-        ];
-        if (new[] { found.Buys, found.Costs }.OfType<LimitMeasure>().ToList() is [_, ..] measures)
+        if (study?.Confirmed is [var before, var after])
         {
-            sentences.Add($"If those run without it, {Changes(decided, measures)}.");
+            var differing = StudyPoint.Criteria
+                .Where(one => before.IsWorseThan(after, one) || after.IsWorseThan(before, one)).DefaultIfEmpty(Measure.Mean);
+            yield return $"For {study.Version.Label}, set {Moves(study.Moves)}. "
+                + $"The effect on {NumberText.Counted(after.Scenarios, "other scenario")}: {Changes(before, after, differing)}.";
         }
-
-        sentences.AddRange(found.Remedy is { } remedy ? [Result(remedy)] : []);
-        if (limit == V2Limit.Rounds && ValueIn(study, limit) == limit.Settings[0].Field!.Value.Default)
-        {
-            sentences.Add("Each round replays what was written during the one before. The proposal names no number of rounds.");
-        }
-
-        if (limit == V2Limit.Grant && study.Config.Shown.Contains(ProtocolVersion.V15))
-        {
-            sentences.Add("V1.5 starts every copy, and blocks writes if the device fills.");
-        }
-
-        return string.Join(' ', sentences);
     }
 
-    /// <summary>A change, and its simulated result.</summary>
-    public static string Of(Remedy remedy) => $"Set {Moves(remedy)}. {Result(remedy)}";
+    public static string Moves(IEnumerable<Move> moves) =>
+        DisplayText.Listed(moves.Select(move => $"the {SettingNames.Of(move.Setting)} to {ValueOf(move)}"));
 
-    public static string Moves(Remedy remedy) =>
-        DisplayText.Listed(remedy.Moves.Select(move => $"the {SettingNames.Of(move.Setting)} to {ValueOf(move)}"));
-
-    public static string Effect(Remedy remedy) => IsRare(remedy)
-        ? $"With the advised change, {Changes(remedy.Changed, [remedy.Measure])} in a sample of the affected scenarios."
-        : $"In a separate sample that follows the advice, {Changes(remedy.Confirmed, [remedy.Measure])} overall.";
-
-    /// <summary>Null if no measure clearly gets worse.</summary>
-    public static string? Price(Remedy remedy) => remedy.Confirmed.Prices is [_, ..] some ? Changes(remedy.Confirmed, some) : null;
-
-    /// <summary>Nothing if no change of settings was found to help.</summary>
-    public static IEnumerable<string> Cure(LimitStudy? study) =>
-        study?.Cure is { } cure ? [$"{study.Version.Label} can recover more replicas. {Of(cure)}"] : [];
-
-    /// <summary>The effect of a rare limit vanishes in the mean over all scenarios.</summary>
-    private static bool IsRare(Remedy remedy) =>
-        remedy.Confirmed.After(remedy.Measure).Value > 0.95 * remedy.Confirmed.Before(remedy.Measure).Value;
-
-    private static string Result(Remedy remedy)
-    {
-        var alone = remedy.Moves.Where(move => !IsRare(remedy) && !double.IsNaN(move.Alone))
-            .Select(move => $"the {SettingNames.Of(move.Setting)} alone leaves {remedy.Measure.Text(move.Alone)}").ToList();
-        var together = alone.Count == 0 ? "" : $" {(remedy.Moves.Count == 2 ? "Both" : "All")} must move: {DisplayText.Listed(alone)}.";
-        return Effect(remedy) + together + (Price(remedy) is { } price ? $" The price: {price}." : "");
-    }
-
-    private static string Changes(PairedMeans means, IEnumerable<LimitMeasure> measures) => DisplayText.Listed(
-        from one in measures
-        let verb = means.Gain(one) > 0 ? "falls" : "rises"
-        select $"the {one.Label} {verb} from {one.Text(means.Before(one).Value)} to {one.Text(means.After(one).Value)}");
-
-    private static string ValueOf(Move move) => move.Setting.Unit == UnitKind.Count
-        ? NumberText.Count((long)move.Value)
+    public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
+        : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)
+        : move.Setting.Unit == UnitKind.Size && new ComparedSetting(move.Setting, []).Text(move.Value) is { Length: < 8 } written ? written
         : NumberText.Value(move.Value, MapPlan.UnitOf(move.Setting.Unit));
 
-    /// <summary>Null if the config varies it, or has no such limit.</summary>
-    private static double? ValueIn(LimitStudy study, V2Limit limit) =>
-        study.Config.Specs.For(study.Version)[limit.Settings[0]] is ConstantSpec { Value: < double.MaxValue } own ? own.Value : null;
+    /// <summary>A measure's heading without its comma, for sentences.</summary>
+    public static string Noun(Measure measure) =>
+        measure.Heading.Split(", ") is [var what, var statistic] ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what) : measure.Heading;
 
-    private static string Subject(LimitStudy study, V2Limit limit) => ValueIn(study, limit) switch
+    /// <summary>The same after a verb.</summary>
+    public static string Amount(Measure measure) => measure == Measure.Blocked ? "the time that writes are blocked"
+        : measure == Measure.WalKept ? "the WAL"
+        : measure == Measure.NotRecovered ? "the share not recovered"
+        : measure.Statistic is null ? $"the share with \"{measure.Heading}\"" : $"the {Noun(measure)}";
+
+    private static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures) =>
+        string.Join(", ", measures.Select(one => $"{Noun(one)} {one.Text(before[one])} → {one.Text(after[one])}"));
+
+    private static string Title(ProtocolVersion version, ValueCurve curve)
     {
-        _ when limit == V2Limit.Retention => "Limiting the retention",
-        { } rounds when limit == V2Limit.Rounds => $"Stopping after {NumberText.Counted((long)rounds, "round")}",
-        _ when limit == V2Limit.Rounds => "Limiting the rounds",
-        { } timeS when limit == V2Limit.Expiry => $"Ending a reservation after {NumberText.Duration(timeS)}",
-        _ when limit == V2Limit.Expiry => "Letting reservations expire",
-        _ => limit == V2Limit.Progress ? "The progress check, which stops a futile replay," : "Refusing a copy that cannot fit",
-    };
+        var (name, below, above) = (SettingNames.Of(curve.Setting), curve.FaultOf(curve.TooLow), curve.FaultOf(curve.TooHigh));
+        var (first, last) = (curve.Points[0], curve.Points[^1]);
+        var isPlain = curve.Setting == VolumeParameters.RetentionBytes && (above ?? Measure.WalKept) == Measure.WalKept
+            && first[Measure.CaughtUp] > last[Measure.CaughtUp] + 0.05 && last.IsWorseThan(curve.Advised, Measure.WalKept);
+        return isPlain ? "More retention buys catch-ups, and costs disk space"
+            : above is not null && (below is null || curve.OwnPoints.Contains(curve.TooHigh!))
+                ? $"If the {name} is too high, {version.Label} {above.More}"
+            : below is not null ? $"If the {name} is too low, {version.Label} {below.More}"
+            : $"The {name} hardly matters";
+    }
+
+    private static bool IsHarmedByBursts(LimitFinding found) =>
+        found.Costs.Contains(Measure.NotRecovered) && 5 * found.Pairs.StrandedByBursts >= 4 * found.Pairs.Stranded;
+
+    private static string Harm(LimitFinding found) => found.Costs[0] != Measure.NotRecovered ? found.Costs[0].More
+        : IsHarmedByBursts(found) ? "strands replicas in bursts of writes"
+        : "strands replicas";
+
+    private static string Subject(V2Limit limit) => limit == V2Limit.Grant ? "Refusing a copy that cannot fit"
+        : limit == V2Limit.FullDevice ? "Giving up on a replica when the WAL device is full"
+        : $"The {limit.Label}";
 }

@@ -1,86 +1,156 @@
-using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Sampling;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
 
-/// <summary>Runs scenarios under V2, and runs each again without every limit that it met. Each thread needs its own.</summary>
-internal sealed class LimitTrials
+/// <summary>Runs the experiments of a <see cref="LimitStudy"/> on a config's first scenarios. One thread at a time may use it.</summary>
+/// <param name="config">Its count is the most scenarios that a curve in doubt may use.</param>
+/// <param name="own">The design as the config has it.</param>
+/// <param name="scenarios">How many a limit is lifted in.</param>
+/// <param name="stop">Cancels the trials.</param>
+internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios, CancellationToken stop)
 {
-    private const int _scenariosPerPiece = 4096, _piecesPerRound = 128;
+    /// <summary>Without a limit, a trial can take a hundred times the events. An experiment stops growing at this many.</summary>
+    private readonly long _mostEvents = Math.Max(WorkBudget.Events / 10, 500L * scenarios);
 
-    private readonly VersionTrials _own;
-    private readonly VersionTrials? _v15;
+    private readonly Dictionary<(ParameterDefinition, Design), ValueCurve> _curves = [];
+    private readonly Dictionary<Design, List<ulong>> _causesSeen = [];
 
-    /// <summary>By limit. <c>With</c> has the limit behind it lifted, if any. A trial that the config forbids is null.</summary>
-    private readonly (VersionTrials? With, VersionTrials? Without)[] _lifted;
+    public SpaceSpecs Specs { get; } = config.Specs.With(own.Settings);
 
-    private LimitTrials(SweepConfig config, Design v2, CancellationToken stop)
+    /// <summary>How many scenarios a curve starts with.</summary>
+    public int First { get; } = Math.Min(scenarios, Math.Max(5_000, scenarios / 4));
+
+    public bool Suits(IEnumerable<Move> moves) => With(moves).Suits(config.Specs);
+
+    public StudyPoint Run(IEnumerable<Move> moves, int count, long first = 0) =>
+        StudyPoint.Of(StudyPoint.NewSample(count).Fill(TrialsOf(With(moves)), first));
+
+    /// <summary>The design with a limit and without it, in the scenarios that it decides.</summary>
+    public LimitFinding Lift(V2Limit limit)
     {
-        VersionTrials? Of(Design design) => design.Suits(config.Specs) ? new(config, design.AsVariant(), stop) : null;
-        _own = new(config, v2.AsVariant(), stop);
-        _v15 = config.Protocols.Contains(ProtocolVersion.V15) ? new(config, ProtocolVersion.V15, stop) : null;
-        _lifted =
-        [
-            .. V2Limit.All.Select(limit => limit.Behind is { Lift: var first }
-                ? (Of(v2.With(first)), Of(v2.With(first, limit.Lift)))
-                : (null, Of(v2.With(limit.Lift)))),
-        ];
+        var design = own.With(limit.Setup);
+        var (cases, studied) = Decided(limit, design, scenarios);
+        TrialSample SampleOf(Design side) =>
+            cases.Count == 0 ? StudyPoint.NewSample(0) : StudyPoint.NewSample(cases.Count).Fill(TrialsOf(side), cases);
+        var (with, without) = (SampleOf(design), SampleOf(design.With(limit.Lift)));
+        return LimitFinding.Of(limit, studied, with, without) with { Pairs = cases.Count == 0 ? default : Pair(limit, design, cases) };
     }
 
-    /// <summary>The counts of each limit in a config's first scenarios. They do not depend on the threads.</summary>
-    public static LimitCounts[] Count(SweepConfig config, Design v2, int scenarios, CancellationToken stop)
+    public int CountDecided(V2Limit limit, IEnumerable<Move> others) => Decided(limit, With(others), First).Cases.Count;
+
+    /// <summary>While the advice is in doubt, it starts again with four times the scenarios.</summary>
+    public ValueCurve CurveOf(V2Limit limit, List<Move> others)
     {
-        var (sums, options) = (NewCounts(), new ParallelOptions { CancellationToken = stop, MaxDegreeOfParallelism = InParallel.Threads });
-        foreach (var pieces in Enumerable.Range(0, scenarios).Chunk(_scenariosPerPiece).Chunk(_piecesPerRound))
+        var (setting, design) = (limit.Setting!, With(others));
+        if (!_curves.TryGetValue((setting, design), out var curve))
         {
-            var counted = Array.ConvertAll(pieces, _ => NewCounts());
-            InParallel.For(pieces.Length, options, () => new LimitTrials(config, v2, stop), (trials, index) =>
-                Array.ForEach(pieces[index], scenario => trials.Run(scenario, counted[index])));
-            foreach (var (sum, piece) in counted.SelectMany(sums.Zip))
+            var values = V2Limit.ValuesOf(setting, config.Specs.With(design.Settings))
+                .FindAll(value => Suits([.. others, new(setting, value)]));
+            for (var count = First; curve is null; count = (int)Math.Min(config.Count, 4L * count))
             {
-                sum.Add(piece);
+                var (samples, events) = SamplesOf(limit, design, values, count);
+                var found = ValueCurve.Of(setting, Specs.Support(setting), others, values, samples);
+                curve = found.IsInDoubt && count < config.Count && events < _mostEvents ? null : found;
             }
         }
 
-        return sums;
+        _curves[(setting, design)] = curve;
+        return curve;
     }
 
-    private static LimitCounts[] NewCounts() => [.. V2Limit.All.Select(limit => new LimitCounts(limit))];
+    /// <summary>The decisions in a trial.</summary>
+    internal static (bool, int, int) CourseOf(in Outcome outcome) => (outcome.Ended == Ending.Completed, outcome.Rebuilds, outcome.Aborts);
 
-    private static (Ending, int, int) CourseOf(in Outcome outcome) => (outcome.Ended, outcome.Rebuilds, outcome.Aborts);
+    private Design With(IEnumerable<Move> moves) => own.With(moves.Select(move => move.Change));
 
-    private void Run(long scenario, LimitCounts[] counts)
+    private VersionTrials TrialsOf(Design design) => new(config, design.AsVariant(), stop);
+
+    private (List<TrialSample> Samples, long Events) SamplesOf(V2Limit limit, Design design, List<double> values, int count)
     {
-        ref readonly var own = ref _own.Run(scenario);
-        var (ratios, ofOwn) = (BoundaryRatios.Of(in _own.Parameters, own.Result.BacklogEntries), LimitMeasure.Of(in own));
-        var ofV15 = _v15 is null ? ofOwn : LimitMeasure.Of(in _v15.Run(scenario));
-        for (var index = 0; index < counts.Length; index++)
+        var trials = values.ConvertAll(value => TrialsOf(design.With(new Move(limit.Setting!, value).Change)));
+        var (samples, events) = (values.ConvertAll(_ => StudyPoint.NewSample(count)), 0L);
+
+        // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
+        var canReuse = limit != V2Limit.Retention
+            && !ParameterSpace.All.Any(one => (Specs[one] as RelativeSpec)?.BaseParameter == limit.Setting);
+        for (var scenario = 0; scenario < count; scenario++)
         {
-            var (limit, (runWith, runWithout), with) = (V2Limit.All[index], _lifted[index], ofOwn);
-            ref readonly var trial = ref own;
-            if (runWith is not null && limit.Behind!.IsMetIn(in own))
+            ref readonly var trial = ref trials[0].Run(scenario);
+            for (var at = 0; at < values.Count; at++)
             {
-                trial = ref runWith.Run(scenario);
-                with = LimitMeasure.Of(in trial);
+                if (at > 0 && (!canReuse || limit.IsAmong(trial.CausesSeen)))
+                {
+                    trial = ref trials[at].Run(scenario);
+                    events += trial.Result.Events;
+                }
+
+                samples[at].Add(in trial);
+            }
+        }
+
+        return (samples, events);
+    }
+
+    private (List<long> Cases, int Studied) Decided(V2Limit limit, Design design, int most)
+    {
+        var lifted = design.With(limit.Lift);
+        var isUnset = limit.Setting is { } setting && (Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min));
+        if (isUnset || !design.Suits(config.Specs) || !lifted.Suits(config.Specs))
+        {
+            return ([], most);
+        }
+
+        // Only the side that blocks writes notes a full device.
+        var (with, without) = (TrialsOf(design), TrialsOf(lifted));
+        var (watched, watcher) = limit == V2Limit.FullDevice ? (lifted, without) : (design, with);
+        _causesSeen.TryAdd(watched, []);
+        var (seen, cases, scenario) = (_causesSeen[watched], new List<long>(), 0);
+        for (var events = 0L; scenario < most && events < _mostEvents; scenario++)
+        {
+            if (scenario == seen.Count)
+            {
+                seen.Add(watcher.Run(scenario).CausesSeen);
             }
 
-            var without = with;
-            if (runWithout is not null && limit.IsMetIn(in trial))
+            if (limit.IsAmong(seen[scenario]))
             {
-                ref readonly var lifted = ref runWithout.Run(scenario);
-                without = LimitMeasure.Of(in lifted);
-                if (CourseOf(in lifted.Result) != CourseOf(in trial.Result))
+                ref readonly var free = ref without.Run(scenario).Result;
+                events += 3L * free.Events;
+                if (CourseOf(in free) != CourseOf(in with.Run(scenario).Result))
                 {
-                    counts[index].AddDecided(scenario, in with, in without);
+                    cases.Add(scenario);
                 }
             }
+        }
 
-            if (limit.IsCharted(in trial))
+        return (cases, scenario);
+    }
+
+    private TrialPairs Pair(V2Limit limit, Design design, List<long> cases)
+    {
+        var noBursts = Change.Tuning("", (WeatherParameters.BurstProbability, new ConstantSpec(0)));
+        var (with, without, calm) = (TrialsOf(design), TrialsOf(design.With(limit.Lift)), TrialsOf(design.With(noBursts)));
+        var (logsWith, logsWithout, stranded, byBursts) = (default(MeanSums), default(MeanSums), 0, 0);
+        foreach (var scenario in cases)
+        {
+            var (limited, free) = (with.Run(scenario).Result, without.Run(scenario).Result);
+            if (free.Ended == Ending.Completed && limited.Ended != Ending.Completed)
             {
-                counts[index].AddToChart(ratios[limit.Kind], in with, in without, in ofV15);
+                stranded++;
+                byBursts += calm.Run(scenario).Result.Ended == Ending.Completed ? 1 : 0;
+            }
+            else if (free is { Ended: Ending.Completed, WorstRecoveryS: > 0 } && limited.WorstRecoveryS > 0)
+            {
+                logsWith.Add(DeterministicMath.Log(limited.WorstRecoveryS));
+                logsWithout.Add(DeterministicMath.Log(free.WorstRecoveryS));
             }
         }
+
+        return new(stranded, byBursts, logsWith, logsWithout);
     }
 }

@@ -1,62 +1,108 @@
-using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.RecoveryParameters;
+using static WalSweep.Sweep.Space.Units;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Boundaries;
 
-/// <summary>One of V2's limits, and how to lift it (docs/boundaries.md).</summary>
+/// <summary>One of V2's limits: a number or a rule (docs/boundaries.md).</summary>
 /// <param name="Name">Its name in files.</param>
-/// <param name="Kind">The ratio on which it lies.</param>
-/// <param name="Lift">The change that removes it.</param>
-/// <param name="Causes">A trial has met it if it saw one of these.</param>
-/// <param name="Settings">The setting that moves it, and then those of the limits that can stand right behind it.</param>
-/// <param name="Purpose">What it is meant to save.</param>
-internal sealed record V2Limit(
-    string Name, BoundaryKind Kind, Change Lift, Cause[] Causes, ParameterDefinition[] Settings, LimitMeasure Purpose)
+/// <param name="Label">Its name for people.</param>
+/// <param name="Lift">The change that removes it, and nothing else.</param>
+/// <param name="Causes">A trial that saw none of these has not met it.</param>
+internal sealed record V2Limit(string Name, string Label, Change Lift, params Cause[] Causes)
 {
     private static readonly ConstantSpec _none = new(double.PositiveInfinity);
 
     private readonly ulong _causes = Causes.Aggregate(0UL, (set, cause) => set | (1UL << (int)cause));
 
-    /// <summary>V2 always keeps its whole retention, so an endless one is V1.5's instead: WAL is pinned until the replica has it.</summary>
-    public static V2Limit Retention { get; } = new(
-        RetentionBytes.Key, BoundaryKind.Retention,
-        AsInV15(Rule.Retention, (RetentionBytes, new ConstantSpec(RetentionBytes.Max)), (RetentionTime, _none)),
-        [Cause.NotRetained], [RetentionBytes, ReservationTtl, MaxRounds, WalCapacityBytes], LimitMeasure.WithoutWrites);
+    /// <summary>A reservation comes on top of the retention, so one that runs out of space has met both.</summary>
+    public static V2Limit Retention { get; } = Of(RetentionBytes, Cause.NotRetained, Cause.ReservationRefused, Cause.ReservationRevoked);
 
-    public static V2Limit Rounds { get; } = new(
-        MaxRounds.Key, BoundaryKind.ReplayRate, Change.Tuning("", (MaxRounds, _none)), [Cause.BudgetRounds], [MaxRounds], LimitMeasure.Wal);
+    public static V2Limit Rounds { get; } = Of(MaxRounds, Cause.BudgetRounds);
 
-    public static V2Limit Progress { get; } = new(
-        NoProgressRounds.Key, BoundaryKind.ReplayRate, Change.Tuning("", (NoProgressRounds, _none)),
-        [Cause.NotConverging, Cause.NoProgress], [NoProgressRounds, MaxRounds], LimitMeasure.Wal)
-    { Behind = Rounds };
+    public static V2Limit Expiry { get; } = Of(ReservationTtl, Cause.ReservationExpired);
 
-    public static V2Limit Expiry { get; } = new(
-        ReservationTtl.Key, BoundaryKind.ReservationTime, Change.Tuning("", (ReservationTtl, _none)), [Cause.ReservationExpired],
-        [ReservationTtl], LimitMeasure.Wal);
+    public static V2Limit Attempts { get; } = Of(RebuildAttempts, Cause.RebuildAttempts);
+
+    /// <summary>The round limit would take over at once, so neither side has one.</summary>
+    public static V2Limit Progress { get; } =
+        new(NoProgressRounds.Key, "progress check", Change.Tuning("", (NoProgressRounds, _none)), Cause.NotConverging, Cause.NoProgress)
+        { Setup = Rounds.Lift };
 
     public static V2Limit Grant { get; } = new(
-        Rule.RebuildGrant.Name, BoundaryKind.WalDevice, AsInV15(Rule.RebuildGrant), [Cause.ReservationRefused],
-        [WalCapacityBytes, RebuildReservationBytes], LimitMeasure.Sent);
+        Rule.RebuildGrant.Name, "copy must fit", Change.Of(Rule.RebuildGrant, Behaviour.V15), Cause.ReservationRefused, Cause.BaseRefused);
 
-    public static IReadOnlyList<V2Limit> All { get; } = [Retention, Rounds, Progress, Expiry, Grant];
-
-    /// <summary>A limit that would take over at once. It is lifted on both sides of the comparison.</summary>
-    public V2Limit? Behind { get; private init; }
-
-    public bool IsMetIn(in TrialState trial) => (trial.CausesSeen & _causes) != 0;
-
-    /// <summary>Whether a scenario belongs on its chart. One that only another limit stopped would blur the curves.</summary>
-    public bool IsCharted(in TrialState trial)
+    /// <summary>Both sides pin a replica's WAL without a bound. On a full device, one drops the pin and the other blocks writes.</summary>
+    public static V2Limit FullDevice { get; } = new("full_device", "full device", Change.Of(Rule.Retention, Behaviour.V15), Cause.WalFull)
     {
-        var needsCopy = Retention.IsMetIn(in trial);
-        var isStopped = Rounds.IsMetIn(in trial) || Progress.IsMetIn(in trial) || Expiry.IsMetIn(in trial) || Grant.IsMetIn(in trial);
-        return IsMetIn(in trial) || (!isStopped && (Kind == BoundaryKind.ReplayRate || needsCopy == (Kind == BoundaryKind.WalDevice)));
+        Setup = Change.Tuning(
+            "", (RetentionBytes, new ConstantSpec(RetentionBytes.Max)), (RetentionTime, _none), (ReservationTtl, _none),
+            (ReservationBytes, _none)) with
+        { Rules = [(Rule.Retention, Behaviour.V23)] },
+    };
+
+    /// <summary>In the order of v2-limits.csv, to which new ones are appended.</summary>
+    public static IReadOnlyList<V2Limit> All { get; } =
+    [
+        Retention, Rounds, Progress, Expiry, Grant, FullDevice, Of(ReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked),
+        Of(MaxCatchupTime, Cause.BudgetTime), Of(MaxCatchupEntries, Cause.BudgetEntries), Of(MaxSessions, Cause.BudgetSessions),
+        Of(RebuildReservationTtl, Cause.ReservationExpired),
+        Of(RebuildReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked), Attempts,
+    ];
+
+    /// <summary>Null for a rule.</summary>
+    public ParameterDefinition? Setting { get; private init; }
+
+    /// <summary>What both sides of the comparison get, so that they differ only in this limit.</summary>
+    public Change Setup { get; private init; } = Change.Tuning("");
+
+    public ParameterDefinition? MovedBy => this == Grant ? WalCapacityBytes : Setting;
+
+    public bool IsAmong(ulong causesSeen) => (causesSeen & _causes) != 0;
+
+    /// <summary>The values on a setting's curve, in ascending order: round ones, and the config's own.</summary>
+    public static List<double> ValuesOf(ParameterDefinition setting, SpaceSpecs specs)
+    {
+        var ((least, most), deviceBytes) = (specs.Support(setting), specs.Support(WalCapacityBytes).Max);
+        var sizes = Enumerable.Range(0, 16).Select(step => Math.ScaleB(64 * KiB, 2 * step));
+        IEnumerable<double> round = setting.Unit switch
+        {
+            UnitKind.Size when setting == WalCapacityBytes => sizes.Where(size => size > most),
+            UnitKind.Size => sizes.Where(size => size <= deviceBytes && size >= Math.Min(64 * MiB, deviceBytes / 4096)),
+            UnitKind.EntryRate => new[] { 1.5, 2, 4 }.Select(times => OneCluster.Rounded(times * specs.Support(WriteRate).Max, setting.Unit))
+                .Where(rate => rate > most),
+            UnitKind.Duration => [15, 60, 300, 900, Hour, 4 * Hour, Day, 7 * Day],
+            _ when setting == MaxRounds => [4, 10, 32, 128, 512, 2048, 8192],
+            _ when setting == MaxCatchupEntries => [1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10],
+            _ => [1, 2, 4, 10, 32, 100],
+        };
+        double[] own = [least, most];
+        return [.. round.Where(value => own.All(one => value >= 1.4 * one || one >= 1.4 * value)).Union(own).Order()];
     }
 
-    private static Change AsInV15(Rule rule, params (ParameterDefinition, ParameterSpec)[] settings) =>
-        Change.Tuning("", settings) with { Rules = [(rule, ProtocolVersion.V15.Rules!.Value[rule])] };
+    private static V2Limit Of(ParameterDefinition setting, params Cause[] causes) =>
+        new(setting.Key, SettingNames.Of(setting), Move.Lifting(setting).Change, causes) { Setting = setting };
+}
+
+/// <summary>A value for a setting.</summary>
+internal sealed record Move(ParameterDefinition Setting, double Value)
+{
+    public Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
+
+    public static Move Lifting(ParameterDefinition setting) => new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
+
+    public static List<Move> ReadAll(BinaryReader reader) =>
+        reader.ReadEach(_ => new Move(ParameterSpace.Find(reader.ReadString())!, reader.ReadDouble()));
+
+    public static void WriteAll(BinaryWriter writer, List<Move> moves) => writer.WriteEach(moves, move =>
+    {
+        writer.Write(move.Setting.Key);
+        writer.Write(move.Value);
+    });
+
+    /// <summary>As <c>--set</c> takes it, without the section.</summary>
+    public override string ToString() => $"{Setting.Key}={Format(Value, Setting.Unit)}";
 }

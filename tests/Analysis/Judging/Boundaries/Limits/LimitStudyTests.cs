@@ -1,71 +1,125 @@
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 public sealed class LimitStudyTests
 {
-    /// <summary>Each round halves the backlog of 6,500 entries, and 64 may remain. That takes seven rounds.</summary>
-    [Fact]
-    public void A_planted_harmful_limit_is_raised_as_far_as_needed_and_unmet_limits_are_not_reached()
-    {
-        var study = StudyOf(""" "catchup_rate": "2k/s", "max_rounds": 3 """, "6s");
-        var rounds = Assert.Single(study.Limits, found => found.Advice != LimitAdvice.NotReached);
-        Assert.Equal("raise to 8", LimitText.Advice(rounds));
-        MessageAssert.InOrder(LimitText.Title(study, rounds), "Stopping after 3 rounds gains nothing");
-        Assert.DoesNotContain("our default", LimitText.Evidence(study, rounds), StringComparison.Ordinal);
-    }
+    public static TheoryData<string> Limits => [.. V2Limit.All.Select(limit => limit.Name)];
 
     [Theory]
-    [InlineData(0, true)]
-    [InlineData(1, false)]
-    public void No_saving_outweighs_discarded_writes_that_come_back(int leaked, bool isWorthIt)
+    [MemberData(nameof(Limits))]
+    public void Lifting_a_limit_changes_no_decision_in_a_scenario_that_never_meets_it(string name)
     {
-        static MeasureValues Trial(int leaked, double walBytes)
+        var limit = V2Limit.All.Single(one => one.Name == name);
+        var config = Shipped(
+            "boundaries", "parameters.max_catchup_time=8min", "parameters.max_catchup_entries=60000000", "parameters.max_sessions=2",
+            $"parameters.rebuild_reservation_ttl={(name == "rebuild_reservation_ttl" ? "1h" : "none")}");
+        var design = Design.Of(ProtocolVersion.V2).With(limit.Setup);
+        var with = new VersionTrials(config, design.AsVariant(), default);
+        var without = new VersionTrials(config, design.With(limit.Lift).AsVariant(), default);
+        static object Decisions(Outcome trial) => (LimitTrials.CourseOf(in trial), trial.Path, trial.Catchups);
+        var met = 0;
+        for (var scenario = 0; scenario < 10_000; scenario++)
         {
-            var state = new TrialState();
-            state.Outcome = new() { Ended = Ending.Completed, LeakedEntries = leaked, WalPeakBytes = walBytes };
-            return LimitMeasure.Of(in state);
+            ref readonly var limited = ref with.Run(scenario);
+            ref readonly var free = ref without.Run(scenario);
+            var isMet = limit.IsAmong((limit == V2Limit.FullDevice ? free : limited).CausesSeen);
+            met += isMet ? 1 : 0;
+            Assert.True(isMet || Decisions(limited.Result).Equals(Decisions(free.Result)), $"scenario {scenario}");
         }
 
-        var means = default(PairedMeans);
-        for (var scenario = 0; scenario < 100; scenario++)
-        {
-            means.Add(Trial(leaked, walBytes: 1e9), Trial(leaked: 0, walBytes: 1e12));
-        }
+        Assert.InRange(met, 1, 5_000);
+    }
 
-        Assert.Equal(isWorthIt, new LimitFinding(V2Limit.Retention, means, []).IsWorthItsCost);
+    [Fact]
+    public void The_retention_saves_space_and_the_rule_for_a_full_device_protects_writes()
+    {
+        var study = LimitStudy.Of(Shipped("boundaries", "count=20000"), new(), default)!;
+        Assert.Equal([Measure.WalKept], Of(study, V2Limit.Retention).Buys);
+        Assert.Equal(Measure.Blocked, Of(study, V2Limit.FullDevice).Buys[0]);
+        MessageAssert.InOrder(LimitText.Title(study, Of(study, V2Limit.Progress)), "saves traffic", "in bursts of writes");
+        Assert.All([V2Limit.FullDevice, V2Limit.Progress, V2Limit.Grant], rule => Assert.Equal(LimitAdvice.Keep, Of(study, rule).Advice));
+    }
+
+    [Fact]
+    public void No_saving_outweighs_lost_writes()
+    {
+        var found = Of(LimitStudy.Of(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
+        Assert.Equal((Measure.Lost, 0, "does harm"), (found.Costs[0], found.Without[Measure.Lost], LimitText.Advice(found)));
+    }
+
+    /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>
+    [Fact]
+    public void A_harmful_limit_is_raised_as_far_as_needed()
+    {
+        var study = StudyOf(""" "catchup_rate": "1111/s", "max_rounds": 3 """, "\"6s\"");
+        Assert.Equal("max_rounds=128", Advice(study));
+        Assert.Equal(LimitAdvice.NotReached, Of(study, V2Limit.Grant).Advice);
     }
 
     /// <summary>The replay takes just over 10 min, and a copy far longer.</summary>
+    [Theory]
+    [InlineData("none", "reservation_ttl=15min")]
+    [InlineData("1min", "reservation_ttl=15min max_catchup_time=15min")]
+    public void Time_limits_that_end_a_replay_too_soon_move_together(string deadline, string advice) => Assert.Equal(advice, Advice(StudyOf(
+        $"""
+        "catchup_rate": "4k/s", "retention_bytes": "8GiB", "wal_capacity_bytes": "1TiB", "volume_bytes": "4TiB",
+        "max_catchup_time": "{deadline}"
+        """,
+        "\"31min\"")));
+
+    /// <summary>The missed WAL exceeds the device. A copy takes 26 min.</summary>
     [Fact]
-    public void A_reservation_that_ends_too_soon_gets_the_next_round_time()
+    public void A_time_limit_that_no_rebuild_can_meet_is_raised() => Assert.Equal(
+        "rebuild_reservation_ttl=1h", Advice(StudyOf(""" "volume_bytes": "300GiB", "rebuild_reservation_ttl": "10min" """, "\"3h\"")));
+
+    /// <summary>A replay takes 4 min, and a copy a second.</summary>
+    [Fact]
+    public void A_retention_that_causes_slow_replays_is_lowered()
     {
-        var study = StudyOf(
-            """ "catchup_rate": "4k/s", "retention_bytes": "64GiB", "wal_capacity_bytes": "1TiB", "volume_bytes": "4TiB" """, "31min");
-        Assert.Equal(1200, Assert.Single(Of(study, V2Limit.Expiry).Remedy!.Moves).Value);
+        var study = StudyOf(""" "retention_bytes": "8GiB", "volume_bytes": "200MiB" """, "\"16min\"");
+        MessageAssert.InOrder(LimitText.Advice(Of(study, V2Limit.Retention)), "lower to 64 MiB");
+        Assert.Equal("If the retention is too high, V2 recovers more slowly", LimitText.Title(study, Of(study, V2Limit.Retention)));
     }
 
-    /// <summary>The replay is slower than the writes, so each further round only keeps more WAL and sends more.</summary>
+    /// <summary>One outage in 50 needs a replay of 2.5 min, where a copy takes about 1 min. All others need a copy anyway.</summary>
     [Fact]
-    public void A_planted_limit_that_waits_too_long_is_lowered()
+    public void The_tail_decides_where_the_mean_hardly_moves_and_the_defaults_behind_it_are_named()
     {
-        var study = StudyOf(
-            """
-            "catchup_rate": "900/s", "no_progress_rounds": 24, "volume_bytes": "1GiB", "wal_capacity_bytes": "1TiB",
-            "reservation_ttl": "none"
-            """,
-            "10s");
-        Assert.Equal("lower to 6", LimitText.Advice(Of(study, V2Limit.Progress)));
+        const string Outages = """{ "choice": { "values": ["10min", "5h"], "weights": [1, 49] } }""";
+        var study = StudyOf(""" "retention_bytes": "4GiB" """, Outages);
+        var curve = Of(study, V2Limit.Retention).Curve!;
+        Assert.Equal(Measure.Tail, curve.FaultOf(curve.TooHigh));
+
+        const string Range = """{ "log_uniform": ["10s", "30min"] }""";
+        MessageAssert.Names(LimitText.Urgent(StudyOf(""" "replicas": 2 """, Range)).Single(), "default catchup_rate");
+        Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
     /// <summary>The WAL of a copy does not fit the device, and the replay after it needs more than 32 rounds.</summary>
     [Fact]
-    public void Two_limits_that_hide_each_other_must_both_move()
+    public void A_device_that_hides_a_limit_grows_with_it()
     {
-        var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "10min");
-        MessageAssert.InOrder(
-            Assert.Single(LimitText.Cure(study)), "Set the round limit to", "and the WAL device to", "falls from 100 % to 0 %",
-            "Both must move: the round limit alone leaves 100 % and the WAL device alone leaves 100 %");
+        var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
+        Assert.Equal("wal_capacity_bytes=64GiB max_rounds=128", Advice(study));
+        Assert.Equal([1, 0], study.Confirmed.Select(side => side[Measure.NotRecovered]));
+    }
+
+    /// <summary>One outage in 600 needs a replay of 2.5 h, so 2,000 scenarios have about three of them.</summary>
+    [Fact]
+    public void A_limit_in_doubt_gets_more_scenarios_or_no_advice()
+    {
+        static ValueCurve CurveWith(int most)
+        {
+            var config = ConfigOf(
+                """ "retention_bytes": "256GiB", "wal_capacity_bytes": "1TiB", "volume_bytes": "4TiB" """,
+                """{ "choice": { "values": ["10h", "1s"], "weights": [1, 600] } }""");
+            return new LimitTrials(config.EndingAt(most), Design.Of(ProtocolVersion.V2), 2_000, default).CurveOf(V2Limit.Expiry, []);
+        }
+
+        Assert.True(CurveWith(2_000) is { IsInDoubt: true, Move: null });
+        Assert.True(CurveWith(1_000_000) is { Move.Value: 4 * 3600, Points: [{ Scenarios: > 2_000 and < 100_000 }, ..] });
     }
 
     [Fact]
@@ -75,12 +129,33 @@ public sealed class LimitStudyTests
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """);
-        Assert.Equal("raise to 8", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
+        Assert.Equal("raise to 32", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
     }
+
+    [Fact]
+    [Heavy]
+    public void Ten_seeds_agree_to_within_one_step()
+    {
+        var reached = Enumerable.Range(101, 10)
+            .SelectMany(seed => LimitStudy.Of(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
+            .Where(found => found.Advice != LimitAdvice.NotReached);
+        Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
+        {
+            var places = same.Select(found => found.Curve?.Points.IndexOf(found.Curve.Advised) ?? 0).ToList();
+            Assert.True(same.DistinctBy(found => found.Advice).Count() == 1, $"{same.Key}: {string.Join(", ", same.Select(LimitText.Advice))}");
+            Assert.InRange(places.Max() - places.Min(), 0, 1);
+        });
+    }
+
+    private static string Advice(LimitStudy study) => string.Join(' ', study.Moves);
 
     private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Limits.Single(found => found.Limit == limit);
 
-    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.Of(
-        Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": "{{outage}}" } """),
-        new SavedTrials(), default)!;
+    private static SweepConfig Shipped(string name, params string[] changes) => ConfigReader.LoadChanged(
+        Golden.PathOf($"configs/{name}.json"), [.. changes.Select(one => new ConfigChange("--set", one.Split('=')[0], one.Split('=')[1]))]);
+
+    private static SweepConfig ConfigOf(string parameters, string outage) =>
+        Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": {{outage}} } """);
+
+    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.Of(ConfigOf(parameters, outage), new(), default)!;
 }

@@ -2,7 +2,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>V2's boundaries: for each, its finding and two charts over its ratio, with a curve for each version.</summary>
+/// <summary>V2's boundaries: for each, its finding and its charts.</summary>
 internal sealed class BoundaryFigure : Figure
 {
     private const double _findingStepPx = 18;
@@ -26,7 +26,7 @@ internal sealed class BoundaryFigure : Figure
                 var y = firstLinePx;
                 DrawLines(canvas, lines, "headline", MarginPx, _findingStepPx, ref y);
             });
-            var place = new PanelRows(row.Charts.Count, IsNarrow ? 1 : 2, topPx + (lines.Count * _findingStepPx), WidthPx)
+            var place = new PanelRows(row.Charts.Count, IsNarrow ? 1 : row.Charts.Count, topPx + (lines.Count * _findingStepPx), WidthPx)
             {
                 GapPx = 72,
                 AbovePx = finding.Length == 0 ? 22 : 32,
@@ -53,8 +53,8 @@ internal sealed class BoundaryFigure : Figure
 
     private Panel PanelOf(Chart chart, BoxPx box)
     {
-        var namesAt = chart.PlaceNames(box);
-        _named.UnionWith(chart.Series.Where((_, index) => namesAt[index] is not null).Select(curve => curve.Label));
+        var namesAt = chart.Series.Count > 1 ? chart.PlaceNames(box) : null;
+        _named.UnionWith(chart.Series.Where((_, index) => namesAt?[index] is not null).Select(curve => curve.Label));
         return chart.PanelIn(box, namesAt);
     }
 }

@@ -1,0 +1,84 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>"Replay or copy?": how often a replay is faster, how often each version chooses it, and how many rebuilds were needless.</summary>
+internal static class ChoiceRow
+{
+    internal const string Name = "replay_or_copy";
+
+    private const int _leastScenarios = 30, _greyStyle = 5;
+
+    /// <summary>Null if the missed WAL hardly varies.</summary>
+    internal static BoundaryRow? Of(ReplayOrCopy counts, ProtocolVersion main, IReadOnlyList<ProtocolVersion> sweep)
+    {
+        List<int> ranges = [.. Enumerable.Range(0, counts.Scenarios.Length).Where(range => counts.Scenarios[range] >= _leastScenarios)];
+        if (ranges.Count < 3)
+        {
+            return null;
+        }
+
+        List<ChartPoint> Shares(int[] some) => ranges.ConvertAll(at => Share(ReplayOrCopy.Ratios[at], some[at], counts.Scenarios[at]));
+        Series Look(ProtocolVersion version) => BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
+        var faster = new Series("a replay is faster", _greyStyle, Shares(counts.Faster));
+        var replays = new BoundaryChart(
+            "replays", "Replicas that replay", AxisUnit.None,
+            [faster, .. counts.Versions.OrderBy(one => one.Version != main).Select(one => Look(one.Version) with { Points = Shares(one.Replays) })]);
+        var needless = new BoundaryChart(
+            "needless_rebuilds", "Rebuilds that a replay would beat", AxisUnit.None,
+            [
+                .. from one in counts.Versions
+                   where one.Rebuilds.Sum() >= _leastScenarios
+                   select Look(one.Version) with { Points = [Share(double.NaN, one.Needless.Sum(), one.Rebuilds.Sum())] },
+            ]);
+
+        // The area under the first curve is shaded, so the others have no bands.
+        var chart = replays.OverRatio("missed WAL ÷ size of the volume", isLinear: false);
+        Series Shaded(Series curve, int index) =>
+            curve with { Points = [.. curve.Points.Select(point => point with { Band = index == 0 ? new(0, point.Y) : null })] };
+        chart = chart with { Series = [.. chart.Series.Select(Shaded)] };
+        var caption = "In the grey area, a forced replay beats a forced copy." + string.Concat(
+            from curve in needless.Curves
+            where curve.Version == main
+            select $" A replay would have been faster in {NumberText.Percent(curve.Points[0].Y)} of {main.Label}'s rebuilds.");
+        return new(Name, Title(faster.Points), caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
+    }
+
+    private static ChartPoint Share(double at, int count, int scenarios) =>
+        new(at, (double)count / scenarios, Proportion.Wilson(count, scenarios)) { Scenarios = scenarios };
+
+    /// <summary>Names the ratio at which the two ways come closest to breaking even.</summary>
+    private static string Title(IReadOnlyList<ChartPoint> faster)
+    {
+        var lastWon = faster.ToList().FindLastIndex(point => point.Y > 0.5);
+        if (lastWon < 0 || lastWon == faster.Count - 1)
+        {
+            return $"For the WAL that these replicas miss, a {(lastWon < 0 ? "copy" : "replay")} is usually faster";
+        }
+
+        return "A rebuild pays once the missed WAL " + faster.Skip(lastWon).Take(2).MinBy(point => Math.Abs(point.Y - 0.5)).X switch
+        {
+            1 => "is about as large as the volume",
+            < 1 and var share => $"is about {NumberText.ExactPercent(share)} of the volume",
+            var times => $"is about {NumberText.Plain(times)} times the volume",
+        };
+    }
+
+    private static Chart Bars(BoundaryChart shares)
+    {
+        var (rows, axis) = (shares.Curves.Count, new Axis("share", "share of its rebuilds", AxisUnit.None, AxisScale.Linear, 0, 1, 1));
+        static string Text(Series one) => $"{one.Label}: {NumberText.Percent(one.Points[0].Y)}";
+        static Bar BarOf(Series one, int row) =>
+            new(row, 0, one.Points[0].Y, VersionTheme.FillOf(one.Style)) { Thickness = 0.24, Tooltip = Text(one) };
+        var names = new ChartAxis(new("row", "", AxisUnit.None, AxisScale.Linear, 0, rows, 1)) { Title = "", LabelOf = null };
+        return new(ChartAxis.InQuarters(axis), names, [])
+        {
+            Heading = shares.Heading,
+            Bars = [.. shares.Curves.Select(BarOf)],
+            Labels = [.. shares.Curves.Select((one, row) => new ChartLabel(0, rows - row - 0.4, Text(one), Anchor.Start))],
+        };
+    }
+}

@@ -1,0 +1,120 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Charts over a ratio: V2 with a rule and without it, and the versions when writes outrun the replay.</summary>
+internal sealed class RuleRows(LimitStudy study, SavedTrials saved, CancellationToken stop)
+{
+    internal const string Chase = "chase";
+
+    /// <summary>A colour that none of the four main versions has.</summary>
+    private const int _liftedStyle = 6;
+
+    private const int _leastPoints = 3;
+
+    /// <summary>Null if the ratio hardly varies, or if the chart would not show the finding.</summary>
+    internal BoundaryRow? Of(LimitFinding found)
+    {
+        var (limit, design) = (found.Limit, Design.Of(study.Version).With(found.Limit.Setup));
+        var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
+        var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift)], saved, stop);
+        var (with, without) = (sides[0], sides[1]);
+        var (gains, price) = (found.Buys.Take(limit == V2Limit.Progress ? 2 : 1).ToList(), found.Costs.FirstOrDefault(Measure.NotRecovered));
+        var (quoted, isKept) = (Quoted(with), found is { Advice: LimitAdvice.Keep, Buys: [_, ..] });
+        var harmed = Enumerable.Range(0, with.Count).Where(at => with[at].IsWorseThan(without[at], price) && found.Costs.Count > 0)
+            .OrderBy(at => without[at][price] - with[at][price]).Take(1).ToList();
+        if (with.Count < _leastPoints || (!isKept && harmed is []) || gains.Take(1).Any(one => !without[quoted].IsWorseThan(with[quoted], one)))
+        {
+            return null;
+        }
+
+        string[] names = limit == V2Limit.FullDevice ? ["give up", "block writes"] : ["with the rule", "without it"];
+        Series[] looks =
+        [
+            BoundaryChart.LookOf(ProtocolVersion.V2, []) with { Label = names[0], Version = study.Version, Emphasis = Series.Main },
+            new(names[1], _liftedStyle, []) { Version = study.Version },
+        ];
+        string Effect(string verb, List<Measure> measures, int at) => $"At {NumberText.Plain(with[at].At)}, it {verb} " + DisplayText.Listed(
+            measures.Select(one => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}")) + ".";
+        var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
+        string?[] caption =
+            [isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted), .. harmed.Select(at => Effect("raises", [price], at))];
+        var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
+        var row = Row(kind, [.. gains.Union([price])], [.. looks.Zip(sides)], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
+        return row with
+        {
+            Name = limit.Name,
+            Title = title,
+            Text = string.Join(' ', caption.OfType<string>()),
+            Origin = limit == V2Limit.Grant ? $"{study.Version.Label} in scenarios that need a copy"
+                : limit == V2Limit.Progress ? $"{study.Version.Label} without a round limit"
+                : $"{study.Version.Label}, but keeping all WAL that a replica lacks",
+            Setup = limit.Setup.Spelled,
+        };
+    }
+
+    /// <summary>Null unless the sweep has V1.5, and writes outrun the replay in some of its scenarios.</summary>
+    internal BoundaryRow? OfChase(List<ProtocolVersion> versions)
+    {
+        var specs = study.Config.Specs.For(study.Version);
+        var canOutrun = specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
+        if (!canOutrun || !versions.Contains(ProtocolVersion.V15))
+        {
+            return null;
+        }
+
+        var lines = RatioCurves.Of(study, BoundaryKind.ReplayRate, versions.ConvertAll(Design.Of), saved, stop);
+        if (lines[0] is not { Count: >= _leastPoints } first || first[^1].At < 1)
+        {
+            return null;
+        }
+
+        var (quoted, blocked, stranded) = (Quoted(first), Measure.Blocked, Measure.NotRecovered);
+        StudyPoint Under(ProtocolVersion version) => lines[versions.IndexOf(version)][quoted];
+        var (old, own, name) = (Under(ProtocolVersion.V15), Under(study.Version), study.Version.Label);
+        var finding = (old.IsWorseThan(own, blocked) && old[blocked] > 2 * own[blocked], own[stranded] > 0.5) switch
+        {
+            (true, true) => $"V1.5 blocks them and {name} gives up",
+            (true, false) => $"V1.5 blocks them and {name} recovers",
+            (false, true) => $"{name} gives up",
+            _ => $"{name} still recovers most replicas",
+        };
+        var times = DisplayText.Listed(versions.Select(one => $"{blocked.Text(Under(one)[blocked])} under {one.Label}"));
+        var endless = old[stranded] > 0.5 && old[blocked] > (2 * own[blocked]) + 60 ? " V1.5 keeps trying until the trial ends." : "";
+        var caption = $"At a ratio of {NumberText.Plain(own.At)}, writes are blocked for {times}.{endless}";
+        var looks = versions.Select(one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
+        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. looks.Zip(lines).OrderBy(one => one.First.Emphasis is null)], _ => quoted) with
+        {
+            Name = Chase,
+            Title = $"When writes outrun the replay, {finding}",
+            Text = caption,
+            Origin = "Slowing writes by half counts as blocking them for half the time",
+        };
+    }
+
+    /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>
+    private static int Quoted(List<StudyPoint> points) =>
+        points.FindIndex(point => point.At > 1) is >= 0 and var beyond ? (beyond + points.Count) / 2 : points.Count - 1;
+
+    /// <summary>The charts without their words. In each, the point that the caption quotes gets a dot.</summary>
+    private static BoundaryRow Row(
+        BoundaryKind kind, List<Measure> measures, List<(Series, List<StudyPoint>)> lines, Func<Measure, int> quotedOf)
+    {
+        Chart Draw(BoundaryChart chart, Measure measure)
+        {
+            Series Dotted(Series curve) => curve with
+            {
+                Points = [.. curve.Points.Select((point, at) => at == quotedOf(measure) ? point with { Tooltip = curve.Label } : point)],
+            };
+            return (chart with { Curves = [.. chart.Curves.Select(Dotted)] }).Over(kind);
+        }
+
+        var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, lines));
+        return new("", "", "", plotted, [.. plotted.Zip(measures, Draw)]) { Kind = kind };
+    }
+}

@@ -1,0 +1,81 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>What a number buys and what it costs, over its values.</summary>
+internal static class ValueRow
+{
+    private const double _headroom = 0.25;
+
+    internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
+    {
+        var (gain, price) = (curve.FaultOf(curve.TooLow), curve.FaultOf(curve.TooHigh) ?? Measure.WalKept);
+        var isRetention = found.Limit == V2Limit.Retention;
+        var measures = new[] { isRetention ? Measure.CaughtUp : null, gain ?? Measure.Mean, price }.OfType<Measure>().Distinct().ToList();
+        var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
+        { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
+        var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, (look, curve.Points)));
+        var finite = curve.Others.FindAll(move => double.IsFinite(move.Value));
+        return new(found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, plotted.ConvertAll(one => Draw(one, curve)))
+        {
+            Kind = BoundaryRow.KindOf(found.Limit),
+            Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
+                + (finite.Count == 0 ? "" : $", after setting {LimitText.Moves(finite)}")
+                + (finite.Count == curve.Others.Count ? "" : ", without the limits that would hide this one")
+                + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
+            Setup = string.Join(' ', curve.Others),
+        };
+    }
+
+    /// <summary>Such as "Raise the round limit to 128."</summary>
+    internal static string Instruction(LimitFinding found) => LimitText.Advice(found).Split(' ', 2) switch
+    {
+        _ when found.Curve!.IsInDoubt => $"There are too few scenarios to choose the {found.Limit.Label}.",
+        [var verb, var value] => $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.Curve.Keeps ? "at " : "")}{value}.",
+        _ => $"Any {found.Limit.Label} in the config will do.",
+    };
+
+    /// <summary>The numbers that rule out less and more, as sentences.</summary>
+    internal static IEnumerable<string> Reasons(ValueCurve curve)
+    {
+        string Sentence(Measure measure, params StudyPoint[] points) => $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
+        if (curve.TooLow is not null || curve.TooHigh is null)
+        {
+            var measure = curve.FaultOf(curve.TooLow) ?? Measure.Mean;
+            yield return Sentence(measure, curve.TooLow ?? curve.Points[0], curve.Advised, curve.TooHigh ?? curve.Points[^1]);
+        }
+
+        if (curve.TooHigh is { } high && curve.FaultOf(high) != curve.FaultOf(curve.TooLow))
+        {
+            yield return Sentence(curve.FaultOf(high)!, curve.Advised, high);
+        }
+    }
+
+    private static string Caption(LimitFinding found, ValueCurve curve) => string.Join(' ', Reasons(curve).Prepend(Instruction(found)));
+
+    /// <summary>The values are equally spaced. A dot marks the config's own, and a line the advised one.</summary>
+    private static Chart Draw(BoundaryChart plotted, ValueCurve curve)
+    {
+        string Text(double value) => LimitText.ValueOf(new(curve.Setting, value));
+        double PlaceOf(double value) => curve.Points.FindIndex(point => point.At == value) + 0.5;
+        var axis = ChartAxis.OfNames(SettingNames.Of(curve.Setting), curve.Points.Select(point => Text(point.At)));
+        var chart = plotted.On(axis, PlaceOf, _headroom);
+        var ((least, most), advised) = (curve.Own, PlaceOf(curve.Advised.At));
+        string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
+            : least == most ? "yours"
+            : point.X == PlaceOf(least) ? "min" : "max";
+        List<Series> series = [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
+        ChartLabel Label(ChartPoint point) =>
+            new(point.X, point.Y, point.Tooltip!, point.X > 0.8 * curve.Points.Count ? Anchor.End : Anchor.Start);
+        var own = series.SelectMany(one => one.Points).Where(point => point.Tooltip is not null).Select(Label);
+        var mark = new ChartLabel(
+            advised, chart.Y.Axis.Max, $"{(curve.Keeps ? "keep" : "use")} {Text(curve.Advised.At)}",
+            advised > 0.5 * curve.Points.Count ? Anchor.End : Anchor.Start)
+        { IsBelow = true };
+        return curve.IsInDoubt || (curve.Keeps && least < most)
+            ? chart with { Series = series, Labels = [.. own] }
+            : chart with { Series = series, Labels = [.. own, mark], VerticalLines = [(advised, Theme.BandStyle)] };
+    }
+}

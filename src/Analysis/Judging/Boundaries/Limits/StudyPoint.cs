@@ -1,0 +1,56 @@
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>The results of a <see cref="TrialSample"/>, small enough to save. <c>At</c> is a setting's value, or a ratio.</summary>
+internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
+{
+    /// <summary>A measure is about as good as another up to this share more, plus its <see cref="LeastGap"/>.</summary>
+    private const double _margin = 0.15;
+
+    public static List<Measure> OfSafety { get; } = [.. Measure.OfTrials.Where(one => one.Topic == Topic.Safety)];
+
+    /// <summary>What advice goes by, the most important first.</summary>
+    public static List<Measure> Criteria { get; } =
+        [.. OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail, Measure.WalKept, Measure.CaughtUp];
+
+    public static List<Measure> Measures { get; } = [.. Criteria, Measure.Sent, Measure.WithoutWrites];
+
+    public double this[Measure measure] => Estimate(measure).Value;
+
+    public static TrialSample NewSample(int scenarios) => new(scenarios, skipsBestEffort: false, Measure.Sent);
+
+    public static StudyPoint Of(TrialSample sample, double at = 0) =>
+        new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);
+
+    public static double MarginOf(Measure measure, double best) => (_margin * best) + LeastGap(measure);
+
+    public static List<StudyPoint> ReadAll(BinaryReader reader) =>
+        reader.ReadEach(_ => new StudyPoint(reader.ReadDouble(), reader.ReadInt32(), reader.ReadAll<Measured>()));
+
+    public static void WriteAll(BinaryWriter writer, List<StudyPoint> points) => writer.WriteEach(points, point =>
+    {
+        writer.Write(point.At);
+        writer.Write(point.Scenarios);
+        writer.WriteAll<Measured>(point.Values);
+    });
+
+    public Measured Estimate(Measure measure) => Values[Measures.IndexOf(measure)];
+
+    /// <summary>A time of "never" is left to the share that does not recover.</summary>
+    public bool IsWorseThan(StudyPoint other, Measure measure) =>
+        double.IsFinite(this[measure]) && this[measure] - other[measure] > MarginOf(measure, other[measure]);
+
+    /// <summary>Whether it is better in the first of the criteria in which they differ.</summary>
+    public bool Beats(StudyPoint other) =>
+        Criteria.Find(one => IsWorseThan(other, one) || other.IsWorseThan(this, one)) is { } first && this[first] < other[first];
+
+    private static double LeastGap(Measure measure) => measure.Topic switch
+    {
+        Topic.Safety => 0,
+        Topic.Wal => 1 << 30,
+        _ => measure.Statistic is null ? 0.001 : 2,
+    };
+}

@@ -1,0 +1,144 @@
+using System.Text.Json.Nodes;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Boundaries;
+
+/// <summary>Finds every point of v2-chart-points.csv again, in the rows of ordinary sweeps with variants.</summary>
+public sealed class ChartPointTests
+{
+    private const int _count = 10_000;
+
+    private static readonly string[] _inputs =
+    [
+        "backlog_entries", "volume_bytes", "write_rate_per_s", "catchup_rate_per_s", "rebuild_rate_bytes_per_s", "wal_capacity_bytes",
+        "retention_bytes",
+    ];
+
+    /// <summary>What docs/boundaries.md says that each rule's second line changes.</summary>
+    private static readonly Dictionary<string, string> _lifts = new()
+    {
+        ["full_device"] = "retention=v1_5",
+        ["no_progress_rounds"] = "no_progress_rounds=none",
+        ["rebuild_grant"] = "rebuild_grant=v1_5",
+    };
+
+    [Fact]
+    [Heavy]
+    public void Each_curve_is_that_of_a_sweep_with_variants()
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", $"{_count}", "--no-slides", "--out", folder.Path);
+        var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
+        string[] numbers = ["retention_bytes", "max_rounds", "reservation_ttl"], overRatios = ["chase", .. _lifts.Keys];
+        Assert.All([.. numbers, .. overRatios, "replay_or_copy"], name => Assert.NotEmpty(charts[name]));
+        Assert.All(numbers, name => CheckValues([.. charts[name]]));
+        Assert.All(overRatios, name => CheckRanges([.. charts[name]]));
+        CheckChoices([.. charts["replay_or_copy"]]);
+    }
+
+    /// <summary>NaN if the row does not count.</summary>
+    internal static double ValueOf(string measure, Row row) => measure switch
+    {
+        "losses" => Math.Sign(row.Number("lost_entries")),
+        "not_recovered" => row["ended"] == "completed" ? 0 : 1,
+        "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
+        _ => Optional(row, measure[..^"_mean".Length]),
+    };
+
+    internal static List<Row> RowsOf(string config, string[] changes, string[] inputs)
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
+        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
+        return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
+    }
+
+    private static double Optional(Row row, string column) => row[column] == "NULL" ? double.NaN : row.Number(column);
+
+    private static void Check(Row point, IEnumerable<double> values)
+    {
+        var mean = values.Where(double.IsFinite).Average();
+        Assert.True(Math.Abs(point.Number("value") - mean) <= 1e-9 * (1 + mean), $"{string.Join(' ', point.Values)}: the rows give {mean}");
+    }
+
+    private static void CheckValues(List<Row> points)
+    {
+        var setting = ParameterSpace.Find(points[0]["chart"])!;
+        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}";
+        var rows = Run(points.Select(DesignOf));
+        foreach (var point in points)
+        {
+            Check(point, rows[DesignOf(point)].Take((int)point.Number("scenarios")).Select(row => ValueOf(point["measure"], row)));
+        }
+    }
+
+    private static void CheckRanges(List<Row> points)
+    {
+        var isOfCopies = points[0]["chart"] == "rebuild_grant";
+        string DesignOf(Row point) => point["line"] switch
+        {
+            "without it" or "block writes" => $"{point["changes"]} {_lifts[point["chart"]]}",
+            "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
+            var version => version,
+        };
+        double RatioOf(Row row)
+        {
+            var (load, device) = (row.Number("write_rate_per_s") / row.Number("catchup_rate_per_s"), row.Number("wal_capacity_bytes"));
+            var needsCopy = 4096 * Optional(row, "backlog_entries") > Math.Min(device, row.Number("retention_bytes"));
+            var written = 4096 * row.Number("write_rate_per_s") * row.Number("volume_bytes") / row.Number("rebuild_rate_bytes_per_s");
+            return !isOfCopies ? load : needsCopy && load < 0.5 ? ((4 << 20) + written) / device : double.NaN;
+        }
+
+        var rows = Run(points.Select(DesignOf).Append("v2"));
+        var (ratios, edges) = (rows["v2"].ConvertAll(RatioOf), RatioCurves.EdgesOf(isOfCopies ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate));
+        foreach (var point in points)
+        {
+            var (from, to) = (edges.Last(edge => edge < point.Number("x")), edges.First(edge => edge > point.Number("x")));
+            var inRange = rows[DesignOf(point)].Where((_, at) => ratios[at] >= from && ratios[at] < to).Take(300).ToList();
+            Assert.Equal(point.Number("scenarios"), inRange.Count);
+            Check(point, inRange.Select(row => ValueOf(point["measure"], row)));
+        }
+    }
+
+    private static void CheckChoices(List<Row> points)
+    {
+        const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
+        const string Copy = "recoverability=v1";
+        var rows = Run([Replay, Copy, "v1_5", "v2", "v2_amended"]);
+        static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
+        double Faster(int at) => rows[Replay][at]["path"] == "catchup" && TimeOf(rows[Replay][at]) < TimeOf(rows[Copy][at]) ? 1 : 0;
+        double Ratio(int at) => 4096 * Optional(rows[Replay][at], "backlog_entries") / rows[Replay][at].Number("volume_bytes");
+        var counted = Enumerable.Range(0, _count).Where(at => Ratio(at) > 0 && (Faster(at) > 0 || double.IsFinite(TimeOf(rows[Copy][at]))));
+        var ranges = counted.ToLookup(at => ReplayOrCopy.Ratios.MinBy(middle => Math.Abs(Math.Log(Ratio(at) / middle))));
+        foreach (var point in points)
+        {
+            var own = rows.GetValueOrDefault(point["line"]);
+            bool IsRebuilt(int at) => own![at]["path"].EndsWith("rebuild", StringComparison.Ordinal) && double.IsFinite(TimeOf(own[at]));
+            Check(point, point["measure"] == "needless_rebuilds" ? counted.Where(IsRebuilt).Select(Faster)
+                : ranges[point.Number("x")].Select(at => own is null ? Faster(at) : own[at]["path"] is "catchup" or "no_gap" ? 1 : 0));
+        }
+    }
+
+    /// <summary>The rows of each design: a version's name, or V2's changes as key=value.</summary>
+    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs)
+    {
+        var names = designs.Distinct().Index().ToDictionary(one => one.Item, one => one.Item.Contains('=') ? $"d{one.Index}" : one.Item);
+        static JsonNode VariantOf(string design, string name)
+        {
+            var variant = new JsonObject { ["name"] = name, ["of"] = "v2" };
+            foreach (var change in design.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')))
+            {
+                var section = variant[Rule.Find(change[0]) is null ? "parameters" : "rules"] ??= new JsonObject();
+                section[change[0]] = change[1];
+            }
+
+            return variant;
+        }
+
+        JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
+        var rows = RowsOf("boundaries", [$"count={_count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
+        return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
+    }
+}
