@@ -10,7 +10,9 @@ internal static class BoundarySlide
 {
     internal static string FileOf(BoundaryKind kind) => FileOf(BoundaryVerdict.NameOf(kind));
 
-    /// <summary>Each of the four ratios names one slide, which is a number's curve if there is one. The others have their own names.</summary>
+    /// <summary>
+    /// Each of the four ratios names one slide, which is a number's curve if there is one. The others have their own names.
+    /// </summary>
     internal static IEnumerable<(string File, Slide Slide)> All(SweepFindings findings) =>
         from row in findings.BoundaryRows
         let isMain = row.Kind is not null && row == findings.BoundaryRows.FindLast(other => other.Kind == row.Kind)
@@ -33,14 +35,14 @@ internal static class BoundarySlide
 
         var charts = new SlideCharts(row.Charts)
         {
-            Legend = [.. row.Named.Select(curve => (curve.Label, curve.LineStyle))],
+            Legend = [.. row.Named.Select(curve => (curve.Label, curve.LineStyle)), .. row.Legend],
             Finish = row.Named.Count == 0 ? null : NameCurves,
         };
         var origin = row.IsCounted ? row.Origin : $"{findings.Config.Name} · {row.Origin}";
-        return new(row.Title, row.Name == ChoiceRow.Name ? origin : $"{origin.TrimEnd('.')}. Shaded: 95 % interval.", charts.Draw)
+        return new(row.Title, row.Name is ChoiceRow.Name or ExampleRow.Name ? origin : $"{origin.TrimEnd('.')}. Shaded: 95 % interval.",
+            charts.Draw)
         {
             Caption = row.Text,
-            IsBlank = row.IsCounted && findings.Limits is { Limits.Count: > 0 },
         };
     }
 

@@ -1,6 +1,10 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Text;
+using WalSweep.Sweep.Space;
+using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Slides;
 
@@ -17,10 +21,24 @@ internal static class MapSlide
 
     internal static Slide? OfSweep(SweepFindings findings) =>
         RegionSection.FirstMap(findings) is { } map && OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp) is var row
-            ? Of(row.WithoutFlatMaps().Merged(), row.IsFlat)
+            ? Of(row.WithoutFlatMaps().Merged(), row.IsFlat)! with { Caption = Ranges(findings, map.Map) }
             : null;
 
     internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
+
+    /// <summary>The main ranges that each point of the map averages over.</summary>
+    private static string Ranges(SweepFindings findings, SweepMap map)
+    {
+        var specs = findings.Config.Specs;
+        var others = specs.Varied.Where((_, index) => !map.X.Reads(index) && !map.Y.Reads(index)).ToList();
+        ParameterDefinition[] main = [RetentionBytes, RecoveryParameters.VolumeBytes, CatchupRate, WalCapacityBytes];
+        string Range(ParameterDefinition one) =>
+            $"{SettingNames.Of(one)} {Value(one, specs.Support(one).Min)} to {Value(one, specs.Support(one).Max)}";
+        static string Value(ParameterDefinition of, double value) => NumberText.Value(value, MapPlan.UnitOf(of.Unit));
+        List<string> named = [.. main.Intersect(others).Select(Range)];
+        var more = others.Count > named.Count ? $", and {others.Count - named.Count} more" : "";
+        return named.Count == 0 ? "" : $"Also swept: {string.Join(", ", named)}{more}.";
+    }
 
     private static Slide? Of(MapRow? row, bool isFlat = false) => row is null
         ? null

@@ -1,3 +1,5 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
@@ -45,16 +47,24 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>The places in the order of the story. Each takes the first of its slides that the sweep has.</summary>
-    private static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
+    /// <summary>At most ten slides, in the order of the story. What the sweep does not reach is left out.</summary>
+    internal static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
     {
-        string[][] places =
-        [
-            [_answer], [_cluster, _regions], [_loss],
-            .. BoundarySlide.All(report.Findings()).Select(one => new[] { one.File }),
-            report.Answer().OwnSection == SettingSection.Id ? [_knobs, _changes] : [_changes],
-        ];
-        var named = slides.Where(one => !one.Slide.IsBlank).ToDictionary();
-        return [.. places.SelectMany(names => names.Where(named.ContainsKey).Take(1)).Select(name => named[name])];
+        var (findings, named) = (report.Findings(), slides.ToDictionary());
+        Slide? First(params string[] names) =>
+            names.Select(name => named.GetValueOrDefault(name)).FirstOrDefault(one => one is { IsBlank: false });
+        Slide? Drawn(BoundaryRow? row) => row is null ? null : BoundarySlide.Of(findings, row);
+        Slide? Row(params string[] names) => Drawn(findings.BoundaryRows.Find(row => names.Contains(row.Name)));
+        Slide?[] limits = findings.Limits is { Limits.Count: > 0 } study
+            ?
+            [
+                Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(V2Limit.Retention.Name),
+                Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), Drawn(ValueRow.OfBudgets(study)),
+                Row(V2Limit.Grant.Name),
+            ]
+            : [.. findings.BoundaryRows.Select(Drawn)];
+        var last = report.Answer().OwnSection == SettingSection.Id ? First(_knobs, _changes) : First(_changes);
+        Slide?[] story = [First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), .. limits, First(_loss), last];
+        return [.. story.OfType<Slide>()];
     }
 }

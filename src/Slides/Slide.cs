@@ -18,7 +18,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
 
-    /// <summary>Whether its maps have a single colour each, or its limit is not reached. The review then leaves it out.</summary>
+    /// <summary>Whether its maps have a single colour each. The review then leaves it out.</summary>
     internal bool IsBlank { get; init; }
 
     /// <summary>At most two lines below the picture. A longer text gets smaller type.</summary>

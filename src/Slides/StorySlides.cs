@@ -10,22 +10,33 @@ namespace WalSweep.Slides;
 /// <summary>The slides with the answer, the lost writes and what to change. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
+    private const int _lettersInTwoLines = 260;
+
     internal static Slide? Loss(SweepReport report) =>
         report.Safety()?.Loss is { } loss ? new(loss.Title, loss.Setting, (canvas, box) => Draw(loss, canvas, box)) : null;
 
-    /// <summary>It is the first slide, so it says what the variants are.</summary>
+    /// <summary>It is the first slide, so it says what the variants are, if there is room.</summary>
     internal static Slide? Answer(SweepReport report)
     {
         var (findings, answer) = (report.Findings(), report.Answer());
-        var definitions = string.Join(' ', findings.Versions.OfType<Variant>().Select(VariantText.Definition));
-        return answer.Table is null ? null : TableSlide.Of(
-            answer.Headline, $"{MapFigures.Subtitle(findings)}. {ControlPlaneShare.Assumption(findings)}", answer.Table,
-            [.. answer.Warnings.Append(definitions).Where(note => note.Length > 0)], answer.SmallTables);
+        var definitions = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
+        var caption = "";
+        foreach (var sentence in answer.Sentences.Skip(1).Concat(answer.Warnings).Concat(definitions.Count > 2 ? [] : definitions))
+        {
+            caption += caption.Length + sentence.Length <= _lettersInTwoLines ? $"{sentence} " : "";
+        }
+
+        var origin = $"{MapFigures.Subtitle(findings)}. {ControlPlaneShare.Assumption(findings)}";
+        return answer.Table is null ? null : TableSlide.Of(answer.Sentences[0], origin, answer.Table) with { Caption = caption.TrimEnd() };
     }
 
-    internal static Slide? Changes(SweepReport report) => ChangeSection.Of(report.Findings(), report.Answer()) is { } section
-        ? TableSlide.Of(section.Paragraphs[0], MapFigures.Subtitle(report.Findings()), section.Tables[0], section.Remarks, [])
-        : null;
+    internal static Slide? Changes(SweepReport report)
+    {
+        var origin = $"{report.Findings().Config.Name} · We assume that the catch-up rate is a throttle on replay, not the limit of a replica's disk.";
+        return ChangeSection.Of(report.Findings()) is { } section
+            ? TableSlide.Of(section.Paragraphs[0], origin, section.Tables[0]) with { Caption = section.Remarks[0] }
+            : null;
+    }
 
     private static void Draw(LossStory loss, SKCanvas canvas, SKRect box)
     {

@@ -5,7 +5,7 @@ using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
-/// <summary>A table of the page as a slide, with notes below it. It takes the largest type that fits.</summary>
+/// <summary>A table of the page as a slide. It takes the largest type that fits.</summary>
 internal static class TableSlide
 {
     private const float _largestPx = 36, _smallestPx = 14, _lineFactor = 1.25f, _paddingFactor = 0.3f;
@@ -13,33 +13,16 @@ internal static class TableSlide
 
     private static readonly SKColor _broken = SKColor.Parse(Palette.VermillionText(isDark: false));
 
-    /// <summary>The <paramref name="small"/> tables stand side by side below the main one.</summary>
-    internal static Slide Of(
-        string title, string origin, ReportTable table, IReadOnlyList<string> notes, IReadOnlyList<ReportTable> small) =>
-        new(title, origin, (canvas, box) =>
+    internal static Slide Of(string title, string origin, ReportTable table) => new(title, origin, (canvas, box) =>
+    {
+        var layout = new Layout(CellsOf(table), box.Width, _largestPx);
+        while (layout.SizePx > _smallestPx && !(layout.FitsWidth && layout.HeightPx <= box.Height))
         {
-            const float GapPx = 30, FirstShare = 0.43f;
-            float[] widthsPx = small.Count == 2 ? [FirstShare * box.Width, ((1 - FirstShare) * box.Width) - GapPx] : [box.Width];
-            var smallFactor = small.Count == 2 ? 0.8f : 1;
-            List<Layout> At(float sizePx) =>
-            [
-                new(CellsOf(table), notes, box.Width, sizePx),
-                .. small.Zip(widthsPx, (one, widthPx) => new Layout(CellsOf(one), [], widthPx, smallFactor * sizePx)),
-            ];
-            var layouts = At(_largestPx);
-            bool Fits() => layouts.TrueForAll(one => one.FitsWidth)
-                && layouts[0].HeightPx + layouts.Skip(1).Select(one => one.HeightPx - one.SizePx).DefaultIfEmpty().Max() <= box.Height;
-            while (layouts[0].SizePx > _smallestPx && !Fits())
-            {
-                layouts = At(layouts[0].SizePx - 1);
-            }
+            layout = new(layout.Cells, box.Width, layout.SizePx - 1);
+        }
 
-            layouts[0].Draw(canvas, box.Left, box.Top);
-            foreach (var (index, layout) in layouts.Skip(1).Index())
-            {
-                layout.Draw(canvas, box.Left + (index * (widthsPx[0] + GapPx)), box.Top + layouts[0].HeightPx);
-            }
-        });
+        layout.Draw(canvas, box.Left, box.Top);
+    });
 
     /// <summary>By line and column, with the headings first.</summary>
     private static ReportCell[][] CellsOf(ReportTable table)
@@ -57,14 +40,10 @@ internal static class TableSlide
     {
         private readonly float[] _widthsPx;
         private readonly List<string>[][] _lines;
-        private readonly List<string> _notes;
-        private readonly SlideText _note;
 
-        internal Layout(ReportCell[][] cells, IReadOnlyList<string> notes, float widthPx, float sizePx)
+        internal Layout(ReportCell[][] cells, float widthPx, float sizePx)
         {
             (Cells, SizePx) = (cells, sizePx);
-            _note = SlideTheme.Text with { SizePx = sizePx };
-            _notes = [.. notes.SelectMany(note => _note.Wrap(note, widthPx, _mostLines))];
 
             // Each column gets its longest word. The rest is shared by how much each would still need to avoid wrapping.
             float[] Widths(Func<string, IEnumerable<string>> parts) =>
@@ -91,7 +70,7 @@ internal static class TableSlide
 
         internal bool FitsWidth { get; }
 
-        internal float HeightPx => _lines.Sum(HeightOf) + ((_notes.Count + 1) * _lineFactor * _note.SizePx);
+        internal float HeightPx => _lines.Sum(HeightOf) + (SizePx / 2);
 
         internal void Draw(SKCanvas canvas, float left, float top)
         {
@@ -112,11 +91,6 @@ internal static class TableSlide
                 top += HeightOf(line);
                 paint.Color = at == 0 ? SlideTheme.Ink : SlideTheme.GridLine;
                 canvas.DrawRect(left, top - 1, _widthsPx.Sum(), 2, paint);
-            }
-
-            foreach (var (index, note) in _notes.Index())
-            {
-                _note.Draw(canvas, note, left, top + ((index + 1.6f) * _lineFactor * _note.SizePx));
             }
         }
 

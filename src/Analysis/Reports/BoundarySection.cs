@@ -30,7 +30,7 @@ internal static class BoundarySection
         var where =
             main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
-        if (study is null && verdicts.Count == 0)
+        if (study is null && verdicts.Count == 0 && findings.Limits is not { Moves: [_, ..] })
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
@@ -48,6 +48,7 @@ internal static class BoundarySection
         {
             Paragraphs = [.. LimitText.Summary(findings.Limits), .. section.Paragraphs],
             Remarks = study is null ? [] : [.. Remarks(study, rows)],
+            Commands = [.. FollowingAdvice(findings), .. section.Commands],
             Tables =
             [
                 .. study is null ? [] : new[] { LimitTable.Of(study) },
@@ -57,7 +58,8 @@ internal static class BoundarySection
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,
             Verdicts = rows.ConvertAll(row =>
-                new ReportVerdict(Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]), row.Text)),
+                new ReportVerdict(
+                    Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]), row.Text)),
             Guide =
             [
                 "An upright line marks a ratio of 1, or the advised value. Shading around a curve is its 95 % interval.",
@@ -65,6 +67,16 @@ internal static class BoundarySection
                 .. verdicts.Count == 0 ? [] : GuideToCounts(verdicts),
             ],
         };
+    }
+
+    /// <summary>A variant's own settings would override the command's.</summary>
+    private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings)
+    {
+        if (findings.Limits is { Moves: [_, ..] moves, Version.IsVariant: false })
+        {
+            var changes = string.Concat(moves.Select(move => $" --set {move.Setting.SectionKey}.{move}"));
+            yield return new("Run the sweep with this advice", $"walsweep run {findings.UsualFolder}/config.lock.json{changes}");
+        }
     }
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
@@ -135,8 +147,9 @@ internal static class BoundarySection
 
     private static ReportTable Positions(SweepFindings findings)
     {
-        string Setting(BoundaryVerdict verdict) => LimitAt(findings, verdict) is { Curve.Move: not null } found ? ValueRow.Instruction(found) : "";
-        static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(string.Join(' ', sentences).Replace('\u00a0', ' '));
+        string Setting(BoundaryVerdict verdict) =>
+            LimitAt(findings, verdict) is { Curve.Move: not null } found ? ValueRow.Instruction(found) : "";
+        static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(CsvText.Prose(string.Join(' ', sentences)));
         static Measured LimitOf(BoundaryVerdict verdict) => verdict.Boundary.Limit ?? new(double.NaN, Interval.Unbounded);
         static ReportCell Number(double ratio) => TableCells.Number(ratio, double.IsNaN(ratio) ? "–" : BoundaryVerdict.RatioText(ratio));
         return new TableColumns<BoundaryVerdict>
@@ -180,7 +193,8 @@ internal static class BoundarySection
             columns.Add(Fates.Column(outcome), Fates.Label(outcome), line => TableCells.Count(line.Sample.Outcomes[outcome]));
         }
 
-        BoundaryMeasure[] measures = [BoundaryMeasure.CaughtUp, BoundaryMeasure.NotRecovered, BoundaryMeasure.Recovery, BoundaryMeasure.Blocked];
+        BoundaryMeasure[] measures =
+            [BoundaryMeasure.CaughtUp, BoundaryMeasure.NotRecovered, BoundaryMeasure.Recovery, BoundaryMeasure.Blocked];
         foreach (var measure in measures)
         {
             var heading = measure.IsShare ? null : measure.Label;

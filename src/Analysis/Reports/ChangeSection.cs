@@ -1,85 +1,112 @@
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
+using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What to change in V2, and its price. The page and the last slide both show it. Every change has been simulated.</summary>
+/// <summary>What the proposal leaves open, and what to choose. The page and the last slide both show it.</summary>
 internal static class ChangeSection
 {
     internal const string Id = "build";
 
-    private static readonly string[][] _amendments =
-    [
-        ["keeps a fixed retention of WAL", "still limits the WAL, but reserves it as soon as a replica drops out"],
-        [
-            "gives up a slow replay and overwrites the replica, so one lost disk can lose writes",
-            "keeps replaying, and slows writes if it must",
-        ],
-        ["refuses a copy whose WAL does not fit", "still refuses it, unless slower writes make it fit"],
-        ["can be left without a primary if a disk dies", "lets a new primary wait for replicas to join before it takes writes"],
-    ];
+    private const string _free = "None found.";
 
-    private static readonly string[] _fifthAmendment = ["gives a replica up after too many failed copies", "keeps trying"];
-
-    /// <summary>With today's five rules, or with the four that a folder of Release 7 keeps.</summary>
-    internal static bool IsAmended(ProtocolVersion version) => version.Equals(Variant.V2Amended)
-        && (HasAllAmendments(version) || Design.Of(version) == Design.Of(Variant.V2Amended.AsInRelease7()));
-
-    internal static bool HasAllAmendments(ProtocolVersion version) => Design.Of(version) == Design.Of(Variant.V2Amended);
-
-    /// <summary>Its first paragraph is its claim. Null if the sweep lacks V2 amended, and no other value of a setting helps.</summary>
-    internal static ReportSection? Of(SweepFindings findings, SweepAnswer answer)
+    /// <summary>Its first paragraph is its claim. Null if V2 needs none of the choices.</summary>
+    internal static ReportSection? Of(SweepFindings findings)
     {
-        if (findings.Limits is not { } study)
+        if (findings.Choices is not { } choices)
         {
             return null;
         }
 
-        var section = new ReportSection(Id, $"What should change in {study.Version.Label}, and at what price?");
-        if (study.Version == ProtocolVersion.V2 && findings.Versions.Find(IsAmended) is { } amended
-            && answer.Versions is { } verdict && verdict.Verdict.Alternatives.Count == findings.Versions.Count)
+        var (name, chosen) = (choices.Version.Label, choices.VariantWith([.. choices.Needed]));
+        var rows = choices.Needed.Select(
+            one => one == OpenChoices.Stream ? Stream(choices) : one == OpenChoices.Beside ? Beside(choices) : Establish(choices))
+            .Concat(findings.Versions.Where(VariantText.IsAmended).SelectMany(amended => Amendments(choices, amended)));
+        var versions = ProtocolList.InOrder([.. new[] { chosen, choices.Version }.DistinctBy(version => version.Name)]);
+        var file =
+            new ReportConfig("v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.Limits!.Scenarios, versions));
+        string[] headings = ["Choice", "Effect", "Price"];
+        return new(Id, "What does the proposal leave open?")
         {
-            var (gains, prices) = verdict.Between(amended, study.Version);
-            var catchUp = VersionMeasure.Compare(findings, Measure.CaughtUp, amended, study.Version);
-            var plainest = catchUp is { IsGain: true, Weight: > Weight.None } ? catchUp : gains.FirstOrDefault();
-            var gain = plainest is null ? "recovers no better than V2 here" : $"{plainest.Measure.Less} than V2";
-            var blocked = VersionMeasure.HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked;
-            string Effects(IEnumerable<Measure> measures) => string.Join("; ", measures.Except([Measure.Later]).Select(measure =>
-                $"{measure.Heading.Replace(", mean", "", StringComparison.Ordinal)} "
-                + $"{VersionMeasure.Cell(findings, measure, study.Version).Text} → "
-                + VersionMeasure.Cell(findings, measure, amended).Text));
-            return section with
-            {
-                Paragraphs = [$"{amended.Label} {gain}."],
-                Tables = [Table(["V2", amended.Label], HasAllAmendments(amended) ? [.. _amendments, _fifthAmendment] : _amendments)],
-                Remarks =
-                [
-                    $"The effect: {Effects([Measure.NotRecovered, Measure.CaughtUp, .. gains.Take(1).Select(one => one.Measure)])}.",
-                    $"The price: {Effects([Measure.WalKept, blocked, .. prices.Select(one => one.Measure)])}.",
-                ],
-            };
-        }
-
-        var rows = study.Limits.Where(one => one.Curve?.Move is not null).Select(one => new[] { ValueRow.Instruction(one), LimitText.Reason(one) });
-        return study.Moves.Count == 0 ? null : section with
-        {
-            Paragraphs = [$"{study.Version.Label} does better with other settings."],
-            Tables = [Table(["Change", "Why"], rows)],
-            Remarks = [.. LimitText.Summary(study)],
-            Commands =
+            Paragraphs = [choices.IsSound ? $"{name} is sound with {choices.HowMany}." : $"{name} does better with {choices.HowMany}."],
+            Tables =
             [
-                new("Run the sweep with these changes", $"walsweep run {findings.UsualFolder}/config.lock.json"
-                    + string.Concat(study.Moves.Select(move => $" --set {move.Setting.SectionKey}.{move}"))),
+                new("changes", "The choices", [.. headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false))],
+                    [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
+                { IsOfPageOnly = true },
             ],
+            Remarks = [Outcome(choices)],
+            Configs = [file],
+            Commands = [new("Search longer for a flaw", $"walsweep check {findings.UsualPathOf(file)} --random 400k")],
         };
     }
 
-    private static ReportTable Table(string[] headings, IEnumerable<string[]> rows) => new(
-        "changes", "The changes", [.. headings.Select(heading => new ReportColumn(heading, heading, IsNumber: false))],
-        [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
-    { IsOfPageOnly = true };
+    private static string Outcome(OpenChoices choices)
+    {
+        var (name, search) = (choices.Version.Label, choices.Search!);
+        var harms = DisplayText.Listed(Promises.In(search.Broken).Select(CheckText.Harm));
+        return choices.IsSound
+            ? $"In {NumberText.Counted(search.Decided, "sequence")} of faults with at most one lost disk, {name} then lost no write, "
+                + "brought none back, never had two primaries, always got a new one, and recovered every replica."
+            : harms.Length > 0 ? $"{name} can then still {harms}."
+            : $"Our trials do not show that {name} then keeps every promise.";
+    }
+
+    private static string[] Stream(OpenChoices choices)
+    {
+        var (own, shared, stranded) = (choices.Run(OpenChoices.Stream), choices.Run(OpenChoices.Share), Measure.NotRecovered);
+        var price = shared.IsWorseThan(own, stranded) ? $" On the copy's link, {stranded.Text(shared[stranded])} do not recover."
+            : shared.IsWorseThan(own, Measure.Mean) ? $" On the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
+            : "";
+        return
+        [
+            "Stream new WAL to the replica during a copy",
+            choices.StreamRecoversMore ? Sentence(choices.Run(), own, [stranded]) : "Completes a rebuild that failed in our search.",
+            $"Bandwidth for the stream.{price}",
+        ];
+    }
+
+    private static string[] Beside(OpenChoices choices) =>
+    [
+        "Keep the replica's old data until the copy ends",
+        choices.Losses is { Tried: > 1 } many
+            ? $"Prevents {many.Removed} of {many.Tried} losses of writes after a disk died."
+            : "Prevents a loss of writes when the primary's disk dies during rebuilds.",
+        "Disk space for a second copy of the volume.",
+    ];
+
+    private static string[] Establish(OpenChoices choices)
+    {
+        var (beforeS, afterS) = (choices.PauseS(), choices.PauseS(OpenChoices.Establish));
+        return
+        [
+            "Let a new primary serve only after replicas have joined its epoch",
+            "Leaves a node to promote if the new primary's disk dies at once.",
+            double.IsNaN(afterS) ? "Not measured."
+            : afterS >= beforeS + 0.001 ? $"In a failover, writes pause {NumberText.Duration(afterS - beforeS)} longer on average."
+            : "None found: writes pause no longer in a failover.",
+        ];
+    }
+
+    /// <summary>What V2 amended adds if both make the choices; nothing if it adds nothing.</summary>
+    private static IEnumerable<string[]> Amendments(OpenChoices choices, ProtocolVersion amended)
+    {
+        var (before, after) = (choices.Run([.. choices.Needed]), choices.Run(amended, [.. choices.Needed]));
+        List<Measure> measures = [Measure.NotRecovered, Measure.CaughtUp, Measure.Sent, Measure.Blocked, Measure.WalKept];
+        if (measures.FindAll(one => before.IsWorseThan(after, one)) is [_, ..] gains)
+        {
+            yield return
+            [
+                $"Optional, as in {amended.Label}: reserve WAL as soon as a replica drops out, and copy only if that is faster",
+                Sentence(before, after, gains), Sentence(before, after, measures.FindAll(one => after.IsWorseThan(before, one))),
+            ];
+        }
+    }
+
+    private static string Sentence(StudyPoint before, StudyPoint after, List<Measure> measures) =>
+        measures.Count == 0 ? _free : $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
 }

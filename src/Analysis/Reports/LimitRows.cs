@@ -11,7 +11,7 @@ internal static class LimitRows
 {
     private static readonly List<string> _order =
     [
-        .. new[] { ChoiceRow.Name, V2Limit.Retention.Name, RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name }
+        .. new[] { ExampleRow.Name, ChoiceRow.Name, V2Limit.Retention.Name, RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name }
             .Union(V2Limit.All.OrderBy(limit => limit == V2Limit.Grant).Select(limit => limit.Name)),
     ];
 
@@ -49,11 +49,17 @@ internal static class LimitRows
         var choice = ReplayOrCopy.Of(config, Design.Of(study.Version), VersionsOf(study), saved, stop) is { } counts
             ? ChoiceRow.Of(counts, study.Version, config.Protocols)
             : null;
+        List<ProtocolVersion> generations = [.. config.Shown.Intersect([ProtocolVersion.V1, ProtocolVersion.V15]), study.Version];
+        var examples = generations.Contains(ProtocolVersion.V15)
+            ? ProposalExample.Find(study.Config.EndingAt(study.Scenarios), generations, stop)
+            : [];
         return
         [
+            .. new[] { ExampleRow.Of(examples) }.OfType<BoundaryRow>(),
             .. choice is null ? [] : new[] { choice with { Origin = $"The first {NumberText.Counted(config.Count, "scenario")}" } },
             .. from found in study.Limits
-               where found.Curve is { } curve && (curve.Faults.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
+               where found.Curve is { } curve
+                   && (curve.Faults.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
                select ValueRow.Of(study, found, found.Curve!),
             .. ofRules.GetAwaiter().GetResult(),
         ];

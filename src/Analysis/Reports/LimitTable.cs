@@ -2,6 +2,7 @@ using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Sampling;
 
@@ -53,8 +54,10 @@ internal static class LimitTable
         }
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
-        static Measure? Deciding(LimitFinding found) => found.Curve is { Move: not null } curve ? curve.FaultOf(LimitText.Worst(curve)) : null;
-        ReportCell Confirmed(LimitFinding found, int side) => Number(Deciding(found) is { } measure ? study.Confirmed[side][measure] : null);
+        static Measure? Deciding(LimitFinding found) =>
+            found.Curve is { Move: not null } curve ? curve.FaultOf(LimitText.Worst(curve)) : null;
+        ReportCell Confirmed(LimitFinding found, int side) =>
+            Number(Deciding(found) is { } measure ? study.Confirmed[side][measure] : null);
 
         // Programs may read by position, so new columns come last.
         Add(Measure.Lost, Measure.NotRecovered, Measure.WithoutWrites);
@@ -66,7 +69,7 @@ internal static class LimitTable
         columns.Add("confirmed_scenarios", null, found => Number(Deciding(found) is null ? null : study.Confirmed[0].Scenarios));
         columns.Add("confirmed_before", null, found => Confirmed(found, 0));
         columns.Add("confirmed_after", null, found => Confirmed(found, 1));
-        columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(LimitText.Title(study, found).Replace('\u00a0', ' ')));
+        columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(CsvText.Prose(LimitText.Title(study, found))));
         Add(StudyPoint.OfSafety.Except([Measure.Lost]));
         return columns.Of("v2-limits", "The verdict on each limit", study.Limits) with { IsFolded = true };
     }

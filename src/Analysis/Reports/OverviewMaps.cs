@@ -96,7 +96,7 @@ internal static class OverviewMaps
         _ => AxisText.Range(axis, cell),
     };
 
-    /// <summary>Names the most frequent outcome at the left and at the right of a map, or else a band that never recovers.</summary>
+    /// <summary>Names the most frequent outcome at the left and at the right of a map.</summary>
     private static string TitleOf(ProtocolVersion version, MapShares shares, SweepMap map)
     {
         var (isPlane, label) = (map.Name == MapPlan.Plane, map.X.Axis.Label);
@@ -113,15 +113,6 @@ internal static class OverviewMaps
             : map.X.IsFirstOutage ? ("after short outages", "after long ones")
             : ($"at low {label}", $"at high {label}");
         var rebuilds = (left.Dominant, right.Dominant) == (Fate.CaughtUp, Fate.RebuiltByDecision);
-        return rebuilds && map.Name == MapPlan.OutageByWriteRate && FailsAtTop(shares)
-            ? $"{version.Label} rebuilds after long outages, and may never recover at high write rates"
-            : $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
-    }
-
-    /// <summary>Whether at least 10 % never recover in the top quarter of a map, and twice as many as in its lower half.</summary>
-    private static bool FailsAtTop(MapShares regions)
-    {
-        static double Share(FateCounts counts) => (double)counts.NotRecovered / counts.Total;
-        return Share(regions.Within(0, 1, 0.75, 1)) >= Math.Max(0.1, 2 * Share(regions.Within(0, 1, 0, 0.5)));
+        return $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
     }
 }

@@ -16,7 +16,7 @@ internal static class PromiseSection
     private const int _mostRows = 6;
 
     private const string _aboutHolds =
-        "\"Holds\" covers only these trials. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
+        "\"None found\" means that none of these trials broke it. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
 
     /// <summary>Null without results.</summary>
     internal static ReportSection? Of(SweepFindings findings, SafetyCase? safety)
@@ -72,7 +72,7 @@ internal static class PromiseSection
             columns.Add(Words(Spelling.Of(promise), CheckText.Wording(promise)), same => Cell(same.Last(), promise));
         }
 
-        var table = columns.Of(Id, "The promises that each version keeps", groups);
+        var table = columns.Of(Id, "Faults that break a promise", groups);
         return table with { IsOfPageOnly = true, IsTurned = table.Rows.Count > _mostRows };
     }
 
@@ -86,7 +86,7 @@ internal static class PromiseSection
         var kept = found.Keeps(promise);
         if (kept is Kept.Yes or Kept.Undecided)
         {
-            return ReportCell.Of(kept == Kept.Yes ? "holds" : "undecided");
+            return ReportCell.Of(kept == Kept.Yes ? "none found" : "undecided");
         }
 
         var text = kept == Kept.No ? "broken" : "broken if a disk dies";

@@ -65,15 +65,16 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Follows the order of the slides: the regions, lost writes, V2's limits and what to change. A sweep about settings or rules has its
+    /// Follows the order of the slides: the regions, V2's limits, lost writes and what to choose. A sweep about settings or rules has its
     /// <paramref name="own"/> section instead. The first picture is lifted to the first screen. Other sections are folded, and come last.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, string? own)
     {
         ReportSection? Drawn(string? id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
-        var map = Drawn(ClusterSection.Id) ?? Drawn(RegionSection.Id);
+        var map = Drawn(RegionSection.Id) ?? Drawn(ClusterSection.Id);
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
-        List<string?> story = own is null ? [map?.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id] : [own, map?.Id];
+        List<string?> story =
+            own is null ? [map?.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id, ClusterSection.Id] : [own, map?.Id];
         ReportSection Placed(ReportSection section) => section with
         {
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],

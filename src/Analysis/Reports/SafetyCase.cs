@@ -4,6 +4,7 @@ using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -70,7 +71,7 @@ internal sealed record SafetyCase
         modes.Contains(Durability.SyncQuorum) ? Durability.SyncQuorum : modes[0];
 
     /// <summary>Asks the judge, unless its answer is saved.</summary>
-    private static CheckResult Ask(SweepConfig config, CheckPlan plan, SavedTrials saved, CancellationToken stop)
+    internal static CheckResult Ask(SweepConfig config, CheckPlan plan, SavedTrials saved, CancellationToken stop)
     {
         void Simulate(BinaryWriter writer)
         {
@@ -79,7 +80,8 @@ internal sealed record SafetyCase
             result.Write(writer);
         }
 
-        var versions = string.Join(',', plan.Versions.Select(version => version.Name));
+        var versions = string.Join(
+            ',', plan.Versions.Select(one => one is Variant ? $"{one.Name} {one.Rules} {Design.Of(one).SettingsKey}" : one.Name));
         return saved.Of(
             "short sequences of faults", config, $"{versions} {config.Shown.Count} {plan.Modes[0]} {plan.Faults}", Simulate,
             reader => CheckResult.Read(reader, plan));

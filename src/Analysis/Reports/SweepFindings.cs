@@ -19,6 +19,7 @@ namespace WalSweep.Analysis.Reports;
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
     private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _catchupLimits = [];
+    private readonly ConcurrentDictionary<ProtocolVersion, RecoverySample> _recoveries = [];
 
     // Lazy, so that a null result is cached too.
     private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
@@ -26,7 +27,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private List<ComparedPair>? _pairs;
     private SafetyCase? _safety;
     private List<BoundaryRow>? _rows;
-    private object? _safetyLock, _rowsLock;
+    private OpenChoices? _choices;
+    private bool _hasChoices;
+    private object? _safetyLock, _rowsLock, _choicesLock;
 
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
 
@@ -57,6 +60,13 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
     internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
+
+    /// <inheritdoc cref="OpenChoices.Of"/>
+    internal OpenChoices? Choices =>
+        LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Of(this));
+
+    internal RecoverySample RecoveriesOf(ProtocolVersion version) =>
+        _recoveries.GetOrAdd(version, _ => RecoverySample.Of(Config.EndingAt(Scenarios), version, Extra.Saved, Extra.Stop));
 
     internal bool HasCureFor(ProtocolVersion version) => Limits is { RecoversMore: true } study && study.Version.Equals(version);
 

@@ -54,14 +54,15 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var answering = InParallel.Begin(Answer);
         var others = Sections();
         var answer = answering.GetAwaiter().GetResult();
-        ReportSection?[] story = [PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings, answer)];
+        ReportSection?[] story = [PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings)];
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
-        return new ReportPage(config.Title, note, Origin, [.. answer.Warnings, .. answer.Notes], config.Protocols, sections)
+        List<string> cautions = [.. answer.Sentences.Skip(1), .. answer.Warnings];
+        return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
         {
-            Finding = answer.Headline,
-            Cautions = answer.Warnings,
+            Finding = answer.Sentences[0],
+            Cautions = cautions,
             Numbers = answer.Table,
             SmallTables = answer.SmallTables,
             Verdict = answer.Json(),

@@ -17,12 +17,16 @@ internal static class VariantText
             : Array.Empty<string>(),
     ];
 
+    /// <summary>With today's five rules, or with the four that a folder of Release 7 keeps.</summary>
+    internal static bool IsAmended(ProtocolVersion version) => version.Equals(Variant.V2Amended)
+        && (HasAllAmendments(version) || Design.Of(version) == Design.Of(Variant.V2Amended.AsInRelease7()));
+
     internal static string Definition(Variant variant)
     {
-        if (ChangeSection.IsAmended(variant))
+        if (IsAmended(variant))
         {
-            return ChangeSection.HasAllAmendments(variant)
-                ? $"{variant.Label} is V2 with five rules changed."
+            return HasAllAmendments(variant)
+                ? $"{variant.Label} changes five rules of V2: above all, it reserves WAL at once, and slows writes rather than give up."
                 : $"{variant.Label} is V2 with four rules changed. This sweep lacks the fifth, rebuild_retries.";
         }
 
@@ -40,4 +44,6 @@ internal static class VariantText
             .DefaultIfEmpty("the same settings");
         return $"{variant.Label} is {variant.Origin.Label} with {DisplayText.Listed(changes)}.";
     }
+
+    private static bool HasAllAmendments(ProtocolVersion version) => Design.Of(version) == Design.Of(Variant.V2Amended);
 }

@@ -11,6 +11,7 @@ internal static class SettingNames
     {
         [RetentionBytes] = "retention",
         [WalCapacityBytes] = "WAL device",
+        [VolumeBytes] = "volume",
         [CatchupRate] = "catch-up rate",
         [ReservationTtl] = "reservation time",
         [ReservationBytes] = "reservation size",

@@ -117,7 +117,7 @@ public static class ConfigLock
         (ConfigKeys.Name, config.Name),
         (ConfigKeys.Note, config.Note),
         (ConfigKeys.Parameters, Section(config.Specs, ParameterSection.Parameters, isWanted)),
-        (ConfigKeys.Protocols, List(config.Protocols, version => ProtocolList.Write(config, version))),
+        (ConfigKeys.Protocols, List(config.InListedOrder, version => ProtocolList.Write(config, version))),
         (ConfigKeys.Rows, config.RowsEvery == 1 ? ConfigKeys.AllRows : new JsonObject { [ConfigKeys.Every] = config.RowsEvery }),
         (ConfigKeys.Seed, config.Seed),
         (ConfigKeys.Superseded, config.HidesSuperseded ? ConfigKeys.Hide : null),

@@ -111,7 +111,8 @@ public sealed class ConfigReader
         var title = _errors.ReadText(_root, ConfigKeys.Title);
         _errors.ReadText(_root, ConfigKeys.Schema);
         var specs = ReadSpecs();
-        var protocols = _protocols.Read(_root.Find(ConfigKeys.Protocols), new VariantReader(_errors, _parameters, specs));
+        var listed = _protocols.Read(_root.Find(ConfigKeys.Protocols), new VariantReader(_errors, _parameters, specs));
+        var protocols = listed == ProtocolVersion.Generations ? listed : ProtocolList.InOrder(listed);
         return new SweepConfig
         {
             Name = name,
@@ -120,6 +121,7 @@ public sealed class ConfigReader
             Seed = (ulong)_errors.ReadWhole(_root.Find(ConfigKeys.Seed), 0, SweepConfig.MaxSeed, _defaultSeed),
             Count = _errors.ReadWhole(_root.Find(ConfigKeys.Count), 1, SweepConfig.MaxCount, 1),
             Protocols = protocols,
+            VariantOrder = listed.OfType<Variant>().Select(variant => variant.Name).ToList() is { Count: > 4 } many ? many : [],
             Durability = ReadDurability(),
             RowsEvery = ReadRows(),
             Specs = specs,

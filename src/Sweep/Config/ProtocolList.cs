@@ -30,7 +30,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
 
     private IEnumerable<ProtocolVersion> Known => [.. own, .. Variant.Named];
 
-    /// <summary>Reads the list. Its order does not matter.</summary>
+    /// <summary>Reads the list, in its own order.</summary>
     public IReadOnlyList<ProtocolVersion> Read(LocatedValue? given, VariantReader variants)
     {
         if (given is null)
@@ -73,7 +73,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
             }
         }
 
-        return InOrder(chosen);
+        return chosen;
     }
 
     /// <summary>Refuses protocols that a config or a reader could not tell apart.</summary>

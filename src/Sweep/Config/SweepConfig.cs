@@ -76,7 +76,14 @@ public sealed class SweepConfig
     /// <summary>Whether reports and explore leave out the versions that V2.3 replaces. The rows and their tables keep them.</summary>
     internal bool HidesSuperseded { get; init; }
 
-    /// <summary>The versions that they do show.</summary>
+    /// <summary>
+    /// The names of the variants as the config lists them, if it has so many that their order helps readers. Otherwise empty.
+    /// </summary>
+    internal List<string> VariantOrder { get; init; } = [];
+
+    internal IReadOnlyList<ProtocolVersion> InListedOrder => [.. Protocols.OrderBy(version => VariantOrder.IndexOf(version.Name))];
+
+    /// <summary>The versions that reports and explore show.</summary>
     internal IReadOnlyList<ProtocolVersion> Shown => HidesSuperseded && Protocols.Contains(ProtocolVersion.V23)
         ? [.. Protocols.Except([ProtocolVersion.V21, ProtocolVersion.V22])]
         : Protocols;
@@ -228,6 +235,7 @@ public sealed class SweepConfig
             RowsEvery = rowsEvery,
             Specs = specs,
             HidesSuperseded = HidesSuperseded,
+            VariantOrder = VariantOrder,
             Map = name == Name ? Map : MapChoice.Default,
             Warnings = name == Name ? Warnings : [],
         };

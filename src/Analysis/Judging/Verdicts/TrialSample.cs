@@ -134,7 +134,8 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     {
         if (measure.Statistic is null)
         {
-            var inOnlyOne = CountOf(measure).Count + rival.CountOf(measure).Count - (2 * ColumnOf(measure).SharedWith(rival.ColumnOf(measure)));
+            var inOnlyOne =
+                CountOf(measure).Count + rival.CountOf(measure).Count - (2 * ColumnOf(measure).SharedWith(rival.ColumnOf(measure)));
             return 2 * Math.Sqrt(inOnlyOne) / scenarios;
         }
 

@@ -89,7 +89,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         };
     }
 
-    private static Stranding StrandingOf(in TrialState trial)
+    internal static Stranding StrandingOf(in TrialState trial)
     {
         var isRefused = false;
         for (var node = 0; node <= trial.ReplicaCount; node++)

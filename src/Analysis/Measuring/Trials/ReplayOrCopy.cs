@@ -4,7 +4,9 @@ using static WalSweep.Sweep.Space.RecoveryParameters;
 
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>Runs each scenario with a forced replay and with a forced copy, and counts how often each version takes the faster way.</summary>
+/// <summary>
+/// Runs each scenario with a forced replay and with a forced copy, and counts how often each version takes the faster way.
+/// </summary>
 /// <param name="Scenarios">By range of missed WAL ÷ volume: those in which a replica missed WAL, and at least one way recovers.</param>
 /// <param name="Faster">By range: those in which the replay was faster.</param>
 /// <param name="Versions">What each version did in them.</param>

@@ -7,7 +7,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The proposal's five questions and three costs, with a column for each version.</summary>
+/// <summary>The proposal's five questions and some costs, with a column for each version. Many variants get a row each.</summary>
 internal static class AnswerTable
 {
     /// <summary>A measure that the headline <paramref name="named"/> gets a row if it has none.</summary>
@@ -31,11 +31,17 @@ internal static class AnswerTable
             },
             { "otherwise", strands ? "· if not, it mostly" : null, version => ReportCell.Of(Otherwise(findings.CutOffOf(version))) },
             { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", one => Share(findings.TotalsOf(one).CountOf(Fate.CaughtUp)) },
-            { "explicit", "Is the outcome explicit?", version => Share(findings.TotalsOf(version).ExplicitCount) },
+            {
+                "no_rebuild", Harms.HasLaterRebuilds(findings) ? "· and no later rebuild" : null,
+                version => Percent(1 - Harm.Rebuild.ShareOf(findings, version))
+            },
+            { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
+            { "catchup_s", "A catch-up takes, median", version => Time(findings.RecoveriesOf(version).CatchupS) },
+            { "rebuild_s", "A rebuild takes, median", version => Time(findings.RecoveriesOf(version).RebuildS) },
+            { "blocked_long", "Writes blocked over a minute", version => Percent(Harm.BlockedWrites.ShareOf(findings, version)) },
         };
 
-        List<Measure> costs = [Measure.Median, VersionMeasure.HasFailovers(findings) ? Measure.WithoutWrites : Measure.Blocked];
-        costs.AddRange(Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []));
+        var costs = Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []);
         var further = named.Select(one => one.Measure).Except([lost, Measure.NotRecovered, Measure.CaughtUp, Measure.Later]);
         foreach (var measure in costs.Union(further))
         {
@@ -47,9 +53,39 @@ internal static class AnswerTable
             rows.Add($"{later.Name}_{sooner.Name}", $"Clearly later than {sooner.Label}", version => LaterThan(findings, version, sooner));
         }
 
-        var table = rows.Of("opening", "The answer in numbers", findings.Versions, version => version.Name);
-        return table with { IsTurned = true, IsOfPageOnly = true };
+        var isLong = findings.Config.VariantOrder.Count > 0;
+        var versions = isLong ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
+        var table = rows.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
+        return isLong
+            ? table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)] }
+            : table with { IsTurned = true };
     }
+
+    /// <summary>With a row for each version, there is room for only the main columns.</summary>
+    private static ReportColumn Narrow(ReportColumn column) => column with
+    {
+        Heading = column.Name switch
+        {
+            "safe" => "writes are safe",
+            "losses" => "lost",
+            "recovered" => "recovers",
+            "no_rebuild" => "no rebuild",
+            "blocked_long" => "blocked 1 min",
+            "wal_peak_bytes_mean" => "most WAL",
+            _ => null,
+        },
+    };
+
+    /// <summary>Rows do not call a refused copy explicit, although a rule refused it.</summary>
+    private static long ExplicitCount(SweepFindings findings, ProtocolVersion version)
+    {
+        var (counted, refused) = (findings.TotalsOf(version).ExplicitCount, findings.RecoveriesOf(version).Refused);
+        return counted + (refused > 0 ? (long)Math.Round(refused * (findings.Scenarios - counted)) : 0);
+    }
+
+    private static ReportCell Percent(double share) => double.IsNaN(share) ? new("–", "") : TableCells.Percent(share);
+
+    private static ReportCell Time(double timeS) => double.IsNaN(timeS) ? new("–", "") : TableCells.Time(timeS);
 
     private static ReportCell Cell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {

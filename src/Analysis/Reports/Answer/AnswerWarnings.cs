@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Reports;
 internal static class AnswerWarnings
 {
     /// <summary>The most important first.</summary>
-    internal static IEnumerable<string> Of(SweepFindings findings, Claim claim)
+    internal static IEnumerable<string> Of(SweepFindings findings, Claim claim, Lead? lead)
     {
         var (cut, hidden) = (CutOff(findings), HiddenInTest(findings));
         var ofCut = cut.Count == 0 ? null : $"{DisplayText.Capital(Words(cut).Fact)}: raise {Words(cut).Keys}.";
@@ -29,6 +29,7 @@ internal static class AnswerWarnings
             isCutUrgent ? ofCut : null,
             hidden.Count == 0 ? null : $"With a failing primary, {Words(hidden).Fact}.",
             findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
+            lead?.Remedy is [_, ..] ? lead.Remedy : null,
             .. study is not null && (claim.Subject ?? study.Version).Equals(study.Version) ? LimitText.Urgent(study) : [],
             .. claim.OtherFlaws,
             isCutUrgent ? null : ofCut,
@@ -55,7 +56,13 @@ internal static class AnswerWarnings
             yield return $"To count lost writes, {NumberText.Counted(test.Config.Count, "scenario")} ran again with a failing primary.";
         }
 
-        yield return "An outcome is explicit if a rule chose every step.";
+        yield return "An outcome is explicit if a rule chose every step, or refused the copy.";
+        if (findings.Versions.Max(version => findings.RecoveriesOf(version).Scenarios) is > 0 and var sampled
+            && sampled < findings.Scenarios)
+        {
+            yield return $"The medians, later rebuilds and refused copies come from the first {NumberText.Counted(sampled, "scenario")}.";
+        }
+
         if (ControlPlaneShare.Assumption(findings) is { } assumption)
         {
             yield return assumption;

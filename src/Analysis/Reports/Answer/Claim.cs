@@ -8,7 +8,8 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// A report's headline: what one version gains, and its worst flaw. It has no numbers, because the table does. It says "build" only of a
+/// What a report says of safety: which version is safer, and its worst flaw. It has no numbers, because the table does. It says "build"
+/// only of a
 /// version that keeps the safety promises and recovers its replicas.
 /// </summary>
 internal sealed record Claim(string Headline)
@@ -65,10 +66,15 @@ internal sealed record Claim(string Headline)
     {
         // A trial that outlasts the horizon is slow. One that uses up its events might have been the fastest.
         var isUnknown = findings.Versions.Exists(version => findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare);
-        var claim = Compare(findings, verdict);
-        return isUnknown || (findings.Versions.Exists(findings.IsCutOff) && claim.Headline != Compare(findings, verdict.Hopeful()).Headline)
-            ? Raise(findings)
-            : claim with { SurvivesCutOff = true };
+        var found = Compare(findings, verdict);
+        if (isUnknown || (findings.Versions.Exists(findings.IsCutOff) && found.Gist != Compare(findings, verdict.Hopeful()).Gist))
+        {
+            return Raise(findings);
+        }
+
+        var named = new[] { found.Gain, found.Worst?.Price }.OfType<Contrast>()
+            .Select(one => (one.IsGain ? found.Choice : found.Rival, one.Measure));
+        return InWords(findings, found) with { SurvivesCutOff = true, Named = [.. named] };
     }
 
     /// <summary>For a sweep of one version. Lost writes come before the <paramref name="advice"/> on its settings.</summary>
@@ -90,15 +96,19 @@ internal sealed record Claim(string Headline)
     private static Claim Raise(SweepFindings findings) =>
         new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
 
-    private static Claim Compare(SweepFindings findings, VersionVerdict verdict)
+    private static Comparison Compare(SweepFindings findings, VersionVerdict verdict)
     {
         var (choice, rival) = (verdict.Choice, verdict.RunnerUp);
         var (gains, prices) = verdict.Between(choice, rival);
         var isSafer = verdict.IsSafer(choice, rival);
-        var gain = isSafer ? null : gains.FirstOrDefault();
-        var gained = isSafer ? $"is safer than {rival.Label}"
-            : gain is null ? $"does about as well as {rival.Label}"
-            : $"{WordsOf(gain)} than {rival.Label}";
+
+        // A median jumps where the share of catch-ups crosses a half, so scenarios are compared one by one instead.
+        var later = VersionMeasure.Compare(findings, Measure.Later, choice, rival);
+        IEnumerable<Contrast> Steady(IEnumerable<Contrast> all) =>
+            from one in all
+            where one.Measure != Measure.Median || (later.Weight > Weight.None && later.IsGain == one.IsGain)
+            select one.Measure == Measure.Median ? later with { Rival = one.Rival } : one;
+        var gain = isSafer ? null : Steady(gains).FirstOrDefault(one => !DependsOnHorizon(one));
 
         // The WAL kept is a mean over retentions that nobody would all choose. The small table has it for each.
         var variesRetention = findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
@@ -112,43 +122,63 @@ internal sealed record Claim(string Headline)
 
         var isSound = flaws.Count == 0 && Promises.In(Promises.OfSafety).All(promise => findings.Keeps(choice, promise) == Kept.Yes);
         flaws.AddRange(
-            from price in prices.Append(verdict.CatchOf(gain)).OfType<Contrast>()
+            from price in Steady(prices).Append(verdict.CatchOf(isSafer ? null : gains.FirstOrDefault())).OfType<Contrast>()
             where price.Measure != Measure.TwoPrimariesPossible && !(variesRetention && price.Measure == Measure.WalKept)
             where price.Measure != Measure.NotRecovered || price.Value < _notableShare
             where !isSafer || price.Weight >= Weight.Large
-            let isMixed = price.Measure == Measure.Median && gain?.Measure.IsRecoveryTime == true
-            select new Flaw(isMixed ? "has a longer median" : WordsOf(price), price.Weight >= Weight.Large, price));
+            select new Flaw(WordsOf(price), price.Weight >= Weight.Large, price));
+        var stance = findings.Versions.TrueForAll(version => findings.Keeps(version, Promise.Lost) == Kept.No) ? Stance.AllLoseWrites
+            : isSafer && prices.Exists(price => price.Measure.IsLostWrites) ? Stance.NeitherIsSafe
+            : isSound && (isSafer || (gains.Count > 0 && verdict.Verdict.Kind != VerdictKind.TradeOff)) ? Stance.Build
+            : Stance.Prefer;
+        return new(stance, choice, rival, isSafer, gain, flaws);
+    }
 
-        Claim claim;
-        if (findings.Versions.TrueForAll(version => findings.Keeps(version, Promise.Lost) == Kept.No))
+    private static Claim InWords(SweepFindings findings, Comparison found)
+    {
+        var (stance, choice, rival, isSafer, gain, flaws) = found;
+        if (stance == Stance.AllLoseWrites)
         {
             var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort];
             var who = isBestEffort ? "Under best_effort, every version" : "Each of these versions";
-            claim = Of(choice, $"{who} can lose acknowledged writes", null, flaws[1..]);
-            claim = claim with { Rest = isSafer ? null : $"{choice.Label} {gained}." };
-        }
-        else if (isSafer && prices.Exists(price => price.Measure.IsLostWrites))
-        {
-            var harm = FlawsOf(findings, rival).First(flaw => !flaw.IsStranding).Words;
-            claim = Of(choice, $"{choice.Label} loses writes more often here, but {rival.Label} is not safe either", null, []);
-            claim = claim with { Rest = $"With other faults, {rival.Label} {harm}." };
-        }
-        else
-        {
-            var isClear = isSafer || (gain is not null && verdict.Verdict.Kind != VerdictKind.TradeOff);
-            var start = isSound && isClear ? $"Build {choice.Label}: it" : choice.Label;
-            claim = Of(choice, $"{start} {gained}", flaws.FirstOrDefault(), flaws.Skip(1));
-            if (isSafer && Promises.In(Promises.OfWrites).All(one => findings.Keeps(choice, one) == findings.Keeps(rival, one)))
-            {
-                // The table does not show why it is safer.
-                var reason = FlawsOf(findings, rival).Except(flaws).First(flaw => flaw.IsUrgent);
-                claim = claim with { OtherFlaws = [$"{rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
-            }
+            return Of(choice, $"{who} can lose acknowledged writes", null, flaws[1..]) with
+            { Rest = gain is null ? null : $"{choice.Label} {WordsOf(gain)} than {rival.Label}." };
         }
 
-        var named = new[] { gain, flaws.FirstOrDefault()?.Price }.OfType<Contrast>();
-        return claim with { Named = [.. named.Select(one => (one.IsGain ? choice : rival, one.Measure))] };
+        if (stance == Stance.NeitherIsSafe)
+        {
+            var harm = FlawsOf(findings, rival).First(flaw => !flaw.IsStranding).Words;
+            return Of(choice, $"{choice.Label} loses writes more often here, but {rival.Label} is not safe either", null, []) with
+            { Rest = $"With other faults, {rival.Label} {harm}." };
+        }
+
+        // V2's flaws may come from choices that we made for the proposal.
+        if (stance == Stance.Build && findings.Choices is { IsSound: true } choices && choices.Version == rival)
+        {
+            return Of(choice, $"Build {rival.Label} with {choices.HowMany}, or {choice.Label}: both are safe", null, flaws);
+        }
+
+        bool KeepAlike(int promises) => Promises.In(promises).All(one => findings.Keeps(choice, one) == findings.Keeps(rival, one));
+        var isAsSafe = KeepAlike(Promises.OfSafety) && findings.Keeps(choice, Promise.Lost) != Kept.Undecided
+            && !flaws.Exists(flaw => flaw.IsKnown || flaw.Price?.Measure.Topic == Topic.Safety) && gain?.Measure.Topic != Topic.Safety;
+        var gained = isSafer ? $"is safer than {rival.Label}"
+            : isAsSafe ? $"is as safe as {rival.Label}{(gain is null ? "" : $" and {WordsOf(gain)}")}"
+            : gain is null ? $"is no safer than {rival.Label}"
+            : $"{WordsOf(gain)} than {rival.Label}";
+        var start = stance == Stance.Build ? $"Build {choice.Label}: it" : choice.Label;
+        var claim = Of(choice, $"{start} {gained}", found.Worst, flaws.Where(flaw => flaw != found.Worst));
+        if (!isSafer || !KeepAlike(Promises.OfWrites))
+        {
+            return claim;
+        }
+
+        // The table does not show why it is safer.
+        var reason = FlawsOf(findings, rival).Except(flaws).First(flaw => flaw.IsUrgent);
+        return claim with { OtherFlaws = [$"{rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
     }
+
+    /// <summary>Writes can stay blocked until a trial ends.</summary>
+    private static bool DependsOnHorizon(Contrast? contrast) => contrast?.Measure.Topic == Topic.Writes;
 
     private static Claim Of(ProtocolVersion subject, string gain, Flaw? worst, IEnumerable<Flaw> others)
     {
@@ -177,7 +207,7 @@ internal sealed record Claim(string Headline)
 
         // A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
         Flaw[] known = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22
-            ? [new("can overwrite the last replica and lose the volume", IsUrgent: true)]
+            ? [new("can overwrite the last replica and lose the volume", IsUrgent: true) { IsKnown = true }]
             : [];
         return [.. Broken(Kept.No, ""), .. stranding, .. known, .. Broken(Kept.UnlessDiskDies, " if a disk dies")];
     }
@@ -199,5 +229,26 @@ internal sealed record Claim(string Headline)
     private sealed record Flaw(string Words, bool IsUrgent, Contrast? Price = null)
     {
         internal bool IsStranding { get; init; }
+
+        /// <summary>Whether it comes from a longer search than the report's.</summary>
+        internal bool IsKnown { get; init; }
+    }
+
+    private enum Stance
+    {
+        AllLoseWrites,
+        NeitherIsSafe,
+        Build,
+        Prefer,
+    }
+
+    private sealed record Comparison(
+        Stance Stance, ProtocolVersion Choice, ProtocolVersion Rival, bool IsSafer, Contrast? Gain, List<Flaw> Flaws)
+    {
+        internal Flaw? Worst => Flaws.Find(flaw => !DependsOnHorizon(flaw.Price));
+
+        /// <summary>All that a headline depends on. If every version loses writes, it names none.</summary>
+        internal (Stance, ProtocolVersion?, ProtocolVersion?, Measure?, Measure?) Gist =>
+            Stance == Stance.AllLoseWrites ? default : (Stance, Choice, Rival, Gain?.Measure, Worst?.Price?.Measure);
     }
 }

@@ -143,8 +143,11 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             : one.IsDefault ? (one.IsRange ? "includes default" : "default")
             : "";
 
-        var time = verdict.Gains is [var deciding, ..] && deciding.Measure == Measure.Tail ? Measure.Tail : Measure.Median;
-        var walBytes = MeanWalBytes(findings, version, rows);
+        var samples = Sample(findings, version, rows);
+        ReportCell Mean(Values one, Func<Outcome, double> of, Func<double, string> text) =>
+            new(samples[one].Select(of).Where(double.IsFinite).ToList() is [_, ..] some ? text(some.Average()) : "–", "");
+        var (hasLater, showsTail) =
+            (Harms.HasLaterRebuilds(findings), verdict.Gains is [var deciding, ..] && deciding.Measure == Measure.Tail);
         var columns = new TableColumns<Values>
         {
             {
@@ -153,8 +156,11 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             },
             { "recovered", "recovers", one => TableCells.Share(one.Costs.Trials - one.Costs.NotRecovered, one.Costs.Trials) },
             { Measure.CaughtUp.Name, "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
-            { time.Name, time == Measure.Tail ? "p99" : "median", one => new(time.Text(one.Costs.ValueOf(time).Value), "") },
-            { Measure.WalKept.Name, "most WAL", one => new(walBytes.TryGetValue(one, out var bytes) ? NumberText.Bytes(bytes) : "–", "") },
+            { "no_rebuild", hasLater ? "no rebuild" : null,
+                one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent) },
+            { "worst_recovery_s", showsTail ? null : "mean time", one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration) },
+            { Measure.Tail.Name, showsTail ? "p99" : null, one => new(Measure.Tail.Text(one.Costs.ValueOf(Measure.Tail).Value), "") },
+            { Measure.WalKept.Name, "most WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), one => ReportCell.Of(Remark(one)) },
         };
         var json = VerdictText.Json(verdict);
@@ -162,27 +168,27 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         return new(sentence, columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true }, json);
     }
 
-    /// <summary>The counts do not have the WAL kept by setting, so the first scenarios run again.</summary>
-    private static Dictionary<Values, double> MeanWalBytes(SweepFindings findings, ProtocolVersion version, List<Values> rows)
+    /// <summary>The counts do not have everything by setting, so the first scenarios run again.</summary>
+    private static Dictionary<Values, List<Outcome>> Sample(SweepFindings findings, ProtocolVersion version, List<Values> rows)
     {
+        var samples = rows.ToDictionary(row => row, _ => new List<Outcome>());
         if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
         {
-            return [];
+            return samples;
         }
 
         var (trials, events) = (new VersionTrials(findings.Config, version, findings.Extra.Stop), 0L);
-        var peaks = rows.ToDictionary(row => row, _ => new List<double>());
         for (var scenario = 0; scenario < Math.Min(findings.Scenarios, SafetyTest.MostScenarios) && events < WorkBudget.Events; scenario++)
         {
             var outcome = trials.Run(scenario).Result;
             events += outcome.Events;
             if (rows.Find(row => row.Contains(trials.Parameters)) is { } own)
             {
-                peaks[own].Add(outcome.WalPeakBytes);
+                samples[own].Add(outcome);
             }
         }
 
-        return peaks.Where(row => row.Value.Count > 0).ToDictionary(row => row.Key, row => row.Value.Average());
+        return samples;
     }
 
     /// <summary>A range of each of one or two settings.</summary>

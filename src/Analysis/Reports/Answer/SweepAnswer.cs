@@ -6,8 +6,9 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The fixed form that opens every report: a headline, at most two warnings, the proposal's five questions as a table, and small tables for
-/// a varied setting and for V2's limits. The terminal, the page, the first slide and verdict.json all show this one value.
+/// The fixed form that opens every report: two sentences, at most two warnings, the proposal's five questions as a table, and small tables
+/// for
+/// a varied setting and for V2's limits. The terminal, the page and verdict.json all show this one value.
 /// </summary>
 internal sealed record SweepAnswer(string Question, string Headline)
 {
@@ -15,6 +16,11 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     /// <summary>With up to four versions. It leaves room for the paths of the report and the slides on a screen of 30 lines.</summary>
     private const int _mostLines = 28;
+
+    /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
+    internal Lead? Lead { get; private init; }
+
+    internal List<string> Sentences => Lead is null ? [Headline] : [Lead.Sentence, Headline];
 
     internal IReadOnlyList<string> Warnings { get; private init; } = [];
 
@@ -61,7 +67,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         var setting = SettingChoice.Of(findings, subject);
         var answer = versions is null
             ? Of(findings, $"How does {subject.Label} do?", Claim.OfOne(findings, subject, setting?.Sentence), setting?.Table)
-            : Of(findings, "Which version should we build?", Claim.Of(findings, versions), setting?.Table);
+            : Of(findings, "Which version should we build?", Claim.Of(findings, versions), setting?.Table, versions);
         return answer with
         {
             Versions = versions,
@@ -70,20 +76,25 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    /// <summary>The form for a terminal.</summary>
+    /// <summary>The form for a terminal. If it is too long, it loses the table of a varied setting, and then its blank lines.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
-        List<string> lines = [.. Warnings.Prepend(Headline).SelectMany(text => isTerminal ? TerminalLayout.Wrap(text, width) : [text])];
-        foreach (var table in SmallTables.Prepend(Table).OfType<ReportTable>())
+        List<string> With(IEnumerable<ReportTable> small)
         {
-            var (headings, rows, _) = TableText.Shown(table);
-            headings[0] = table.Columns[0].Heading!;
-            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-            lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+            List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(text => isTerminal ? TerminalLayout.Wrap(text, width) : [text])];
+            foreach (var table in small.Prepend(Table).OfType<ReportTable>())
+            {
+                var (headings, rows, _) = TableText.Shown(table);
+                headings[0] = table.Columns[0].Heading!;
+                var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+                lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
+            }
+
+            return lines;
         }
 
-        var dense = lines.FindAll(line => line.Length > 0);
-        return lines.Count > _mostLines && dense.Count <= _mostLines ? dense : lines;
+        var (whole, shorter) = (With(SmallTables), With(SmallTables.TakeLast(1)));
+        return new[] { whole, shorter, shorter.FindAll(line => line.Length > 0) }.FirstOrDefault(lines => lines.Count <= _mostLines, whole);
     }
 
     /// <summary>The content of verdict.json.</summary>
@@ -94,7 +105,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         {
             ["format"] = 1,
             ["question"] = Plain(Question),
-            ["answer"] = Plain(Headline),
+            ["answer"] = Plain(string.Join(' ', Sentences)),
             ["remarks"] = new JsonArray([.. Warnings.Select(Plain)]),
             ["raise"] = new JsonArray([.. SettingsToRaise.Select(Plain)]),
             ["verdict"] = SettingVerdict?.DeepClone() ?? Versions?.Json(),
@@ -102,12 +113,14 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    private static SweepAnswer Of(SweepFindings findings, string question, Claim claim, ReportTable? small)
+    private static SweepAnswer Of(SweepFindings findings, string question, Claim claim, ReportTable? small, VersionVerdict? versions = null)
     {
-        List<string> warnings = [.. AnswerWarnings.Of(findings, claim)];
+        var lead = versions is not null && claim.SurvivesCutOff ? Lead.Of(findings, versions) : null;
+        List<string> warnings = [.. AnswerWarnings.Of(findings, claim, lead)];
         var limits = findings.Scenarios < Sample.Least ? null : LimitTable.Brief(findings);
         return new(question, claim.Headline)
         {
+            Lead = lead,
             Warnings = [.. warnings.Take(MostWarnings)],
             Table = AnswerTable.Of(findings, claim.Named),
             SmallTables = [.. new[] { small, limits }.OfType<ReportTable>()],

@@ -26,11 +26,11 @@ internal sealed class VersionVerdict
 
     internal ProtocolVersion Choice => VersionOf(Verdict.Choice);
 
-    /// <summary>The best of the others. V1 and the diagnostic versions count only if there is no other.</summary>
-    internal ProtocolVersion RunnerUp => VersionOf(Verdict.Kind == VerdictKind.TradeOff
-        ? Verdict.Rival!
-        : Among([.. _versions.Except([Choice]).GroupBy(one => one == ProtocolVersion.V1 || IsDiagnostic(one)).MinBy(same => same.Key)!])
-            .Choice);
+    /// <summary>The other versions. V1 and the diagnostic ones count only if there is no other.</summary>
+    internal List<ProtocolVersion> Rivals =>
+        [.. _versions.Except([Choice]).GroupBy(one => one == ProtocolVersion.V1 || IsDiagnostic(one)).MinBy(same => same.Key)!];
+
+    internal ProtocolVersion RunnerUp => VersionOf(Verdict.Kind == VerdictKind.TradeOff ? Verdict.Rival! : Among(Rivals).Choice);
 
     /// <summary>Null for a single version. A sweep with one protocol from another program is about that one and its baseline.</summary>
     internal static VersionVerdict? Of(SweepFindings findings)

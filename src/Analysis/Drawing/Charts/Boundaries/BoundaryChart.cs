@@ -56,7 +56,8 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
         var (first, last) = (Math.Min(Curves[0].Points[0].X, 0.99), Math.Max(Curves[0].Points[^1].X, 1.01));
         var x = isLinear
             ? new Axis("ratio", ratio, AxisUnit.None, AxisScale.Linear, 0, Math.Ceiling(10 * last) / 10, 1)
-            : new Axis("ratio", ratio, AxisUnit.None, AxisScale.Logarithmic, RoundNumber.AtMost(first), 1 / RoundNumber.AtMost(1 / last), 1);
+            : new Axis(
+                "ratio", ratio, AxisUnit.None, AxisScale.Logarithmic, RoundNumber.AtMost(first), 1 / RoundNumber.AtMost(1 / last), 1);
         return On(new(x) { Title = ratio }, at => at, _margin) with { VerticalLines = [(1, Theme.BandStyle)] };
     }
 

@@ -41,6 +41,7 @@ internal sealed class BoundaryFigure : Figure
         [
             .. from curve in rows.SelectMany(row => row.Named).DistinctBy(curve => curve.Label)
                select LegendItem.OfVersion(curve.Label, curve.Version, curve.Style, curve.LineStyle),
+            .. rows.SelectMany(row => row.Legend).Select(one => LegendItem.OfArea(one.Label, one.Style)),
         ];
 
         // A legend would only repeat the names on the curves.

@@ -21,6 +21,9 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
     /// <summary>Those changes, as in a config.</summary>
     internal string Setup { get; init; } = "";
 
+    /// <summary>What the colours of its bars mean.</summary>
+    internal IReadOnlyList<(string Label, string Style)> Legend { get; init; } = [];
+
     /// <summary>Whether it only shows the sweep's counts, and is no experiment.</summary>
     internal bool IsCounted { get; private init; }
 

@@ -5,7 +5,9 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>"Replay or copy?": how often a replay is faster, how often each version chooses it, and how many rebuilds were needless.</summary>
+/// <summary>
+/// "Replay or copy?": how often a replay is faster, how often each version chooses it, and how many rebuilds were needless.
+/// </summary>
 internal static class ChoiceRow
 {
     internal const string Name = "replay_or_copy";
@@ -22,11 +24,13 @@ internal static class ChoiceRow
         }
 
         List<ChartPoint> Shares(int[] some) => ranges.ConvertAll(at => Share(ReplayOrCopy.Ratios[at], some[at], counts.Scenarios[at]));
-        Series Look(ProtocolVersion version) => BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
+        Series Look(ProtocolVersion version) =>
+            BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
         var faster = new Series("a replay is faster", _greyStyle, Shares(counts.Faster));
         var replays = new BoundaryChart(
             "replays", "Replicas that replay", AxisUnit.None,
-            [faster, .. counts.Versions.OrderBy(one => one.Version != main).Select(one => Look(one.Version) with { Points = Shares(one.Replays) })]);
+            [faster, .. counts.Versions.OrderBy(one => one.Version != main)
+                .Select(one => Look(one.Version) with { Points = Shares(one.Replays) })]);
         var needless = new BoundaryChart(
             "needless_rebuilds", "Rebuilds that a replay would beat", AxisUnit.None,
             [
@@ -44,7 +48,8 @@ internal static class ChoiceRow
             from curve in needless.Curves
             where curve.Version == main
             select $" A replay would have been faster in {NumberText.Percent(curve.Points[0].Y)} of {main.Label}'s rebuilds.");
-        return new(Name, Title(faster.Points), caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
+        return new(
+            Name, Title(faster.Points), caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
     }
 
     private static ChartPoint Share(double at, int count, int scenarios) =>
@@ -73,8 +78,7 @@ internal static class ChoiceRow
         static string Text(Series one) => $"{one.Label}: {NumberText.Percent(one.Points[0].Y)}";
         static Bar BarOf(Series one, int row) =>
             new(row, 0, one.Points[0].Y, VersionTheme.FillOf(one.Style)) { Thickness = 0.24, Tooltip = Text(one) };
-        var names = new ChartAxis(new("row", "", AxisUnit.None, AxisScale.Linear, 0, rows, 1)) { Title = "", LabelOf = null };
-        return new(ChartAxis.InQuarters(axis), names, [])
+        return new(ChartAxis.InQuarters(axis), ChartAxis.OfRows(rows), [])
         {
             Heading = shares.Heading,
             Bars = [.. shares.Curves.Select(BarOf)],

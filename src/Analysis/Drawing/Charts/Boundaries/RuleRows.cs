@@ -24,11 +24,13 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
         var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift)], saved, stop);
         var (with, without) = (sides[0], sides[1]);
-        var (gains, price) = (found.Buys.Take(limit == V2Limit.Progress ? 2 : 1).ToList(), found.Costs.FirstOrDefault(Measure.NotRecovered));
+        var (gains, price) =
+            (found.Buys.Take(limit == V2Limit.Progress ? 2 : 1).ToList(), found.Costs.FirstOrDefault(Measure.NotRecovered));
         var (quoted, isKept) = (Quoted(with), found is { Advice: LimitAdvice.Keep, Buys: [_, ..] });
         var harmed = Enumerable.Range(0, with.Count).Where(at => with[at].IsWorseThan(without[at], price) && found.Costs.Count > 0)
             .OrderBy(at => without[at][price] - with[at][price]).Take(1).ToList();
-        if (with.Count < _leastPoints || (!isKept && harmed is []) || gains.Take(1).Any(one => !without[quoted].IsWorseThan(with[quoted], one)))
+        if (with.Count < _leastPoints || (!isKept && harmed is [])
+            || gains.Take(1).Any(one => !without[quoted].IsWorseThan(with[quoted], one)))
         {
             return null;
         }
@@ -39,11 +41,13 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             BoundaryChart.LookOf(ProtocolVersion.V2, []) with { Label = names[0], Version = study.Version, Emphasis = Series.Main },
             new(names[1], _liftedStyle, []) { Version = study.Version },
         ];
-        string Effect(string verb, List<Measure> measures, int at) => $"At {NumberText.Plain(with[at].At)}, it {verb} " + DisplayText.Listed(
+        string Effect(string verb, List<Measure> measures, int at) =>
+            $"At {NumberText.Plain(with[at].At)}, it {verb} " + DisplayText.Listed(
             measures.Select(one => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}")) + ".";
         var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
         string?[] caption =
-            [isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted), .. harmed.Select(at => Effect("raises", [price], at))];
+            [isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted),
+                .. harmed.Select(at => Effect("raises", [price], at))];
         var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
         var row = Row(kind, [.. gains.Union([price])], [.. looks.Zip(sides)], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
         return row with
@@ -85,15 +89,21 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             _ => $"{name} still recovers most replicas",
         };
         var times = DisplayText.Listed(versions.Select(one => $"{blocked.Text(Under(one)[blocked])} under {one.Label}"));
-        var endless = old[stranded] > 0.5 && old[blocked] > (2 * own[blocked]) + 60 ? " V1.5 keeps trying until the trial ends." : "";
-        var caption = $"At a ratio of {NumberText.Plain(own.At)}, writes are blocked for {times}.{endless}";
-        var looks = versions.Select(one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
-        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. looks.Zip(lines).OrderBy(one => one.First.Emphasis is null)], _ => quoted) with
+        var advice = from found in study.Limits
+                     where found is { Advice: LimitAdvice.Keep, Buys: [_, ..] }
+                         && (found.Limit == V2Limit.Progress || found.Limit == V2Limit.FullDevice)
+                     select found.Limit == V2Limit.Progress ? "when it makes no progress" : "when the WAL device is full";
+        var caption = $"At {NumberText.Plain(own.At)}, writes are blocked for {times}."
+            + (advice.Any() ? $" {name} should keep stopping a replay {DisplayText.Listed(advice)}." : "");
+        var looks = versions.Select(
+            one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
+        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. looks.Zip(lines).OrderBy(one => one.First.Emphasis is null)],
+            _ => quoted) with
         {
             Name = Chase,
             Title = $"When writes outrun the replay, {finding}",
             Text = caption,
-            Origin = "Slowing writes by half counts as blocking them for half the time",
+            Origin = "Times run until the trial ends. Halving the writes for 2 min counts as 1 min",
         };
     }
 

@@ -18,7 +18,8 @@ internal static class ValueRow
         { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
         var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, (look, curve.Points)));
         var finite = curve.Others.FindAll(move => double.IsFinite(move.Value));
-        return new(found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, plotted.ConvertAll(one => Draw(one, curve)))
+        return new(
+            found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, plotted.ConvertAll(one => Draw(one, curve)))
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
@@ -26,6 +27,33 @@ internal static class ValueRow
                 + (finite.Count == curve.Others.Count ? "" : ", without the limits that would hide this one")
                 + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
             Setup = string.Join(' ', curve.Others),
+        };
+    }
+
+    /// <summary>
+    /// The limits besides the retention on one slide, a chart each. Those that should change come first. Null if none matters.
+    /// </summary>
+    internal static BoundaryRow? OfBudgets(LimitStudy study)
+    {
+        var shown = study.Limits.Where(found => found.Limit != V2Limit.Retention && found.Curve is { } curve
+            && (curve.Move is not null || BoundaryRow.KindOf(found.Limit) is not null)).OrderBy(found => found.Curve!.Keeps).Take(3)
+            .ToList();
+        var rows = shown.ConvertAll(found => Of(study, found, found.Curve!));
+        if (rows.Count < 2 || shown.TrueForAll(found => found.Curve is { TooLow: null, TooHigh: null }))
+        {
+            return rows.Where((_, at) => shown[at].Curve is not { TooLow: null, TooHigh: null }).FirstOrDefault();
+        }
+
+        var isMonotonic = shown.TrueForAll(found => found.Curve!.TooHigh is null);
+        var title = isMonotonic ? "Tight limits on a replay do harm, and generous ones do not" : rows[0].Title;
+        var caption = shown.Select(found => $"{Instruction(found).TrimEnd('.')} ({LimitText.Reason(found)}).");
+        var joint = shown.Where(found => found.Curve!.Others.Count > 0).Select(found => $"the {found.Limit.Label}").ToList();
+        var charts = rows.Zip(
+            shown, (row, found) => found.Curve!.TooLow is null && found.Curve.TooHigh is not null ? row.Charts[^1] : row.Charts[0]);
+        return new("budgets", title, string.Join(' ', caption), [], [.. charts])
+        {
+            Origin = $"{study.Version.Label} in the sweep's first scenarios"
+                + (joint.Count == 0 ? "" : $". For {DisplayText.Listed(joint)}, the other limits have moved too"),
         };
     }
 
@@ -38,7 +66,7 @@ internal static class ValueRow
     };
 
     /// <summary>The numbers that rule out less and more, as sentences.</summary>
-    internal static IEnumerable<string> Reasons(ValueCurve curve)
+    private static IEnumerable<string> Reasons(ValueCurve curve)
     {
         string Sentence(Measure measure, params StudyPoint[] points) => $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
         if (curve.TooLow is not null || curve.TooHigh is null)
@@ -66,7 +94,8 @@ internal static class ValueRow
         string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
             : least == most ? "yours"
             : point.X == PlaceOf(least) ? "min" : "max";
-        List<Series> series = [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
+        List<Series> series =
+            [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
         ChartLabel Label(ChartPoint point) =>
             new(point.X, point.Y, point.Tooltip!, point.X > 0.8 * curve.Points.Count ? Anchor.End : Anchor.Start);
         var own = series.SelectMany(one => one.Points).Where(point => point.Tooltip is not null).Select(Label);

@@ -102,6 +102,10 @@ internal sealed record ChartAxis(Axis Axis)
         return new(new Axis("names", title, AxisUnit.None, AxisScale.Linear, 0, all.Count, cells)) { Names = all, LabelOf = null };
     }
 
+    /// <summary>For rows of bars that have labels of their own.</summary>
+    internal static ChartAxis OfRows(int count) =>
+        new(new Axis("row", "row", AxisUnit.None, AxisScale.Linear, 0, count, 1)) { Title = "", LabelOf = null };
+
     internal static ChartAxis InPercent(Axis axis) => new(axis) { LabelOf = tick => NumberText.ExactPercent(tick.Value) };
 
     /// <summary>An axis of shares, with a tick at every 25 %.</summary>

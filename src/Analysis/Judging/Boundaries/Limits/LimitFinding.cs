@@ -20,8 +20,11 @@ internal enum LimitAdvice
 /// </summary>
 internal readonly record struct TrialPairs(int Stranded, int StrandedByBursts, MeanSums LogsWith, MeanSums LogsWithout);
 
-/// <summary>What one limit does in the scenarios that it decides, of those <c>Studied</c>. The most important measures come first.</summary>
-internal sealed record LimitFinding(V2Limit Limit, int Studied, StudyPoint With, StudyPoint Without, List<Measure> Buys, List<Measure> Costs)
+/// <summary>
+/// What one limit does in the scenarios that it decides, of those <c>Studied</c>. The most important measures come first.
+/// </summary>
+internal sealed record LimitFinding(
+    V2Limit Limit, int Studied, StudyPoint With, StudyPoint Without, List<Measure> Buys, List<Measure> Costs)
 {
     /// <summary>A rule that decides fewer scenarios counts as not reached.</summary>
     private const int _leastDecided = 30;
@@ -40,7 +43,9 @@ internal sealed record LimitFinding(V2Limit Limit, int Studied, StudyPoint With,
         _ => Costs.Count == 0 || IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff,
     };
 
-    /// <summary>A rule must halve something, and cost no safety. Unless it protects writes, it may strand only one replica in five.</summary>
+    /// <summary>
+    /// A rule must halve something, and cost no safety. Unless it protects writes, it may strand only one replica in five.
+    /// </summary>
     private bool IsWorthItsCost => Buys.Exists(measure => Without[measure] >= 2 * With[measure]) && Costs[0].Topic != Topic.Safety
         && (Buys[0].Topic is Topic.Safety or Topic.Writes || 5 * Pairs.Stranded < With.Scenarios);
 

@@ -32,7 +32,9 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>All the advice. A setting has at most one value in it.</summary>
     public List<Move> Moves { get; private init; } = [];
 
-    /// <summary>The config as it is, and then with all the advice, on scenarios that had no part in choosing it. Empty without advice.</summary>
+    /// <summary>
+    /// The config as it is, and then with all the advice, on scenarios that had no part in choosing it. Empty without advice.
+    /// </summary>
     public List<StudyPoint> Confirmed { get; private init; } = [];
 
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
@@ -118,7 +120,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             && trials.Suits([new(setting, least)]) && trials.Suits([new(setting, most)])).ToList();
 
         // Endless attempts would hide nothing, and take long.
-        List<Move> lifted = [.. numbers.Except([V2Limit.Attempts]).Select(one => Move.Lifting(one.Setting!)).Where(one => trials.Suits([one]))];
+        List<Move> lifted =
+            [.. numbers.Except([V2Limit.Attempts]).Select(one => Move.Lifting(one.Setting!)).Where(one => trials.Suits([one]))];
         if (!isV2 && trials.Run([], trials.First)[Measure.NotRecovered] < _hopelessShare / 10)
         {
             return this;
@@ -150,7 +153,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     private List<Move> FindDecisiveDefaults(ValueCurve retention, CancellationToken stop)
     {
         var (few, own) = (Config.EndingAt(Math.Min(Scenarios, 1_000)), Design.Of(Version));
-        double Advised(Design design) => new LimitTrials(few, design, (int)few.Count, stop).CurveOf(V2Limit.Retention, retention.Others).Advised.At;
+        double Advised(Design design) =>
+            new LimitTrials(few, design, (int)few.Count, stop).CurveOf(V2Limit.Retention, retention.Others).Advised.At;
         static ParameterSpec Scaled(ParameterSpec spec, double factor) => spec is RelativeSpec multiple
             ? new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor))
             : new ConstantSpec(((ConstantSpec)spec).Value * factor);

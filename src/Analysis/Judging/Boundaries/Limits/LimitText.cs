@@ -56,7 +56,8 @@ internal static class LimitText
 
     /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128".</summary>
     public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points) => $"{Noun(measure)}: "
-        + string.Join(", ", points.Distinct().Select(point => $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}"));
+        + string.Join(
+            ", ", points.Distinct().Select(point => $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}"));
 
     /// <summary>What a rule does in the scenarios that it decides.</summary>
     public static string Evidence(LimitFinding found)
@@ -104,7 +105,8 @@ internal static class LimitText
 
     /// <summary>A measure's heading without its comma, for sentences.</summary>
     public static string Noun(Measure measure) =>
-        measure.Heading.Split(", ") is [var what, var statistic] ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what) : measure.Heading;
+        measure.Heading.Split(", ") is [var what, var statistic]
+            ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what) : measure.Heading;
 
     /// <summary>The same after a verb.</summary>
     public static string Amount(Measure measure) => measure == Measure.Blocked ? "the time that writes are blocked"
@@ -112,7 +114,7 @@ internal static class LimitText
         : measure == Measure.NotRecovered ? "the share not recovered"
         : measure.Statistic is null ? $"the share with \"{measure.Heading}\"" : $"the {Noun(measure)}";
 
-    private static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures) =>
+    public static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures) =>
         string.Join(", ", measures.Select(one => $"{Noun(one)} {one.Text(before[one])} → {one.Text(after[one])}"));
 
     private static string Title(ProtocolVersion version, ValueCurve curve)

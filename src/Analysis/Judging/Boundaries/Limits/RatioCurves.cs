@@ -15,7 +15,8 @@ internal static class RatioCurves
     /// For each design, a point in the middle of each range that has enough scenarios. A range takes only the first that fall into it, so
     /// rare ranges are as precise as common ones.
     /// </summary>
-    public static List<List<StudyPoint>> Of(LimitStudy study, BoundaryKind kind, List<Design> designs, SavedTrials saved, CancellationToken stop)
+    public static List<List<StudyPoint>> Of(
+        LimitStudy study, BoundaryKind kind, List<Design> designs, SavedTrials saved, CancellationToken stop)
     {
         void Simulate(BinaryWriter writer)
         {
@@ -40,15 +41,19 @@ internal static class RatioCurves
 
     public static double[] EdgesOf(BoundaryKind kind) => kind == BoundaryKind.ReplayRate ? _loads : _fills;
 
-    /// <summary>The WAL device's chart takes only scenarios that need a copy, and whose replay is at least twice as fast as writes.</summary>
+    /// <summary>
+    /// The WAL device's chart takes only scenarios that need a copy, and whose replay is at least twice as fast as writes.
+    /// </summary>
     private static List<List<long>> Sort(LimitStudy study, BoundaryKind kind, CancellationToken stop)
     {
-        var (trials, edges, most) = (new VersionTrials(study.Config, study.Version, stop), EdgesOf(kind), Math.Max(300, study.Scenarios / 60));
+        var (trials, edges, most) =
+            (new VersionTrials(study.Config, study.Version, stop), EdgesOf(kind), Math.Max(300, study.Scenarios / 60));
         List<List<long>> ranges = [.. edges.Skip(1).Select(_ => new List<long>())];
         for (var scenario = 0; scenario < study.Config.Count; scenario++)
         {
             trials.Drawn.Draw(scenario);
-            var ratios = BoundaryRatios.Of(in trials.Parameters, kind == BoundaryKind.WalDevice ? trials.RunDrawn().Result.BacklogEntries : 0);
+            var ratios =
+                BoundaryRatios.Of(in trials.Parameters, kind == BoundaryKind.WalDevice ? trials.RunDrawn().Result.BacklogEntries : 0);
             var range = Array.BinarySearch(edges, ratios[kind]) is var at and < 0 ? ~at - 1 : Array.IndexOf(edges, ratios[kind]);
             var belongs = kind == BoundaryKind.ReplayRate || ratios is { Retention: > 1, ReplayRate: < BoundaryRatios.WellInside };
             if (belongs && range >= 0 && range < ranges.Count && ranges[range].Count < most)

@@ -72,7 +72,8 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
         {
             UnitKind.Size when setting == WalCapacityBytes => sizes.Where(size => size > most),
             UnitKind.Size => sizes.Where(size => size <= deviceBytes && size >= Math.Min(64 * MiB, deviceBytes / 4096)),
-            UnitKind.EntryRate => new[] { 1.5, 2, 4 }.Select(times => OneCluster.Rounded(times * specs.Support(WriteRate).Max, setting.Unit))
+            UnitKind.EntryRate =>
+                new[] { 1.5, 2, 4 }.Select(times => OneCluster.Rounded(times * specs.Support(WriteRate).Max, setting.Unit))
                 .Where(rate => rate > most),
             UnitKind.Duration => [15, 60, 300, 900, Hour, 4 * Hour, Day, 7 * Day],
             _ when setting == MaxRounds => [4, 10, 32, 128, 512, 2048, 8192],

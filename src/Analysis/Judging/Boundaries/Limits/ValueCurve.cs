@@ -21,7 +21,8 @@ internal sealed record ValueCurve(
     public bool Keeps => OwnPoints.TrueForAll(IsGood);
 
     /// <summary>The config's value if that is good enough. Otherwise the smallest that is, but below the default only if need be.</summary>
-    public StudyPoint Advised => Keeps ? OwnPoints[0] : Points.Find(point => IsGood(point) && point.At >= Floor) ?? Points.FindLast(IsGood)!;
+    public StudyPoint Advised =>
+        Keeps ? OwnPoints[0] : Points.Find(point => IsGood(point) && point.At >= Floor) ?? Points.FindLast(IsGood)!;
 
     /// <summary>Null unless it is clear that the setting should change.</summary>
     public Move? Move => Keeps || IsInDoubt ? null : new(Setting, Advised.At);

@@ -50,7 +50,8 @@ public sealed class ChartPointTests
     internal static List<Row> RowsOf(string config, string[] changes, string[] inputs)
     {
         using var folder = new TemporaryFolder();
-        TestCli.Expect(ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
+        TestCli.Expect(
+            ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
         string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
         return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
     }
@@ -92,7 +93,8 @@ public sealed class ChartPointTests
         }
 
         var rows = Run(points.Select(DesignOf).Append("v2"));
-        var (ratios, edges) = (rows["v2"].ConvertAll(RatioOf), RatioCurves.EdgesOf(isOfCopies ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate));
+        var (ratios, edges) =
+            (rows["v2"].ConvertAll(RatioOf), RatioCurves.EdgesOf(isOfCopies ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate));
         foreach (var point in points)
         {
             var (from, to) = (edges.Last(edge => edge < point.Number("x")), edges.First(edge => edge > point.Number("x")));

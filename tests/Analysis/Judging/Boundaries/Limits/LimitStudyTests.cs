@@ -142,7 +142,8 @@ public sealed class LimitStudyTests
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
         {
             var places = same.Select(found => found.Curve?.Points.IndexOf(found.Curve.Advised) ?? 0).ToList();
-            Assert.True(same.DistinctBy(found => found.Advice).Count() == 1, $"{same.Key}: {string.Join(", ", same.Select(LimitText.Advice))}");
+            Assert.True(
+                same.DistinctBy(found => found.Advice).Count() == 1, $"{same.Key}: {string.Join(", ", same.Select(LimitText.Advice))}");
             Assert.InRange(places.Max() - places.Min(), 0, 1);
         });
     }

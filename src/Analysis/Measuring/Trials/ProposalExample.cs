@@ -1,0 +1,107 @@
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Trials;
+
+internal enum ExampleKind
+{
+    Brief,
+    NewAddress,
+    Outrun,
+}
+
+/// <summary>What a replica does while it is out of sync.</summary>
+internal enum Phase
+{
+    Waiting,
+    Replaying,
+    Copying,
+    Held,
+}
+
+/// <summary>Times count from the replica's return.</summary>
+internal sealed record Stretch(Phase Phase, double FromS, double ToS);
+
+internal sealed record Course(ProtocolVersion Version, Outcome Outcome, List<Stretch> Stretches)
+{
+    public double EndS => Stretches is [.., var last] ? last.ToS : 0;
+}
+
+/// <summary>One of a sweep's scenarios that matches one of the proposal's three examples, under each version.</summary>
+internal sealed record ProposalExample(ExampleKind Kind, long Scenario, double OutageS, List<Course> Courses)
+{
+    private const int _mostCandidates = 31;
+
+    /// <summary>
+    /// For each kind that the config's scenarios have: of the first that match, those with the commonest outcomes, and of these the one
+    /// whose times are nearest to the medians.
+    /// </summary>
+    public static List<ProposalExample> Find(SweepConfig config, List<ProtocolVersion> versions, CancellationToken stop)
+    {
+        var trials = versions.ConvertAll(version => new VersionTrials(config, version, stop));
+        var found = Enum.GetValues<ExampleKind>().Select(_ => new List<ProposalExample>()).ToList();
+        for (var scenario = 0; scenario < config.Count; scenario++)
+        {
+            if (KindOf(trials[^1].Drawn.Draw(scenario)) is { } kind && found[(int)kind].Count < _mostCandidates)
+            {
+                stop.ThrowIfCancellationRequested();
+                found[(int)kind].Add(new(kind, scenario, trials[^1].Drawn.Weather.FirstOutageS,
+                    [.. versions.Zip(trials, (one, its) => Follow(one, its.Drawn.Draw(scenario)))]));
+            }
+        }
+
+        return
+        [
+            .. from candidates in found
+               where candidates.Count > 0
+               let usual = candidates.GroupBy(one => string.Concat(one.Courses.Select(its => $"{its.Outcome.Ended}{its.Outcome.Path}")))
+                   .MaxBy(same => same.Count())!
+               select usual.MinBy(
+                   one => one.Courses.Select((its, at) => Math.Abs(usual.Sum(other => other.Courses[at].EndS.CompareTo(its.EndS)))).Sum()),
+        ];
+    }
+
+    /// <summary>The only fault is one short outage of one replica, which the primary notices. The retention covers it.</summary>
+    private static ExampleKind? KindOf(ScenarioBuffer drawn)
+    {
+        ref readonly var p = ref drawn.Parameters;
+        var (weather, load) = (drawn.Weather, p.WriteRatePerS / p.CatchupRatePerS);
+        var isPlain = drawn.Faults.Count == 2 && weather is { Outages: 1, FirstOutageS: <= 60 }
+            && weather.FirstOutageS > p.BarrierIntervalS + p.BarrierTimeoutS
+            && weather.FirstOutageS * p.WriteRatePerS * p.EntryBytes < p.RetentionBytes;
+        return !isPlain ? null
+            : load > 1 ? ExampleKind.Outrun
+            : weather.AddressChanged ? ExampleKind.NewAddress
+            : !weather.Restarted && weather.FirstOutageS <= 15 ? ExampleKind.Brief
+            : null;
+    }
+
+    private static Course Follow(ProtocolVersion version, ScenarioBuffer drawn)
+    {
+        var (state, watcher) = (new TrialState(), new Watcher([]));
+        var outcome = Simulation.Run(version.Base, drawn.Scenario, ref state, ref watcher);
+        double SinceReturnS(double timeS) => Math.Max(0, Math.Min(timeS, outcome.EndS) - drawn.Faults[1].TimeS);
+        var stretches = watcher.Stretches.Select(one => one with { FromS = SinceReturnS(one.FromS), ToS = SinceReturnS(one.ToS) });
+        return new(version, outcome, [.. stretches.Where(one => one.ToS > one.FromS)]);
+    }
+
+    private readonly record struct Watcher(List<Stretch> Stretches) : ITrialObserver
+    {
+        public void OnTransition(in TrialState state, int node, ReplicaState from, ReplicaState to, Cause cause)
+        {
+            if (Stretches is [.., { ToS: double.PositiveInfinity } open])
+            {
+                Stretches[^1] = open with { ToS = state.NowS };
+            }
+
+            if (to is not (ReplicaState.InSync or ReplicaState.Failed))
+            {
+                var phase = to is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild ? Phase.Replaying
+                    : to == ReplicaState.Rebuilding ? Phase.Copying
+                    : to == ReplicaState.PromotionHold ? Phase.Held
+                    : Phase.Waiting;
+                Stretches.Add(new(phase, state.NowS, double.PositiveInfinity));
+            }
+        }
+    }
+}

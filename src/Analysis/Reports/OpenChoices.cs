@@ -1,0 +1,104 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Simulates three choices that the proposal leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
+internal sealed class OpenChoices
+{
+    internal static readonly Change Stream = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed).Change;
+    internal static readonly Change Beside = new Move(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
+    internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
+
+    /// <summary>Streaming without a link of its own.</summary>
+    internal static readonly Change Share = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+
+    private readonly SweepFindings _findings;
+    private readonly LimitStudy _study;
+
+    private OpenChoices(SweepFindings findings, LimitStudy study, CheckResult check, VersionResult own)
+    {
+        (_findings, _study) = (findings, study);
+        bool Mends(Change change, Promise promise) => own.ExampleOf(promise) is { } example && VariantWith(change) is var changed
+            && SettingFix.Keeps(BrokenBy(example, changed), Promises.Only(promise));
+        Losses = findings.Safety.InPlaceLosses.FirstOrDefault(one => one.Version == Version);
+        StreamRecoversMore =
+            findings.TotalsOf(Version).CountOf(Fate.NotRecovered) > 0 && Run().IsWorseThan(Run(Stream), Measure.NotRecovered);
+        Change?[] needed =
+        [
+            StreamRecoversMore || Mends(Stream, Promise.NotRecovered) ? Stream : null, Losses is null ? null : Beside,
+            Mends(Establish, Promise.NoPrimary) ? Establish : null,
+        ];
+        Needed = [.. needed.OfType<Change>()];
+        if (Needed.Count > 0)
+        {
+            // The search varies the defaults, but not a variant's own settings. It also meets every sequence that harmed V2.
+            var chosen = VariantWith([.. Needed]);
+            var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
+            Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
+            IsSound = Search.KeepsAll && own.Shortest.OfType<Counterexample>().All(example => BrokenBy(example, chosen) == 0)
+                && (Losses is null || Losses.Removed == Losses.Tried)
+                && Run([.. Needed]) is var sample && StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0);
+        }
+    }
+
+    internal ProtocolVersion Version => _study.Version;
+
+    /// <summary>The choices that each remove a harm that the report found.</summary>
+    internal List<Change> Needed { get; }
+
+    /// <summary>Null unless rebuilding beside the old data prevents a loss.</summary>
+    internal InPlaceLoss? Losses { get; }
+
+    internal bool StreamRecoversMore { get; }
+
+    /// <summary>What the report's search finds with all those choices.</summary>
+    internal VersionResult? Search { get; }
+
+    /// <summary>Whether V2 then keeps all five promises, both in the search and in the sweep's first scenarios.</summary>
+    internal bool IsSound { get; }
+
+    /// <summary>Such as "three more choices".</summary>
+    internal string HowMany => Needed.Count switch { 1 => "one more choice", 2 => "two more choices", _ => "three more choices" };
+
+    /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
+    internal static OpenChoices? Of(SweepFindings findings) =>
+        findings is { Limits: { Limits.Count: > 0 } study, Safety.Check: { } check } && check.ResultOf(study.Version) is { } own
+            && new OpenChoices(findings, study, check, own) is { Needed.Count: > 0 } choices ? choices : null;
+
+    internal Variant VariantWith(params Change[] changes) =>
+        Design.Of(Version).With(changes).AsVariant("v2_with_choices", "V2 with these choices", Version);
+
+    /// <summary>V2 with some changes, in the sweep's first scenarios.</summary>
+    internal StudyPoint Run(params Change[] changes) => Run(Version, changes);
+
+    internal StudyPoint Run(ProtocolVersion version, params Change[] changes) =>
+        Run(_study.Config, Design.Of(version).With(changes), Math.Min(_study.Scenarios, Math.Max(10_000, _study.Scenarios / 2)));
+
+    /// <summary>The mean time without writes if the primary fails; NaN if no such scenario can run.</summary>
+    internal double PauseS(params Change[] changes) => _findings.SafetyTest is { Obstacle: not null } ? double.NaN
+        : Run(_findings.SafetyTest?.Config ?? _study.Config, Design.Of(Version).With(changes),
+            Math.Min(_study.Scenarios, 2_000))[Measure.WithoutWrites];
+
+    private static int BrokenBy(Counterexample example, Variant changed)
+    {
+        var (parameters, end) = (example.Space.Parameters, new TrialState());
+        foreach (var (setting, spec) in Stream.Settings.Concat(Beside.Settings).Intersect(changed.Settings))
+        {
+            setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
+        }
+
+        changed.Base.Run(new Scenario(in parameters, example.Timeline), Scope.Full, ref end);
+        return Promises.BrokenIn(in end);
+    }
+
+    private StudyPoint Run(SweepConfig config, Design design, int count) => _findings.Extra.Saved.Of(
+        "the choices that the proposal leaves open", config, $"{design.Rules} {design.SettingsKey} {count}",
+        writer => StudyPoint.WriteAll(writer, [new LimitTrials(config, design, count, _findings.Extra.Stop).Run([], count)]),
+        reader => StudyPoint.ReadAll(reader)[0]);
+}
