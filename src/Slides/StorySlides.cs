@@ -32,9 +32,9 @@ internal static class StorySlides
 
     internal static Slide? Changes(SweepReport report)
     {
-        var origin = $"{report.Findings().Config.Name} · We assume that the catch-up rate is a throttle on replay, not the limit of a replica's disk.";
+        const string Origin = "We assume that the catch-up rate is a throttle on replay, not the limit of a replica's disk.";
         return ChangeSection.Of(report.Findings()) is { } section
-            ? TableSlide.Of(section.Paragraphs[0], origin, section.Tables[0]) with { Caption = section.Remarks[0] }
+            ? TableSlide.Of(section.Paragraphs[0], Origin, section.Tables[0]) with { Caption = section.Remarks[0] }
             : null;
     }
 

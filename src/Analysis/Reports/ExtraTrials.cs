@@ -89,9 +89,11 @@ internal sealed class HeadStart
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
             () => SafetyTest.Of(config, stop, Saved), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
-            () => LimitStudy.Of(config, Saved, stop),
         ];
-        return InParallel.Begin(() => Array.ConvertAll(simulations, simulate => simulate()).Length);
+
+        // The study uses one thread, and much of the report waits for it.
+        var study = InParallel.Begin(() => LimitStudy.Of(config, Saved, stop));
+        return Task.WhenAll(study, InParallel.Begin(() => Array.ConvertAll(simulations, simulate => simulate()).Length));
     }
 
     private void Note(SweepConfig config, TrialBatch batch, SweepAccumulator counts) =>

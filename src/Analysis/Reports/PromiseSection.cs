@@ -16,7 +16,7 @@ internal static class PromiseSection
     private const int _mostRows = 6;
 
     private const string _aboutHolds =
-        "\"None found\" means that none of these trials broke it. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
+        "\"None found\" covers only these trials. Their clusters keep to the sweep's ranges, and vary what it leaves at the default.";
 
     /// <summary>Null without results.</summary>
     internal static ReportSection? Of(SweepFindings findings, SafetyCase? safety)

@@ -22,8 +22,8 @@ internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundaryS
     internal static BoundaryMeasure NotRecovered { get; } = OfOutcome(Fate.NotRecovered, "fails to recover");
 
     internal static BoundaryMeasure Recovery { get; } = new(
-        "recovery_or_never_s_median", "recovery time, median", sample => sample.MedianRecoveryS, time =>
-            $"has a median recovery time of {time}");
+        "recovery_or_never_s_median", "recovery time, median", sample => sample.MedianRecoveryS,
+        time => $"has a median recovery time of {time}");
 
     internal static BoundaryMeasure Blocked { get; } =
         new("blocked_s_mean", "writes blocked, mean", sample => sample.MeanBlockedS, time => $"blocks writes for {time} on average");

@@ -124,8 +124,8 @@ internal sealed class RulesStudy
         Effect? EffectOf(LimitFinding found) =>
             study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
         V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
-        return [.. from found in study.Limits where listed.Contains(
-            found.Limit) select (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found))];
+        var limits = study.Limits.Where(found => listed.Contains(found.Limit));
+        return [.. limits.Select(found => (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found)))];
     }
 
     private DesignFlaws? FlawsOf(Route route) => route.NeedsAllDisks ? _flawsWithAllDisks : _flaws;

@@ -69,8 +69,8 @@ internal sealed record Lead(string Sentence, string Remedy = "")
         };
         var (cause, remedy) = findings.Extra.Saved.Of(
             "the cause of the main difference", findings.Config, $"{harm} {better} {worse} {findings.Scenarios}",
-            writer => Array.ForEach(Explain(findings, harm, better, worse), writer.Write), reader =>
-                (reader.ReadString(), reader.ReadString()));
+            writer => Array.ForEach(Explain(findings, harm, better, worse), writer.Write),
+            reader => (reader.ReadString(), reader.ReadString()));
         return new(
             $"{better.Label} {numbers}{(cause.Length == 0 ? "" : $": {cause}")}.", remedy.Length == 0 ? "" : $"{worse.Label} {remedy}.");
     }

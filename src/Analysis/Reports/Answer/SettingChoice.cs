@@ -156,8 +156,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             },
             { "recovered", "recovers", one => TableCells.Share(one.Costs.Trials - one.Costs.NotRecovered, one.Costs.Trials) },
             { Measure.CaughtUp.Name, "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
-            { "no_rebuild", hasLater ? "no rebuild" : null,
-                one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent) },
+            {
+                "no_rebuild", hasLater ? "no rebuild" : null,
+                one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent)
+            },
             { "worst_recovery_s", showsTail ? null : "mean time", one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration) },
             { Measure.Tail.Name, showsTail ? "p99" : null, one => new(Measure.Tail.Text(one.Costs.ValueOf(Measure.Tail).Value), "") },
             { Measure.WalKept.Name, "most WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },

@@ -27,10 +27,9 @@ internal static class ChoiceRow
         Series Look(ProtocolVersion version) =>
             BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
         var faster = new Series("a replay is faster", _greyStyle, Shares(counts.Faster));
-        var replays = new BoundaryChart(
-            "replays", "Replicas that replay", AxisUnit.None,
-            [faster, .. counts.Versions.OrderBy(one => one.Version != main)
-                .Select(one => Look(one.Version) with { Points = Shares(one.Replays) })]);
+        var chosen = counts.Versions.OrderBy(one => one.Version != main)
+            .Select(one => Look(one.Version) with { Points = Shares(one.Replays) });
+        var replays = new BoundaryChart("replays", "Replicas that replay", AxisUnit.None, [faster, .. chosen]);
         var needless = new BoundaryChart(
             "needless_rebuilds", "Rebuilds that a replay would beat", AxisUnit.None,
             [

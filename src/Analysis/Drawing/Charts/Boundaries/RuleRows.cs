@@ -41,13 +41,15 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             BoundaryChart.LookOf(ProtocolVersion.V2, []) with { Label = names[0], Version = study.Version, Emphasis = Series.Main },
             new(names[1], _liftedStyle, []) { Version = study.Version },
         ];
+        string Step(Measure one, int at) => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}";
         string Effect(string verb, List<Measure> measures, int at) =>
-            $"At {NumberText.Plain(with[at].At)}, it {verb} " + DisplayText.Listed(
-            measures.Select(one => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}")) + ".";
+            $"At {NumberText.Plain(with[at].At)}, it {verb} {DisplayText.Listed(measures.Select(one => Step(one, at)))}.";
         var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
         string?[] caption =
-            [isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted),
-                .. harmed.Select(at => Effect("raises", [price], at))];
+        [
+            isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted),
+            .. harmed.Select(at => Effect("raises", [price], at)),
+        ];
         var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
         var row = Row(kind, [.. gains.Union([price])], [.. looks.Zip(sides)], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
         return row with
@@ -97,8 +99,8 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             + (advice.Any() ? $" {name} should keep stopping a replay {DisplayText.Listed(advice)}." : "");
         var looks = versions.Select(
             one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
-        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. looks.Zip(lines).OrderBy(one => one.First.Emphasis is null)],
-            _ => quoted) with
+        var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
+        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
         {
             Name = Chase,
             Title = $"When writes outrun the replay, {finding}",

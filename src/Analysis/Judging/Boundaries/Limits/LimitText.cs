@@ -74,7 +74,8 @@ internal static class LimitText
     {
         if (study.Confirmed is [var before, var after] && before[Measure.NotRecovered] - after[Measure.NotRecovered] >= 0.05)
         {
-            yield return $"Set {Moves(study.Moves)}: {study.Version.Label} then recovers {NumberText.Percent(1 - after[Measure.NotRecovered])}.";
+            var recovered = NumberText.Percent(1 - after[Measure.NotRecovered]);
+            yield return $"Set {Moves(study.Moves)}: {study.Version.Label} then recovers {recovered}.";
         }
 
         if (study.DecisiveDefaults is [_, ..] some)
@@ -106,7 +107,8 @@ internal static class LimitText
     /// <summary>A measure's heading without its comma, for sentences.</summary>
     public static string Noun(Measure measure) =>
         measure.Heading.Split(", ") is [var what, var statistic]
-            ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what) : measure.Heading;
+            ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what)
+            : measure.Heading;
 
     /// <summary>The same after a verb.</summary>
     public static string Amount(Measure measure) => measure == Measure.Blocked ? "the time that writes are blocked"
