@@ -63,8 +63,9 @@ internal static class ReportSlides
                 Row(V2Limit.Grant.Name),
             ]
             : [.. findings.BoundaryRows.Select(Drawn)];
-        var last = report.Answer().OwnSection == SettingSection.Id ? First(_knobs, _changes) : First(_changes);
-        Slide?[] story = [First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), .. limits, First(_loss), last];
+        var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
+        Slide?[] story = [First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), .. limits, First(_loss),
+            First(_changes), ofSettings];
         return [.. story.OfType<Slide>()];
     }
 }

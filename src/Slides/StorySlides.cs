@@ -30,13 +30,10 @@ internal static class StorySlides
         return answer.Table is null ? null : TableSlide.Of(answer.Sentences[0], origin, answer.Table) with { Caption = caption.TrimEnd() };
     }
 
-    internal static Slide? Changes(SweepReport report)
-    {
-        const string Origin = "We assume that the catch-up rate is a throttle on replay, not the limit of a replica's disk.";
-        return ChangeSection.Of(report.Findings()) is { } section
-            ? TableSlide.Of(section.Paragraphs[0], Origin, section.Tables[0]) with { Caption = section.Remarks[0] }
-            : null;
-    }
+    internal static Slide? Changes(SweepReport report) => ChangeSection.Of(report.Findings()) is { } section
+        ? TableSlide.Of(section.Paragraphs[0], string.Concat(section.Remarks.Skip(1)), section.Tables[0]) with
+        { Caption = section.Remarks[0] }
+        : null;
 
     private static void Draw(LossStory loss, SKCanvas canvas, SKRect box)
     {

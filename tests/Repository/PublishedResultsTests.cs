@@ -14,8 +14,7 @@ public sealed class PublishedResultsTests
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
-        // As results/README.md says, the published V2 amended lacks its fifth rule.
-        var config = ConfigReader.Load(Golden.PathOf(Config)).AsInRelease7();
+        var config = ConfigReader.Load(Golden.PathOf(Config));
         var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
         Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
         Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");
@@ -56,10 +55,12 @@ public sealed class PublishedResultsTests
             Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", Shares(fate))} |", text, StringComparison.Ordinal);
         }
 
-        // The slide on the retention is wrong, because its experiment also changes what a full device does.
-        Assert.Equal(
-            ["replay-rate", "reservation-time", "wal-device"],
-            Regex.Matches(text, @"published/slide-boundary-([a-z-]+)\.png").Select(slide => slide.Groups[1].Value));
+        var advised = Table("v2-limits.csv").Where(row => row["value"].Length > 0);
+        Assert.NotEmpty(advised);
+        foreach (var move in advised.Select(row => new Move(ParameterSpace.Find(row["limit"])!, Number(row["value"]))))
+        {
+            Assert.Contains($"`{move.Setting.Key}` | {LimitText.ValueOf(move)}".Replace('\u00a0', ' '), text, StringComparison.Ordinal);
+        }
     }
 
     /// <summary>Rows name only the first cause of the first recovery, so these shares need an observer.</summary>

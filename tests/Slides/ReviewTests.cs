@@ -6,32 +6,47 @@ namespace WalSweep.Tests.Slides;
 /// <summary>review.pdf, as an independent reader sees it.</summary>
 public sealed class ReviewTests
 {
-    /// <summary>A few thousand scenarios reach the reservation time only if it is short. That adds its key to the sweep's name.</summary>
     [Fact]
     [Heavy]
-    public void The_eight_slides_have_short_titles_and_no_config_keys()
+    public void The_ten_slides_have_short_titles_and_no_config_keys()
     {
-        var report = ReportOf("boundaries", 10_000, new ConfigChange("--set", "parameters.reservation_ttl", "1min"));
-        var (pdf, titles) = (ReviewOf(report), ReportSlides.Of(report).Select(one => one.Slide.Title.TrimEnd('.')).ToList());
-        var shown = PagesOf(pdf).ConvertAll(page => titles.First(title => page.Contains(Packed(title), StringComparison.Ordinal)));
+        var report = ReportOf("boundaries", 20_000);
+        var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         MessageAssert.Fits(
-            "Build V2 amended…\nV2 …catch…\n…V1.5 loses…\n…retention…\n…rounds…\n…reservation…\n…copy…\nV2 amended…",
-            string.Join('\n', shown));
-        Assert.All(shown, title => Assert.InRange(title.Split(' ').Length, 1, 14));
-        Assert.All(PagesOf(pdf), page => Assert.DoesNotMatch("(?<!sync|boundaries-reservation)_", page));
+            "V2 amended recovers…\nV2 …catches up…\n…address change…\n…replay would be faster\n…retention…\n…writes outrun…\n…limits…\n…copy…\n"
+                + "V1.5 loses…\nV2 is sound…",
+            string.Join('\n', slides.Select(slide => slide.Title)));
+        Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 17));
+        Assert.All(slides.Zip(PagesOf(pdf)), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
+        Assert.All(PagesOf(pdf), page => Assert.DoesNotMatch("(?<!sync)_", page));
         Assert.Equal(pdf, ReviewOf(report));
     }
 
     [Fact]
     [Heavy]
-    public void Boundaries_that_the_sweep_does_not_reach_are_left_out() =>
-        MessageAssert.Names(Assert.Single(PagesOf(ReviewOf(ReportOf("regions", 3000))).Skip(3)), Packed("Limiting the retention"));
+    public void No_title_depends_on_the_horizon()
+    {
+        static List<string> Titles(string horizon) =>
+            ReportOf("boundaries", 10_000, new ConfigChange("--set", "parameters.horizon", horizon)) is var report
+                ? [.. report.Answer().Sentences, .. ReportSlides.InReview(report, ReportSlides.Of(report)).Select(slide => slide.Title)]
+                : [];
+        Assert.Equal(Titles("auto"), Titles("30d"));
+    }
+
+    [Fact]
+    [Heavy]
+    public void Boundaries_that_the_sweep_does_not_reach_are_left_out()
+    {
+        var text = string.Concat(PagesOf(ReviewOf(ReportOf("regions", 3000))));
+        MessageAssert.Names(text, Packed("More retention"));
+        Assert.DoesNotMatch("outrun|cannotfit", text);
+    }
 
     [Fact]
     public void A_sweep_about_settings_ends_with_its_own_advice_and_claims_nothing_about_rules()
     {
         var pages = PagesOf(ReviewOf(ReportOf("knobs", 2000)));
-        Assert.InRange(pages.Count, 3, 8);
+        Assert.InRange(pages.Count, 3, 10);
         Assert.DoesNotContain(pages, page => page.Contains(Packed("three rules"), StringComparison.Ordinal));
         Assert.Contains(Packed("caught up"), pages[^1], StringComparison.Ordinal);
     }

@@ -12,7 +12,7 @@ internal static class ChangeSection
 {
     internal const string Id = "build";
 
-    private const string _free = "None found.";
+    private const string _throttle = "We assume that the catch-up rate is a throttle on replay, and does not limit the stream.";
 
     /// <summary>Its first paragraph is its claim. Null if V2 needs none of the choices.</summary>
     internal static ReportSection? Of(SweepFindings findings)
@@ -39,7 +39,7 @@ internal static class ChangeSection
                     [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
                 { IsOfPageOnly = true },
             ],
-            Remarks = [Outcome(choices)],
+            Remarks = [Outcome(choices), .. choices.Needed.Contains(OpenChoices.Stream) ? [_throttle] : Array.Empty<string>()],
             Configs = [file],
             Commands = [new("Search longer for a flaw", $"walsweep check {findings.UsualPathOf(file)} --random 400k")],
         };
@@ -51,20 +51,20 @@ internal static class ChangeSection
         var harms = DisplayText.Listed(Promises.In(search.Broken).Select(CheckText.Harm));
         return choices.IsSound
             ? $"In {NumberText.Counted(search.Decided, "sequence")} of faults with at most one lost disk, {name} then lost no write, "
-                + "brought none back, never had two primaries, always got a new one, and recovered every replica."
+                + "restored no discarded one, never had two primaries, always got a new one, and recovered every replica."
             : harms.Length > 0 ? $"{name} can then still {harms}."
             : $"Our trials do not show that {name} then keeps every promise.";
     }
 
     private static string[] Stream(OpenChoices choices)
     {
-        var (own, shared, stranded) = (choices.Run(OpenChoices.Stream), choices.Run(OpenChoices.Share), Measure.NotRecovered);
-        var price = shared.IsWorseThan(own, stranded) ? $" On the copy's link, {stranded.Text(shared[stranded])} do not recover."
-            : shared.IsWorseThan(own, Measure.Mean) ? $" On the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
+        var (own, shared, stranded) = (choices.Run(OpenChoices.Stream), choices.Run(OpenChoices.StreamOnSharedLink), Measure.NotRecovered);
+        var price = shared.IsWorseThan(own, stranded) ? $" If it shares the copy's link, {stranded.Text(shared[stranded])} do not recover."
+            : shared.IsWorseThan(own, Measure.Mean) ? $" If it shares the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
             : "";
         return
         [
-            "Stream new WAL to the replica during a copy",
+            "Stream new WAL to the replica during a copy, so that it need not fit the device",
             choices.StreamRecoversMore ? Sentence(choices.Run(), own, [stranded]) : "Completes a rebuild that failed in our search.",
             $"Bandwidth for the stream.{price}",
         ];
@@ -88,7 +88,7 @@ internal static class ChangeSection
             "Leaves a node to promote if the new primary's disk dies at once.",
             double.IsNaN(afterS) ? "Not measured."
             : afterS >= beforeS + 0.001 ? $"In a failover, writes pause {NumberText.Duration(afterS - beforeS)} longer on average."
-            : "None found: writes pause no longer in a failover.",
+            : "None found: a failover is no slower.",
         ];
     }
 
@@ -101,12 +101,12 @@ internal static class ChangeSection
         {
             yield return
             [
-                $"Optional, as in {amended.Label}: reserve WAL as soon as a replica drops out, and copy only if that is faster",
+                $"Optional on top, as in {amended.Label}: reserve WAL as soon as a replica drops out, and copy only if that is faster",
                 Sentence(before, after, gains), Sentence(before, after, measures.FindAll(one => after.IsWorseThan(before, one))),
             ];
         }
     }
 
     private static string Sentence(StudyPoint before, StudyPoint after, List<Measure> measures) =>
-        measures.Count == 0 ? _free : $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
+        measures.Count == 0 ? "None found." : $"{DisplayText.Capital(LimitText.Changes(before, after, measures))}.";
 }

@@ -59,7 +59,7 @@ internal static class LimitRows
             .. choice is null ? [] : new[] { choice with { Origin = $"The first {NumberText.Counted(config.Count, "scenario")}" } },
             .. from found in study.Limits
                where found.Curve is { } curve
-                   && (curve.Faults.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
+                   && (curve.Flaws.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
                select ValueRow.Of(study, found, found.Curve!),
             .. ofRules.GetAwaiter().GetResult(),
         ];

@@ -25,11 +25,13 @@ internal static class LimitTable
             return null;
         }
 
+        static bool IsJoint(LimitFinding found) => found.Curve is { Others: [_, ..] };
+        var heading = shown.Exists(IsJoint) ? "why (* if other limits move too)" : "why";
         var columns = new TableColumns<LimitFinding>
         {
             { Words("limit", $"{study.Version.Label}'s limits"), found => ReportCell.Of(found.Limit.Label) },
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
-            { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
+            { Words("reason", heading), found => ReportCell.Of(LimitText.Reason(found) + (IsJoint(found) ? " *" : "")) },
         };
         return columns.Of("limits", "The answer on each limit", shown.OrderBy(found => found.Curve is null)) with { IsOfPageOnly = true };
     }
@@ -42,7 +44,7 @@ internal static class LimitTable
             { "scenarios", "scenarios", found => TableCells.Count(found.Studied) },
             { "decides", "it decides", found => TableCells.Count(found.With.Scenarios) },
             { Words("advice", "advice"), found => new(LimitText.Advice(found), Spelling.Of(found.Advice)) },
-            { "value", null, found => Number(found.Curve?.Move?.Value) },
+            { "value", null, found => Number(study.MovesOf(found).FirstOrDefault()?.Value) },
         };
         void Add(params IEnumerable<Measure> measures)
         {
@@ -55,9 +57,9 @@ internal static class LimitTable
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
         static Measure? Deciding(LimitFinding found) =>
-            found.Curve is { Move: not null } curve ? curve.FaultOf(LimitText.Worst(curve)) : null;
+            found.Curve is { Move: not null } curve ? curve.FlawOf(curve.Worst) : null;
         ReportCell Confirmed(LimitFinding found, int side) =>
-            Number(Deciding(found) is { } measure ? study.Confirmed[side][measure] : null);
+            Number(Deciding(found) is { } measure ? measure.Shown(study.Confirmed[side][measure]) : null);
 
         // Programs may read by position, so new columns come last.
         Add(Measure.Lost, Measure.NotRecovered, Measure.WithoutWrites);

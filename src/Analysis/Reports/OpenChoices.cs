@@ -16,7 +16,7 @@ internal sealed class OpenChoices
     internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
 
     /// <summary>Streaming without a link of its own.</summary>
-    internal static readonly Change Share = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+    internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
 
     private readonly SweepFindings _findings;
     private readonly LimitStudy _study;
@@ -24,20 +24,20 @@ internal sealed class OpenChoices
     private OpenChoices(SweepFindings findings, LimitStudy study, CheckResult check, VersionResult own)
     {
         (_findings, _study) = (findings, study);
-        bool Mends(Change change, Promise promise) => own.ExampleOf(promise) is { } example && VariantWith(change) is var changed
+        bool Fixes(Change change, Promise promise) => own.ExampleOf(promise) is { } example && VariantWith(change) is var changed
             && SettingFix.Keeps(BrokenBy(example, changed), Promises.Only(promise));
         Losses = findings.Safety.InPlaceLosses.FirstOrDefault(one => one.Version == Version);
         StreamRecoversMore =
             findings.TotalsOf(Version).CountOf(Fate.NotRecovered) > 0 && Run().IsWorseThan(Run(Stream), Measure.NotRecovered);
         Change?[] needed =
         [
-            StreamRecoversMore || Mends(Stream, Promise.NotRecovered) ? Stream : null, Losses is null ? null : Beside,
-            Mends(Establish, Promise.NoPrimary) ? Establish : null,
+            StreamRecoversMore || Fixes(Stream, Promise.NotRecovered) ? Stream : null, Losses is null ? null : Beside,
+            Fixes(Establish, Promise.NoPrimary) ? Establish : null,
         ];
         Needed = [.. needed.OfType<Change>()];
         if (Needed.Count > 0)
         {
-            // The search varies the defaults, but not a variant's own settings. It also meets every sequence that harmed V2.
+            // The search varies the defaults, but not a variant's own settings. V2's counterexamples run again too.
             var chosen = VariantWith([.. Needed]);
             var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
             Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];

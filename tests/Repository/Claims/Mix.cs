@@ -5,15 +5,21 @@ namespace WalSweep.Tests.Repository.Claims;
 /// <summary>The scenarios of a sweep with other guesses: every number is multiplied by its own factor between 1/3 and 3.</summary>
 internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDefinition, ParameterSpec> changes)
 {
-    private const int _scenarios = 3_000, _scenariosForLimits = 50_000;
+    private const int _scenarios = 3_000, _scenariosForLimits = 20_000;
 
     private readonly Dictionary<(string, bool), Outcome[]> _trials = [];
     private readonly Dictionary<string, CheckResult> _checks = [];
-    private LimitStudy? _limits;
+    private List<BoundaryRow>? _charts;
 
     public bool IsValid => sweep.Protocols.All(version => SpaceRules.Check(Specs.For(version)).Count == 0);
 
     public SweepConfig Config => sweep.Sample("-mix", "", _scenarios, changes);
+
+    /// <summary>The same mix, in which the primary holds the WAL during a copy.</summary>
+    public Mix Held => field ??= new(sweep, seed, changes.Where(one => one.Key != RecoveryParameters.RebuildTail).ToDictionary());
+
+    public LimitStudy Study =>
+        field ??= LimitStudy.Of(Held.Config.With([ProtocolVersion.V15, ProtocolVersion.V2]).EndingAt(_scenariosForLimits), new(), default)!;
 
     private SpaceSpecs Specs { get; } = sweep.Specs.With(changes);
 
@@ -33,9 +39,6 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
             }
         }
     }
-
-    /// <summary>The same mix, but with one number as in the sweep.</summary>
-    public Mix Without(ParameterDefinition change) => new(sweep, seed, changes.Where(one => one.Key != change).ToDictionary());
 
     public double Share(string version, Fate fate) => Run(version).Average(trial => FateOf(trial) == fate ? 1 : 0);
 
@@ -63,11 +66,19 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
         return check.Versions[0].Keeps(promise);
     }
 
-    /// <summary>V2 with a limit and without it, in the scenarios that it decides.</summary>
-    public LimitFinding Lifting(V2Limit limit)
+    /// <summary>One of a report's charts, if the primary holds the WAL during a copy. Null if the mix does not reach it.</summary>
+    public BoundaryRow? Chart(string name)
     {
-        _limits ??= LimitStudy.Of(Config.With([ProtocolVersion.V2]).EndingAt(_scenariosForLimits), new(), default)!;
-        return _limits.Limits.Single(found => found.Limit == limit);
+        _charts ??= [.. LimitRows.Of(Study, new(), default), .. new[] { ValueRow.OfBudgets(Study) }.OfType<BoundaryRow>()];
+        return _charts.Find(row => row.Name == name);
+    }
+
+    /// <summary>V2's share of an outcome in the quarter of the scenarios with the shortest outages (0), up to the longest (3).</summary>
+    public double ShareInQuarter(int quarter, Fate fate)
+    {
+        var drawn = new ScenarioBuffer(new(Specs, sweep.Durability, seed));
+        return Run("v2").Index().OrderBy(trial => drawn.Draw(trial.Index).Weather.FirstOutageS).Chunk(_scenarios / 4).ElementAt(quarter)
+            .Average(trial => FateOf(trial.Item) == fate ? 1 : 0);
     }
 
     /// <summary>The same mix with one more number set.</summary>

@@ -7,10 +7,10 @@ namespace WalSweep.Tests.Repository.Claims;
 /// <summary>Whether the published claims depend on the numbers that the sweep "boundaries" assumes.</summary>
 public sealed class PublishedClaimsTests
 {
-    private const string _page = "results/claims.md", _amended = "v2_amended", _built = "v1_5_built", _rival = "rival";
+    private const string _page = "results/claims.md", _amended = "v2_amended", _built = "v1_5_built", _rival = "rival", _chosen = "chosen";
     private const int _mixes = 200;
 
-    /// <summary>The published sweep, with two more forms of V1.5.</summary>
+    /// <summary>The published sweep, with two more forms of V1.5, and V2 with its three choices.</summary>
     internal static SweepConfig Sweep { get; } = ConfigReader.LoadChanged(
         Golden.PathOf("configs/boundaries.json"),
         [new("--set", "protocols", Golden.Read(_page).Split("--set 'protocols=")[1].Split('\'')[0])]);
@@ -18,27 +18,33 @@ public sealed class PublishedClaimsTests
     /// <summary>In the order of the deck. Null means that a mix does not reach the limit.</summary>
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _titles =
     [
-        ("Build V2 amended: it is safer than V2", mix => IsSafe(mix, _amended) && !IsSafe(mix, "v2")),
-        ("V2 stops catching up when the missed WAL exceeds the retention",
-            mix => 2 * mix.Lifting(V2Limit.Retention).With.Scenarios > V2Limit.All.Sum(limit => mix.Lifting(limit).With.Scenarios)),
+        ("V2 amended recovers >99.9 % of replicas, and V2 only 95 %: V2 refuses copies that cannot fit",
+            mix => Finding(mix, V2Limit.Grant) is null ? null : IsRarer(mix.Held, Fate.NotRecovered, _amended, "v2")),
+        ("V2 typically catches up after short outages, and rebuilds after long ones",
+            mix => IsCommonest(mix, quarter: 0, Fate.CaughtUp) && IsCommonest(mix, quarter: 3, Fate.RebuiltByDecision)),
+        Titled(ExampleRow.Name, "V2 beats V1.5 after an address change, and stops a hopeless replay", charts: 3),
+        Titled(ChoiceRow.Name, "V2 often rebuilds where a replay would be faster"),
+        Titled(V2Limit.Retention.Name, "More retention buys catch-ups, and costs disk space"),
+        Titled(RuleRows.Chase, "When writes outrun the replay, V1.5 blocks them and V2 gives up"),
+        Titled("budgets", "Tight limits do harm, and generous ones do not"),
+        ("Refusing a copy that cannot fit saves traffic", mix => Finding(mix, V2Limit.Grant)?.Buys.Contains(Measure.Sent)),
         ("V1.5 loses acknowledged writes that V2 keeps",
             mix => mix.Keeps("v1_5", Promise.Lost) == Kept.No && mix.Keeps("v2", Promise.Lost) is Kept.Yes or Kept.UnlessDiskDies),
-        ("Limiting the retention avoids write stalls", mix => Bought(mix, V2Limit.Retention)?.Contains(Measure.WithoutWrites)),
-        ("Stopping after 32 rounds gains nothing", mix => Bought(mix, V2Limit.Rounds)?.Count.Equals(0)),
-        ("Ending a reservation after 5 min saves no WAL", mix => !Bought(mix, V2Limit.Expiry)?.Contains(Measure.WalKept)),
-        ("Refusing a copy that cannot fit saves traffic", mix => Bought(mix, V2Limit.Grant)?.Contains(Measure.Sent)),
-        ("V2 amended catches up more often than V2", mix => IsRarer(mix, Fate.CaughtUp, "v2", _amended)),
+        ("V2 is sound with three more choices", mix => Promises.InOrder.All(promise => mix.Keeps(_chosen, promise) == Kept.Yes)),
     ];
 
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _others =
     [
+        ("Giving up on a replica when the WAL device is full protects writes",
+            mix => Finding(mix, V2Limit.FullDevice)?.Buys.Contains(Measure.Blocked)),
+        ("V2 amended keeps the four safety promises", mix => IsSafe(mix, _amended)),
+        ("V2 amended catches up more often than V2", mix => IsRarer(mix, Fate.CaughtUp, "v2", _amended)),
         ("V2 can break a safety promise if a disk dies",
             mix => Promises.In(Promises.OfSafety).Any(promise => mix.Keeps("v2", promise) == Kept.UnlessDiskDies)),
         ("V2 catches up more often than V1.5, with fewer accidents",
             mix => IsRarer(mix, Fate.CaughtUp, "v1_5", "v2") && IsRarer(mix, Fate.RebuiltByAccident, "v2", "v1_5")),
         ("If the primary holds a copy's WAL, V2 leaves more replicas unrecovered than V1.5 and V2 amended",
-            mix => mix.Without(RecoveryParameters.RebuildTail) is var held
-                && IsRarer(held, Fate.NotRecovered, "v1_5", "v2") && IsRarer(held, Fate.NotRecovered, _amended, "v2")),
+            mix => IsRarer(mix.Held, Fate.NotRecovered, "v1_5", "v2") && IsRarer(mix.Held, Fate.NotRecovered, _amended, "v2")),
         ("V2 amended keeps more WAL than V2", mix => mix.WalBytes(_amended) > mix.WalBytes("v2")),
         ("Most of V1.5's losses need an outage of both replicas",
             mix => 2 * mix.With(WeatherParameters.CorrelatedProbability, 0).Losses("v1_5") < mix.Losses("v1_5")),
@@ -49,6 +55,8 @@ public sealed class PublishedClaimsTests
 
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _dropped =
     [
+        ("A replay and a copy break even where the missed WAL equals the volume",
+            mix => mix.Chart(ChoiceRow.Name) is { } row ? (row.Title + row.Text).Contains("as large as", StringComparison.Ordinal) : null),
         ("V2 recovers faster than V1.5", mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
         ("V2 amended blocks writes longer than V2", mix => mix.BlockedS(_amended) > mix.BlockedS("v2")),
     ];
@@ -76,7 +84,7 @@ public sealed class PublishedClaimsTests
             Holding: byMix.Count(holds => holds[at] == true), Reaching: byMix.Count(holds => holds[at] is not null))).ToList();
         var lines = results.Select(one => $"| {(one.IsMade ? "" : "*Not claimed:* ")}{one.Text} | {one.Holding} of {one.Reaching} |");
         DerivedTable.Check(_page, "## The claims", ["| claim | holds in |", "|---|--:|", .. lines]);
-        Assert.All(results, one => Assert.True(one.Reaching > 0 && one.IsMade == (20 * one.Holding >= 19 * one.Reaching), one.Text));
+        Assert.All(results, one => Assert.True(one.Reaching >= 50 && one.IsMade == (20 * one.Holding >= 19 * one.Reaching), one.Text));
     }
 
     private static bool IsSafe(Mix mix, string version) =>
@@ -84,7 +92,13 @@ public sealed class PublishedClaimsTests
 
     private static bool IsRarer(Mix mix, Fate fate, string under, string than) => mix.Share(under, fate) < mix.Share(than, fate);
 
-    /// <summary>What clearly gets worse without a limit; null if it decides too few scenarios for a report to judge it.</summary>
-    private static List<Measure>? Bought(Mix mix, V2Limit limit) =>
-        mix.Lifting(limit) is { With.Scenarios: >= 30 } some ? some.Buys : null;
+    private static bool IsCommonest(Mix mix, int quarter, Fate fate) => Fates.All.MaxBy(one => mix.ShareInQuarter(quarter, one)) == fate;
+
+    /// <summary>Null if the limit decides too few scenarios for a report to judge it.</summary>
+    private static LimitFinding? Finding(Mix mix, V2Limit limit) =>
+        mix.Study.Limits.Find(found => found.Limit == limit && found.Advice != LimitAdvice.NotReached);
+
+    /// <summary>Such a claim holds if the mix's own report would give the slide the same title.</summary>
+    private static (string, Func<Mix, bool?>) Titled(string name, string title, int charts = 1) =>
+        (title, mix => mix.Chart(name) is { } row && row.Charts.Count >= charts ? row.Title == title : null);
 }

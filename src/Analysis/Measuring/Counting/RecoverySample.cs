@@ -10,15 +10,20 @@ namespace WalSweep.Analysis.Counting;
 /// <param name="RebuiltLater">Of the scenarios that catch up at first, the share that have a rebuild later.</param>
 /// <param name="Refused">Of those that rows do not call explicit, the share in which a rule refused the copy.</param>
 /// <param name="LongWithoutWrites">The share that go without writes for over <see cref="LongS"/>, with a primary or without.</param>
+/// <param name="LongerWithoutWrites">The same for <see cref="LongerS"/>.</param>
 internal readonly record struct RecoverySample(
-    int Scenarios, double CatchupS, double RebuildS, double RebuiltLater, double Refused, double LongWithoutWrites)
+    int Scenarios, double CatchupS, double RebuildS, double RebuiltLater, double Refused, double LongWithoutWrites,
+    double LongerWithoutWrites)
 {
-    internal const double LongS = 60;
+    /// <summary>Faults often last exactly a minute, so this is the next edge of the stored histograms.</summary>
+    internal const double LongS = 60.5;
+
+    internal const double LongerS = 70;
 
     /// <summary>It is empty for a version that this program cannot simulate.</summary>
     internal static RecoverySample Of(SweepConfig config, ProtocolVersion version, SavedTrials saved, CancellationToken stop) =>
         version.Record is not null || config.ModelVersion != Simulation.ModelVersion
-            ? new(0, double.NaN, double.NaN, double.NaN, double.NaN, double.NaN)
+            ? new(0, double.NaN, double.NaN, double.NaN, double.NaN, double.NaN, double.NaN)
             : saved.Of(
                 "the times of catch-ups and rebuilds", config, $"{version.Name} {Math.Min(config.Count, SafetyTest.MostScenarios)}",
                 writer => writer.WriteAll([Simulate(config, version, stop)]), reader => reader.ReadAll<RecoverySample>()[0]);
@@ -28,7 +33,7 @@ internal readonly record struct RecoverySample(
         var (trials, count) =
             (new VersionTrials(config, version, stop), WorkBudget.ScenariosOf(config, SafetyTest.MostScenarios, stop: stop));
         var (catchupsS, rebuildsS) = (new List<double>(), new List<double>());
-        var (caughtUp, rebuiltLater, unexplained, refused, stopped) = (0, 0.0, 0, 0.0, 0.0);
+        var (caughtUp, rebuiltLater, unexplained, refused, stopped, longer) = (0, 0.0, 0, 0.0, 0.0, 0.0);
         for (var scenario = 0; scenario < count; scenario++)
         {
             ref readonly var trial = ref trials.Run(scenario);
@@ -44,11 +49,12 @@ internal readonly record struct RecoverySample(
             unexplained += outcome.Explicit ? 0 : 1;
             refused += !outcome.Explicit && IsOnlyRefused(in trial) ? 1 : 0;
             stopped += outcome.BlockedS + outcome.UnavailableS >= LongS ? 1 : 0;
+            longer += outcome.BlockedS + outcome.UnavailableS >= LongerS ? 1 : 0;
         }
 
         return new(
             count, Median(catchupsS), Median(rebuildsS), rebuiltLater / Math.Max(1, caughtUp), refused / Math.Max(1, unexplained),
-            stopped / count);
+            stopped / count, longer / count);
     }
 
     private static bool IsOnlyRefused(in TrialState trial) => CutOffTrials.StrandingOf(in trial) == Stranding.Refused

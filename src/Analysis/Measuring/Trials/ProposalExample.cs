@@ -20,11 +20,11 @@ internal enum Phase
 }
 
 /// <summary>Times count from the replica's return.</summary>
-internal sealed record Stretch(Phase Phase, double FromS, double ToS);
+internal sealed record Segment(Phase Phase, double FromS, double ToS);
 
-internal sealed record Course(ProtocolVersion Version, Outcome Outcome, List<Stretch> Stretches)
+internal sealed record Course(ProtocolVersion Version, Outcome Outcome, List<Segment> Segments)
 {
-    public double EndS => Stretches is [.., var last] ? last.ToS : 0;
+    public double EndS => Segments is [.., var last] ? last.ToS : 0;
 }
 
 /// <summary>One of a sweep's scenarios that matches one of the proposal's three examples, under each version.</summary>
@@ -81,17 +81,17 @@ internal sealed record ProposalExample(ExampleKind Kind, long Scenario, double O
         var (state, watcher) = (new TrialState(), new Watcher([]));
         var outcome = Simulation.Run(version.Base, drawn.Scenario, ref state, ref watcher);
         double SinceReturnS(double timeS) => Math.Max(0, Math.Min(timeS, outcome.EndS) - drawn.Faults[1].TimeS);
-        var stretches = watcher.Stretches.Select(one => one with { FromS = SinceReturnS(one.FromS), ToS = SinceReturnS(one.ToS) });
-        return new(version, outcome, [.. stretches.Where(one => one.ToS > one.FromS)]);
+        var segments = watcher.Segments.Select(one => one with { FromS = SinceReturnS(one.FromS), ToS = SinceReturnS(one.ToS) });
+        return new(version, outcome, [.. segments.Where(one => one.ToS > one.FromS)]);
     }
 
-    private readonly record struct Watcher(List<Stretch> Stretches) : ITrialObserver
+    private readonly record struct Watcher(List<Segment> Segments) : ITrialObserver
     {
         public void OnTransition(in TrialState state, int node, ReplicaState from, ReplicaState to, Cause cause)
         {
-            if (Stretches is [.., { ToS: double.PositiveInfinity } open])
+            if (Segments is [.., { ToS: double.PositiveInfinity } open])
             {
-                Stretches[^1] = open with { ToS = state.NowS };
+                Segments[^1] = open with { ToS = state.NowS };
             }
 
             if (to is not (ReplicaState.InSync or ReplicaState.Failed))
@@ -100,7 +100,7 @@ internal sealed record ProposalExample(ExampleKind Kind, long Scenario, double O
                     : to == ReplicaState.Rebuilding ? Phase.Copying
                     : to == ReplicaState.PromotionHold ? Phase.Held
                     : Phase.Waiting;
-                Stretches.Add(new(phase, state.NowS, double.PositiveInfinity));
+                Segments.Add(new(phase, state.NowS, double.PositiveInfinity));
             }
         }
     }

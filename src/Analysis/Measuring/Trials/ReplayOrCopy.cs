@@ -15,11 +15,11 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
     /// <summary>The middles of the ranges. Each reaches halfway to the next, on a logarithmic scale.</summary>
     public static readonly double[] Ratios = [1e-4, 3e-4, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100];
 
-    /// <summary>A replay still ends if the device is full or if it makes no progress, and has then lost.</summary>
-    private static readonly Change _forcedReplay = Change.Tuning("",
+    /// <summary>Both ways run without limits. A replay still ends, and loses, on a full device or without progress.</summary>
+    private static readonly Change _noLimits = Change.Tuning("",
     [
         (VolumeParameters.RetentionBytes, new ConstantSpec(VolumeParameters.RetentionBytes.Max)),
-        .. new[] { MaxRounds, ReservationTtl, ReservationBytes, MaxSessions, MaxCatchupEntries, MaxCatchupTime }
+        .. new[] { MaxRounds, ReservationTtl, ReservationBytes, MaxSessions, MaxCatchupEntries, MaxCatchupTime, RebuildReservationTtl }
             .Select(limit => (limit, (ParameterSpec)new ConstantSpec(double.PositiveInfinity))),
     ]);
 
@@ -40,7 +40,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
             return new(all[0], all[1], [.. versions.Zip(all.Skip(2).Chunk(3), (one, its) => new Choices(one, its[0], its[1], its[2]))]);
         }
 
-        return v2.With(_forcedReplay).Suits(config.Specs)
+        return v2.With(_noLimits).Suits(config.Specs)
             ? saved.Of("forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}", Simulate, Read)
             : null;
     }
@@ -49,8 +49,8 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
     {
         static int[] Empty() => new int[Ratios.Length];
         var counts = new ReplayOrCopy(Empty(), Empty(), versions.ConvertAll(one => new Choices(one, Empty(), Empty(), Empty())));
-        var replays = new VersionTrials(config, v2.With(_forcedReplay).AsVariant(), stop);
-        var copies = new VersionTrials(config, v2.With(Change.Of(Rule.Recoverability, Behaviour.V1)).AsVariant(), stop);
+        var replays = new VersionTrials(config, v2.With(_noLimits).AsVariant(), stop);
+        var copies = new VersionTrials(config, v2.With(_noLimits, Change.Of(Rule.Recoverability, Behaviour.V1)).AsVariant(), stop);
         var trials = versions.ConvertAll(version => new VersionTrials(config, version, stop));
         for (var scenario = 0; scenario < config.Count; scenario++)
         {

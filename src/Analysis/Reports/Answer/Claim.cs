@@ -8,9 +8,8 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// What a report says of safety: which version is safer, and its worst flaw. It has no numbers, because the table does. It says "build"
-/// only of a
-/// version that keeps the safety promises and recovers its replicas.
+/// What a report says of safety: which version is safer, and its worst flaw. It says "build" only of a version that keeps the safety
+/// promises and recovers its replicas.
 /// </summary>
 internal sealed record Claim(string Headline)
 {

@@ -5,7 +5,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What a headline can be about, the worst first. A longer horizon changes none of these shares.</summary>
+/// <summary>What a headline can be about, the worst first. Unlike a mean time, none grows with the horizon.</summary>
 internal enum Harm
 {
     LostWrites,
@@ -25,7 +25,7 @@ internal static class Harms
         Harm.BlockedWrites when findings.Summary.TellsSafety => findings.RecoveriesOf(version).LongWithoutWrites,
         Harm.BlockedWrites => (double)findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= RecoverySample.LongS)
             .Sum(slot => slot.Count) / findings.Scenarios,
-        _ => 1 - (CaughtUp(findings, version) * (1 - (HasLaterRebuilds(findings) ? findings.RecoveriesOf(version).RebuiltLater : 0))),
+        _ => 1 - (CaughtUp(findings, version) * (1 - double.MaxNumber(0, findings.RecoveriesOf(version).RebuiltLater))),
     };
 
     /// <summary>Whether first recoveries hide enough rebuilds to change a number in the answer.</summary>

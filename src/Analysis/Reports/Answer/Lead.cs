@@ -30,7 +30,8 @@ internal sealed record Lead(string Sentence, string Remedy = "")
 
         var compared = findings.Versions.Intersect([choice, .. verdict.Rivals]).Select(version => version.Label).ToList();
         var who = compared.Count > 3 ? "The versions" : DisplayText.Listed(compared);
-        return new($"{who} hardly differ in recovered replicas, blocked writes and rebuilds.");
+        var isMeasured = findings.Versions.TrueForAll(version => Harm.BlockedWrites.ShareOf(findings, version) >= 0);
+        return new($"{who} hardly differ in recovered replicas{(isMeasured ? ", blocked writes" : "")} and rebuilds.");
     }
 
     private static bool Differ(SweepFindings findings, Harm harm, ProtocolVersion one, ProtocolVersion other)
@@ -40,8 +41,15 @@ internal sealed record Lead(string Sentence, string Remedy = "")
             return VersionMeasure.Compare(findings, Measure.Lost, one, other).Weight > Weight.None;
         }
 
-        // Trials that the simulator cut off might have recovered.
         var (less, more) = harm.ShareOf(findings, one) < harm.ShareOf(findings, other) ? (one, other) : (other, one);
+        if (harm == Harm.BlockedWrites
+            && findings.RecoveriesOf(more).LongerWithoutWrites <= findings.RecoveriesOf(less).LongerWithoutWrites)
+        {
+            // The difference is only a few seconds on either side of the minute.
+            return false;
+        }
+
+        // Trials that the simulator cut off might have recovered.
         var low = harm.ShareOf(findings, less);
         var high = harm.ShareOf(findings, more) - (harm == Harm.NotRecovered ? findings.ShareCutOff(more) : 0);
         var error = 2 * Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / Math.Min(findings.Scenarios, SafetyTest.MostScenarios));
@@ -71,6 +79,9 @@ internal sealed record Lead(string Sentence, string Remedy = "")
             "the cause of the main difference", findings.Config, $"{harm} {better} {worse} {findings.Scenarios}",
             writer => Array.ForEach(Explain(findings, harm, better, worse), writer.Write),
             reader => (reader.ReadString(), reader.ReadString()));
+
+        // "It" could be read as the first version.
+        cause = cause.StartsWith("it ", StringComparison.Ordinal) ? worse.Label + cause[2..] : cause;
         return new(
             $"{better.Label} {numbers}{(cause.Length == 0 ? "" : $": {cause}")}.", remedy.Length == 0 ? "" : $"{worse.Label} {remedy}.");
     }

@@ -104,7 +104,8 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     [
         .. from part in any.Parts
            where version.Equals(findings.Limits?.Version)
-           from move in findings.Limits!.Moves
+           from move in findings.Limits!.Moves.Union(findings.Limits.Limits.Select(found => found.Curve).OfType<ValueCurve>()
+               .Select(curve => new Move(curve.Setting, curve.Advised.At)))
            where move.Setting == part.Knob.Definition
            select move,
     ];
@@ -120,7 +121,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         var nearest = all.GroupBy(one => advice.Sum(one.FactorTo)).MinBy(same => same.Key)!;
         var verdict = Decide(all, all.Find(one => one.IsDefault), [.. nearest.Select(one => one.Name)]).ExplainingSize();
         var rows = Shown(all, all.Find(one => one.Name == verdict.Choice)!);
-        return Of(findings, version, $"For {version.Label}, set {LimitText.Moves(advice)}", verdict, rows);
+        var sentence = advice.FindAll(findings.Limits!.Moves.Contains) is [_, ..] moves
+            ? $"For {version.Label}, set {LimitText.Moves(moves)}"
+            : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
+        return Of(findings, version, sentence, verdict, rows);
     }
 
     private static Verdict Decide(IEnumerable<Values> among, Values? usual, List<Alternative>? eligible = null) =>

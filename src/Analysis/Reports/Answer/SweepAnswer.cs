@@ -6,9 +6,8 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The fixed form that opens every report: two sentences, at most two warnings, the proposal's five questions as a table, and small tables
-/// for
-/// a varied setting and for V2's limits. The terminal, the page and verdict.json all show this one value.
+/// The fixed form that opens every report: two sentences, at most two warnings, the proposal's five questions as a table, and small
+/// tables for a varied setting and for V2's limits. The terminal, the page and verdict.json all show this one value.
 /// </summary>
 internal sealed record SweepAnswer(string Question, string Headline)
 {

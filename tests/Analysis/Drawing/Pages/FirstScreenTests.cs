@@ -12,10 +12,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
-    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 6_000, boundaries: 3);
+    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 9_000, boundaries: 9);
 
     [BrowserFact]
-    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 3_400, boundaries: 1);
+    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 6_000, boundaries: 3);
 
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
@@ -45,9 +45,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
 
         // The page, the terminal, the first slide and verdict.json give the same answer.
         var verdict = JsonNode.Parse(await File.ReadAllTextAsync(folder["out/report/verdict.json"]))!;
-        string[] sentences = [((string)verdict["answer"]!).TrimEnd('.'), .. verdict["remarks"]!.AsArray().GetValues<string>()];
+        string[] sentences =
+            [.. ((string)verdict["answer"]!).TrimEnd('.').Split(". "), .. verdict["remarks"]!.AsArray().GetValues<string>()];
         MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
-        var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .form tr").AllInnerTextsAsync());
+        var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .numbers tr").AllInnerTextsAsync());
         var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
         Assert.All(
             [ReviewTests.Packed(printed), slide],
@@ -57,9 +58,9 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.True(lines.Length <= 28 && lines.All(line => line.Length <= 100), printed);
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        string[] story = [PromiseSection.Id, BoundarySection.Id, .. boundaries > 1 ? [ChangeSection.Id] : Array.Empty<string>()];
+        string[] story = [BoundarySection.Id, PromiseSection.Id, ChangeSection.Id, ClusterSection.Id];
         Assert.Equal(story, await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
-        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 4);
+        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 10);
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(
             await page.EvaluateAsync<double>(

@@ -40,7 +40,8 @@ internal sealed class JudgedSweep : IDisposable
     /// <summary>The opening's table. A test can plant a fault in it.</summary>
     public ReportTable Table { get; set; }
 
-    public string Answer => (string)Json["answer"]!;
+    /// <summary>The last sentence of the headline, which is about safety.</summary>
+    public string Answer => ((string)Json["answer"]!).Split(". ")[^1];
 
     public string Remarks => string.Join(' ', Json["remarks"]!.AsArray().GetValues<string>());
 

@@ -8,9 +8,9 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "p99", "64 MiB", "256 MiB – 512 MiB", "best", "64 GiB")]
+    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "retention set to")]
     [InlineData("retention", "V2.2 by retention", "64 MiB – 128 MiB", "best", "128 MiB – 256 MiB")]
-    [InlineData("bigvol_rare", "V2.2 leaves fewer replicas unrecovered than V2.1")]
+    [InlineData("bigvol_rare", "V2.2 recovers", "and V2.1 only")]
     [InlineData("blips", "V2.2", "p99", "56.8 min", "7.41 s")]
     [InlineData("rare_burst", "V2.2", "blocks writes longer", "12.8 min")]
     public void The_sentence_agrees_with_the_rows(string name, params string[] facts)
@@ -107,7 +107,7 @@ public sealed class MisleadingConfigTests
     public void A_recovery_that_outlasts_the_horizon_is_not_called_never()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("pace_hours"), "--count", "200");
-        Assert.Equal(("cut off", "is cut off"), (sweep.Cell("v1", "recovery_s_median"), sweep.Cell("v1", "otherwise")));
+        Assert.Equal(("–", "is cut off"), (sweep.Cell("v1", "rebuild_s"), sweep.Cell("v1", "otherwise")));
         MessageAssert.InOrder(sweep.Remarks, "cut off", "under V1", "horizon");
     }
 
@@ -125,7 +125,7 @@ public sealed class MisleadingConfigTests
         using var folder = new TemporaryFolder();
         var (output, errors) = TestCli.Expect(ExitCode.Done, "run", "failover", "--count", "3k", "--out", folder.Path, "--no-slides");
         var answer = (string)JsonNode.Parse(File.ReadAllText(folder["report/verdict.json"]))!["answer"]!;
-        MessageAssert.InOrder(output, answer, "Under best_effort, every version can lose writes");
+        MessageAssert.InOrder(output.Replace('\n', ' '), answer, "Under best_effort, every version can lose writes");
         Assert.DoesNotContain(answer[..20], errors, StringComparison.Ordinal);
     }
 

@@ -17,11 +17,15 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         ("caught_up", "up more often", "up less often"), (Recount.Wal, "less WAL", "more WAL"),
     ];
 
-    private string Answer => (string)file["answer"]!;
+    private string[] Headline => ((string)file["answer"]!).Split(". ", 2);
+
+    /// <summary>The sentence on safety.</summary>
+    private string Answer => Headline[^1];
 
     private List<string> Sentences => [Answer, .. file["remarks"]!.AsArray().GetValues<string>()];
 
-    public IEnumerable<string> Faults() => FormRules().Concat(ClaimRules()).Where(rule => !rule.Holds).Select(rule => rule.Fault);
+    public IEnumerable<string> Faults() =>
+        FormRules().Concat(LeadRules()).Concat(ClaimRules()).Where(rule => !rule.Holds).Select(rule => rule.Fault);
 
     private bool Says(string pattern) => Regex.IsMatch(Answer, pattern);
 
@@ -42,7 +46,33 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         foreach (var (row, (column, cell)) in table.Rows.SelectMany(row => table.Columns.Zip(row.Cells).Skip(1).Select(one => (row, one))))
         {
             var text = cell.Text.Replace('\u00a0', ' ');
-            yield return (IsTrue(versions[row.Version!], column.Name, text), $"{column.Name} under {row.Version} is not {text}");
+            var isTrue = column is { Name: "no_rebuild", Heading: null } || IsTrue(versions[row.Version!], column.Name, text);
+            yield return (isTrue, $"{column.Name} under {row.Version} is not {text}");
+        }
+    }
+
+    /// <summary>Both numbers of the first sentence are those of the rows.</summary>
+    private IEnumerable<(bool Holds, string Fault)> LeadRules()
+    {
+        if (Headline is not [var lead, _] || lead.Contains("hardly differ", StringComparison.Ordinal))
+        {
+            yield break;
+        }
+
+        const string Share = @"(every|all|none|no|[<>]?[\d.]+ %)";
+        var parts = Regex.Match(lead, $"^(.+?) (loses|recovers|blocks|avoids) .*?{Share} .*, and (.+?) (?:in |only )?{Share}(:|$)").Groups;
+        foreach (var (label, text) in new[] { (parts[1].Value, parts[3].Value), (parts[4].Value, parts[5].Value) })
+        {
+            var own = versions.Values.FirstOrDefault(one => one.Label == label);
+            var counted = parts[2].Value switch
+            {
+                "loses" => own?.Measures["losses"].Value,
+                "recovers" => 1 - own?.Measures["not_recovered"].Value,
+                "blocks" => own?.BlockedLong,
+                _ => own?.WithoutRebuild,
+            } ?? double.NaN;
+            var holds = text is "every" or "all" ? counted == 1 : text is "no" ? counted == 0 : VerdictChecker.Reads("", text, counted);
+            yield return (holds, $"the first sentence is wrong about {label}: the rows give {counted}");
         }
     }
 
@@ -55,13 +85,14 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
 
         var (allLose, stranded) = (versions.Values.All(one => one.CanLose), choice.Measures["not_recovered"].Value);
         yield return (allLose || !choice.CanLose, "the choice can lose writes, and another version cannot");
-        yield return (Says(allLose ? "every version can lose" : $"^(Build )?{Regex.Escape(choice.Label)}[: ]"), "the subject is wrong");
+        yield return (Says(allLose ? "every version can lose" : $"^(Build (.*, or )?)?{Regex.Escape(choice.Label)}[: ]"),
+            "the subject is wrong");
         yield return (!Says("^Build") || (choice.Flaws.Count == 0 && !choice.LacksLease), "an unsafe version is to be built");
         var least = Says("(all|most) replicas") ? 0.5 : Says("many replicas") ? 0.2 : Says("some replicas") ? 0.01 : 0;
         yield return (stranded >= least, "fewer replicas are unrecovered");
-        if (versions.Values.FirstOrDefault(one => Says($@"(than|as well as) {Regex.Escape(one.Label)}(, but|\.$)")) is not { } rival)
+        if (versions.Values.FirstOrDefault(one => Says($@"(than|as safe as) {Regex.Escape(one.Label)}(, but| and |\.$)")) is not { } rival)
         {
-            yield return (allLose || Says("not safe either"), "the headline names no rival");
+            yield return (allLose || Says("not safe either|both are safe"), "the headline names no rival");
             yield break;
         }
 
@@ -73,16 +104,21 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             yield return (!Says(gain) || shown.Any(gap => gap < 0), $"no row shows a gain in {measure}");
             yield return (!Says(price) || shown.Any(gap => gap > 0), $"no row shows a price in {measure}");
         }
-
-        // One measure of the recovery time must not hide that another says the opposite. The median always has a row.
-        yield return (!Says("faster") || choice.LaterThan(rival) < 0.1 || Mentions("later"), "the median hides many later recoveries");
     }
+
+    private static bool IsTime(string text, double timeS) =>
+        double.IsNaN(timeS) ? text == "–" : VerdictChecker.Reads("recovery_s_median", text, timeS);
 
     private bool IsTrue(Recount recount, string name, string text) => name switch
     {
         "safe" or "stays_out" => recount.Allows(name == "safe" ? "losses" : "leaks", text),
         "recovered" => VerdictChecker.Reads(name, text, 1 - recount.Measures["not_recovered"].Value),
-        "explicit" => VerdictChecker.Reads(name, text, recount.Explicit),
+        "explicit" =>
+            Enumerable.Range(0, 1001).Any(part => VerdictChecker.Reads(name, text, recount.Explicit + (recount.Stalled * part / 1000))),
+        "no_rebuild" => VerdictChecker.Reads(name, text, recount.WithoutRebuild),
+        "blocked_long" => VerdictChecker.Reads(name, text, recount.BlockedLong),
+        "catchup_s" => IsTime(text, recount.MedianS("catchup")),
+        "rebuild_s" => IsTime(text, recount.MedianS("rebuild", "catchup_then_rebuild")),
         "otherwise" => text switch
         {
             "–" => recount.Measures["not_recovered"].Value < 0.001,

@@ -12,7 +12,7 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     public static readonly string[] Columns =
     [
         "protocol", "durability", "retention_bytes", "ended", "path", "recovery_s", "blocked_s", "unavailable_s", "lost_entries",
-        "leaked_entries", "wal_peak_bytes", "explicit",
+        "leaked_entries", "wal_peak_bytes", "explicit", "rebuilds",
     ];
 
     /// <summary>A value, and a range of three standard errors on each side. Less is better, except for caught_up.</summary>
@@ -49,6 +49,13 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     public double Explicit => rows.Average(row => row["explicit"] == "true" ? 1 : 0);
 
+    /// <summary>Rows do not say in which of these a rule refused the copy.</summary>
+    public double Stalled => rows.Average(row => row["ended"] == "stalled" ? 1 : 0);
+
+    public double WithoutRebuild => rows.Average(row => !Fails(row) && row["rebuilds"] == "0" ? 1 : 0);
+
+    public double BlockedLong => rows.Average(row => row.Number("blocked_s") + row.Number("unavailable_s") >= 60.5 ? 1 : 0);
+
     /// <summary>How many trials of the safety test ran to their end.</summary>
     public int Tested => Promising(testRows).Count(row => row["ended"] != "event_budget");
 
@@ -56,6 +63,12 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
 
     /// <summary>The share of scenarios in which it recovers clearly later than another version.</summary>
     public double LaterThan(Recount other) => TimesS.Zip(other.TimesS).Average(pair => pair.First > (1.1 * pair.Second) + 2 ? 1 : 0);
+
+    /// <summary>Of the first recoveries that took one of these paths; NaN if there is none.</summary>
+    public double MedianS(params string[] paths) =>
+        rows.Take(20_000).Where(row => paths.Contains(row["path"])).Select(TimeOf).OfType<double>().Order().ToList() is [_, ..] times
+            ? times[(times.Count - 1) / 2]
+            : double.NaN;
 
     /// <summary>Positive if it is worse than another version.</summary>
     public double Behind(Recount other, string measure) => measure == "clearly_later"

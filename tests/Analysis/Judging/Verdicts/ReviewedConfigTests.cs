@@ -34,7 +34,7 @@ public sealed class ReviewedConfigTests
     public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "best");
+        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "retention set to");
         Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
         Assert.Empty(sweep.Faults());
 
@@ -188,10 +188,13 @@ public sealed class ReviewedConfigTests
     {
         using var sweep = new JudgedSweep(_restarts);
         var (table, older) = (sweep.Table, sweep.Table.Rows[0]);
-        sweep.Json["answer"] = "Build V2: it leaves fewer replicas unrecovered than V1.5. It loses writes more often than V1.5.";
+        sweep.Json["answer"] = "V2 recovers no replica, and V1.5 none. "
+            + "Build V2: it leaves fewer replicas unrecovered than V1.5. It loses writes more often than V1.5.";
         sweep.Table = table with { Rows = [older with { Cells = [.. older.Cells.Select(_ => ReportCell.Of("12.34 %"))] }] };
         var faults = string.Join('\n', sweep.Faults());
-        MessageAssert.Names(faults, "one short sentence", "no column", "unsafe version", "gain in not_recovered", "price in losses");
-        MessageAssert.Names(faults, [.. table.Columns.Skip(1).Select(column => $"{column.Name} under v1_5 is not")]);
+        MessageAssert.Names(
+            faults, "wrong about V2", "one short sentence", "no column", "unsafe version", "gain in not_recovered", "price in losses");
+        MessageAssert.Names(faults,
+            [.. table.Columns.Skip(1).Where(column => column.Heading is not null).Select(column => $"{column.Name} under v1_5 is not")]);
     }
 }

@@ -13,6 +13,7 @@ internal static class ChoiceRow
     internal const string Name = "replay_or_copy";
 
     private const int _leastScenarios = 30, _greyStyle = 5;
+    private const double _often = 0.25;
 
     /// <summary>Null if the missed WAL hardly varies.</summary>
     internal static BoundaryRow? Of(ReplayOrCopy counts, ProtocolVersion main, IReadOnlyList<ProtocolVersion> sweep)
@@ -26,7 +27,7 @@ internal static class ChoiceRow
         List<ChartPoint> Shares(int[] some) => ranges.ConvertAll(at => Share(ReplayOrCopy.Ratios[at], some[at], counts.Scenarios[at]));
         Series Look(ProtocolVersion version) =>
             BoundaryChart.LookOf(version, sweep) with { Emphasis = version == main ? Series.Main : null };
-        var faster = new Series("a replay is faster", _greyStyle, Shares(counts.Faster));
+        var faster = new Series("grey area: a replay is faster", _greyStyle, Shares(counts.Faster));
         var chosen = counts.Versions.OrderBy(one => one.Version != main)
             .Select(one => Look(one.Version) with { Points = Shares(one.Replays) });
         var replays = new BoundaryChart("replays", "Replicas that replay", AxisUnit.None, [faster, .. chosen]);
@@ -43,21 +44,23 @@ internal static class ChoiceRow
         Series Shaded(Series curve, int index) =>
             curve with { Points = [.. curve.Points.Select(point => point with { Band = index == 0 ? new(0, point.Y) : null })] };
         chart = chart with { Series = [.. chart.Series.Select(Shaded)] };
-        var caption = "In the grey area, a forced replay beats a forced copy." + string.Concat(
-            from curve in needless.Curves
-            where curve.Version == main
-            select $" A replay would have been faster in {NumberText.Percent(curve.Points[0].Y)} of {main.Label}'s rebuilds.");
-        return new(
-            Name, Title(faster.Points), caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
+        var (own, even) = (needless.Curves.FirstOrDefault(curve => curve.Version == main)?.Points[0].Y, BreakEven(faster.Points));
+        var share = own is null ? "" : $" A replay would have been faster in {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds.";
+        var (title, caption) = own >= _often
+            ? ($"{main.Label} often rebuilds where a replay would be faster", $"{even}.{share}")
+            : (even, $"The grey area is the share in which a replay is faster.{share}");
+        return new(Name, title, caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
     }
 
     private static ChartPoint Share(double at, int count, int scenarios) =>
         new(at, (double)count / scenarios, Proportion.Wilson(count, scenarios)) { Scenarios = scenarios };
 
     /// <summary>Names the ratio at which the two ways come closest to breaking even.</summary>
-    private static string Title(IReadOnlyList<ChartPoint> faster)
+    private static string BreakEven(IReadOnlyList<ChartPoint> faster)
     {
-        var lastWon = faster.ToList().FindLastIndex(point => point.Y > 0.5);
+        // The ends have few scenarios, so it takes the cut that puts the most scenarios on their faster side.
+        var lastWon =
+            Enumerable.Range(0, faster.Count + 1).MaxBy(won => faster.Take(won).Sum(point => (point.Y - 0.5) * point.Scenarios)) - 1;
         if (lastWon < 0 || lastWon == faster.Count - 1)
         {
             return $"For the WAL that these replicas miss, a {(lastWon < 0 ? "copy" : "replay")} is usually faster";

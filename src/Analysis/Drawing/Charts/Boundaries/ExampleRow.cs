@@ -13,7 +13,7 @@ internal static class ExampleRow
     private static readonly (string Label, string Style)[] _phases =
     [
         ("waits", VersionTheme.FillOf(5)), ("replays WAL", VersionTheme.FillOf(3)), ("copies the volume", VersionTheme.FillOf(0)),
-        ("must keep up before it counts", VersionTheme.BandOf(2)),
+        ("promotion hold", VersionTheme.BandOf(2)),
     ];
 
     /// <summary>Null without examples. The last two versions of each are V1.5 and V2.</summary>
@@ -26,7 +26,8 @@ internal static class ExampleRow
 
         var numbers = DisplayText.Listed(examples.Select(example => $"{example.Scenario}"));
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
-        var caption = $"Each bar starts when the replica returns. It was away for {outages}. A bar that reaches the edge may go on.";
+        var caption = $"Each bar starts when the replica returns. It was away for {outages}. A bar that reaches the edge may go on. "
+            + "We assume that V2 has a faster control plane.";
         return new(Name, Title(examples), caption, [], examples.ConvertAll(Draw))
         {
             Origin = examples.Count == 1 ? $"Scenario {numbers}, a typical one" : $"Scenarios {numbers}, each a typical one of its kind",
@@ -43,8 +44,8 @@ internal static class ExampleRow
         var name = examples[0].Courses[^1].Version.Label;
         return (isSooner, stops) switch
         {
-            (true, true) => $"{name} finds a new address sooner than V1.5, and stops a hopeless replay",
-            (true, false) => $"{name} finds a new address sooner than V1.5",
+            (true, true) => $"{name} beats V1.5 after an address change, and stops a hopeless replay",
+            (true, false) => $"{name} beats V1.5 after an address change",
             (false, true) => $"{name} stops a hopeless replay, and V1.5 does not",
             _ when Has(ExampleKind.Brief, (old, own) => old.Path == RecoveryPath.Catchup && own.Path == RecoveryPath.Catchup) =>
                 $"After a brief disconnect, V1.5 and {name} both replay the WAL",
@@ -70,7 +71,7 @@ internal static class ExampleRow
             Bars =
             [
                 .. example.Courses.SelectMany((course, row) =>
-                    course.Stretches.Where(one => one.FromS < endS).OrderBy(one => one.Phase is Phase.Replaying or Phase.Copying)
+                    course.Segments.Where(one => one.FromS < endS).OrderBy(one => one.Phase is Phase.Replaying or Phase.Copying)
                     .Select(one => new Bar(row, one.FromS, one.ToS, _phases[(int)one.Phase].Style) { Thickness = 0.24 })),
             ],
             Labels = [.. example.Courses.SelectMany((course, row) => Labels(course, rows - row))],
@@ -86,7 +87,7 @@ internal static class ExampleRow
             { Ended: Ending.Completed } => $"rebuilt in {NumberText.Duration(course.Outcome.RecoveryS)}",
             { Ended: Ending.Failed } => $"gives up after {NumberText.Count(course.Outcome.Rebuilds)} copies",
             { Reason: Cause.ReservationRefused } => "refuses the copy",
-            _ => "never finishes",
+            _ => "does not finish",
         };
         yield return new(0, top - 0.42, $"{course.Version.Label}: {result}", Anchor.Start);
         if (course.Outcome.BlockedS >= 60)

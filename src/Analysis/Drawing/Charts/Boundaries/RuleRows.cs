@@ -43,7 +43,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         ];
         string Step(Measure one, int at) => $"{LimitText.Amount(one)} from {one.Text(without[at][one])} to {one.Text(with[at][one])}";
         string Effect(string verb, List<Measure> measures, int at) =>
-            $"At {NumberText.Plain(with[at].At)}, it {verb} {DisplayText.Listed(measures.Select(one => Step(one, at)))}.";
+            $"At a ratio of {NumberText.Plain(with[at].At)}, it {verb} {DisplayText.Listed(measures.Select(one => Step(one, at)))}.";
         var cut = gains.FindAll(one => without[quoted].IsWorseThan(with[quoted], one));
         string?[] caption =
         [
@@ -95,7 +95,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
                      where found is { Advice: LimitAdvice.Keep, Buys: [_, ..] }
                          && (found.Limit == V2Limit.Progress || found.Limit == V2Limit.FullDevice)
                      select found.Limit == V2Limit.Progress ? "when it makes no progress" : "when the WAL device is full";
-        var caption = $"At {NumberText.Plain(own.At)}, writes are blocked for {times}."
+        var caption = $"At a ratio of {NumberText.Plain(own.At)}, writes are blocked for {times}."
             + (advice.Any() ? $" {name} should keep stopping a replay {DisplayText.Listed(advice)}." : "");
         var looks = versions.Select(
             one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
@@ -105,7 +105,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             Name = Chase,
             Title = $"When writes outrun the replay, {finding}",
             Text = caption,
-            Origin = "Times run until the trial ends. Halving the writes for 2 min counts as 1 min",
+            Origin = "Times run until the trial ends. 2 min at half speed count as 1 min blocked",
         };
     }
 

@@ -11,7 +11,7 @@ internal static class ValueRow
 
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
-        var (gain, price) = (curve.FaultOf(curve.TooLow), curve.FaultOf(curve.TooHigh) ?? Measure.WalKept);
+        var (gain, price) = (curve.FlawOf(curve.TooLow), curve.FlawOf(curve.TooHigh) ?? Measure.WalKept);
         var isRetention = found.Limit == V2Limit.Retention;
         var measures = new[] { isRetention ? Measure.CaughtUp : null, gain ?? Measure.Mean, price }.OfType<Measure>().Distinct().ToList();
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
@@ -44,16 +44,18 @@ internal static class ValueRow
             return rows.Where((_, at) => shown[at].Curve is not { TooLow: null, TooHigh: null }).FirstOrDefault();
         }
 
-        var isMonotonic = shown.TrueForAll(found => found.Curve!.TooHigh is null);
-        var title = isMonotonic ? "Tight limits on a replay do harm, and generous ones do not" : rows[0].Title;
+        var isMonotonic = shown.TrueForAll(found => found.Curve is { TooHigh: null, IsInDoubt: false });
+        var title = isMonotonic ? "Tight limits do harm, and generous ones do not" : rows[0].Title;
         var caption = shown.Select(found => $"{Instruction(found).TrimEnd('.')} ({LimitText.Reason(found)}).");
         var joint = shown.Where(found => found.Curve!.Others.Count > 0).Select(found => $"the {found.Limit.Label}").ToList();
         var charts = rows.Zip(
             shown, (row, found) => found.Curve!.TooLow is null && found.Curve.TooHigh is not null ? row.Charts[^1] : row.Charts[0]);
         return new("budgets", title, string.Join(' ', caption), [], [.. charts])
         {
-            Origin = $"{study.Version.Label} in the sweep's first scenarios"
-                + (joint.Count == 0 ? "" : $". For {DisplayText.Listed(joint)}, the other limits have moved too"),
+            Origin = (shown.Exists(found => found.Limit == V2Limit.Rounds)
+                    ? "A round replays what was written during the one before"
+                    : "The first scenarios")
+                + (joint.Count == 0 ? "" : $". For {DisplayText.Listed(joint)}, other limits are changed too"),
         };
     }
 
@@ -71,13 +73,13 @@ internal static class ValueRow
         string Sentence(Measure measure, params StudyPoint[] points) => $"{DisplayText.Capital(LimitText.Values(curve, measure, points))}.";
         if (curve.TooLow is not null || curve.TooHigh is null)
         {
-            var measure = curve.FaultOf(curve.TooLow) ?? Measure.Mean;
+            var measure = curve.FlawOf(curve.TooLow) ?? Measure.Mean;
             yield return Sentence(measure, curve.TooLow ?? curve.Points[0], curve.Advised, curve.TooHigh ?? curve.Points[^1]);
         }
 
-        if (curve.TooHigh is { } high && curve.FaultOf(high) != curve.FaultOf(curve.TooLow))
+        if (curve.TooHigh is { } high && curve.FlawOf(high) != curve.FlawOf(curve.TooLow))
         {
-            yield return Sentence(curve.FaultOf(high)!, curve.Advised, high);
+            yield return Sentence(curve.FlawOf(high)!, curve.Advised, high);
         }
     }
 
@@ -92,8 +94,8 @@ internal static class ValueRow
         var chart = plotted.On(axis, PlaceOf, _headroom);
         var ((least, most), advised) = (curve.Own, PlaceOf(curve.Advised.At));
         string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
-            : least == most ? "yours"
-            : point.X == PlaceOf(least) ? "min" : "max";
+            : least == most ? $"now {Text(least)}"
+            : Text(point.X == PlaceOf(least) ? least : most);
         List<Series> series =
             [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
         ChartLabel Label(ChartPoint point) =>

@@ -1,7 +1,6 @@
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
 
@@ -37,7 +36,7 @@ internal sealed record LimitFinding(
     public LimitAdvice Advice => Curve switch
     {
         { IsInDoubt: true } => LimitAdvice.TradeOff,
-        { Move: { } move } => move.Value > Curve.Own.Min ? LimitAdvice.Raise : LimitAdvice.Lower,
+        { Move: { } move } => move.Value > Curve.Worst!.At ? LimitAdvice.Raise : LimitAdvice.Lower,
         not null => LimitAdvice.Keep,
         _ when Limit.Setting is not null || With.Scenarios < _leastDecided => LimitAdvice.NotReached,
         _ => Costs.Count == 0 || IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff,
@@ -66,14 +65,14 @@ internal sealed record LimitFinding(
         return new(limit, studied, limited, free, Differences(free, limited), Differences(limited, free));
     }
 
-    public static LimitFinding Read(BinaryReader reader, V2Limit limit, SpaceSpecs specs)
+    public static LimitFinding Read(BinaryReader reader, V2Limit limit)
     {
         List<Measure> Measures() => reader.ReadEach(_ => StudyPoint.Measures[reader.ReadInt32()]);
         var sides = StudyPoint.ReadAll(reader);
         return new(limit, reader.ReadInt32(), sides[0], sides[1], Measures(), Measures())
         {
             Pairs = reader.ReadAll<TrialPairs>()[0],
-            Curve = reader.ReadBoolean() ? ValueCurve.Read(reader, limit.Setting!, specs) : null,
+            Curve = reader.ReadBoolean() ? ValueCurve.Read(reader, limit.Setting!) : null,
         };
     }
 

@@ -21,7 +21,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     private const int _trialsPerScenario = 20;
 
     /// <summary>A number gets a curve if it decides this many scenarios.</summary>
-    private const int _leastDecided = 5;
+    internal const int LeastDecided = 5;
 
     /// <summary>Other hardware is advised if this share of the replicas cannot recover with any limits.</summary>
     private const double _hopelessShare = 0.1;
@@ -73,7 +73,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>A faster replay or a larger device, each only as far as it is needed.</summary>
     private static List<Move> Hardware(LimitTrials trials, List<Move> lifted)
     {
-        double Stranded(IEnumerable<Move> moves) => trials.Run([.. lifted, .. moves], Math.Min(trials.First, 1_000))[Measure.NotRecovered];
+        double Stranded(IEnumerable<Move> moves) =>
+            trials.Run([.. lifted, .. moves], Math.Min(trials.FirstCount, 1_000))[Measure.NotRecovered];
         IEnumerable<Move> Raises(ParameterDefinition setting) => V2Limit.ValuesOf(setting, trials.Specs)
             .Where(value => value > trials.Specs.Support(setting).Max).Select(value => new Move(setting, value))
             .Where(move => trials.Suits([.. lifted, move]));
@@ -96,14 +97,21 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>The limits that are still to be judged can hide this one's gain, so it is also tried with those lifted.</summary>
     private static ValueCurve? Judge(LimitTrials trials, LimitFinding found, List<Move> advised, List<Move> lifted)
     {
-        var (limit, isReached) = (found.Limit, found.With.Scenarios >= _leastDecided);
-        if (!isReached && limit != V2Limit.Retention && trials.CountDecided(limit, [.. advised, .. lifted]) < _leastDecided)
+        var (limit, isReached) = (found.Limit, found.With.Scenarios >= LeastDecided);
+        if (!isReached && limit != V2Limit.Retention && trials.CountDecided(limit, [.. advised, .. lifted]) < LeastDecided)
         {
             return null;
         }
 
         var (plain, open) = (trials.CurveOf(limit, [.. advised]), trials.CurveOf(limit, [.. advised, .. lifted]));
         var curve = open.Move != plain.Move && open.Advised.Beats(plain.Advised) ? open : plain;
+
+        // People may not follow the other advice. So a raise that helps today, and does no harm later, is still advised.
+        if (curve.Keeps && trials.CurveOf(limit, []) is { Move: { } raise } alone && raise.Value > curve.Own.Max && curve.TooHigh is null)
+        {
+            return alone;
+        }
+
         return isReached || curve.Move is not null || limit != V2Limit.Retention ? curve : null;
     }
 
@@ -116,13 +124,14 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     {
         var (trials, isV2) = (new LimitTrials(Config, Design.Of(Version), Scenarios, stop), Version.Base == ProtocolVersion.V2);
         var numbers = V2Limit.All.Where(limit => limit.Setting is { } setting && trials.Specs[setting] is not AutoSpec
+            && !IsComparedByVariants(setting)
             && trials.Specs.Support(setting) is (< double.MaxValue and var least, var most)
             && trials.Suits([new(setting, least)]) && trials.Suits([new(setting, most)])).ToList();
 
         // Endless attempts would hide nothing, and take long.
         List<Move> lifted =
             [.. numbers.Except([V2Limit.Attempts]).Select(one => Move.Lifting(one.Setting!)).Where(one => trials.Suits([one]))];
-        if (!isV2 && trials.Run([], trials.First)[Measure.NotRecovered] < _hopelessShare / 10)
+        if (!isV2 && trials.Run([], trials.FirstCount)[Measure.NotRecovered] < _hopelessShare / 10)
         {
             return this;
         }
@@ -140,14 +149,28 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var study = this with
         {
             Moves = moves,
-            Confirmed = moves.Count == 0 ? [] : [trials.Run([], trials.First, Config.Count), trials.Run(moves, trials.First, Config.Count)],
+            Confirmed = moves.Count == 0
+                ? []
+                : [trials.Run([], trials.FirstCount, Config.Count), trials.Run(moves, trials.FirstCount, Config.Count)],
         };
+        List<Measure> harms = [Measure.NotRecovered, .. Config.Durability.Modes.Contains(Durability.BestEffort) ? [] : StudyPoint.OfSafety];
+        if (isV2 && study.Confirmed is [var before, var after]
+            && harms.Exists(harm => before.Estimate(harm).Interval.IsBelow(after.Estimate(harm).Interval)))
+        {
+            // Advice that does harm on other scenarios is withdrawn.
+            return this with { Limits = limits.ConvertAll(one => one with { Curve = one.Curve?.Doubted() }) };
+        }
+
         return !isV2 ? (study.RecoversMore ? study : this) : study with
         {
             Limits = limits.ConvertAll(one => one.Curve is null ? one : one with { Curve = Simplest(trials, one.Limit, one.Curve, moves) }),
             DecisiveDefaults = limits[0].Curve is { } retention ? FindDecisiveDefaults(retention, stop) : [],
         };
     }
+
+    /// <summary>Then the verdict on the versions already chooses a value.</summary>
+    private bool IsComparedByVariants(ParameterDefinition setting) =>
+        Config.Protocols.OfType<Variant>().Count(one => one.Base == Version.Base && one.Settings.ContainsKey(setting)) > 1;
 
     /// <summary>These three decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.</summary>
     private List<Move> FindDecisiveDefaults(ValueCurve retention, CancellationToken stop)
@@ -172,7 +195,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
     private LimitStudy Read(BinaryReader reader) => this with
     {
-        Limits = reader.ReadEach(at => LimitFinding.Read(reader, V2Limit.All[at], Config.Specs.For(Version))),
+        Limits = reader.ReadEach(at => LimitFinding.Read(reader, V2Limit.All[at])),
         Moves = Move.ReadAll(reader),
         Confirmed = StudyPoint.ReadAll(reader),
         DecisiveDefaults = Move.ReadAll(reader),

@@ -13,6 +13,10 @@ internal static class LimitText
     public static string Title(LimitStudy study, LimitFinding found) => found switch
     {
         { Curve: { } curve } => Title(study.Version, curve),
+        { Limit.Setting: { } setting } when study.Config.Specs.For(study.Version)[setting] is AutoSpec =>
+            $"{Subject(found.Limit)} follows from the WAL device",
+        { Limit.Setting: not null, With.Scenarios: >= LimitStudy.LeastDecided } =>
+            $"{Subject(found.Limit)} is left to the config's variants",
         { Advice: LimitAdvice.NotReached } =>
             $"{Subject(found.Limit)} decides {(found.With.Scenarios == 0 ? "no scenario" : "too few scenarios to judge")}",
         { Buys: [], Costs: [] } => $"{Subject(found.Limit)} makes no clear difference",
@@ -45,14 +49,10 @@ internal static class LimitText
         }
 
         return curve.IsInDoubt ? "too few scenarios to choose a value"
-            : Worst(curve) is { } own ? Values(curve, curve.FaultOf(own)!, own, curve.Advised)
-            : curve.FaultOf(curve.TooHigh) is { } price ? Values(curve, price, curve.Advised, curve.TooHigh!)
+            : curve.Worst is { } own ? Values(curve, curve.FlawOf(own)!, own, curve.Advised)
+            : curve.FlawOf(curve.TooHigh) is { } price ? Values(curve, price, curve.Advised, curve.TooHigh!)
             : curve.TooLow is null ? "its value hardly matters" : "a higher value hardly helps";
     }
-
-    /// <summary>The config's own value that fails the most important criterion; null if all are good enough.</summary>
-    public static StudyPoint? Worst(ValueCurve curve) => new[] { curve.TooLow, curve.TooHigh }.OfType<StudyPoint>()
-        .Intersect(curve.OwnPoints).MinBy(point => StudyPoint.Criteria.IndexOf(curve.FaultOf(point)!));
 
     /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128".</summary>
     public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points) => $"{Noun(measure)}: "
@@ -121,11 +121,12 @@ internal static class LimitText
 
     private static string Title(ProtocolVersion version, ValueCurve curve)
     {
-        var (name, below, above) = (SettingNames.Of(curve.Setting), curve.FaultOf(curve.TooLow), curve.FaultOf(curve.TooHigh));
+        var (name, below, above) = (SettingNames.Of(curve.Setting), curve.FlawOf(curve.TooLow), curve.FlawOf(curve.TooHigh));
         var (first, last) = (curve.Points[0], curve.Points[^1]);
         var isPlain = curve.Setting == VolumeParameters.RetentionBytes && (above ?? Measure.WalKept) == Measure.WalKept
             && first[Measure.CaughtUp] > last[Measure.CaughtUp] + 0.05 && last.IsWorseThan(curve.Advised, Measure.WalKept);
-        return isPlain ? "More retention buys catch-ups, and costs disk space"
+        return curve.IsInDoubt ? $"It is unclear which {name} is best"
+            : isPlain ? "More retention buys catch-ups, and costs disk space"
             : above is not null && (below is null || curve.OwnPoints.Contains(curve.TooHigh!))
                 ? $"If the {name} is too high, {version.Label} {above.More}"
             : below is not null ? $"If the {name} is too low, {version.Label} {below.More}"

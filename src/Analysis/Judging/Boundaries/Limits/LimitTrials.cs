@@ -23,7 +23,7 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
     public SpaceSpecs Specs { get; } = config.Specs.With(own.Settings);
 
     /// <summary>How many scenarios a curve starts with.</summary>
-    public int First { get; } = Math.Min(scenarios, Math.Max(5_000, scenarios / 4));
+    public int FirstCount { get; } = Math.Min(scenarios, Math.Max(5_000, scenarios / 4));
 
     public bool Suits(IEnumerable<Move> moves) => With(moves).Suits(config.Specs);
 
@@ -41,7 +41,7 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
         return LimitFinding.Of(limit, studied, with, without) with { Pairs = cases.Count == 0 ? default : Pair(limit, design, cases) };
     }
 
-    public int CountDecided(V2Limit limit, IEnumerable<Move> others) => Decided(limit, With(others), First).Cases.Count;
+    public int CountDecided(V2Limit limit, IEnumerable<Move> others) => Decided(limit, With(others), FirstCount).Cases.Count;
 
     /// <summary>While the advice is in doubt, it starts again with four times the scenarios.</summary>
     public ValueCurve CurveOf(V2Limit limit, List<Move> others)
@@ -49,12 +49,14 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
         var (setting, design) = (limit.Setting!, With(others));
         if (!_curves.TryGetValue((setting, design), out var curve))
         {
-            var values = V2Limit.ValuesOf(setting, config.Specs.With(design.Settings))
-                .FindAll(value => Suits([.. others, new(setting, value)]));
-            for (var count = First; curve is null; count = (int)Math.Min(config.Count, 4L * count))
+            var specs = config.Specs.With(design.Settings);
+            var (least, most) = specs.Support(setting);
+            var values = V2Limit.ValuesOf(setting, specs)
+                .FindAll(value => value == least || value == most || Suits([.. others, new(setting, value)]));
+            for (var count = FirstCount; curve is null; count = (int)Math.Min(config.Count, 4L * count))
             {
                 var (samples, events) = SamplesOf(limit, design, values, count);
-                var found = ValueCurve.Of(setting, Specs.Support(setting), others, values, samples);
+                var found = ValueCurve.Of(setting, (least, most), others, values, samples);
                 curve = found.IsInDoubt && count < config.Count && events < _mostEvents ? null : found;
             }
         }
@@ -73,7 +75,7 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
     private (List<TrialSample> Samples, long Events) SamplesOf(V2Limit limit, Design design, List<double> values, int count)
     {
         var trials = values.ConvertAll(value => TrialsOf(design.With(new Move(limit.Setting!, value).Change)));
-        var (samples, events) = (values.ConvertAll(_ => StudyPoint.NewSample(count)), 0L);
+        var (samples, events) = (values.ConvertAll(_ => StudyPoint.NewSample(count, skipsBestEffort: true)), 0L);
 
         // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
         var canReuse = limit != V2Limit.Retention
@@ -110,7 +112,7 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
         var (watched, watcher) = limit == V2Limit.FullDevice ? (lifted, without) : (design, with);
         _causesSeen.TryAdd(watched, []);
         var (seen, cases, scenario) = (_causesSeen[watched], new List<long>(), 0);
-        for (var events = 0L; scenario < most && events < _mostEvents; scenario++)
+        for (var events = 0L; scenario < most && events < _mostEvents * (cases.Count < Sample.Least ? 10 : 1); scenario++)
         {
             if (scenario == seen.Count)
             {

@@ -20,7 +20,7 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 
     public double this[Measure measure] => Estimate(measure).Value;
 
-    public static TrialSample NewSample(int scenarios) => new(scenarios, skipsBestEffort: false, Measure.Sent);
+    public static TrialSample NewSample(int scenarios, bool skipsBestEffort = false) => new(scenarios, skipsBestEffort, Measure.Sent);
 
     public static StudyPoint Of(TrialSample sample, double at = 0) =>
         new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);

@@ -107,7 +107,7 @@ public sealed class ChartPointTests
     private static void CheckChoices(List<Row> points)
     {
         const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
-        const string Copy = "recoverability=v1";
+        const string Copy = $"{Replay} recoverability=v1";
         var rows = Run([Replay, Copy, "v1_5", "v2", "v2_amended"]);
         static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
         double Faster(int at) => rows[Replay][at]["path"] == "catchup" && TimeOf(rows[Replay][at]) < TimeOf(rows[Copy][at]) ? 1 : 0;

@@ -90,7 +90,7 @@ public sealed class LimitStudyTests
         const string Outages = """{ "choice": { "values": ["10min", "5h"], "weights": [1, 49] } }""";
         var study = StudyOf(""" "retention_bytes": "4GiB" """, Outages);
         var curve = Of(study, V2Limit.Retention).Curve!;
-        Assert.Equal(Measure.Tail, curve.FaultOf(curve.TooHigh));
+        Assert.Equal(Measure.Tail, curve.FlawOf(curve.TooHigh));
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
         MessageAssert.Names(LimitText.Urgent(StudyOf(""" "replicas": 2 """, Range)).Single(), "default catchup_rate");
