@@ -33,7 +33,13 @@ internal static class LimitTable
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
             { Words("reason", heading), found => ReportCell.Of(LimitText.Reason(found) + (IsJoint(found) ? " *" : "")) },
         };
-        return columns.Of("limits", "The answer on each limit", shown.OrderBy(found => found.Curve is null)) with { IsOfPageOnly = true };
+        var table = columns.Of("limits", "The answer on each limit", shown.OrderBy(found => found.Curve is null));
+
+        // The retention has the first row.
+        var keys = string.Join(", ", study.DecisiveDefaults.Select(one => one.Setting.Key));
+        ReportRow[] defaults =
+            keys.Length == 0 ? [] : [new([ReportCell.Of("· assumes"), ReportCell.Of("the default"), ReportCell.Of(keys)])];
+        return table with { IsOfPageOnly = true, Rows = [table.Rows[0], .. defaults, .. table.Rows.Skip(1)] };
     }
 
     internal static ReportTable Of(LimitStudy study)

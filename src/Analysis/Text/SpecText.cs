@@ -13,4 +13,12 @@ internal static class SpecText
         DrawnSpec { Distribution: var drawn } => $"{Units.Format(drawn.Min, unit)} to {Units.Format(drawn.Max, unit)}",
         _ => SpecReader.Auto,
     };
+
+    /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>
+    public static string AsWritten(double value, UnitKind unit)
+    {
+        var written = Units.Format(value, unit);
+        var digits = written.TakeWhile(letter => !char.IsAsciiLetter(letter)).Count();
+        return digits == 0 || unit == UnitKind.EntryRate ? written : $"{written[..digits]}\u00a0{written[digits..]}".TrimEnd();
+    }
 }

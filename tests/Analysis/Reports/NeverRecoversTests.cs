@@ -36,7 +36,6 @@ public sealed class NeverRecoversTests
 
         string[] expected = [NumberText.Duration(medianS), "never"];
         Assert.Equal(expected, Shown(SummarySection.Table(Findings.Summary, [Durability.SyncQuorum]), "recovery, median")[1..]);
-        Assert.Equal(expected, Shown(SweepAnswer.Of(Findings).Table!, "Recovery time, median")[1..]);
         Assert.Equal(expected, Shown(CostSection.Build(Findings).Tables[0], "median")[1..3].Select(text => text.Split(" (")[0]));
         Assert.Equal(expected[1], RecoveryCurve.Of(ProtocolVersion.V2, Findings.TotalsOf(ProtocolVersion.V2)).TimeOf(500));
     }

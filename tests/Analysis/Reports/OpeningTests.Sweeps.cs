@@ -37,7 +37,7 @@ public sealed partial class OpeningTests
             Configs.Parse(
                 """
                 { "name": "wal", "count": 8000, "protocols": ["v1", "v2"],
-                  "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "10s" } }
+                  "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "1s" } }
                 """);
         var counts = SweepTally.CountsOf(config);
         for (var index = 0; index < 8_000; index++)

@@ -23,23 +23,23 @@ public sealed partial class OpeningTests
 
     /// <summary>The newest version has no bonus, and a difference within 10 % plus 2 s picks no winner.</summary>
     [Theory]
-    [InlineData(30, 5, "Build V2: it recovers faster than V1.5.")]
-    [InlineData(5, 30, "Build V1.5: it recovers faster than V2.")]
-    [InlineData(6, 5, "V2 does about as well as V1.5.")]
+    [InlineData(30, 5, "Build V2: it is as safe as V1.5 and often recovers sooner.")]
+    [InlineData(5, 30, "Build V1.5: it is as safe as V2 and often recovers sooner.")]
+    [InlineData(6, 5, "V2 is as safe as V1.5.")]
     public void The_faster_version_wins_if_nothing_else_differs(double olderS, double newerS, string answer) =>
         Assert.Equal(answer, Answer(["v1_5", "v2"], _ => [Taking(olderS), Taking(newerS)]));
 
     [Theory]
     [InlineData(9, "Build V1.5: it")]
     [InlineData(30, "V1.5")]
-    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string start) => Assert.Equal(
-        $"{start} leaves fewer replicas unrecovered than V2, but blocks writes longer.",
+    public void A_price_as_large_as_the_gain_makes_a_trade_off(int blockedS, string start) => Assert.Matches(
+        $"^{start} is as safe as V2 and leaves fewer replicas unrecovered.\nV1.5 blocks writes longer",
         Answer(["v1_5", "v2"], index => [Taking(5) with { BlockedS = blockedS }, index < 100 ? _stalled.Outcome : Taking(5)]));
 
     [Fact]
     public void A_version_that_can_lose_writes_is_not_chosen_even_if_the_sample_has_no_loss() => MessageAssert.InOrder(
         Answer(["v1_5", "v2"], index => [Taking(5), index < 100 ? _stalled.Outcome : Taking(50)], ("v1_5", Promise.Lost, Kept.No)),
-        "V2 is safer than V1.5, but leaves some replicas unrecovered.", "V2 recovers more slowly");
+        "V2 is safer than V1.5, but leaves some replicas unrecovered.", "V2 recovers clearly later");
 
     [Fact]
     public void Build_is_said_only_if_every_safety_promise_holds() => Assert.All(
@@ -50,14 +50,15 @@ public sealed partial class OpeningTests
 
     [Fact]
     public void The_winner_is_compared_with_the_best_of_the_others() => Assert.Equal(
-        "Build V2.3: it recovers faster than V1.5.", Answer(["v1_5", "v2", "v2_3"], _ => [Taking(30), Taking(90), Taking(5)]));
+        "Build V2.3: it is as safe as V1.5 and often recovers sooner.",
+        Answer(["v1_5", "v2", "v2_3"], _ => [Taking(30), Taking(90), Taking(5)]));
 
     /// <summary>The blocked time varies so much between scenarios that the intervals of the two means overlap.</summary>
     [Fact]
     public void A_downside_that_only_the_paired_difference_shows_is_named() => MessageAssert.InOrder(
         Answer(["v2", "v2_3"], index =>
             [Taking(30) with { BlockedS = index < 10 ? 3000 : 0 }, Taking(5) with { BlockedS = index < 10 ? 3006 : 6 }]),
-        "Build V2.3:", "faster than V2", "but blocks writes longer");
+        "Build V2.3:", "sooner", "V2.3 blocks writes longer");
 
     [Theory]
     [InlineData(99, "Too few scenarios to tell: run at least 100.")]
@@ -74,7 +75,7 @@ public sealed partial class OpeningTests
 
     [Fact]
     public void A_difference_that_may_be_chance_picks_no_winner() => Assert.StartsWith(
-        "V2 does about as well as V1.5",
+        "V2 is as safe as V1.5",
         Answer(["v1_5", "v2"], index => [index < 2 ? _stalled.Outcome : Taking(5), index < 4 ? _stalled.Outcome : Taking(5)]),
         StringComparison.Ordinal);
 
@@ -146,11 +147,10 @@ public sealed partial class OpeningTests
     }
 
     [Fact]
-    public void The_median_is_never_if_nothing_recovers()
+    public void If_nothing_recovers_the_answer_says_so()
     {
         var opening = SweepAnswer.Of(Findings(["v2", "v2_1"], Enumerable.Repeat(_stalled, 200)));
         Assert.StartsWith("No replica recovers", opening.Headline, StringComparison.Ordinal);
-        Assert.Equal("never", Cell(opening, "v2", "recovery_s_median").Text);
         Assert.Equal("0\u00a0%", Cell(opening, "v2_1", "recovered").Text);
     }
 

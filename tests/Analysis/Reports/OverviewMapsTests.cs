@@ -25,7 +25,7 @@ public sealed class OverviewMapsTests
     }
 
     [Fact]
-    public void Five_versions_fit_one_low_row_and_the_title_names_the_band_that_never_recovers()
+    public void Five_versions_fit_one_low_row_and_the_title_claims_only_what_the_map_shows()
     {
         var config = Configs.Parse("""
             {
@@ -38,7 +38,7 @@ public sealed class OverviewMapsTests
         var content = OverviewMaps.Of(findings, findings.Counts.Maps[0], "regions", ShareScale.CaughtUp);
         var figure = new MapRowFigure(content, FigureShape.Wide);
         Assert.Equal(["V1", "V1.5", "V2", "V2.1", "V2.2"], content.Panels.Select(map => map.Heading));
-        MessageAssert.InOrder(figure.Title, "V2 rebuilds", "long outages", "never recover", "high write rates");
+        Assert.Equal("V2 typically catches up after short outages, and rebuilds after long ones", figure.Title);
         Assert.InRange(figure.HeightPx, 300, 360);
         Assert.Equal("regions-not-recovered", RegionSection.Build(findings).Figures[1].Wide.Name);
     }

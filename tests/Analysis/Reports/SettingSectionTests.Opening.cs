@@ -6,14 +6,11 @@ namespace WalSweep.Tests.Analysis.Reports;
 // Which setting the opening of the report recommends.
 public sealed partial class SettingSectionTests
 {
-    /// <summary>
-    /// The opening names a better setting, or says to keep the defaults, or that there are too few scenarios to tell. Its numbers are those
-    /// of the table of the defaults.
-    /// </summary>
+    /// <summary>For one of V2's limits, the opening follows that limit's curve, and calls no other value best.</summary>
     [Theory]
-    [InlineData(_tooFew, "undecided", "Too few", "retention and round limit")]
-    [InlineData(_tooFewRounds, "no", "does better with other settings", "128, 1 s", "best")]
-    [InlineData(_good, "yes", "Keep the default", "round limit and promotion hold")]
+    [InlineData(_tooFew, "undecided", "For V2, set the retention")]
+    [InlineData(_tooFewRounds, "no", "set the round limit to 512")]
+    [InlineData(_good, "yes", "set the round limit to 32")]
     public void The_opening_says_which_setting_to_choose(string space, string efficient, params string[] facts)
     {
         var config = Configs.Parse($$"""{ "name": "advice", "count": 20000, "protocols": ["v2"], {{space}} }""");
@@ -21,16 +18,11 @@ public sealed partial class SettingSectionTests
         var opening = SweepAnswer.Of(findings);
         MessageAssert.InOrder(string.Join('\n', opening.Lines(200, isTerminal: false)), facts);
         Assert.Equal("knobs", opening.OwnSection);
-        var (section, numbers) = (SettingSection.Build(findings), opening.SmallTables[0]);
+        var section = SettingSection.Build(findings);
         var table = section.Tables.Single(table => table.Name == "knobs-defaults");
         var (inFile, shown) = RowsOf(table.Name, section).Zip(table.Rows).Single();
         Assert.Equal((efficient, efficient == "no" ? "false" : "true"), (shown.Cells[2].Text, inFile["efficient"]));
-        foreach (var (row, prefix) in numbers.Rows.Zip(["", "nearest_"]))
-        {
-            Assert.Equal(
-                ((string[])["not_recovered", "not_caught_up"]).Select(share => NumberText.Percent(1 - Number(inFile[prefix + share]))),
-                row.Cells.Skip(1).Take(2).Select(cell => cell.Text));
-        }
+        Assert.DoesNotContain(opening.SmallTables[0].Rows, row => row.Cells[^1].Text == "best");
     }
 
     private const string _tooFew = """
@@ -64,7 +56,7 @@ public sealed partial class SettingSectionTests
         int count, double rebuiltWithLess, params string[] facts)
     {
         var config = Configs.Parse($$"""
-            { "name": "less", "count": {{2 * count}}, "protocols": ["v2"],
+            { "name": "less", "count": {{2 * count}}, "protocols": ["v2"], "weather": { "outage": "1ms" },
               "parameters": { "retention_bytes": { "log_uniform": ["1MiB", "256MiB"] }, "promotion_hold": { "uniform": ["0s", "8s"] } } }
             """);
         var counts = SweepTally.CountsOf(config);

@@ -109,13 +109,7 @@ internal sealed record ComparedSetting(ParameterDefinition Definition, IReadOnly
 {
     public string Name => Definition.Key.Replace("_bytes", "", StringComparison.Ordinal).Replace('_', ' ');
 
-    /// <summary>A value as written in a config: 1 GB, not 954 MiB.</summary>
-    internal string Text(double value)
-    {
-        var written = Units.Format(value, Definition.Unit);
-        var digits = written.TakeWhile(letter => !char.IsAsciiLetter(letter)).Count();
-        return digits == 0 || Definition.Unit == UnitKind.EntryRate ? written : $"{written[..digits]}\u00a0{written[digits..]}".TrimEnd();
-    }
+    internal string Text(double value) => SpecText.AsWritten(value, Definition.Unit);
 
     /// <summary>The choices among the parameters, plus the outage length. Other weather is drawn as in a sweep.</summary>
     internal static IEnumerable<ComparedSetting> Of(SpaceSpecs specs) =>

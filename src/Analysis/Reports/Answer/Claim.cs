@@ -125,7 +125,7 @@ internal sealed record Claim(string Headline)
             where price.Measure != Measure.TwoPrimariesPossible && !(variesRetention && price.Measure == Measure.WalKept)
             where price.Measure != Measure.NotRecovered || price.Value < _notableShare
             where !isSafer || price.Weight >= Weight.Large
-            select new Flaw(WordsOf(price), price.Weight >= Weight.Large, price));
+            select new Flaw(WordsOf(price), price.Weight >= Weight.Large || DependsOnHorizon(price), price));
         var stance = findings.Versions.TrueForAll(version => findings.Keeps(version, Promise.Lost) == Kept.No) ? Stance.AllLoseWrites
             : isSafer && prices.Exists(price => price.Measure.IsLostWrites) ? Stance.NeitherIsSafe
             : isSound && (isSafer || (gains.Count > 0 && verdict.Verdict.Kind != VerdictKind.TradeOff)) ? Stance.Build

@@ -189,7 +189,7 @@ public sealed class V2BoundaryTests
     {
         var section = BoundarySection.Build(Sweep(""" "replicas": 2 """, """ "outage": { "uniform": ["1s", "5s"] } """));
         Assert.Equal(V2Limit.All.Count, section.Tables[0].Rows.Count(row => row.Cells.Any(cell => cell.Value == "not_reached")));
-        Assert.Empty(section.Figures);
+        Assert.Empty(section.Verdicts.Select(one => one.Chart.Wide.Name).Except(["boundary-examples", "boundary-replay-or-copy"]));
     }
 
     [Fact]

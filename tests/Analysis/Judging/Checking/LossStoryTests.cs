@@ -64,8 +64,8 @@ public sealed class LossStoryTests
     {
         Assert.Equal(
             [
-                "V1, V1.5 | broken | broken | broken | holds | holds",
-                "V2 | broken if a disk dies | holds | holds | broken if a disk dies | broken",
+                "V1, V1.5 | broken | broken | broken | none found | none found",
+                "V2 | broken if a disk dies | none found | none found | broken if a disk dies | broken",
             ],
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
     }

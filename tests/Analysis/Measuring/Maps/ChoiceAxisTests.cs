@@ -94,9 +94,9 @@ public sealed class ChoiceAxisTests
             """);
         var findings = new SimulatedFindings(config, 4000).Findings;
         var opening = SweepAnswer.Of(findings);
-        MessageAssert.InOrder(opening.Headline, "V2 recovers best with retention 800 MiB");
+        MessageAssert.InOrder(opening.Headline, "set the retention to 800 MiB");
         Assert.Equal(
-            ["1.2\u00a0min", "1.2\u00a0min", "11\u00a0s", "11\u00a0s"], opening.SmallTables[0].Rows.Select(row => row.Cells[3].Text));
+            ["0\u00a0%", "0\u00a0%", "100\u00a0%", "100\u00a0%"], opening.SmallTables[0].Rows.Select(row => row.Cells[2].Text));
         var table = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs");
         Assert.Equal(["67108864", "536870912", "838860800", "17179869184"], table.Rows.Select(row => row.Cells[2].Value));
         Assert.Equal(table.Rows.Select(row => row.Cells[2].Value), table.Rows.Select(row => row.Cells[3].Value));
@@ -107,7 +107,7 @@ public sealed class ChoiceAxisTests
     public void A_limit_is_compared_with_none()
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
-        MessageAssert.InOrder(SweepAnswer.Of(findings).Headline, "Keep the default catch-up time limit");
+        MessageAssert.InOrder(SweepAnswer.Of(findings).Headline, "set the catch-up time limit to none");
         var rows = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs").Rows;
         Assert.Equal(
             [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));

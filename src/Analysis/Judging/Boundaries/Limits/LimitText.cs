@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
@@ -69,18 +68,13 @@ internal static class LimitText
             + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them, and without bursts in {stranded - byBursts}." : "");
     }
 
-    /// <summary>Lines for the answer: advice that works only as a whole, and the defaults on which it rests.</summary>
+    /// <summary>A line for the answer, if the advice saves one replica in twenty.</summary>
     public static IEnumerable<string> Urgent(LimitStudy study)
     {
         if (study.Confirmed is [var before, var after] && before[Measure.NotRecovered] - after[Measure.NotRecovered] >= 0.05)
         {
             var recovered = NumberText.Percent(1 - after[Measure.NotRecovered]);
             yield return $"Set {Moves(study.Moves)}: {study.Version.Label} then recovers {recovered}.";
-        }
-
-        if (study.DecisiveDefaults is [_, ..] some)
-        {
-            yield return $"The advised retention depends on the default {DisplayText.Listed(some.Select(one => one.Setting.Key))}.";
         }
     }
 
@@ -101,7 +95,7 @@ internal static class LimitText
 
     public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
         : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)
-        : move.Setting.Unit == UnitKind.Size && new ComparedSetting(move.Setting, []).Text(move.Value) is { Length: < 8 } written ? written
+        : move.Setting.Unit == UnitKind.Size && SpecText.AsWritten(move.Value, UnitKind.Size) is { Length: < 8 } written ? written
         : NumberText.Value(move.Value, MapPlan.UnitOf(move.Setting.Unit));
 
     /// <summary>A measure's heading without its comma, for sentences.</summary>

@@ -80,7 +80,7 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
             _ when setting == MaxCatchupEntries => [1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10],
             _ => [1, 2, 4, 10, 32, 100],
         };
-        double[] own = [least, most];
+        double[] own = specs[setting] is ChoiceSpec { Values.Count: <= 8 } choice ? [least, most, .. choice.Values] : [least, most];
         return [.. round.Where(value => own.All(one => value >= 1.4 * one || one >= 1.4 * value)).Union(own).Order()];
     }
 

@@ -36,7 +36,9 @@ internal sealed record ValueCurve(
     public StudyPoint? Worst => new[] { TooLow, TooHigh }.OfType<StudyPoint>().Intersect(OwnPoints)
         .MinBy(point => StudyPoint.Criteria.IndexOf(FlawOf(point)!));
 
-    private double Floor => Setting.Default is ConstantSpec { Value: < double.MaxValue } usual ? usual.Value : 0;
+    /// <summary>A default of "none" counts only if the config has it.</summary>
+    private double Floor =>
+        Setting.Default is ConstantSpec { Value: var usual } && (double.IsFinite(usual) || usual == Own.Max) ? usual : 0;
 
     public static ValueCurve Of(
         ParameterDefinition setting, (double Min, double Max) own, List<Move> others, List<double> values, List<TrialSample> samples)

@@ -93,7 +93,8 @@ public sealed class LimitStudyTests
         Assert.Equal(Measure.Tail, curve.FlawOf(curve.TooHigh));
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
-        MessageAssert.Names(LimitText.Urgent(StudyOf(""" "replicas": 2 """, Range)).Single(), "default catchup_rate");
+        var findings = new Reports.SimulatedFindings(ConfigOf(""" "replicas": 2 """, Range), 100).Findings;
+        MessageAssert.Names(LimitTable.Brief(findings)!.Rows[1].Cells[^1].Text, "catchup_rate");
         Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
