@@ -5,7 +5,8 @@ namespace WalSweep.Tests.Cli;
 /// <summary><c>size</c>: its answers for an outage, a log and a config, and what it refuses.</summary>
 public sealed class SizeVerbTests
 {
-    private const string Reconnect = "The size includes 1 s to reconnect.";
+    private const string Then = "Then 783 MiB is enough for an outage of 40 s. The size includes 1 s to reconnect.";
+    private const string Fails = "A copy fails too, so the replica never recovers.";
 
     [Fact]
     public void One_outage_gets_a_short_answer() => AssertAnswer(
@@ -22,8 +23,9 @@ public sealed class SizeVerbTests
     [Fact]
     public void If_more_WAL_does_not_help_the_answer_says_what_would() => AssertAnswer(
         $"""
-        More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. It gives up and copies the volume.
-        Replay has to reach 25.8 MB/s. Then 783 MiB is enough for an outage of 40 s. {Reconnect} The catch-up takes 2.37 min.
+        More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. {Fails}
+        Raise max_rounds from 32 to 85. {Then} The catch-up takes 6.84 min. Also set reservation_ttl to 6.92min (default 5min).
+        Otherwise replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
 
         Assumed: 20 MB/s written (4.88k entries of 4 KiB a second), steadily; replay 1.1 × as fast.
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.
@@ -117,14 +119,14 @@ public sealed class SizeVerbTests
         Assert.Contains(" and more than any size.", output, StringComparison.Ordinal);
     }
 
-    /// <summary>V2 has no more rounds for a long outage. Copying is not faster then, and a faster replay would help.</summary>
+    /// <summary>V2 has no more rounds for a long outage. Copying is not faster then, and more rounds would help.</summary>
     [Fact]
     public void The_reason_for_a_rebuild_is_the_one_for_the_outage_asked_about()
     {
         string answer = Answer("--write-rate", "20MB/s", "--outage", "1h", "--catchup-rate", "26MB/s");
         Assert.StartsWith(
-            "More WAL does not help V2: after an outage of more than 56.6 s it copies the volume, "
-                + "because replay gains too little on the writes to close the gap within max_rounds.\nReplay has to reach 29.6 MB/s.",
+            "More WAL does not help V2: after an outage of more than 54.9 s it copies the volume, "
+                + "because replay gains too little on the writes to close the gap within max_rounds.\nRaise max_rounds from 32 to ",
             answer,
             StringComparison.Ordinal);
     }

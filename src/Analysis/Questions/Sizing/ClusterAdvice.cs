@@ -1,18 +1,19 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>Sentences shared by all answers about a cluster. <paramref name="isDecimal"/> applies to sizes other than retentions.</summary>
-internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, bool isDecimal)
+internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, bool isDecimal, KeptToday? keptToday)
 {
-    /// <summary>Catch-up rates are tried up to this multiple of the write rate.</summary>
-    private const double _maxReplayFactor = 1000;
+    /// <summary>Close to the limit of max_rounds, one outage can fail where a slightly longer one catches up.</summary>
+    private const double _roundsMargin = 1.03;
 
     public OutageTrials Trials => trials;
 
     public RetentionUnit Unit => unit;
+
+    public ObstacleAdvice Obstacles => new(this);
 
     public SystemProfile? System => trials.Cluster.System;
 
@@ -37,10 +38,10 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
 
     private ProtocolVersion Version => trials.Cluster.Version;
 
-    private string Name => System?.Label ?? Version.Label;
+    public string Name => System?.Label ?? Version.Label;
 
     /// <summary>The longest outage that can be asked about.</summary>
-    private double LongestS => Math.Min(WeatherParameters.Outage.Max, trials.Cluster.History?.SpanS ?? double.PositiveInfinity);
+    public double LongestS => Math.Min(WeatherParameters.Outage.Max, trials.Cluster.History?.SpanS ?? double.PositiveInfinity);
 
     /// <summary>Rates are shown in bytes, because entry sizes vary.</summary>
     public static string Rate(double bytesPerS) => SizeText.RoundedUp(bytesPerS, isDecimal: true) + "/s";
@@ -57,6 +58,12 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         return first;
     }
 
+    /// <summary>The smallest number in a range for which a monotonic condition is true; the last if it never is.</summary>
+    public static double Least(double first, double last, Predicate<double> isTrue) => -Bisect(-last, -first, number => isTrue(-number));
+
+    /// <summary>The same question for changed parameters.</summary>
+    public ClusterAdvice For(OutageTrials changed) => new(changed, unit, isDecimal, keptToday);
+
     /// <summary>The most that is written in any period of this length.</summary>
     public double MostWrittenIn(double timeS) =>
         trials.Cluster.History is { } history ? history.BytesIn(history.BusiestStart(timeS), timeS) : trials.WriteBytesPerS * timeS;
@@ -65,16 +72,22 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public double Kept(KeptToday today) => System?.Keeps(today.Bytes) ?? Math.Max(today.Bytes, trials.Parameters.CheckpointWindowBytes);
 
     /// <summary>What an outage needs at its worst start.</summary>
-    public SizedOutage Worst(double outageS, double? replayBytesPerS = null) =>
-        SizedOutages.LikelyWorstStarts(trials, outageS)
-            .Select(outage => trials.Size(outage, 0, replayBytesPerS)).MaxBy(outage => outage.Bytes);
+    public SizedOutage Worst(double outageS) =>
+        SizedOutages.LikelyWorstStarts(trials, outageS).Select(outage => trials.Size(outage)).MaxBy(outage => outage.Bytes);
 
     /// <summary>The longest outage that a retention covers; 0 if none.</summary>
     public double LongestWith(double retentionBytes)
     {
         bool IsEnough(double outageS) => Worst(outageS).Bytes <= retentionBytes;
-        return IsEnough(LongestS) ? LongestS : !IsEnough(0) ? 0 : Bisect(0, LongestS, IsEnough);
+        var longestS = IsEnough(LongestS) ? LongestS : !IsEnough(0) ? 0 : Bisect(0, LongestS, IsEnough);
+        return Worst(WithMargin(longestS)).Obstacle == Cause.BudgetRounds
+            ? Math.Max(0, ((longestS + trials.ReconnectS) / _roundsMargin) - trials.ReconnectS)
+            : longestS;
     }
+
+    /// <summary>A slightly longer outage, so that advice on rounds does not depend on the exact timing.</summary>
+    public double WithMargin(double outageS) =>
+        Math.Min(WeatherParameters.Outage.Max, (_roundsMargin * (outageS + trials.ReconnectS)) - trials.ReconnectS);
 
     /// <summary>What the size includes, and how long the catch-up takes. A real server's other settings are lines to paste.</summary>
     public string Details(SizedOutage outage, bool isOneOfMany) =>
@@ -86,30 +99,20 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// <summary>Today's size as the subject of a sentence.</summary>
     public string Subject(KeptToday today) => trials.SizesDevice ? $"A WAL device of {today.Text}" : $"The {today.Text} you keep";
 
-    /// <summary>
-    /// The longest outage after which a version that reserves WAL by itself still catches up; null for other versions, or if there is none.
-    /// </summary>
-    public double? CopiesAfterS =>
-        trials.SizesDevice && LongestWith(LeastRetention.MostBytes) is > 0 and var longestS && longestS < LongestS ? longestS : null;
-
-    /// <summary>When such a version copies however large the device is.</summary>
-    public IEnumerable<string> CopiesInstead() => CopiesAfterS is { } longestS
-        ? [$"After an outage of more than {SizeText.Duration(longestS)}, {Name} may copy the volume instead, because that looks faster."]
-        : [];
-
     /// <summary>What the size includes, how long the catch-up takes, and what else has to be set.</summary>
     public string CatchUp(SizedOutage outage, bool isOneOfMany)
     {
-        var settings = SettingsFor(outage).Select(setting => $"{setting.Name} to {setting.Value} (default {setting.Default})").ToList();
+        var settings = SettingsFor(outage).Select(setting => $"{setting.Name} to {setting.Value} ({setting.Before})").ToList();
         return CatchUpTime(outage, isOneOfMany) + (settings.Count == 0 ? "" : $" Also set {DisplayText.Listed(settings)}.");
     }
 
     public List<NeededSetting> SettingsFor(SizedOutage outage) =>
-        OtherLimits.Of(trials, outage, unit.RoundUp(outage.Bytes), Copy, isDecimal);
+        OtherLimits.Of(trials, outage, unit.RoundUp(outage.Bytes), Copy, isDecimal, keptToday);
 
-    /// <summary>The log written during a copy, in the volume's kind of unit.</summary>
-    public string CopySize(double bytes) =>
-        SizeText.RoundedUp(bytes, isDecimal || (trials.Cluster.VolumeSize is { } volume && SizeText.IsDecimal(volume)));
+    /// <summary>The log written during a copy, in entries if the log is counted so, or else in the volume's kind of unit.</summary>
+    public string CopySize(double bytes) => unit.CountsEntries
+        ? unit.Text(bytes)
+        : SizeText.RoundedUp(bytes, isDecimal || (trials.Cluster.VolumeSize is { } volume && SizeText.IsDecimal(volume)));
 
     /// <summary>How long today's retention lasts, and whether it covers <paramref name="neededBytes"/>.</summary>
     public string Lasts(KeptToday today, double? neededBytes)
@@ -126,6 +129,12 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
                 + $"Otherwise {limit} frees it, by default after {SizeText.Duration(defaultS)}.";
         }
 
+        string[] timeLimits = [VolumeParameters.RetentionTime.Key, RecoveryParameters.ReservationTtl.Key];
+        if (kept >= neededBytes && lastsS > 0 && SettingsFor(Worst(lastsS)).Find(other => timeLimits.Contains(other.Name)) is { } tooShort)
+        {
+            time += $" if {tooShort.Name} is at least {tooShort.Value}";
+        }
+
         var setting = trials.SizesDevice ? "a WAL device" : "a retention";
         return lastsS == 0 ? $"With {setting} of {today.Text}, even a brief outage may need a full copy."
             : kept >= neededBytes || lastsS == LongestS ? $"{Subject(today)} lasts {time}.{window}"
@@ -133,51 +142,9 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     }
 
     /// <summary>How much WAL a copy needs, if the user asked.</summary>
-    public IEnumerable<string> CopyLines(KeptToday? today)
-    {
-        if (Copy is var (bytes, timeS))
-        {
-            var advice = trials.SizesDevice ? $" With less room, {Name} slows writes during the copy, or refuses it."
-                : trials.WriteBytesPerS >= trials.ReplayBytesPerS ? ""
-                : today is not null && Kept(today) < bytes
-                    ? $" That is more than the {today.Text} you keep, so reserve it for the copy."
-                : " It must be kept until the copy ends.";
-            yield return $"A copy of the volume takes {SizeText.Duration(timeS)} and needs {CopySize(bytes)} of WAL.{advice}";
-        }
-    }
-
-    /// <summary>Why no retention helps in an outage, and how fast the replay would have to be.</summary>
-    public IEnumerable<string> WhyNot(SizedOutage outage)
-    {
-        if (Version == ProtocolVersion.V1)
-        {
-            yield return "V1 copies the volume after every outage, however much WAL you keep. All later versions can catch up.";
-            yield break;
-        }
-
-        // A version that paces writes can catch up with a replay that is slower than them.
-        var isFaster = trials.ReplayBytesPerS > trials.WriteBytesPerS || (trials.SizesDevice && IsCopiedByChoice(outage));
-        var when = !isFaster ? null
-            : trials.Cluster.History is { } history ? $"of {SizeText.Duration(outage.LengthS)} from {history.TimeAt(outage.StartS)}"
-            : LongestWith(LeastRetention.MostBytes) is > 0 and var longestS ? $"of more than {SizeText.Duration(longestS)}"
-            : null;
-        var reason = IsCopiedByChoice(outage) ? "that looks faster" : Reason(outage.Obstacle);
-        var ending = Version.Origin == ProtocolVersion.V15 ? "It never catches up."
-            : trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
-            : "It gives up and copies the volume.";
-        yield return $"More WAL does not help {Name}: " + (when is null
-            ? $"the replica replays {Rate(trials.ReplayBytesPerS)} while {Rate(trials.WriteBytesPerS)} is written. {ending}"
-            : $"after an outage {when} it copies the volume, because {reason}.");
-        if (!IsCopiedByChoice(outage) && LeastReplayRate(outage) is { } needed)
-        {
-            var rounded = SizeText.RoundedUpBytes(needed, isDecimal: true);
-            var faster = new[] { Worst(outage.LengthS, rounded), trials.Size(outage, 0, rounded) }.MaxBy(one => one.Bytes);
-            var advice = trials.Cluster.History is null ? "Replay has to reach" : "To outrun the busiest period, replay has to reach";
-            yield return $"{advice} {Rate(rounded)}. "
-                + $"Then {EnoughClause(faster.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "
-                + CatchUp(faster, isOneOfMany: false);
-        }
-    }
+    public IEnumerable<string> CopyLines(SizeDecision? decision) => Copy is { } copy
+        ? [$"A copy of the volume takes {SizeText.Duration(copy.TimeS)} and needs {CopySize(copy.Bytes)} of WAL. {ForCopy(copy, decision)}"]
+        : [];
 
     /// <summary>The assumptions about writes, and which system the answer applies to.</summary>
     public IEnumerable<string> Assumptions()
@@ -200,8 +167,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         }
 
         string[] reserves = trials.SizesDevice
-            ? [$"{Name} reserves WAL by itself, beyond its retention, until a copy looks faster: {volume} (--volume) at {copyRate}/s "
-                + "(--rebuild-rate)."]
+            ? [$"{Name} reserves WAL by itself, beyond its retention. A copy moves {volume} (--volume) at {copyRate}/s (--rebuild-rate)."]
             : [];
         return System is not { } system
             ? [writes, .. reserves, $"This is for WalSweep's {Version.Label}. For a real server, add --system {SystemProfiles.Names}."]
@@ -221,27 +187,36 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             : time;
     }
 
-    /// <summary>A version that reserves by itself lets the WAL go once a copy looks faster.</summary>
-    private bool IsCopiedByChoice(SizedOutage outage) =>
-        outage.Obstacle == Cause.CopyingFaster || (trials.SizesDevice && outage.Obstacle == Cause.NotRetained);
-
-    private static string Reason(Cause obstacle) => obstacle switch
+    /// <summary>What a copy needs in order to succeed.</summary>
+    private string ForCopy((double Bytes, double TimeS) copy, SizeDecision? decision)
     {
-        Cause.BudgetRounds => "replay gains too little on the writes to close the gap within max_rounds",
-        Cause.NotRetained or Cause.HistoryLostMidway => "it needs more WAL than can be kept",
-        _ => CauseWords.Of(obstacle),
-    };
+        if (!trials.CopySucceeds(copy))
+        {
+            var larger = trials.With(parameters => parameters with { VolumeBytes = _roundsMargin * parameters.VolumeBytes });
+            return larger.LeastRounds(changed => changed.CopySucceeds(copy)) is { } rounds
+                ? FormattableString.Invariant($"The replay after it needs a max_rounds of {rounds}.")
+                : "Even then, it does not bring the replica in sync.";
+        }
 
-    /// <summary>The least catch-up rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
-    private double? LeastReplayRate(SizedOutage outage)
-    {
-        var written = trials.Cluster.History?.Peak.BytesPerS ?? trials.WriteBytesPerS;
+        if (trials.SizesDevice)
+        {
+            return $"With less room, {Name} slows writes during the copy, or refuses it.";
+        }
 
-        // A replay barely faster than the writes would take impractically long.
-        bool Helps(double times) => Worst(outage.LengthS, times * written) is { Bytes: < double.PositiveInfinity } worst
-            && worst.CatchUpS < 100 * (outage.LengthS + trials.ReconnectS)
-            && trials.Size(outage, 0, times * written).Bytes < double.PositiveInfinity;
-        var leastFactor = trials.SizesDevice ? trials.Parameters.MinWriteShare : 1;
-        return Helps(_maxReplayFactor) ? written * -Bisect(-_maxReplayFactor, -leastFactor, times => Helps(-times)) : null;
+        if (trials.WriteBytesPerS >= trials.ReplayBytesPerS)
+        {
+            return "The replay after it cannot keep up with the writes.";
+        }
+
+        var (kept, name) = decision is { SetsSize: true } ? (decision.Bytes, "the advised size")
+            : keptToday is not null ? (Kept(keptToday), $"the {keptToday.Text} you keep")
+            : (0, null);
+        var more = name is not null && kept < copy.Bytes ? $"That is more than {name}. " : "";
+        var rolling = trials.With(parameters => parameters with { RebuildTail = RebuildTail.Rolling });
+        bool IsEnough(double bytes) => rolling.CopySucceeds(copy, Math.Max(bytes, trials.Parameters.CheckpointWindowBytes));
+        return IsEnough(kept) || !IsEnough(LeastRetention.MostBytes)
+            ? $"{more}It must be kept until the copy ends."
+            : $"{more}If the log is not held during a copy, copies repeat unless you keep "
+                + $"{unit.Text(Least(kept, LeastRetention.MostBytes, IsEnough))}.";
     }
 }

@@ -77,7 +77,7 @@ internal sealed class ClusterAnswer
         ];
         List<string> prose =
         [
-            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(_today),
+            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(Decision),
             .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes) },
         ];
         if (actions.Count == 0)
@@ -89,8 +89,10 @@ internal sealed class ClusterAnswer
         prose.InsertRange(0, Understood is null ? [] : [Understood]);
         prose.AddRange(HasTwoCases ? [$"For one answer, name your setting, as in --retention {Setting}=1GB."] : []);
 
-        // A second setting adds its own lines.
         string[] assumed = [.. Advice.Assumptions()];
+        assumed[^1] += Disk?.Assumption;
+
+        // A second setting adds its own lines.
         var mostLines = _mostLines + (Slots is null ? 0 : 2);
         while (actions.Count + prose.Count + assumed.Length > mostLines)
         {

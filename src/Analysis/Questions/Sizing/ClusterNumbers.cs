@@ -44,6 +44,9 @@ internal sealed record ClusterNumbers
     /// <summary>The free space for the log.</summary>
     public double? DiskBytes { get; init; }
 
+    /// <summary>PostgreSQL's max_wal_size.</summary>
+    public double? MaxWalBytes { get; init; }
+
     /// <summary>The real server's settings today.</summary>
     public ServerSettings Settings { get; init; } = new();
 

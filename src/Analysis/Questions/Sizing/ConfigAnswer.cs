@@ -74,8 +74,8 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
     {
         if (curve.MostShare == 0 && curve.Obstacles.Count == 1)
         {
-            return $"{curve.Version.Label} copies the volume after every outage, {curve.AtAnySize}: "
-                + $"{Reason(curve.Obstacles.Keys.Single())}.";
+            var result = curve.Version == ProtocolVersion.V1 ? "copies the volume after every outage" : "never catches up";
+            return $"{curve.Version.Label} {result}, {curve.AtAnySize}: {Reason(curve.Obstacles.Keys.Single())}.";
         }
 
         var reasons = curve.Obstacles.OrderByDescending(obstacle => obstacle.Value).Take(_mostReasons)

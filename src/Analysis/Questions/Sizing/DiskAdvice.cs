@@ -1,17 +1,34 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Readers;
 
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>How long the free space for the log lasts, and which sizes fit in it.</summary>
 internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptToday? today)
 {
-    /// <summary>PostgreSQL's default max_wal_size: the WAL that can pile up between checkpoints, on top of what is kept.</summary>
-    private const double _maxWalBytes = 1 << 30;
+    private const double _gibibyte = 1 << 30;
+
+    /// <summary>PostgreSQL's max_wal_size: the WAL that checkpoints need on top of what is kept. 0 for other systems.</summary>
+    public double MaxWalBytes { get; } = advice.System?.Store == LogStore.Segments
+        ? advice.Trials.Cluster.MaxWalBytes ?? GuessMaxWal(advice.Trials.Cluster.History)
+        : 0;
+
+    /// <summary>A sentence on max_wal_size, with a leading space; empty for other systems.</summary>
+    public string Assumption
+    {
+        get
+        {
+            var origin = advice.Trials.Cluster.MaxWalBytes is not null ? ""
+                : MaxWalBytes > _gibibyte ? ", twice the most WAL between your checkpoints (a guess: --max-wal-size)"
+                : ", the default (a guess: --max-wal-size)";
+            return MaxWalBytes > 0 ? $" The disk must also hold a max_wal_size of {MaxWalText}{origin}." : "";
+        }
+    }
 
     public double FreeBytes => freeBytes;
 
     /// <summary>The largest size that fits.</summary>
-    public double RoomBytes => UsedBytes + freeBytes - (advice.System?.Store == LogStore.Segments ? _maxWalBytes : 0);
+    public double RoomBytes => UsedBytes + freeBytes - MaxWalBytes;
 
     /// <summary>Whether today's size is too large. That of a real server never is, since it takes none of the free space.</summary>
     public bool IsFilledToday => advice.System is null && today is not null && advice.Kept(today) > RoomBytes;
@@ -35,7 +52,11 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 
     public string Space => $"the {SizeText.Exact(freeBytes)} of free space";
 
-    private string Besides => advice.System?.Store == LogStore.Segments ? ", counting 1GB for the default max_wal_size" : "";
+    private string MaxWalText => MaxWalBytes % _gibibyte == 0
+        ? FormattableString.Invariant($"{MaxWalBytes / _gibibyte:0}GB")
+        : FormattableString.Invariant($"{MaxWalBytes / (1 << 20):0}MB");
+
+    private string Besides => MaxWalBytes > 0 ? $", counting {MaxWalText} for max_wal_size" : "";
 
     /// <summary>What a real server has on its disk already.</summary>
     private double UsedBytes => advice.System is not null && today is not null ? advice.Kept(today) : 0;
@@ -45,11 +66,11 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
 
     /// <summary>
     /// A limit on slots that protects the disk, and covers <paramref name="neededBytes"/> if that fits. Null if it would be below
-    /// max_wal_size: an ordinary bulk transaction would then invalidate the slot of a connected consumer.
+    /// 1GB: an ordinary bulk transaction would then invalidate the slot of a connected consumer.
     /// </summary>
     public double? SlotLimit(double neededBytes)
     {
-        var roomy = advice.Unit.RoundUp(Math.Max(_maxWalBytes, UsedBytes + (SizeDecision.ShareOfRoom * (RoomBytes - UsedBytes))));
+        var roomy = advice.Unit.RoundUp(Math.Max(_gibibyte, UsedBytes + (SizeDecision.ShareOfRoom * (RoomBytes - UsedBytes))));
         return roomy > RoomBytes ? null : Math.Max(roomy, neededBytes <= RoomBytes ? neededBytes : 0);
     }
 
@@ -81,6 +102,23 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             ? $" Assumed: a {system.Setting} of {today!.Text} is in pg_wal already."
             : "";
         return HowSoonItFills(decision) + fit + used;
+    }
+
+    /// <summary>
+    /// The default, unless a log of checkpoints shows more. A checkpoint is spread over most of the next interval and frees WAL only when
+    /// it ends, so pg_wal holds up to two intervals.
+    /// </summary>
+    private static double GuessMaxWal(WriteHistory? history)
+    {
+        var (mostBytes, timeS) = (0.0, 0.0);
+        while (history is not null && history.Reading.Contains("cumulative distance", StringComparison.Ordinal) && timeS < history.SpanS)
+        {
+            var lengthS = Math.Max(history.RestOfPeriod(timeS), 1e-3);
+            (mostBytes, timeS) = (Math.Max(mostBytes, history.BytesIn(timeS, lengthS)), timeS + lengthS);
+        }
+
+        // With the default, an interval has a little over half of it.
+        return mostBytes < 0.75 * _gibibyte ? _gibibyte : Math.Ceiling(2 * mostBytes / _gibibyte) * _gibibyte;
     }
 
     private string HowSoonItFills(SizeDecision? decision)

@@ -52,7 +52,9 @@ internal sealed class LogAnswer(ClusterAdvice advice, SizedOutages outages, IRea
         List<string> lines =
         [
             .. deciding is { } outage ? [advice.Details(outage, isOneOfMany: Count > 1)] : Array.Empty<string>(),
-            .. !isReached && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : advice.CopiesInstead(),
+            .. !isReached && outages.LongestUncovered is { } uncovered
+                ? advice.Obstacles.WhyNot(uncovered)
+                : advice.Obstacles.CopiesInstead(),
             .. TooLong(outagesS),
             .. isForAll ? Longest(needed).Concat(Unsure(target))
                 : !isReached ? []

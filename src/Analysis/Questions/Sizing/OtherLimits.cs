@@ -3,7 +3,11 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Sizing;
 
 /// <summary>A setting besides the retention that must change for the advice to work. The value uses config syntax.</summary>
-internal sealed record NeededSetting(string Name, string Value, string Default);
+internal sealed record NeededSetting(string Name, string Value, string Default)
+{
+    /// <summary>The value that it replaces, within a sentence.</summary>
+    public string Before { get; init; } = $"default {Default}";
+}
 
 /// <summary>Finds the settings whose defaults would defeat an advised retention.</summary>
 internal static class OtherLimits
@@ -13,10 +17,11 @@ internal static class OtherLimits
 
     /// <summary>The settings to change, in the config or on the real server, for the deciding outage and for a copy.</summary>
     public static List<NeededSetting> Of(
-        OutageTrials trials, SizedOutage outage, double retentionBytes, (double Bytes, double TimeS)? copy, bool isDecimal) =>
+        OutageTrials trials, SizedOutage outage, double retentionBytes, (double Bytes, double TimeS)? copy, bool isDecimal,
+        KeptToday? today) =>
         trials.Cluster.System is { } system
             ? [.. OfBuffer(system, retentionBytes, outage.CatchUpS, copy), .. OfTime(system, outage.LengthS + trials.ReconnectS)]
-            : [.. OfConfig(trials, outage, retentionBytes, isDecimal)];
+            : [.. OfConfig(trials, outage, retentionBytes, isDecimal, today)];
 
     /// <summary>The limit on a replica's output buffer, if its default would end the catch-up or the copy.</summary>
     public static IEnumerable<NeededSetting> OfBuffer(
@@ -49,7 +54,8 @@ internal static class OtherLimits
         }
     }
 
-    private static IEnumerable<NeededSetting> OfConfig(OutageTrials trials, SizedOutage outage, double retentionBytes, bool isDecimal)
+    private static IEnumerable<NeededSetting> OfConfig(
+        OutageTrials trials, SizedOutage outage, double retentionBytes, bool isDecimal, KeptToday? today)
     {
         var (version, defaults) = (trials.Cluster.Version, new ScenarioParameters());
         var awayS = outage.LengthS + trials.ReconnectS;
@@ -58,9 +64,10 @@ internal static class OtherLimits
 
         // V2.1 counts only the time in which replay makes no progress.
         var mayStall = trials.Cluster.History?.Peak.BytesPerS >= trials.ReplayBytesPerS;
-        if (version.Retention == RetentionRule.Holds && _margin * awayS > defaults.RetentionTimeS)
+        if (version.Retention == RetentionRule.Holds && awayS > (today?.TimeS ?? (defaults.RetentionTimeS / _margin)))
         {
-            yield return Time(VolumeParameters.RetentionTime, awayS, defaults.RetentionTimeS);
+            var setting = Time(VolumeParameters.RetentionTime, awayS, defaults.RetentionTimeS);
+            yield return today?.TimeS is null ? setting : setting with { Before = $"today {today.Text}" };
         }
         else if (version.Retention == RetentionRule.WindowAndReservations && (version != ProtocolVersion.V21 || mayStall)
             && _margin * outage.CatchUpS > defaults.ReservationTtlS)
@@ -68,7 +75,9 @@ internal static class OtherLimits
             yield return Time(RecoveryParameters.ReservationTtl, outage.CatchUpS, defaults.ReservationTtlS);
         }
 
-        if (!trials.SizesDevice && _margin * retentionBytes > defaults.WalCapacityBytes)
+        // The device holds at least the size that is kept today.
+        var deviceBytes = Math.Max(defaults.WalCapacityBytes, today is { TimeS: null } ? today.Bytes : 0);
+        if (!trials.SizesDevice && _margin * retentionBytes > deviceBytes)
         {
             var needed =
                 SizeText.InConfig(SizeText.RoundedUpBytes(Math.Min(_margin * retentionBytes, LeastRetention.MostBytes), isDecimal));

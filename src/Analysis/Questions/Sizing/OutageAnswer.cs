@@ -23,7 +23,8 @@ internal static class OutageAnswer
         var kept = today is null ? null : share == 1 ? advice.Lasts(today, bytes) : Covers(advice, outages, today, "starts");
         if (double.IsPositiveInfinity(bytes))
         {
-            return new([.. advice.WhyNot(outages.LongestUncovered!.Value), .. PartialCover(advice, outages)], null, share) { Today = kept };
+            var whyNot = advice.Obstacles.WhyNot(outages.LongestUncovered!.Value);
+            return new([.. whyNot, .. PartialCover(advice, outages)], null, share) { Today = kept };
         }
 
         var deciding = outages.Deciding(bytes);
@@ -31,7 +32,7 @@ internal static class OutageAnswer
         var purpose = history is null ? " without copying the volume."
             : share == 1 ? $" at the worst start, {history.TimeAt(deciding.StartS)}."
             : $" at {NumberText.ExactPercent(share)} of the starts. {WorstOf(advice, outages)}";
-        string[] lines = [advice.Details(deciding, isOneOfMany: history is not null), .. advice.CopiesInstead()];
+        string[] lines = [advice.Details(deciding, isOneOfMany: history is not null), .. advice.Obstacles.CopiesInstead()];
         return new(lines, deciding, share, $" to get through an outage of {length}{purpose}") { Today = kept };
     }
 
@@ -50,7 +51,9 @@ internal static class OutageAnswer
             lines.Add(advice.Details(outage, isOneOfMany: true));
         }
 
-        lines.AddRange(share < target && outages.LongestUncovered is { } uncovered ? advice.WhyNot(uncovered) : advice.CopiesInstead());
+        lines.AddRange(share < target && outages.LongestUncovered is { } uncovered
+            ? advice.Obstacles.WhyNot(uncovered)
+            : advice.Obstacles.CopiesInstead());
         lines.AddRange(LogAnswer.TooLong(outagesS));
         if (outagesS.Count(outageS => outageS > history.SpanS) is > 0 and var longer)
         {

@@ -49,6 +49,9 @@ internal sealed class OutageTrials
         }
     }
 
+    private OutageTrials(OutageTrials original, ScenarioParameters parameters) =>
+        (Cluster, ReconnectS, _parameters) = (original.Cluster, original.ReconnectS, parameters);
+
     public ClusterNumbers Cluster { get; }
 
     public ref readonly ScenarioParameters Parameters => ref _parameters;
@@ -63,19 +66,47 @@ internal sealed class OutageTrials
     /// <summary>The steady rate, or the mean of the history.</summary>
     public double WriteBytesPerS => Cluster.History?.MeanPerS ?? _parameters.WriteRatePerS * _parameters.EntryBytes;
 
-    /// <summary>Finds what an outage needs, within a relative tolerance, optionally at another catch-up rate.</summary>
-    public SizedOutage Size(SizedOutage outage, double tolerance = 0, double? replayBytesPerS = null)
+    /// <summary>The same cluster with changed parameters.</summary>
+    public OutageTrials With(Func<ScenarioParameters, ScenarioParameters> change) => new(this, change(_parameters));
+
+    /// <summary>How an outage ends with the largest size.</summary>
+    public Outcome Run(SizedOutage outage)
+    {
+        var timeline = TimelineOf(outage, ReplayBytesPerS);
+        if (Cluster.History is not null)
+        {
+            // A copy can outlast the part of the history that the timeline follows.
+            timeline[^1] = Rate(timeline[^1].TimeS, WriteBytesPerS);
+        }
+
+        return Run(timeline, LeastRetention.MostBytes);
+    }
+
+    /// <summary>Whether one copy brings a replica in sync. <paramref name="copy"/> is what is written during it.</summary>
+    public bool CopySucceeds((double Bytes, double TimeS) copy, double sizeBytes = LeastRetention.MostBytes)
+    {
+        Fault[] rates = Cluster.History is null ? [] : [Rate(0, copy.Bytes / copy.TimeS), Rate(copy.TimeS, WriteBytesPerS)];
+        return Run([new(0, FaultKind.StartsNeedingRebuild, 1), .. rates], sizeBytes) is { Ended: Ending.Completed, Rebuilds: 1 };
+    }
+
+    /// <summary>The least max_rounds that helps, where today's is too low; null if none does.</summary>
+    public double? LeastRounds(Predicate<OutageTrials> helps)
+    {
+        bool Helps(double rounds) => helps(With(parameters => parameters with { MaxRounds = Math.Floor(rounds) }));
+        var most = RecoveryParameters.MaxRounds.Max;
+        return Helps(most) ? Math.Floor(ClusterAdvice.Least(_parameters.MaxRounds, most, Helps)) : null;
+    }
+
+    /// <summary>Finds what an outage needs, within a relative tolerance.</summary>
+    public SizedOutage Size(SizedOutage outage, double tolerance = 0)
     {
         if (outage.IsTooLong)
         {
             return outage with { Bytes = double.PositiveInfinity };
         }
 
-        var parameters = _parameters;
-        parameters.CatchupRatePerS = replayBytesPerS / parameters.EntryBytes ?? parameters.CatchupRatePerS;
         var search = new LeastRetention(Cluster.Version, tolerance);
-        var bytes =
-            search.Find(in parameters, TimelineOf(outage, replayBytesPerS ?? ReplayBytesPerS)) * (1 + (Cluster.System?.Headroom ?? 0));
+        var bytes = search.Find(in _parameters, TimelineOf(outage, ReplayBytesPerS)) * (1 + (Cluster.System?.Headroom ?? 0));
         return bytes > Cluster.System?.MaxBytes
             ? outage with { Bytes = double.PositiveInfinity, Obstacle = double.IsFinite(bytes) ? Cause.NotRetained : search.Obstacle }
             : outage with { Bytes = bytes, CatchUpS = search.CatchUpS, HeldBackS = search.BlockedS, Obstacle = search.Obstacle };
@@ -101,7 +132,6 @@ internal sealed class OutageTrials
             return [down, up];
         }
 
-        Fault Rate(double timeS, double bytesPerS) => new(timeS, FaultKind.WriteRate, 0, bytesPerS / _parameters.EntryBytes);
         var steps = CatchUp(outage, replayBytesPerS, _steps).ToList();
         return
         [
@@ -109,6 +139,15 @@ internal sealed class OutageTrials
             .. steps.Select(step => Rate(up.TimeS + step.FromS, step.BytesPerS)),
             Rate(up.TimeS + steps[^1].ToS, steps[^1].Backlog > 0 ? history.MeanPerS : 0),
         ];
+    }
+
+    private Fault Rate(double timeS, double bytesPerS) => new(timeS, FaultKind.WriteRate, 0, bytesPerS / _parameters.EntryBytes);
+
+    private Outcome Run(Fault[] timeline, double sizeBytes)
+    {
+        var (parameters, state) = (LeastRetention.Unlimited(in _parameters), default(TrialState));
+        LeastRetention.SetSize(Cluster.Version, ref parameters, sizeBytes);
+        return Simulation.Run(Cluster.Version.Base, new Scenario(in parameters, timeline), ref state);
     }
 
     /// <summary>

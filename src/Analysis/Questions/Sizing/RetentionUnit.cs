@@ -10,6 +10,8 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
     /// <summary>The JSON key and the bytes per unit; null if the unit is bytes.</summary>
     public (string Key, double Bytes)? InJson { get; private init; }
 
+    public bool CountsEntries { get; private init; }
+
     public static RetentionUnit OfBytes(bool isDecimal) =>
         new(bytes => SizeText.RoundedUp(bytes, isDecimal), bytes => SizeText.RoundedUpBytes(bytes, isDecimal));
 
@@ -25,6 +27,7 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
         Counting(entryBytes, entries => $"{NumberText.Count((long)Math.Ceiling(entries))} entries", Math.Ceiling) with
         {
             InJson = ("retention_entries", entryBytes),
+            CountsEntries = true,
         };
 
     public static RetentionUnit Of(SystemProfile system) => new(bytes => Finite(bytes, system.TextFor), system.RoundUp);
@@ -35,8 +38,8 @@ internal sealed record RetentionUnit(Func<double, string> Text, Func<double, dou
     private static string Finite(double number, Func<double, string> text) => double.IsFinite(number) ? text(number) : SizeText.NoSize;
 }
 
-/// <summary>The current retention, in bytes and in the user's unit.</summary>
-internal sealed record KeptToday(double Bytes, string Text, bool IsInSegments = false);
+/// <summary>The current retention, in bytes and in the user's unit. Given as a time, it is also today's retention_time.</summary>
+internal sealed record KeptToday(double Bytes, string Text, bool IsInSegments = false, double? TimeS = null);
 
 /// <summary>What the user said about a real server's settings. Null means unknown.</summary>
 /// <param name="Size">The log that is always kept.</param>

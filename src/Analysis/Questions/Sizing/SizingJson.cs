@@ -62,12 +62,16 @@ internal static class SizingJson
         if (advice.Trials.SizesDevice)
         {
             json["sizes_are"] = VolumeParameters.WalCapacityBytes.Key;
-            json["copies_after_s"] = advice.CopiesAfterS;
+            json["copies_after_s"] = advice.Obstacles.CopiesAfterS;
         }
 
         if (advice.Copy is var (bytes, timeS))
         {
             json["copy"] = new JsonObject { ["wal_bytes"] = Bytes(bytes), ["time_s"] = timeS };
+            if (advice.Unit.CountsEntries)
+            {
+                json["copy"]!["wal_entries"] = Math.Ceiling(bytes / advice.Trials.Parameters.EntryBytes);
+            }
         }
 
         if ((answer.ForSystem?.SafeAction ?? answer.Decision?.Action) is { } action)
@@ -93,6 +97,10 @@ internal static class SizingJson
             var fits = disk.Fits(answer.Decision, answer.ForSystem?.LargerStandbyBytes);
             fits &= answer.ForSystem?.MayNotFit != true;
             json["disk"] = new JsonObject { ["free_bytes"] = disk.FreeBytes, ["fills_in_s"] = disk.FillsInS, ["fits"] = fits };
+            if (disk.MaxWalBytes > 0)
+            {
+                json["disk"]!["max_wal_size_bytes"] = disk.MaxWalBytes;
+            }
         }
 
         if (advice.Trials.Cluster.History is { } history)

@@ -23,6 +23,8 @@ internal sealed partial class ClusterOptions
     private readonly Option<string?> _rebuildRate =
         TextOption("--rebuild-rate", "RATE", "How fast the volume is copied. [default: 200MiB/s]");
     private readonly Option<string?> _disk = TextOption("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
+    private readonly Option<string?> _maxWal =
+        TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which --disk must also hold. [default: 1GB]");
     private readonly Option<string?> _protocol =
         TextOption("--protocol", "VERSION", "The version to size for, such as v1_5. [default: v2]");
 
@@ -42,7 +44,7 @@ internal sealed partial class ClusterOptions
     };
 
     /// <summary>The options that conflict with a config.</summary>
-    public Option[] Numbers => [_system, _segmentSize, _catchupRate, _entrySize, _window, _volume, _rebuildRate, _disk, _protocol];
+    public Option[] Numbers => [_system, _segmentSize, _catchupRate, _entrySize, _window, _volume, _rebuildRate, _disk, _maxWal, _protocol];
 
     /// <summary>Whether the user asks how much WAL a rebuild needs.</summary>
     public bool AsksAboutRebuild(ParseResult result) => (result.GetValue(_volume) ?? result.GetValue(_rebuildRate)) is not null;
@@ -69,6 +71,7 @@ internal sealed partial class ClusterOptions
             System = profile,
             Settings = profile is null ? new() : SettingsReader.Read(profile, retentions),
             DiskBytes = SizeValues.Typed(result, _disk, UnitKind.Size)?.Value,
+            MaxWalBytes = ReadMaxWal(result, profile),
             WriteRate = SizeValues.Typed(result, WriteRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
             CatchupRate = SizeValues.Typed(result, _catchupRate, UnitKind.EntryRate, UnitKind.ByteRate)?.Text,
             EntrySize = SizeValues.Typed(result, _entrySize, UnitKind.Size)?.Text,
@@ -119,8 +122,9 @@ internal sealed partial class ClusterOptions
                 + (text.Contains('=', StringComparison.Ordinal) ? ". To name a server's setting, add --system." : ""));
         }
 
+        var today = new KeptToday(seconds * trials.WriteBytesPerS, SizeText.Duration(seconds), TimeS: seconds);
         return trials.Cluster.History is null
-            ? (new(seconds * trials.WriteBytesPerS, SizeText.Duration(seconds)), RetentionUnit.OfTime(trials.WriteBytesPerS), false)
+            ? (today, RetentionUnit.OfTime(trials.WriteBytesPerS), false)
             : throw new UsageException(
                 "--retention: a time does not depend on the writes. Give a size, or --write-rate in place of --writes.");
     }
@@ -140,6 +144,23 @@ internal sealed partial class ClusterOptions
         return result.GetValue(_window) is "0" || (result.GetValue(_window) is null && !isOfBytes)
             ? SizeText.InConfig(VolumeParameters.CheckpointWindow.Min)
             : SizeValues.Typed(result, _window, UnitKind.Size)?.Text;
+    }
+
+    private double? ReadMaxWal(ParseResult result, SystemProfile? system)
+    {
+        if (result.GetValue(_maxWal) is not { } text)
+        {
+            return null;
+        }
+
+        if (system?.Store != LogStore.Segments || result.GetValue(_disk) is null)
+        {
+            throw new UsageException("--max-wal-size needs --system postgres and --disk.");
+        }
+
+        return system.BytesOf(text) is >= 2 << 20 and var bytes && bytes <= system.MaxBytes
+            ? bytes
+            : throw new UsageException($"--max-wal-size: expected a value of max_wal_size such as 16GB, found {QuotedText.Of(text)}");
     }
 
     private SystemProfile? ReadSystem(ParseResult result)

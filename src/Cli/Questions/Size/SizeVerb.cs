@@ -100,7 +100,7 @@ internal sealed class SizeVerb : Verb
         Explain(inputs, request, streams);
         var trials = new OutageTrials(request.Cluster);
         var (today, unit, isDecimal) = ClusterOptions.ReadRetention(request.Retention, trials);
-        var advice = new ClusterAdvice(trials, unit, isDecimal);
+        var advice = new ClusterAdvice(trials, unit, isDecimal, today);
         if (log is null && request.OutageText is null)
         {
             WithoutOutage(request, inputs, advice, today, streams);
@@ -156,8 +156,8 @@ internal sealed class SizeVerb : Verb
             lines.AddRange(longest is { } outage ? [advice.CatchUp(outage, isOneOfMany: true)] : []);
 
             // In a slightly longer outage, the replay may fail before the retention does.
-            var beyond = advice.Worst(Math.Max(1.01 * lastsS, 1));
-            lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.WhyNot(beyond).Take(1) : []);
+            var beyond = advice.Worst(Math.Max(1.03 * advice.WithMargin(lastsS), 1));
+            lines.AddRange(beyond is { Bytes: double.PositiveInfinity, IsTooLong: false } ? advice.Obstacles.WhyNot(beyond).Take(1) : []);
         }
 
         Give(request, new(advice, lines, today) { Understood = inputs.Understood }, json, streams);

@@ -1,0 +1,141 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Sizing;
+
+/// <summary>What happens where no size helps, and what would help. Each outcome and each change is simulated.</summary>
+internal sealed class ObstacleAdvice(ClusterAdvice advice)
+{
+    /// <summary>Catch-up rates are tried up to this multiple of the write rate.</summary>
+    private const double _maxReplayFactor = 1000;
+
+    private readonly OutageTrials _trials = advice.Trials;
+
+    /// <summary>The outage after which a version that reserves WAL by itself prefers a copy; null if there is none.</summary>
+    public double? CopiesAfterS => PrefersCopyAfterS() ?? WithSecondReplica.PrefersCopyAfterS();
+
+    private ObstacleAdvice WithSecondReplica => advice.For(_trials.With(parameters => parameters with { Replicas = 2 })).Obstacles;
+
+    /// <summary>When such a version copies however large the device is.</summary>
+    public IEnumerable<string> CopiesInstead()
+    {
+        var copies = $"{advice.Name} may copy the volume instead, because that looks faster.";
+        if (PrefersCopyAfterS() is { } aloneS)
+        {
+            yield return $"After an outage of more than {SizeText.Duration(aloneS)}, {copies}";
+        }
+        else if (WithSecondReplica.PrefersCopyAfterS() is { } longestS)
+        {
+            yield return $"If another replica is in sync and the outage exceeds {SizeText.Duration(longestS)}, {copies}";
+        }
+    }
+
+    /// <summary>Why no retention helps in an outage, and which changes would.</summary>
+    public IEnumerable<string> WhyNot(SizedOutage outage)
+    {
+        if (_trials.Cluster.Version == ProtocolVersion.V1)
+        {
+            yield return "V1 copies the volume after every outage, however much WAL you keep. All later versions can catch up.";
+            yield break;
+        }
+
+        var isByChoice = IsCopiedByChoice(outage);
+        yield return $"More WAL does not help {advice.Name}: {Result(outage, isByChoice)}";
+        if (isByChoice)
+        {
+            yield break;
+        }
+
+        var rounds = _trials.LeastRounds(changed => double.IsFinite(Worst(changed, outage).Bytes) && HasRoundsToSpare(changed, outage));
+        if (rounds is { } count)
+        {
+            yield return FormattableString.Invariant($"Raise max_rounds from {_trials.Parameters.MaxRounds} to {count}. ")
+                + Then(_trials.With(parameters => parameters with { MaxRounds = count }), outage);
+        }
+
+        if (LeastReplayRate(outage) is { } needed)
+        {
+            var rounded = SizeText.RoundedUpBytes(needed, isDecimal: true);
+            var start = rounds is not null ? "Otherwise replay"
+                : _trials.Cluster.History is null ? "Replay"
+                : "To outrun the busiest period, replay";
+            yield return $"{start} has to reach {ClusterAdvice.Rate(rounded)}. {Then(ReplayingAt(rounded), outage)}";
+        }
+    }
+
+    private static string Reason(Cause obstacle) => obstacle switch
+    {
+        Cause.BudgetRounds => "replay gains too little on the writes to close the gap within max_rounds",
+        Cause.NotRetained or Cause.HistoryLostMidway => "it needs more WAL than can be kept",
+        _ => CauseWords.Of(obstacle),
+    };
+
+    private string Result(SizedOutage outage, bool isByChoice)
+    {
+        // A version that paces writes can catch up with a replay that is slower than them.
+        var isFaster = _trials.ReplayBytesPerS > _trials.WriteBytesPerS || (_trials.SizesDevice && isByChoice);
+        var when = !isFaster ? null
+            : _trials.Cluster.History is { } history ? $"of {SizeText.Duration(outage.LengthS)} from {history.TimeAt(outage.StartS)}"
+            : advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS ? $"of more than {SizeText.Duration(longestS)}"
+            : null;
+        var outcome = _trials.Run(outage);
+        var recovers = outcome.Ended == Ending.Completed;
+        var failure = outcome.Rebuilds > 0 ? "A copy fails too, so the replica never recovers." : "The replica never recovers.";
+        if (when is not null)
+        {
+            var reason = isByChoice ? "that looks faster" : Reason(outage.Obstacle);
+            return recovers
+                ? $"after an outage {when} it copies the volume, because {reason}."
+                : $"after an outage {when} it cannot catch up, because {Reason(outage.Obstacle)}. {failure}";
+        }
+
+        var ending = _trials.Cluster.Version.Origin == ProtocolVersion.V15 ? "It never catches up."
+            : _trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
+            : recovers ? "It gives up and copies the volume."
+            : failure;
+        var (replayed, written) = (ClusterAdvice.Rate(_trials.ReplayBytesPerS), ClusterAdvice.Rate(_trials.WriteBytesPerS));
+        return $"the replica replays {replayed} while {written} is written. {ending}";
+    }
+
+    private string Then(OutageTrials changed, SizedOutage outage)
+    {
+        var worst = Worst(changed, outage);
+        return $"Then {advice.EnoughClause(worst.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "
+            + advice.For(changed).CatchUp(worst, isOneOfMany: false);
+    }
+
+    private SizedOutage Worst(OutageTrials changed, SizedOutage outage) =>
+        new[] { advice.For(changed).Worst(outage.LengthS), changed.Size(outage) }.MaxBy(one => one.Bytes);
+
+    private bool HasRoundsToSpare(OutageTrials changed, SizedOutage outage) =>
+        changed.Size(outage with { LengthS = advice.WithMargin(outage.LengthS) }).Obstacle != Cause.BudgetRounds;
+
+    private OutageTrials ReplayingAt(double bytesPerS) =>
+        _trials.With(parameters => parameters with { CatchupRatePerS = bytesPerS / parameters.EntryBytes });
+
+    private double? PrefersCopyAfterS() =>
+        _trials.SizesDevice && advice.LongestWith(LeastRetention.MostBytes) is > 0 and var longestS && longestS < advice.LongestS
+            && IsCopiedByChoice(advice.Worst(Math.Min(1.001 * longestS, advice.LongestS)))
+            ? longestS
+            : null;
+
+    /// <summary>Missing WAL was let go by choice if the replica catches up once copies are slow.</summary>
+    private bool IsCopiedByChoice(SizedOutage outage)
+    {
+        var slowCopies = _trials.With(parameters => parameters with { VolumeBytes = RecoveryParameters.VolumeBytes.Max });
+        return outage.Obstacle == Cause.CopyingFaster
+            || (_trials.SizesDevice && outage.Obstacle == Cause.NotRetained && double.IsFinite(slowCopies.Size(outage).Bytes));
+    }
+
+    /// <summary>The least catch-up rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
+    private double? LeastReplayRate(SizedOutage outage)
+    {
+        var written = _trials.Cluster.History?.Peak.BytesPerS ?? _trials.WriteBytesPerS;
+
+        // A replay barely faster than the writes would take impractically long.
+        bool Helps(double times) => Worst(ReplayingAt(times * written), outage) is { Bytes: < double.PositiveInfinity } worst
+            && worst.CatchUpS < 100 * (outage.LengthS + _trials.ReconnectS) && HasRoundsToSpare(ReplayingAt(times * written), outage);
+        var leastFactor = _trials.SizesDevice ? _trials.Parameters.MinWriteShare : 1;
+        return Helps(_maxReplayFactor) ? written * ClusterAdvice.Least(leastFactor, _maxReplayFactor, Helps) : null;
+    }
+}
