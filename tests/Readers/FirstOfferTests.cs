@@ -31,6 +31,8 @@ public sealed class FirstOfferTests : IDisposable
 
     [Theory]
     [InlineData("Written K B/s", "6000")]
+    [InlineData("Log K B Per Sec", "6000")]
+    [InlineData("wal_m_b_per_s", "6")]
     [InlineData("write_m_b/s", "6")]
     [InlineData("Write Ki B/min", "351562")]
     [InlineData("Write Bytes/s (K)", "6000")]

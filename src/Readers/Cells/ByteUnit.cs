@@ -64,6 +64,7 @@ internal readonly partial record struct ByteUnit(double Bytes, double? PerS)
     /// <summary>The units that a name may mean if its prefix stands apart, as in "K B/s" or "bytes (M)"; otherwise none.</summary>
     public static string[] PartlyNamed(string name)
     {
+        name = Regex.Replace(name, @"(?<=(?<!\p{L})[kKmMgGtT]i?)[ _-][bB](?!\p{L})", "-bytes"); // A lone B after a prefix.
         if (InName(name) is not { Bytes: <= 1 } unit || LoosePrefix().Match(WordsIn(name.Split('\\')[^1])) is not { Success: true } found)
         {
             return [];

@@ -121,20 +121,12 @@ internal sealed class FormatFinder(string name)
         var isUnclear = canGroup && !isRepeated && !whole.ContainsAny(other, ' ', '\'');
 
         // A mark that repeats separates thousands, so the other one is decimal.
-        switch (isUnclear, isRepeated ? other : mark)
+        ref var evidence = ref (isRepeated ? other : mark) == '.' ? ref _point : ref _comma;
+        if (isUnclear)
         {
-            case (true, '.'):
-                _pointOrGroup ??= new(lineNumber, cell.ToString());
-                break;
-            case (true, _):
-                _commaOrGroup ??= new(lineNumber, cell.ToString());
-                break;
-            case (false, '.'):
-                _point ??= new(lineNumber, cell.ToString());
-                break;
-            default:
-                _comma ??= new(lineNumber, cell.ToString());
-                break;
+            evidence = ref mark == '.' ? ref _pointOrGroup : ref _commaOrGroup;
         }
+
+        evidence ??= new(lineNumber, cell.ToString());
     }
 }

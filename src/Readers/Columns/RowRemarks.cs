@@ -14,7 +14,8 @@ internal sealed class RowRemarks(LogTable table)
     /// <summary>A sentence for each reason why rows were left out or mended.</summary>
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{pair.Value.Subject} left out: {pair.Key}.")
-            .Concat(_mended.Select(pair => $"{pair.Value.Subject} read without {pair.Key}."));
+            .Concat(_mended.Select(pair => $"{pair.Value.Subject} read without {pair.Key}."))
+            .Concat(table.Unread.Count == 0 ? [] : [$"Warning: the file is read without {QuotedText.OfAll(table.Unread)}."]);
 
     public long LeftOut { get; private set; }
 
@@ -51,9 +52,9 @@ internal sealed class RowRemarks(LogTable table)
     /// </summary>
     public bool Admit(LogRows row, int last)
     {
-        if (row.FollowsNuls)
+        if (row.Damage is { } damage)
         {
-            Add(_mended, "the NUL bytes that a crash left there", row.LineNumber);
+            Add(_mended, damage, row.LineNumber);
         }
 
         if (row.Count <= table.Width || row.FindFilled(table.Width) < 0)

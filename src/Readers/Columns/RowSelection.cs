@@ -143,8 +143,7 @@ internal sealed class RowSelection
         {
             var (column, text, _) = _filters[index];
             var others = _refused.Take(index).Any(values => values.Count > 0) ? " that passes the other filters" : "";
-            var message =
-                $"no row{others} has {_table.Quote(column)} {text}; found {string.Join(", ", _refused[index].Select(QuotedText.Of))}";
+            var message = $"no row{others} has {_table.Quote(column)} {text}; found {QuotedText.OfAll(_refused[index])}";
             throw new LogException(0, message, option: "where");
         }
     }

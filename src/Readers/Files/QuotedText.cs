@@ -3,7 +3,10 @@ namespace WalSweep.Readers.Files;
 /// <summary>Quotes file content for messages.</summary>
 internal static class QuotedText
 {
-    private const int _longest = 40;
+    private const int _longest = 40, _mostListed = 30;
+
+    public static string OfAll(IReadOnlyCollection<string> texts) =>
+        string.Join(", ", texts.Take(_mostListed).Select(Of)) + (texts.Count > _mostListed ? " and more" : "");
 
     /// <summary>Quotes and shortens text, escaping characters that a terminal would hide or interpret.</summary>
     public static string Of(string text)

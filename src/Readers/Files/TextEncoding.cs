@@ -18,19 +18,18 @@ internal static class TextEncoding
         }
 
         // In UTF-16, nearly every other byte is zero: the odd ones if it is little-endian. A crash leaves both kinds.
-        var (even, odd) = (0, 0);
+        var zeros = new int[2];
         var judged = Math.Min(start.Length, JudgedBytes);
         for (var at = 0; at < judged; at++)
         {
-            even += start[at] == 0 && at % 2 == 0 ? 1 : 0;
-            odd += start[at] == 0 && at % 2 == 1 ? 1 : 0;
+            zeros[at % 2] += start[at] == 0 ? 1 : 0;
         }
 
-        if (judged == 0 || Math.Abs(even - odd) * 4 < judged)
+        if (judged == 0 || Math.Abs(zeros[0] - zeros[1]) * 4 < judged)
         {
             return StrictUtf8;
         }
 
-        return odd > even ? Encoding.Unicode : Encoding.BigEndianUnicode;
+        return zeros[1] > zeros[0] ? Encoding.Unicode : Encoding.BigEndianUnicode;
     }
 }

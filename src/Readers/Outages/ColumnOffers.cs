@@ -46,8 +46,7 @@ internal static class ColumnOffers
             && !table.IsNamed(column, ColumnFinder.OtherTimeWords) && table.Has(column, LogTable.Most, CellKind.Number, CellKind.Duration));
         if (table.Header.Length > 0)
         {
-            var message =
-                $"cannot tell which column has the duration; the columns are {string.Join(", ", all.Take(30).Select(table.Quote))}";
+            var message = $"cannot tell which column has the duration; the columns are {QuotedText.OfAll(all.ConvertAll(table.NameOf))}";
             return Doubt.Confirm(
                 table.HeaderLine, message, timed.Concat(lengths.Select(at => Length(table, at))).Take(Doubt.MostColumns));
         }

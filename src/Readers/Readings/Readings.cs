@@ -28,7 +28,8 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
         if (best is null)
         {
             // The last attempt is the deepest, and says best why the file fits no reading.
-            throw failure?.Refusal ?? new LogException([(attempts.Find(IsRuledOut) ?? attempts[^1]).Doubt!.Problem]);
+            var deepest = attempts.Find(attempt => attempt.Doubt?.RulesOut == true) ?? attempts[^1];
+            throw failure?.Refusal ?? new LogException([deepest.Doubt!.Problem]);
         }
 
         if (best.Answer is not { } answer)
@@ -43,13 +44,13 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
         if (areAllKnown && offers.TrueForAll(offer => offer.Answer.AgreesWith(answer)))
         {
             rivals.RemoveAll(rival => rival.Answer.AgreesWith(answer));
-            return new() { Value = best.Value, Notes = NotesOn(best.Route, offers.Count), Rivals = Likeliest(rivals) };
+            string[] unread = best.Route.Choice.Sheet == choice.Sheet ? []
+                : [$"Warning: {attempts[0].Doubt!.Problem.Message}, and only one is read."];
+            return new() { Value = best.Value, Notes = [.. unread, .. NotesOn(best.Route, offers.Count)], Rivals = Likeliest(rivals) };
         }
 
         return new() { Question = Ask(attempts[0].Doubt!.Problem, failure, [.. offers, .. rivals]) };
     }
-
-    private static bool IsRuledOut(Attempt attempt) => attempt.Doubt?.RulesOut == true;
 
     private static List<Offer> OffersOf(IEnumerable<Attempt> attempts) =>
     [

@@ -96,7 +96,9 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
 /// <summary>Rows of a CSV file. Quoted fields may contain line breaks.</summary>
 internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 1) : LogRows(reader)
 {
-    /// <summary>The field in which the NUL bytes end. The text before them is a row that the crash cut off.</summary>
+    private const string _nuls = "the NUL bytes that a crash left there";
+
+    /// <summary>The field in which NUL bytes within the line end. The text before them is a row that the crash cut off.</summary>
     private int _first;
 
     // Sep starts at 2 if there is no header.
@@ -105,8 +107,13 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
     public override int Count => reader.Current.ColCount - _first;
 
     public override ReadOnlySpan<char> this[int column] => column >= Count ? []
-        : column == 0 && FollowsNuls && reader.Current[_first].Span is var cell ? cell[(cell.LastIndexOf('\0') + 1)..].Trim(" \"")
+        : Damage is not null ? WithoutNuls(reader.Current[_first + column].Span, isLast: column == Count - 1)
         : reader.Current[_first + column].Span.Trim();
+
+    /// <summary>
+    /// A row whose quotes all enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
+    /// </summary>
+    private Regex SoundQuotes => field ??= new($"""^(?>( *("[^"]*")+ *|[^"{delimiter}]*)([{delimiter}]|\z))*\z""");
 
     public override bool MoveNext()
     {
@@ -115,7 +122,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
             while (reader.MoveNext())
             {
                 var row = reader.Current;
-                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !AreQuotesSound(row.Span))
+                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !SoundQuotes.IsMatch(row.Span.TrimEnd('\0')))
                 {
                     throw new LogException(
                         LineNumber,
@@ -123,7 +130,11 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
                             + "write two quotes (\"\") for one within a field");
                 }
 
-                (FollowsNuls, _first) = row.Span.LastIndexOf('\0') is >= 0 and var end ? (true, row.Span[..end].Count(delimiter)) : default;
+                var start = row.Span.TrimEnd("\0 ").LastIndexOf('\0') + 1;
+                _first = row.Span[..start].Count(delimiter);
+                Damage = !row.Span.Contains('\0') ? null
+                    : start > 0 ? $"{_nuls}, and without any text before them"
+                    : $"{_nuls}, which may have cut off the last value";
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {
                     return true;
@@ -141,34 +152,9 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
     private static bool IsDecoration(ReadOnlySpan<char> line) =>
         line is ['-' or '+' or '(' or '|', ..] && AlignedTable.Decoration().IsMatch(line);
 
-    /// <summary>
-    /// Whether all quotes enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
-    /// </summary>
-    private bool AreQuotesSound(ReadOnlySpan<char> row)
+    private static ReadOnlySpan<char> WithoutNuls(ReadOnlySpan<char> cell, bool isLast)
     {
-        var isOpen = false;
-        for (var at = 0; at < row.Length; at++)
-        {
-            if (row[at] != '"')
-            {
-                continue;
-            }
-
-            if (isOpen && at + 1 < row.Length && row[at + 1] == '"')
-            {
-                at++;
-                continue;
-            }
-
-            var beside = isOpen ? row[(at + 1)..].TrimStart(' ') : row[..at].TrimEnd(' ');
-            if (!beside.IsEmpty && (isOpen ? beside[0] : beside[^1]) != delimiter)
-            {
-                return false;
-            }
-
-            isOpen = !isOpen;
-        }
-
-        return !isOpen;
+        var text = isLast ? cell.TrimEnd("\0 ") : cell;
+        return text[(text.LastIndexOf('\0') + 1)..].Trim(" \t\"");
     }
 }

@@ -18,10 +18,10 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
 
     public static OrDoubt<LogTable> Read(string path, Encoding encoding, ColumnChoice choice)
     {
-        if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path, encoding) is not { } lists)
+        if (Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON" || FindLists(path, encoding) is not var (lists, others))
         {
             TableFile.RequireNoSheet(choice);
-            return ReadList(path, encoding, list: null);
+            return ReadList(path, encoding, list: null, unread: []);
         }
 
         if (lists is [SysstatTable.JsonList])
@@ -29,13 +29,13 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
             return SysstatTable.ReadJson(path, encoding);
         }
 
-        return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, encoding, list));
+        return TableFile.OpenSheet(choice, lists, "lists", list => ReadList(path, encoding, list, others));
     }
 
     public override LogRows Open(IReadOnlyCollection<int> wanted) => new JsonRows(new(path, encoding), list, columns);
 
     /// <summary>Reads the whole file once, since a key may be missing from the first records.</summary>
-    private static JsonTable ReadList(string path, Encoding encoding, string? list)
+    private static JsonTable ReadList(string path, Encoding encoding, string? list, List<string> unread)
     {
         var columns = new JsonColumns();
         using var rows = new JsonRows(new(path, encoding), list, columns);
@@ -64,14 +64,15 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         return new(path, encoding, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
         {
             SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
+            Unread = unread,
         };
     }
 
-    /// <summary>The paths of the non-empty lists in a single-object file; null if the records are at the top level.</summary>
-    private static List<string>? FindLists(string path, Encoding encoding)
+    /// <summary>The paths of a single object's non-empty lists and other parts; null if the records are at the top level.</summary>
+    private static (List<string> Lists, List<string> Others)? FindLists(string path, Encoding encoding)
     {
         using var tokens = new JsonTokens(path, encoding);
-        var (records, numbers, keys) = (new List<string>(), new List<string>(), new JsonPath());
+        var (parts, keys) = (new List<(string Path, JsonTokenType Holds)>(), new JsonPath());
         if (!tokens.MoveNext() || tokens.Kind != JsonTokenType.StartObject)
         {
             return null;
@@ -83,25 +84,25 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
             {
                 if (list == _prometheusList)
                 {
-                    return tokens.Kind == JsonTokenType.EndArray ? [] : [list];
+                    return (tokens.Kind == JsonTokenType.EndArray ? [] : [list], []);
                 }
 
-                if (tokens.Kind is JsonTokenType.StartObject or JsonTokenType.StartArray)
-                {
-                    records.Add(list);
-                }
-                else if (tokens.Kind is JsonTokenType.Number)
-                {
-                    numbers.Add(list);
-                }
-
+                parts.Add((list, tokens.Kind));
                 tokens.SkipTo(depth);
+            }
+            else if (tokens is { Kind: JsonTokenType.String or JsonTokenType.Number, Depth: > 1 })
+            {
+                parts.Add((keys.UpTo(tokens.Depth - 1), JsonTokenType.PropertyName));
             }
         }
 
+        List<string> With(params JsonTokenType[] kinds) => [.. parts.Where(part => kinds.Contains(part.Holds)).Select(part => part.Path)];
+        var lists = With(JsonTokenType.StartObject, JsonTokenType.StartArray) is [_, ..] records ? records : With(JsonTokenType.Number);
+        var others = parts.Where(part => part.Holds != JsonTokenType.EndArray).Select(part => part.Path).Except(lists)
+            .Where(part => !lists.Exists(list => list.StartsWith(part + '.', StringComparison.Ordinal)));
+
         // More tokens after the first object mean JSON Lines.
-        var lists = records.Count > 0 ? records : numbers;
-        return tokens.MoveNext() || lists.Count == 0 ? null : lists;
+        return tokens.MoveNext() || lists.Count == 0 ? null : (lists, others.ToList());
     }
 
     [GeneratedRegex("""^(\s|//.*\n|```.*\n)*(\{\s*["}/]|\[\s*([\[{"\]/]|-?[0-9.]+\s*(,|\]\s*$)))""")]
@@ -122,8 +123,10 @@ internal sealed class JsonPath
             _keys.Add(tokens.Text.ToString());
         }
 
-        return tokens.Kind == JsonTokenType.StartArray ? string.Join('.', _keys.Take(tokens.Depth)) : null;
+        return tokens.Kind == JsonTokenType.StartArray ? UpTo(tokens.Depth) : null;
     }
+
+    public string UpTo(int depth) => string.Join('.', _keys.Take(depth));
 }
 
 /// <summary>The columns of a JSON file, numbered as they first occur.</summary>

@@ -40,6 +40,9 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The value column of a Prometheus response; otherwise null.</summary>
     public int? SampleColumn { get; init; }
 
+    /// <summary>The parts of the file that hold data, but cannot be chosen as its table.</summary>
+    public IReadOnlyList<string> Unread { get; init; } = [];
+
     public ColumnChoice Choice { get; set; } = new();
 
     protected TableHead Head { get; } = head;
@@ -206,8 +209,8 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
 
     public abstract int Count { get; }
 
-    /// <summary>Whether the row's line begins with NUL bytes, which a crash leaves in place of what was not flushed.</summary>
-    public bool FollowsNuls { get; protected set; }
+    /// <summary>What the row is read without, if its line has NUL bytes. A crash leaves them in place of what was not flushed.</summary>
+    public string? Damage { get; protected set; }
 
     public LogRows Current => this;
 

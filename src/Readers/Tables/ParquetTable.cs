@@ -48,9 +48,9 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
     private static Cells Decode(ParquetRowGroupReader group, DataField field) => field switch
     {
         TimeDataField time when time.ClrType == typeof(int) =>
-            Decode<int>(group, field, value => SpellTime(TimeSpan.FromMilliseconds(value))),
+            Decode<int>(group, field, value => TimeSpan.FromMilliseconds(value).ToString()),
         TimeDataField { Precision: var precision } => Decode<long>(
-            group, field, value => SpellTime(TimeSpan.FromMicroseconds(precision == TimeUnitPrecision.Nanos ? value / 1e3 : value))),
+            group, field, value => TimeSpan.FromMicroseconds(precision == TimeUnitPrecision.Nanos ? value / 1e3 : value).ToString()),
         _ when field.ClrType == typeof(ReadOnlyMemory<char>) => Decode<ReadOnlyMemory<char>>(group, field, value => value.Span.Trim()),
         _ when field.ClrType == typeof(Interval) => Decode<Interval>(
             group, field, value => value.Months > 0 ? value.ToString() : FormattableString.Invariant($"{value.Days}d {value.Millis}ms")),
@@ -97,8 +97,6 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
         Complete(group.ReadAsync<T>(field, cells.AsMemory()));
         return row => cells[row] is { } value ? spell(value) : [];
     }
-
-    private static string SpellTime(TimeSpan time) => time.ToString("c", CultureInfo.InvariantCulture);
 
     private static void Complete(ValueTask task) => task.AsTask().GetAwaiter().GetResult();
 

@@ -56,7 +56,7 @@ internal static class TableFile
             throw new LogException(0, "the file has no rows", option: "sheet");
         }
 
-        var names = string.Join(", ", sheets.Take(12).Select(QuotedText.Of));
+        var names = QuotedText.OfAll(sheets);
         if (choice.Sheet is { } given)
         {
             return open(sheets.Find(sheet => sheet.Equals(given, StringComparison.OrdinalIgnoreCase))

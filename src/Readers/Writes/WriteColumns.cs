@@ -14,7 +14,7 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Quantities that monitors record beside the bytes written.</summary>
     private static readonly string[] _otherQuantities =
         ["dscd", "cpu", "mem", "memory", "util", "latency", "await", "lag", "net", "network", "rx", "tx", "free", "used", "capacity",
-         "connections", "sessions", "threads", "usr", "idl", "iowait", .. _readWords];
+         "connections", "sessions", "threads", "usr", "idl", "iowait", "temperature", .. _readWords];
 
     private static readonly string[] _otherWords =
         ["id", "label", "anomaly", "index", "count", "samplecount", "series", "port", "timeline", "interval", "iops", "ops", "tps", "wtps",
@@ -95,13 +95,15 @@ internal sealed class WriteColumns(LogTable table)
 
         var likely = table.SampleColumn is { } sample ? [sample] : LikelyValues(time);
         var reads = likely.FindAll(column => NamesReads(table.WordsOf(column)));
-        likely.RemoveAll(column => reads.Count > 0 && RankOf(column) == Rank.Other && !NamesWrites(table.WordsOf(column)));
+        likely.RemoveAll(column => !NamesWrites(table.WordsOf(column))
+            && ((reads.Count > 0 && RankOf(column) == Rank.Other) || MeasuresOther(column)));
         return likely switch
         {
             [] when reads is [var first, ..] => Doubt.Refuse(
                 table.HeaderLine, $"column {table.Quote(first)} seems to count reads, not writes; export the bytes written", ""),
-            [] => Doubt.Refuse(table.HeaderLine, "no column has rates, bytes or a counter", ""),
+            [] => AskForColumn(time),
             [var only] => new[] { only },
+            _ when table.Header.Length == 0 && !likely.Exists(HasUnit) => AskForColumn(time),
             { Count: > Doubt.MostColumns } => Doubt.Confirm(
                 table.HeaderLine, $"{likely.Count} columns could be the writes, and only the first {Doubt.MostColumns} were tried",
                 likely.Take(Doubt.MostColumns).Select(From)),
@@ -130,6 +132,14 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Docker calls reads "block input", and writes "block output". "Block I/O" is both.</summary>
     private static bool NamesBlockIo(List<string> words, params string[] directions) =>
         words is ["block" or "blk" or "blkio", var next, .. var rest] && directions.Contains(next) && !rest.Contains("o");
+
+    private Doubt AskForColumn(TimeColumn time)
+    {
+        var columns = table.AllColumns.Except(time.Columns).ToLookup(column => table.Has(column, 0.5, IsValue), table.NameOf);
+        var lists = columns.Select(names => $" Columns {(names.Key ? "with" : "without")} numbers: {QuotedText.OfAll([.. names])}.");
+        var question = $"cannot tell which column has the writes; name it with {table.Choice.Spell("column", "COLUMN")}.";
+        return Doubt.Refuse(table.HeaderLine, question + string.Concat(lists), "");
+    }
 
     private List<int> Fitting(Func<int, bool> fits) => [.. table.AllColumns.Where(fits)];
 
@@ -221,6 +231,12 @@ internal sealed class WriteColumns(LogTable table)
 
     private bool IsPosition(int column) => table.IsNamed(column, PositionWords) || table.Has(column, LogTable.Most, WriteCells.IsLsn);
 
+    private bool HasUnit(int column) => IsPosition(column) || table.ByteUnitOf(column) is not null
+        || ByteUnit.IsScaled(table.NameOf(column)) || !table.Has(column, LogTable.Most, IsNumber);
+
+    private bool MeasuresOther(int column) =>
+        !HasUnit(column) && (table.IsNamed(column, ["temp", .. _otherQuantities]) || table.NameOf(column).AsSpan().ContainsAny('%', '°'));
+
     private Rank RankOf(int column)
     {
         // Beside their sizes, the names of segments are a list of files.
@@ -231,8 +247,7 @@ internal sealed class WriteColumns(LogTable table)
         }
 
         var name = table.NameOf(column);
-        var hasUnit = IsPosition(column) || ByteUnit.InName(name) is not null || ByteUnit.IsScaled(name)
-            || !table.Has(column, LogTable.Most, IsNumber);
+        var hasUnit = HasUnit(column);
         var words = table.WordsOf(column);
         var isWritten = NamesWrites(words) || (IsPosition(column) && words is not ["offset" or "position"]);
         if (table.IsNamed(column, _otherWords) || name.Contains('%', StringComparison.Ordinal) || RowIntervals.IsNamed(table, column))

@@ -1,0 +1,61 @@
+using static WalSweep.Tests.Readers.SizeFiles;
+
+namespace WalSweep.Tests.Readers;
+
+/// <summary>Whatever a reader leaves out, it names.</summary>
+public sealed class UnreadDataTests : IDisposable
+{
+    private const string _resolved = """[{ "start": "2026-03-02 10:00:00", "end": "2026-03-02 10:10:00" }]""";
+
+    private readonly SizeFiles _files = new();
+
+    public void Dispose() => _files.Dispose();
+
+    [Theory]
+    [InlineData("node,downtime,cause\nx,9s,link\ny,1min,link\nz,10min,power\0\0\0")]
+    [InlineData("node,downtime,cause\nx,9s,link\nz,10min,\"no power\"\0\r\ny,1min,link\n\0\0")]
+    [InlineData("downtime\n9s\n1min\n10min\0\n")]
+    public void A_row_that_ends_in_NUL_bytes_is_read(string log)
+    {
+        var reply = _files.Outages(log);
+        AssertGives(1202e6, reply);
+        MessageAssert.Names(reply.Errors, "all 3 rows", "NUL bytes");
+    }
+
+    [Theory]
+    [InlineData("2026-05-19 0")]
+    [InlineData("2026-05-19 04:30:00,")]
+    public void A_row_that_NUL_bytes_cut_short_is_named(string row)
+    {
+        var reply = _files.Writes(Table("time,wal_mb_per_s", 30, at => $"{At(at * 300)},6") + row + "\0\0");
+        AssertGives(10_806e6, reply);
+        MessageAssert.Names(reply.Errors, "Line 32 is left out");
+    }
+
+    [Theory]
+    [InlineData("""{ "db7": { "start": "2026-03-01 10:00:00" } }""", true)]
+    [InlineData("""{ "db7": "2026-03-01 10:00:00" }""", true)]
+    [InlineData("""[{ "start": "2026-03-01 10:00:00" }]""", true)]
+    [InlineData("""[{ "start": "2026-03-01 10:00:00", "end": null }]""", true)]
+    [InlineData("""["db7"]""", true)]
+    [InlineData("[]", false)]
+    [InlineData("{}", false)]
+    public void An_unread_part_of_a_JSON_file_is_named(string firing, bool isNamed)
+    {
+        var reply = _files.Outages($$"""{ "firing": {{firing}}, "resolved": {{_resolved}} }""");
+        AssertGivesOrOffers(1202e6, reply);
+        Assert.True(isNamed == reply.Errors.Contains("\"firing", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Theory]
+    [InlineData("time,cpu,written,SSD Temperature", "without numbers: \"written\"")]
+    [InlineData("time,busy %,written,inlet °C", "with numbers: \"busy %\", \"inlet °C\"")]
+    [InlineData("", "with numbers: \"2\", \"4\"")]
+    public void Without_a_clear_column_of_writes_the_columns_are_listed(string header, string list)
+    {
+        var reply = _files.Writes(Table(header, 30, row => $"{At(row * 300)},{row % 7},off,{35 + (row % 4)}"));
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        Assert.Empty(reply.Offers);
+        MessageAssert.Names(reply.Errors, "--writes-column", list);
+    }
+}
