@@ -13,6 +13,8 @@ public sealed class PngPicturesTests : IDisposable
 
     private string Report => new ResultsLayout(_folder["out"]).ReportFolder;
 
+    private string Deck => Path.Combine(Report, "review.pdf");
+
     private string[] Pictures =>
         [.. Directory.GetFiles(Report, "*.png").Select(path => Path.GetFileName(path)).Order(StringComparer.Ordinal)];
 
@@ -42,7 +44,12 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 300), "--out", _folder["out"]);
         Assert.Equal(["cluster-map.png", "lost-writes.png", .. slides], Pictures);
 
+        // So are the slides, until the results change.
         Expect(ExitCode.Done, "report", "--no-slides", _folder["out"]);
+        Assert.Equal(["cluster-map.png", "lost-writes.png", .. slides], Pictures);
+        Assert.True(File.Exists(Deck));
+        Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 301), "--no-slides", "--out", _folder["out"]);
+        Assert.False(File.Exists(Deck));
         Assert.Equal(["cluster-map.png", "lost-writes.png"], Pictures);
     }
 
@@ -58,12 +65,14 @@ public sealed class PngPicturesTests : IDisposable
 
     [PosixFact]
     [Heavy]
-    public void No_space_for_the_slides_exits_with_3()
+    public void No_space_for_the_slides_keeps_the_old_deck_and_exits_with_3()
     {
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
+        File.WriteAllText(Deck, "the old deck");
         using var report = Walsweep.StartIn("export DOTNET_EnableWriteXorExecute=0; ulimit -f 8", ["report", _folder["out"]]);
         Assert.Equal(ExitCode.Incomplete, report.WaitForExit());
         Assert.Contains("review.pdf", report.Errors, StringComparison.Ordinal);
+        Assert.Equal("the old deck", File.ReadAllText(Deck));
     }
 
     [Fact]

@@ -29,7 +29,15 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
     /// <param name="stop">Cancels between two files.</param>
     /// <exception cref="StorageException">A file could not be written.</exception>
     /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled.</exception>
-    public static ReportFiles Write(string folder, ReportPage page, CancellationToken stop = default)
+    public static ReportFiles Write(string folder, ReportPage page, CancellationToken stop = default) =>
+        WriteWithSlides(folder, page, _ => [], stop);
+
+    /// <summary>
+    /// <paramref name="writeSlides"/> replaces the slides and returns their paths. It runs before the page is written, so the slides
+    /// beside an unchanged page are up to date.
+    /// </summary>
+    internal static ReportFiles WriteWithSlides(
+        string folder, ReportPage page, Func<OwnFiles, List<string>> writeSlides, CancellationToken stop)
     {
         ReportTable[] tables = [.. page.Sections.SelectMany(section => section.Tables).Where(table => !table.IsOfPageOnly)];
         ReportFigure[] figures = [.. page.Sections.SelectMany(section => section.FigureFiles)];
@@ -71,13 +79,27 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
 
         stop.ThrowIfCancellationRequested();
         byte[] content = html.GetAwaiter().GetResult();
+        var slides = writeSlides(files);
+        if (slides.Count == 0 && files.Holds(_pageFile, content))
+        {
+            KeepSlides(files);
+        }
 
         // Clean up first, so that an old picture never sits beside the new page.
         files.Keep(_pageFile);
         files.RemoveOthers();
         files.Write(_pageFile, content);
-        return new ReportFiles(files, [.. names.Select(files.PathOf)],
+        return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)],
             [.. figures.Select(figure => new ReportPicture(files.PathOf(FigureFile(figure.Wide)), figure.Wide.WidthPx))]);
+    }
+
+    private static void KeepSlides(OwnFiles files)
+    {
+        files.Keep("review.pdf");
+        foreach (string path in StorageException.Guard(files.Folder, () => Directory.GetFiles(files.Folder, "slide-*.png")))
+        {
+            files.Keep(Path.GetFileName(path));
+        }
     }
 
     private static string FigureFile(IFigure figure) => figure.Name + SvgWriter.Extension;

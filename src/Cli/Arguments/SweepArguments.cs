@@ -54,7 +54,7 @@ internal static class SweepArguments
 
     public static Option<bool> Open() => new("--open") { Description = "Opens the report in the browser." };
 
-    public static Option<bool> NoSlides() => new("--no-slides") { Description = "Skips review.pdf and the PNG slides." };
+    public static Option<bool> NoSlides() => new("--no-slides") { Description = "Draws no slides, and removes outdated ones." };
 
     public static Option<bool> Verbose() => new("--verbose") { Description = "Lists every report and cell file." };
 

@@ -13,32 +13,32 @@ internal static class PngPictures
     public static Task<IReadOnlyList<(string Name, byte[] Content)>> BeginSlides(SweepReport report) =>
         InParallel.Begin(() => ReportSlides.Draw(report));
 
-    /// <summary>Writes the slides from <see cref="BeginSlides"/>, and returns the report with their paths added.</summary>
+    /// <summary>Writes the slides from <see cref="BeginSlides"/>, and returns their paths.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    public static ReportFiles WriteSlides(
-        ReportFiles files, Task<IReadOnlyList<(string Name, byte[] Content)>> slides, Streams streams, CancellationToken stop)
+    public static List<string> WriteSlides(
+        OwnFiles files, Task<IReadOnlyList<(string Name, byte[] Content)>> slides, Streams streams, CancellationToken stop)
     {
         var written = new List<string>();
         if (ProblemOf(() => slides.WaitAsync(stop).GetAwaiter().GetResult()) is { } problem)
         {
             streams.Say($"The report has no slides: {problem}");
-            return files;
+            return written;
         }
 
         foreach (var (name, content) in slides.Result)
         {
             stop.ThrowIfCancellationRequested();
-            if (ProblemOf(() => files.Folder.Write(name, content)) is { } refusal)
+            if (ProblemOf(() => files.Write(name, content)) is { } refusal)
             {
                 streams.Say($"Not written: {name} ({refusal})");
             }
             else
             {
-                written.Add(files.Folder.PathOf(name));
+                written.Add(files.PathOf(name));
             }
         }
 
-        return files with { Paths = [.. written, .. files.Paths] };
+        return written;
     }
 
     /// <summary>Converts each figure of the page to PNG, and prints a one-line summary.</summary>

@@ -53,8 +53,8 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
             GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         }
 
-        var files = written is null ? null : ReportFiles.Write(layout.ReportFolder, written, stop);
-        files = slides is null ? files : PngPictures.WriteSlides(files!, slides, streams, stop);
+        List<string> WriteSlides(OwnFiles folder) => slides is null ? [] : PngPictures.WriteSlides(folder, slides, streams, stop);
+        var files = written is null ? null : ReportFiles.WriteWithSlides(layout.ReportFolder, written, WriteSlides, stop);
         Save(start.Saved, layout, streams);
         if (request.Verbose)
         {
