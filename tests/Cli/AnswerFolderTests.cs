@@ -2,18 +2,54 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;
 
-/// <summary><c>check --out</c> and <c>rules --out</c> replace only their own files.</summary>
+/// <summary>Commands with <c>--out DIR</c> replace only their own files.</summary>
 public sealed class AnswerFolderTests : IDisposable
 {
     private const string _check = "check quickstart --faults 2 --protocols v2", _rules = "rules quickstart --from v2 --to v2 --faults 3";
+
+    /// <summary>For each command, its arguments and one of its files.</summary>
+    private static readonly Dictionary<string, (string Command, string File)> _examples = new()
+    {
+        ["check"] = (_check, "v2-no_primary.json"),
+        ["rules"] = (_rules, "design.json"),
+        ["why"] = ("why quickstart v2 rebuilt", "example-1.json"),
+        ["compare"] = ("compare brief_disconnect", "compare.md"),
+        ["server"] = ("server --count 1 --set server.volumes=2", "slide-server.png"),
+        ["size"] = ("size quickstart", "sizing.png"),
+        ["configs"] = ("configs quickstart", "walsweep.schema.json"),
+    };
 
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
+    /// <summary>The folder of <c>run</c> and <c>plan</c> is a results folder, and <c>plot --out</c> names a file.</summary>
+    public static TheoryData<string> Commands => new(
+        from verb in CommandLine.Verbs
+        where verb.Name is not ("run" or "plan" or "plot")
+        where verb.Build(new(TextWriter.Null, TextWriter.Null, false, false, 80, true)).Options.Any(option => option.Name == "--out")
+        select verb.Name);
+
+    [Theory]
+    [MemberData(nameof(Commands))]
+    [Heavy]
+    public void Every_command_keeps_a_users_file_and_lists_its_own(string verb)
+    {
+        var (command, name) = Assert.Contains(verb, _examples);
+        File.WriteAllText(_folder[name], "mine");
+        var errors = TestCli.Expect(ExitCode.Done, [.. command.Split(' '), "--out", _folder.Path]).Errors;
+        MessageAssert.Names(errors, $"{name}.kept-1");
+        Assert.DoesNotContain("earlier answer", errors, StringComparison.Ordinal);
+        Assert.Equal("mine", File.ReadAllText(_folder[$"{name}.kept-1"]));
+
+        // A copied config is the user's from the start.
+        var written = Directory.GetFiles(_folder.Path).Select(path => Path.GetFileName(path))
+            .Except([$"{name}.kept-1", AnswerFolder.ListName, "quickstart.json"]);
+        Assert.All(written, file => MessageAssert.Names(File.ReadAllText(_folder[AnswerFolder.ListName]), file));
+    }
+
     [Theory]
     [InlineData(_check, "v2-no_primary.json")]
-    [InlineData(_rules, "design.json")]
     [Heavy]
     public void A_users_file_or_edit_is_kept_and_an_earlier_answer_is_replaced(string command, string name)
     {

@@ -72,7 +72,7 @@ internal sealed class CompareVerb : Verb
     private static int Compare(
         string[] asked, Func<NamedScenario, IReadOnlyList<ProtocolVersion>> versionsOf, string? folder, Streams streams)
     {
-        OutputFile.RequireAll(folder, _page, _table);
+        AnswerFolder.Reserve(folder, _page, _table);
         var scenarios = ShippedConfigs.Scenarios(asked);
         streams.Warn(scenarios.SelectMany(scenario => scenario.Warnings));
         List<ScenarioComparison> comparisons =
@@ -84,8 +84,9 @@ internal sealed class CompareVerb : Verb
 
         if (folder is not null)
         {
-            OutputFile.WriteText(Path.Combine(folder, _page), output => ComparisonMarkdown.Write(comparisons, output), streams);
-            OutputFile.WriteText(Path.Combine(folder, _table), output => ComparisonCsv.Write(comparisons, output), streams);
+            var files = new AnswerFolder(folder, streams);
+            files.Write(_page, OutputFile.BytesOf(output => ComparisonMarkdown.Write(comparisons, output)));
+            files.Write(_table, OutputFile.BytesOf(output => ComparisonCsv.Write(comparisons, output)));
         }
 
         streams.Give(ComparisonCell.Legend);

@@ -18,14 +18,24 @@ internal sealed class AnswerFolder(string folder, Streams streams)
 
     private List<string> Lines => field ??= ReadList();
 
-    /// <summary>Checks the folder and creates it, before the work starts. Ignores a null folder.</summary>
+    /// <summary>Checks the files and reserves them, before the work starts. Ignores a null folder.</summary>
+    /// <inheritdoc cref="OutputFile.Require"/>
+    public static void Reserve(string? folder, params IEnumerable<string> names)
+    {
+        foreach (string name in folder is null ? [] : names.Append(ListName))
+        {
+            OutputFile.Require(Path.Combine(folder!, name));
+        }
+    }
+
+    /// <summary>Also creates the folder, so that a long search does not fail at its end.</summary>
     /// <inheritdoc cref="OutputFile.Require"/>
     public static void Require(string? folder, params IEnumerable<string> names)
     {
         if (folder is not null)
         {
-            OutputFile.RequireAll(folder, names.Append(ListName));
-            StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
+            Reserve(folder, names);
+            Create(folder);
         }
     }
 
@@ -39,6 +49,7 @@ internal sealed class AnswerFolder(string folder, Streams streams)
         // Both the old and the new content are listed, so the file is recognised whenever a kill comes.
         Lines.RemoveAll(other => other == line || (other != found && other.EndsWith(LineOf("", name), StringComparison.Ordinal)));
         Lines.Add(line);
+        Create(folder);
         AtomicFile.Write(ListPath, Encoding.UTF8.GetBytes(string.Concat(Lines.Select(one => $"{one}\n"))));
         if (!isForeign || SkippedFiles.Try(() => SetAside(path)))
         {
@@ -48,6 +59,8 @@ internal sealed class AnswerFolder(string folder, Streams streams)
 
     /// <summary>Whether the file is there, just as walsweep wrote it.</summary>
     public bool IsOurs(string name) => LineOfFile(name) is { } line && Lines.Contains(line);
+
+    private static void Create(string folder) => StorageException.Guard(folder, () => FolderFlush.Create(Path.GetFullPath(folder)));
 
     private string? LineOfFile(string name)
     {

@@ -33,15 +33,6 @@ internal static class OutputFile
         CommandFiles.Current.WillWrite(path);
     }
 
-    /// <summary>The same for several files in a folder. Ignores a null folder.</summary>
-    public static void RequireAll(string? folder, params IEnumerable<string> names)
-    {
-        foreach (string name in folder is null ? [] : names)
-        {
-            Require(Path.Combine(folder!, name));
-        }
-    }
-
     /// <summary>Also requires the file's folder to exist.</summary>
     /// <inheritdoc cref="Require"/>
     public static void RequireInFolder(string? path)

@@ -39,7 +39,7 @@ internal sealed class ServerVerb : Verb
             var (file, pictures) = (config.PathIn(result), result.GetValue(folder));
             var server = config.Load(result, streams);
             OutputFile.Require(result.GetValue(table));
-            OutputFile.RequireAll(pictures, _slide, _volumes);
+            AnswerFolder.Reserve(pictures, _slide, _volumes);
             if (result.GetResult(path) is not { Tokens.Count: > 0 })
             {
                 string copy = CommandText.Of("configs", ShippedConfigs.Server, "--out", ".");
@@ -86,9 +86,9 @@ internal sealed class ServerVerb : Verb
 
         if (folder is not null)
         {
-            OutputFile.Write(Path.Combine(folder, _volumes), SvgWriter.ToBytes(new VolumesFigure(study)), streams);
-            var slide = Path.Combine(folder, _slide);
-            OutputFile.Write(slide, PngPictures.Draw(slide, () => ServerSlide.Draw(study)), streams);
+            var files = new AnswerFolder(folder, streams);
+            files.Write(_volumes, SvgWriter.ToBytes(new VolumesFigure(study)));
+            files.Write(_slide, PngPictures.Draw(Path.Combine(folder, _slide), () => ServerSlide.Draw(study)));
         }
     }
 }

@@ -89,7 +89,7 @@ internal sealed class WhyVerb : Verb
     {
         var names = Enumerable.Range(1, WeakSpot.MostExamples).Select(ExampleSearch.NameOf)
             .SelectMany(example => question.Versions.Select(version => TimelineName(example, version)).Prepend($"{example}.json"));
-        OutputFile.RequireAll(folder, names.Prepend(_effects));
+        AnswerFolder.Reserve(folder, names.Prepend(_effects));
     }
 
     private static void Write(WeakSpot spot, string? folder, Streams streams)
@@ -118,12 +118,14 @@ internal sealed class WhyVerb : Verb
             files.Add(_effects, SvgWriter.ToBytes(new EffectFigure(spot.Question.Text, spot.Effects)));
         }
 
+        var answer = new AnswerFolder(folder, streams);
         foreach (var (name, bytes) in files)
         {
-            OutputFile.Write(Path.Combine(folder, name), bytes, streams);
+            answer.Write(name, bytes);
         }
 
         var earlier = (Directory.Exists(folder) ? Directory.GetFiles(folder) : []).Select(path => Path.GetFileName(path))
+            .Where(name => Path.GetExtension(name) is ".json" or ".svg")
             .Where(name => name == _effects || name.StartsWith("example-", StringComparison.Ordinal)).Except(files.Keys).ToList();
         if (earlier.Count > 0)
         {

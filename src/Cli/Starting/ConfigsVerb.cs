@@ -110,7 +110,8 @@ internal sealed class ConfigsVerb : Verb
         {
             string beside = Path.GetFileName(schema);
             text = text.Replace($"\"{schema}\"", $"\"{beside}\"", StringComparison.Ordinal);
-            OutputFile.Write(Path.Combine(folder, beside), SharedFile.ReadAllBytes(source), streams);
+            AnswerFolder.Reserve(folder, beside);
+            new AnswerFolder(folder, streams).Write(beside, SharedFile.ReadAllBytes(source));
         }
 
         OutputFile.Write(copy, Encoding.UTF8.GetBytes(text), streams);

@@ -22,7 +22,7 @@ internal static class SizeFiles
             }
         }
 
-        OutputFile.RequireAll(request.OutPath, SizePicture.Name);
+        AnswerFolder.Reserve(request.OutPath, SizePicture.Name);
     }
 }
 
@@ -63,8 +63,7 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
             Origin = origin,
             HasDecimalUnits = isDecimal,
         };
-        var path = Path.Combine(folder, Name);
-        OutputFile.Write(path, SizingSlide.Draw(content), streams);
+        new AnswerFolder(folder, streams).Write(Name, SizingSlide.Draw(content));
     }
 
     /// <summary>Draws the write history and the deciding outage, if requested.</summary>
@@ -85,7 +84,7 @@ internal sealed class SizePicture(SizeRequest request, RetentionUnit unit, bool 
                 + $"at {(answer.Share == 1 ? "its worst start" : $"{share} of its starts")}";
         var origin = $"{Path.GetFileName(request.WritesPath)}, {advice.System?.Label ?? advice.Trials.Cluster.Version.Label}";
         var mark = (outage.StartS, outage.LengthS, $"{length} from {history.TimeAt(outage.StartS)}");
-        OutputFile.Write(Path.Combine(folder, Name), HistorySlide.Draw(title, origin, history, mark), streams);
+        new AnswerFolder(folder, streams).Write(Name, HistorySlide.Draw(title, origin, history, mark));
     }
 
     private string LabelOf(RetentionCurve curve) => request.Cluster.System?.Label ?? curve.Version.Label;
