@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using WalSweep.Tests.Readers.Generated;
 using WalSweep.Tests.Sweep.Rows;
@@ -5,9 +6,12 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>Today's report has all that a script could find in an earlier release's: files, CSV columns, versions and JSON keys.</summary>
+/// <summary>A script still finds an earlier release's files, CSV columns, versions, JSON keys and JSON types.</summary>
 public sealed class EarlierReleaseTests
 {
+    /// <summary>These keys hold values in config syntax, which allows several types.</summary>
+    private static readonly string[] _configKeys = ["parameters", "weather", "protocols", "best"];
+
     private static readonly string[] _versionColumns = ["protocol", "first", "second"];
 
     /// <summary>Every replica catches up in these, so all maps are blank.</summary>
@@ -31,6 +35,38 @@ public sealed class EarlierReleaseTests
         Assert.True(gone.Count == 0, string.Join('\n', gone));
     }
 
+    [EarlierReleaseFact]
+    public void No_value_of_a_JSON_answer_has_another_type()
+    {
+        string[] commands =
+        [
+            "size --write-rate 20MB/s --outage 5min --retention 1GB", "size --write-rate 20MB/s --outage 5min --system postgres",
+            "check --faults 2 --protocols v2", "rules CONFIG --from v1_5 --to v2 --faults 3 --set count=1000",
+        ];
+        var config = Path.Combine(Path.GetDirectoryName(EarlierReleaseFactAttribute.Program)!, "configs", "quickstart.json");
+        var replies = commands.Select(command => command.Split(' ').Select(word => word == "CONFIG" ? config : word))
+            .Select(words => EarlierRelease.Named.Answer([.. words, "--json"]));
+
+        // The oldest releases lack some of these commands.
+        var answered = replies.Where(reply => reply.ExitCode != ExitCode.Usage).ToList();
+        Assert.NotEmpty(answered);
+        Assert.All(answered, reply => Assert.Empty(Retyped(
+            TypesIn(JsonNode.Parse(reply.Output), ""),
+            TypesIn(JsonNode.Parse(TestCli.Expect(ExitCode.Done, reply.Arguments).Output), ""))));
+    }
+
+    [Theory]
+    [InlineData("""{ "a": [{ "b": 1 }] }""", """{ "a": [{ "b": 1 }, { "b": "1" }] }""", "x.json/a[]/b was Number, and is String")]
+    [InlineData("""{ "a": {} }""", """{ "a": [] }""", "x.json/a was Object, and is Array")]
+    [InlineData("""{ "a": true, "b": null, "c": 1, "best": 1 }""", """{ "a": false, "b": 1, "c": null, "best": "1s" }""", "")]
+    public void The_comparison_sees_types(string earlier, string today, string change)
+    {
+        using TemporaryFolder before = new(), now = new();
+        File.WriteAllText(before["x.json"], earlier);
+        File.WriteAllText(now["x.json"], today);
+        Assert.Equal(change, string.Concat(Retyped(TypesIn(before.Path), TypesIn(now.Path))));
+    }
+
     [Fact]
     public void The_comparison_sees_files_columns_versions_and_keys()
     {
@@ -51,13 +87,13 @@ public sealed class EarlierReleaseTests
         using var folder = new TemporaryFolder();
         var reply = EarlierRelease.Named.Answer(["run", Path.Combine(configs, $"{name}.json"), .. options, "--out", folder["old"]]);
         Assert.True(reply.ExitCode == ExitCode.Done, reply.Errors);
-        var promised = OutputsIn(folder["old/report"]);
+        var (promised, types) = (OutputsIn(folder["old/report"]), TypesIn(folder["old/report"]));
         TestCli.Expect(ExitCode.Done, "report", folder["old"]);
         TestCli.Expect(ExitCode.Done, ["run", name, .. options, "--out", folder["new"]]);
         return
         [
             .. from age in (string[])["old", "new"]
-               from output in Gone(promised, folder[$"{age}/report"])
+               from output in Gone(promised, folder[$"{age}/report"]).Concat(Retyped(types, TypesIn(folder[$"{age}/report"])))
                select $"{name} {options[1]}, {age} folder: {output}",
         ];
     }
@@ -94,6 +130,26 @@ public sealed class EarlierReleaseTests
 
         return outputs;
     }
+
+    private static IEnumerable<string> Retyped(List<(string Path, string Type)> before, List<(string Path, string Type)> now) =>
+        from added in now.Except(before)
+        join earlier in before.Distinct() on added.Path equals earlier.Path
+        select $"{added.Path} was {earlier.Type}, and is {added.Type}";
+
+    private static List<(string Path, string Type)> TypesIn(string folder) =>
+    [
+        .. Directory.GetFiles(folder, "*.json").SelectMany(path => TypesIn(JsonNode.Parse(File.ReadAllText(path)), Path.GetFileName(path))),
+    ];
+
+    /// <summary>Null has no type: it stands for "none" or "never", which depends on the results.</summary>
+    private static List<(string Path, string Type)> TypesIn(JsonNode? node, string path) => node switch
+    {
+        null => [],
+        JsonObject members =>
+            [(path, "Object"), .. members.ExceptBy(_configKeys, one => one.Key).SelectMany(one => TypesIn(one.Value, $"{path}/{one.Key}"))],
+        JsonArray items => [(path, "Array"), .. items.SelectMany(item => TypesIn(item, $"{path}[]"))],
+        _ => [(path, node.GetValueKind() is JsonValueKind.True or JsonValueKind.False ? "Boolean" : $"{node.GetValueKind()}")],
+    };
 
     private static IEnumerable<string> KeysIn(JsonNode? node, string path) => node switch
     {
