@@ -38,23 +38,20 @@ internal sealed record SafetyCase
         }
 
         var (saved, stop) = (findings.Extra.Saved, findings.Extra.Stop);
+        CheckResult Check(List<ProtocolVersion> some) => Ask(config, CheckPlan.OfReport(config, some, ModeAmong(modes)), saved, stop);
         try
         {
-            var check = Ask(config, CheckPlan.OfReport(config, versions, ModeAmong(modes)), saved, stop);
-            check = check with { Versions = [.. check.Versions.Select(one => one with { BrokenInSample = BrokenIn(findings, one) })] };
-            var loss = LossStory.Of(check);
-            if (LongerPlan(check, loss) is { } longer)
+            return WithSample(findings, Check(versions));
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException)
+            && versions.Exists(version => !version.IsBuiltIn))
+        {
+            // A user's protocol may fail on faults that its sweep lacks. If the failure is ours, it happens again without that protocol.
+            if (versions.FindAll(version => version.IsBuiltIn) is [_, ..] ours)
             {
-                loss = LossStory.Of(check, Ask(config, longer, saved, stop));
+                WithSample(findings, Check(ours));
             }
 
-            var inPlace = check.Versions.Select(one => InPlaceLoss.Of(findings, one)).OfType<InPlaceLoss>().ToList();
-            stop.ThrowIfCancellationRequested();
-            return new() { Check = check, Loss = loss, InPlaceLosses = inPlace };
-        }
-        catch (Exception failure) when (failure is not (OperationCanceledException or OutOfMemoryException))
-        {
-            // These faults are not the sweep's, so another program's protocol may fail in them. The rest of the report still holds.
             return new() { Obstacle = $"a trial failed: {failure.GetBaseException().Message.TrimEnd('.')}" };
         }
     }
@@ -65,6 +62,20 @@ internal sealed record SafetyCase
         List<ProtocolVersion> versions = [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
         var mode = ModeAmong([.. config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)]);
         return Ask(config, CheckPlan.OfReport(config, versions, mode), saved, stop);
+    }
+
+    private static SafetyCase WithSample(SweepFindings findings, CheckResult check)
+    {
+        check = check with { Versions = [.. check.Versions.Select(one => one with { BrokenInSample = BrokenIn(findings, one) })] };
+        var loss = LossStory.Of(check);
+        if (LongerPlan(check, loss) is { } longer)
+        {
+            loss = LossStory.Of(check, Ask(findings.Config, longer, findings.Extra.Saved, findings.Extra.Stop));
+        }
+
+        var inPlace = check.Versions.Select(one => InPlaceLoss.Of(findings, one)).OfType<InPlaceLoss>().ToList();
+        findings.Extra.Stop.ThrowIfCancellationRequested();
+        return new() { Check = check, Loss = loss, InPlaceLosses = inPlace };
     }
 
     private static Durability ModeAmong(IReadOnlyList<Durability> modes) =>
