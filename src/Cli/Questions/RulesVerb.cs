@@ -22,7 +22,7 @@ internal sealed class RulesVerb : Verb
 
     public override string Name => "rules";
 
-    public override string Example => "walsweep rules boundaries --from v1_5_built --to v2 --out plan";
+    public override string Example => "walsweep rules boundaries --from v1_5 --to v2_amended --out plan";
 
     public override Command Build(Streams streams)
     {
