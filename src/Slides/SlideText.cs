@@ -96,9 +96,10 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     {
         var lines = Wrap(text, widthPx, mostLines);
         var isCut = lines[^1].EndsWith(_ellipsis, StringComparison.Ordinal);
-        while (lines.Count > 1 && !isCut && Wrap(text, widthPx *= 0.95f, mostLines + 1) is var narrower && narrower.Count == lines.Count)
+        while (lines.Count > 1 && !isCut && Wrap(text, 0.95f * widthPx, mostLines + 1) is var narrower && narrower.Count == lines.Count)
         {
             lines = narrower;
+            widthPx *= 0.95f;
         }
 
         return lines;

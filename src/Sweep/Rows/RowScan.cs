@@ -105,10 +105,12 @@ public sealed class RowScan
             try
             {
                 var reader = new ScanFile(this, columns);
-                while (IsWanted(file = Interlocked.Increment(ref nextFile)) && file < Files.Count)
+                file = Interlocked.Increment(ref nextFile);
+                while (IsWanted(file) && file < Files.Count)
                 {
                     int claimed = file;
                     ranges[file] = reader.Read(file, sink, () => IsWanted(claimed));
+                    file = Interlocked.Increment(ref nextFile);
                 }
             }
 #pragma warning disable CA1031 // Nothing is hidden: the scan ends with this failure.

@@ -133,7 +133,8 @@ internal sealed class Workers : IDisposable
             return null;
         }
 
-        _inProgress.Add(_latest = new SharedPart(_missing.Current, CutPart?.Part == _missing.Current.Index ? CutPart : null));
+        _latest = new SharedPart(_missing.Current, CutPart?.Part == _missing.Current.Index ? CutPart : null);
+        _inProgress.Add(_latest);
         if (_isTimeUp)
         {
             _latest.CutShort(LeastCount);

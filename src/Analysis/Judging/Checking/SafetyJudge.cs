@@ -153,8 +153,10 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
         _expected = _tried;
         for (var next = length + 1; next <= plan.Faults; next++)
         {
-            _expected += sequences *= (double)last.Sequences / Math.Max(1, before.Sequences);
-            seconds += (work *= (double)last.Work / Math.Max(1, before.Work)) * _workS / threads;
+            sequences *= (double)last.Sequences / Math.Max(1, before.Sequences);
+            work *= (double)last.Work / Math.Max(1, before.Work);
+            _expected += sequences;
+            seconds += work * _workS / threads;
             (fitting, fittingS) = seconds <= _mostS ? (next, seconds) : (fitting, fittingS);
         }
 

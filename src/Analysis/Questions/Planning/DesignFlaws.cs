@@ -74,7 +74,9 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
     {
         var found = Search(PlanOf(design) with { Faults = Math.Min(faults, FewFaults), EndsAt = Promises.Only(Promise.Lost) }, promises);
         var gravest = Gravest(new[] { found, InSamples(design, promises) }.OfType<Flaw>(), promises) ?? found;
-        return _judged[(design, promises)] = gravest ?? SearchWhole(design, promises);
+        var flaw = gravest ?? SearchWhole(design, promises);
+        _judged[(design, promises)] = flaw;
+        return flaw;
     }
 
     /// <summary>

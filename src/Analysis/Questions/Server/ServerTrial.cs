@@ -52,7 +52,8 @@ internal sealed class ServerTrial(int volumeCount)
     public ServerOutcome Run(
         ProtocolVersion version, ServerScenario scenario, double bandwidthBytesPerS, Schedule schedule, CancellationToken stop = default)
     {
-        scenario = scenario.On(_bandwidthBytesPerS = bandwidthBytesPerS);
+        _bandwidthBytesPerS = bandwidthBytesPerS;
+        scenario = scenario.On(bandwidthBytesPerS);
         var (volumes, numbers) = (scenario.Volumes, Enumerable.Range(0, Volumes.Length));
         var looksAhead = schedule.Order == VolumeOrder.CatchupsFirst && schedule.AtOnce < volumes.Length;
         foreach (var number in looksAhead ? numbers.OrderByDescending(at => volumes[at].WriteRatePerS * volumes[at].EntryBytes) : numbers)
