@@ -4,17 +4,39 @@ using WalSweep.Sweep.Config;
 
 namespace WalSweep.Benchmarks.Probe;
 
-/// <summary>Public members that the first releases lack. The probe must compile against those too, so it finds these by name.</summary>
+/// <summary>Members that the first releases lack. The probe must compile against those too, so it finds these by name.</summary>
 internal static class LaterFeatures
 {
     /// <summary>V1, V1.5, V2, and V2 amended if the revision has it.</summary>
     public static Dictionary<string, ProtocolVersion> Versions { get; } = FindVersions();
 
-    /// <summary>Checks V2 with two faults; null if the revision has no <c>check</c>.</summary>
-    public static Action? Check { get; } =
-        typeof(SweepTally).Assembly.GetType("WalSweep.Analysis.Checking.SafetyCheck")?.GetMethod("Run") is { } run
-            ? () => run.Invoke(null, [ProtocolVersion.V2, 2, Durability.SyncQuorum, null, CancellationToken.None])
-            : null;
+    /// <summary>Tries every sequence of two faults on V2, and returns their number. Null before Release 7.</summary>
+    public static Func<long>? Check { get; } = FindCheck();
+
+    /// <summary>
+    /// The public call also runs random searches, whose size differs between revisions. Only the plan can turn those off.
+    /// </summary>
+    private static Func<long>? FindCheck()
+    {
+        static Type? Find(string name) => typeof(SweepTally).Assembly.GetType($"WalSweep.Analysis.Checking.{name}");
+        static object Get(object of, string name) =>
+            (of.GetType().GetProperty(name)?.GetValue(of) ?? of.GetType().GetField(name)!.GetValue(of))!;
+        if (Find("SafetyJudge") is not { } judge)
+        {
+            return null;
+        }
+
+        var config = ConfigReader.Parse("""{ "name": "probe", "count": 1, "protocols": ["v2"] }"""u8, "", "");
+        var plan = Find("CheckPlan")!.GetMethod("Of")!.Invoke(null, [config, null])!;
+        plan.GetType().GetProperty("Faults")!.SetValue(plan, 2);
+        plan.GetType().GetProperty("Random")!.SetValue(plan, 0L);
+        return () =>
+        {
+            var search = Activator.CreateInstance(judge, plan, new ParallelOptions { MaxDegreeOfParallelism = 1 });
+            var versions = (IEnumerable<object>)Get(judge.GetMethod("Run")!.Invoke(search, null)!, "Versions");
+            return (long)Get(Get(versions.Single(), "Counts"), "Sequences");
+        };
+    }
 
     private static Dictionary<string, ProtocolVersion> FindVersions()
     {

@@ -99,12 +99,11 @@ internal sealed class Turns(SweepConfig config, string results) : IProgressSink
             : new Reading(name, "trial", timeNs, events / (double)EnginePasses.Scenarios, allocated);
     }
 
-    /// <summary>A check uses several threads, so it is measured in CPU time.</summary>
     private static Reading Check()
     {
-        var before = Environment.CpuUsage.TotalTime;
-        LaterFeatures.Check!();
-        return new Reading(Request.Check, "run", (Environment.CpuUsage.TotalTime - before).TotalNanoseconds, null, null);
+        var start = Stopwatch.GetTimestamp();
+        var sequences = LaterFeatures.Check!();
+        return new Reading(Request.Check, "sequence", Stopwatch.GetElapsedTime(start).TotalNanoseconds / sequences, null, null);
     }
 
     /// <summary>A sweep waits for the disk, so it is measured in CPU time.</summary>
