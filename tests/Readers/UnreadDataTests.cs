@@ -22,6 +22,10 @@ public sealed class UnreadDataTests : IDisposable
         MessageAssert.Names(reply.Errors, "all 3 rows", "NUL bytes");
     }
 
+    [Fact]
+    public void Text_before_NUL_bytes_within_a_line_is_quoted() =>
+        MessageAssert.Names(_files.Outages("node,downtime\nx,9s\ny,1min\nz,10min\0\0w,5s").Errors, "without \"z,10min\"");
+
     [Theory]
     [InlineData("2026-05-19 0")]
     [InlineData("2026-05-19 04:30:00,")]
@@ -50,6 +54,7 @@ public sealed class UnreadDataTests : IDisposable
     [Theory]
     [InlineData("time,cpu,written,SSD Temperature", "without numbers: \"written\"")]
     [InlineData("time,busy %,written,inlet °C", "with numbers: \"busy %\", \"inlet °C\"")]
+    [InlineData("time,Temperatur,written,fan_rpm", "with numbers: \"Temperatur\"")]
     [InlineData("", "with numbers: \"2\", \"4\"")]
     public void Without_a_clear_column_of_writes_the_columns_are_listed(string header, string list)
     {

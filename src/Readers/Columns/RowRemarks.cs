@@ -15,7 +15,7 @@ internal sealed class RowRemarks(LogTable table)
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{pair.Value.Subject} left out: {pair.Key}.")
             .Concat(_mended.Select(pair => $"{pair.Value.Subject} read without {pair.Key}."))
-            .Concat(table.Unread.Count == 0 ? [] : [$"Warning: the file is read without {QuotedText.OfAll(table.Unread)}."]);
+            .Concat(table.Unread.Count == 0 ? [] : [$"Warning: these parts were not read: {QuotedText.OfAll(table.Unread)}."]);
 
     public long LeftOut { get; private set; }
 
@@ -54,7 +54,7 @@ internal sealed class RowRemarks(LogTable table)
     {
         if (row.Damage is { } damage)
         {
-            Add(_mended, damage, row.LineNumber);
+            Add(_mended, _mended.Count < 10 ? damage : "NUL bytes and the text before them", row.LineNumber);
         }
 
         if (row.Count <= table.Width || row.FindFilled(table.Width) < 0)

@@ -113,7 +113,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
     /// <summary>
     /// A row whose quotes all enclose whole fields. Sep pairs quotes anywhere, so a stray one would swallow the lines up to the next.
     /// </summary>
-    private Regex SoundQuotes => field ??= new($"""^(?>( *("[^"]*")+ *|[^"{delimiter}]*)([{delimiter}]|\z))*\z""");
+    private Regex WellQuotedRow => field ??= new($"""^(?>( *("[^"]*")+ *|[^"{delimiter}]*)([{delimiter}]|\z))*\z""");
 
     public override bool MoveNext()
     {
@@ -122,7 +122,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
             while (reader.MoveNext())
             {
                 var row = reader.Current;
-                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !SoundQuotes.IsMatch(row.Span.TrimEnd('\0')))
+                if (row.LineNumberToExcl - row.LineNumberFrom > 1 && !WellQuotedRow.IsMatch(row.Span.TrimEnd('\0')))
                 {
                     throw new LogException(
                         LineNumber,
@@ -133,7 +133,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
                 var start = row.Span.TrimEnd("\0 ").LastIndexOf('\0') + 1;
                 _first = row.Span[..start].Count(delimiter);
                 Damage = !row.Span.Contains('\0') ? null
-                    : start > 0 ? $"{_nuls}, and without any text before them"
+                    : start > 0 ? _nuls + (row.Span[..start].Trim('\0') is [_, ..] cut ? $", and without {QuotedText.Of($"{cut}")}" : "")
                     : $"{_nuls}, which may have cut off the last value";
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {

@@ -36,6 +36,12 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             ? System.RoundUp(Worst(bytes / trials.ReplayBytesPerS).Bytes)
             : null;
 
+    /// <summary>Null unless a copy was asked about, and succeeds only with more rounds.</summary>
+    public double? RoundsForCopy => Copy is { } copy && !trials.CopySucceeds(copy)
+        ? trials.With(parameters => parameters with { VolumeBytes = _roundsMargin * parameters.VolumeBytes })
+            .LeastRounds(changed => changed.CopySucceeds(copy))
+        : null;
+
     private ProtocolVersion Version => trials.Cluster.Version;
 
     public string Name => System?.Label ?? Version.Label;
@@ -192,10 +198,9 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     {
         if (!trials.CopySucceeds(copy))
         {
-            var larger = trials.With(parameters => parameters with { VolumeBytes = _roundsMargin * parameters.VolumeBytes });
-            return larger.LeastRounds(changed => changed.CopySucceeds(copy)) is { } rounds
+            return RoundsForCopy is { } rounds
                 ? FormattableString.Invariant($"The replay after it needs a max_rounds of {rounds}.")
-                : "Even then, it does not bring the replica in sync.";
+                : "Even with that much WAL, the replica cannot catch up after the copy.";
         }
 
         if (trials.SizesDevice)
@@ -216,7 +221,7 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         bool IsEnough(double bytes) => rolling.CopySucceeds(copy, Math.Max(bytes, trials.Parameters.CheckpointWindowBytes));
         return IsEnough(kept) || !IsEnough(LeastRetention.MostBytes)
             ? $"{more}It must be kept until the copy ends."
-            : $"{more}If the log is not held during a copy, copies repeat unless you keep "
+            : $"{more}If your system trims its log during a copy, copies repeat unless you keep "
                 + $"{unit.Text(Least(kept, LeastRetention.MostBytes, IsEnough))}.";
     }
 }

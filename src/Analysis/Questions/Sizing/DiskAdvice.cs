@@ -21,7 +21,8 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             var origin = advice.Trials.Cluster.MaxWalBytes is not null ? ""
                 : MaxWalBytes > _gibibyte ? ", twice the most WAL between your checkpoints (a guess: --max-wal-size)"
                 : ", the default (a guess: --max-wal-size)";
-            return MaxWalBytes > 0 ? $" The disk must also hold a max_wal_size of {MaxWalText}{origin}." : "";
+            var inUse = MaxWalBytes > _gibibyte ? " Add to --disk whatever pg_wal holds of that today." : "";
+            return MaxWalBytes > 0 ? $" The disk must also hold a max_wal_size of {MaxWalText}{origin}.{inUse}" : "";
         }
     }
 

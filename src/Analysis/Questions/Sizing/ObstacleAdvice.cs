@@ -47,19 +47,20 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         }
 
         var rounds = _trials.LeastRounds(changed => double.IsFinite(Worst(changed, outage).Bytes) && HasRoundsToSpare(changed, outage));
-        if (rounds is { } count)
+        if (rounds is not null)
         {
+            var count = Math.Max(rounds.Value, advice.RoundsForCopy ?? 0);
             yield return FormattableString.Invariant($"Raise max_rounds from {_trials.Parameters.MaxRounds} to {count}. ")
-                + Then(_trials.With(parameters => parameters with { MaxRounds = count }), outage);
+                + SizeAfter(_trials.With(parameters => parameters with { MaxRounds = count }), outage);
         }
 
         if (LeastReplayRate(outage) is { } needed)
         {
             var rounded = SizeText.RoundedUpBytes(needed, isDecimal: true);
-            var start = rounds is not null ? "Otherwise replay"
+            var start = rounds is not null ? "With today's rounds, replay"
                 : _trials.Cluster.History is null ? "Replay"
                 : "To outrun the busiest period, replay";
-            yield return $"{start} has to reach {ClusterAdvice.Rate(rounded)}. {Then(ReplayingAt(rounded), outage)}";
+            yield return $"{start} has to reach {ClusterAdvice.Rate(rounded)}. {SizeAfter(ReplayingAt(rounded), outage)}";
         }
     }
 
@@ -97,7 +98,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         return $"the replica replays {replayed} while {written} is written. {ending}";
     }
 
-    private string Then(OutageTrials changed, SizedOutage outage)
+    private string SizeAfter(OutageTrials changed, SizedOutage outage)
     {
         var worst = Worst(changed, outage);
         return $"Then {advice.EnoughClause(worst.Bytes)} for an outage of {SizeText.Duration(outage.LengthS)}. "

@@ -24,7 +24,7 @@ internal sealed partial class ClusterOptions
         TextOption("--rebuild-rate", "RATE", "How fast the volume is copied. [default: 200MiB/s]");
     private readonly Option<string?> _disk = TextOption("--disk", "SIZE", "Free space for the log. Shows how soon it fills.");
     private readonly Option<string?> _maxWal =
-        TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which --disk must also hold. [default: 1GB]");
+        TextOption("--max-wal-size", "SIZE", "PostgreSQL's max_wal_size, which --disk must also hold. [default: 1GB, or from a log]");
     private readonly Option<string?> _protocol =
         TextOption("--protocol", "VERSION", "The version to size for, such as v1_5. [default: v2]");
 

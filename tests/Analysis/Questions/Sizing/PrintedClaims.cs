@@ -89,13 +89,13 @@ internal sealed class PrintedClaims
             && ChoosesCopy(_cluster with { Replicas = 2 }, 1.02 * Number(said[0])) && CatchesUp(_cluster, _ample, 2 * Number(said[0]))),
         ("^For outages of up to #, (?:a WAL device of )?#", said => CatchesUp(_cluster, Bytes(said[1]), Number(said[0]))),
         ("^Raise max_rounds from 32 to #", said => Change(_cluster with { MaxRounds = Number(said[0]) })
-            && !CatchesUp(_cluster with { MaxRounds = Number(said[0]) - 3 }, _ample, _outageS)),
+            && _cluster with { MaxRounds = Number(said[0]) - 3 } is var fewer && !(CatchesUp(fewer, _ample, _outageS) && IsCopied(fewer))),
         ("has to reach #/s", said => Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 })
             && !CatchesUp(_cluster with { CatchupRatePerS = 0.97 * _cluster.CatchupRatePerS }, _ample, _outageS)),
         ("^A copy of the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
         ("^That is more than the (advised)?", said => _copyBytes > (said[0].Length > 0 ? _advisedBytes : _todayBytes)),
         ("^It must be kept", _ => IsCopied(_cluster)),
-        ("^Even then|cannot keep up", _ => Copy(_cluster, _ample) is not { Ended: Ending.Completed, BlockedS: 0 }),
+        ("^Even with|cannot keep up", _ => Copy(_cluster, _ample) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("^With less room", _ => IsCopied(_cluster) && Copy(_cluster, 0.9 * _copyBytes) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("needs a max_rounds of #", said =>
             IsCopied(_cluster with { MaxRounds = Number(said[0]) }) && !IsCopied(_cluster with { MaxRounds = Number(said[0]) - 3 })),
