@@ -26,7 +26,10 @@ public sealed class PngPicturesTests : IDisposable
     {
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         string[] slides =
-            ["slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png"];
+        [
+            "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png", "slide-boundary-retention.png", "slide-cluster-map.png",
+            "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
+        ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
         MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 7 PNG");
@@ -88,6 +91,7 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Equal(
             [
                 "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
+                "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
                 "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "v2-boundaries.png",
             ],
             Pictures);

@@ -16,9 +16,10 @@ public sealed class ReportVerbTests
         "pair-times-narrow.svg", "pair-times.csv", "pair-times.svg", "pair-timing.csv", "pairs.csv",
         "recovery-ccdf.csv", "recovery-limit.csv", "recovery-narrow.svg", "recovery.svg", "regions-detail-narrow.svg", "regions-detail.svg",
         "regions-narrow.svg", "regions.svg", "review.pdf", "safety-test.csv", "safety-test.json",
+        "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
         "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
         "summary.csv", "sweep.csv", "v2-boundaries-narrow.svg", "v2-boundaries.csv", "v2-boundaries.svg", "v2-boundary-verdicts.csv",
-        "v2-limits.csv", "verdict.json",
+        "v2-chart-points.csv", "v2-choices.json", "v2-limits.csv", "verdict.json",
     ];
 
     [Fact]
@@ -33,7 +34,7 @@ public sealed class ReportVerbTests
         Directory.Delete(ReportOf(folder["b"]));
         var (exitCode, output, errors) = Run("report", folder["b"]);
         Assert.Equal((ExitCode.Done, ""), (exitCode, output));
-        Assert.Matches("^Drawing the report\nV2 is safer(.*\n)+Are acknowledged writes safe(.*\n)+Slides: .*\nReport: ", errors);
+        Assert.Matches("^Drawing the report\nV.*\nV2 is safer(.*\n)+Are acknowledged writes safe(.*\n)+Slides: .*\nReport: ", errors);
         Assert.EndsWith(
             $"\nReport: {Path.Combine(ReportOf(folder["b"]), "index.html")} ({_files.Length} files)\n", errors, StringComparison.Ordinal);
         var first = TemporaryFolder.HashesOf(ReportOf(folder["a"]));

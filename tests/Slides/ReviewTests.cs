@@ -13,8 +13,8 @@ public sealed class ReviewTests
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         MessageAssert.Fits(
-            "V2 amended recovers…\nV2 …catches up…\n…address change…\n…replay would be faster\n…retention…\n…writes outrun…\n"
-                + "…limits…\n…copy…\nV1.5 loses…\nV2 is sound…",
+            "V2 amended recovers…\n…V2 catches up\n…hopeless replay…\n…replay would be faster\n…retention…\n…writes outrun…\n"
+                + "Limits…\n…copy…\nV1.5 loses…\nV2 is sound…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 17));
         Assert.All(slides.Zip(PagesOf(pdf)), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));

@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;

@@ -113,6 +113,8 @@ internal static class OverviewMaps
             : map.X.IsFirstOutage ? ("after short outages", "after long ones")
             : ($"at low {label}", $"at high {label}");
         var rebuilds = (left.Dominant, right.Dominant) == (Fate.CaughtUp, Fate.RebuiltByDecision);
-        return $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
+        return rebuilds && map.X.IsFirstOutage
+            ? $"The longer the outage, the less often {version.Label} catches up"
+            : $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
     }
 }

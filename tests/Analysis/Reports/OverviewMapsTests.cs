@@ -16,7 +16,7 @@ public sealed class OverviewMapsTests
     public void The_first_map_has_a_scale_and_each_label_names_the_band_that_it_is_in()
     {
         var figure = RegionSection.Build(_findings).Figures[0].Wide;
-        MessageAssert.InOrder(figure.Title, "V2", "catches up", "short outages", "rebuilds", "long");
+        MessageAssert.InOrder(figure.Title, "longer the outage", "V2 catches up");
         var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
         var labels = ((MapRowFigure)figure).Layout.Pictures.SelectMany(picture => picture.Value.Labels).ToList();
         Assert.InRange(labels.DistinctBy(label => label.Text).Count(), 2, 6);
@@ -38,7 +38,7 @@ public sealed class OverviewMapsTests
         var content = OverviewMaps.Of(findings, findings.Counts.Maps[0], "regions", ShareScale.CaughtUp);
         var figure = new MapRowFigure(content, FigureShape.Wide);
         Assert.Equal(["V1", "V1.5", "V2", "V2.1", "V2.2"], content.Panels.Select(map => map.Heading));
-        Assert.Equal("V2 typically catches up after short outages, and rebuilds after long ones", figure.Title);
+        Assert.Equal("The longer the outage, the less often V2 catches up", figure.Title);
         Assert.InRange(figure.HeightPx, 300, 360);
         Assert.Equal("regions-not-recovered", RegionSection.Build(findings).Figures[1].Wide.Name);
     }

@@ -69,7 +69,7 @@ internal sealed class Mix(SweepConfig sweep, ulong seed, Dictionary<ParameterDef
     /// <summary>One of a report's charts, if the primary holds the WAL during a copy. Null if the mix does not reach it.</summary>
     public BoundaryRow? Chart(string name)
     {
-        _charts ??= [.. LimitRows.Of(Study, new(), default), .. new[] { ValueRow.OfBudgets(Study) }.OfType<BoundaryRow>()];
+        _charts ??= LimitRows.Of(Study, new(), default);
         return _charts.Find(row => row.Name == name);
     }
 

@@ -20,13 +20,15 @@ public sealed class PublishedClaimsTests
     [
         ("V2 amended recovers >99.9 % of replicas, and V2 only 95 %: V2 refuses copies that cannot fit",
             mix => Finding(mix, V2Limit.Grant) is null ? null : IsRarer(mix.Held, Fate.NotRecovered, _amended, "v2")),
-        ("V2 typically catches up after short outages, and rebuilds after long ones",
-            mix => IsCommonest(mix, quarter: 0, Fate.CaughtUp) && IsCommonest(mix, quarter: 3, Fate.RebuiltByDecision)),
-        Titled(ExampleRow.Name, "V2 beats V1.5 after an address change, and stops a hopeless replay", charts: 3),
+        ("The longer the outage, the less often V2 catches up",
+            mix => Enumerable.Range(0, 3).All(at => mix.ShareInQuarter(at, Fate.CaughtUp) > mix.ShareInQuarter(at + 1, Fate.CaughtUp))),
+        Titled(ExampleRow.Name, "V2 stops a hopeless replay, and V1.5 does not", charts: 3),
         Titled(ChoiceRow.Name, "V2 often rebuilds where a replay would be faster"),
-        Titled(V2Limit.Retention.Name, "More retention buys catch-ups, and costs disk space"),
+        ("More retention buys catch-ups, and costs disk space",
+            mix => Finding(mix, V2Limit.Retention)?.Curve!.Points is [var least, .., var most]
+                && least.IsWorseThan(most, Measure.CaughtUp) && most.IsWorseThan(least, Measure.WalKept)),
         Titled(RuleRows.Chase, "When writes outrun the replay, V1.5 blocks them and V2 gives up"),
-        Titled("budgets", "Tight limits do harm, and generous ones do not"),
+        ("Limits that are too tight do harm", mix => Finding(mix, V2Limit.Rounds) is { Curve: { } curve } ? curve.TooLow != null : null),
         ("Refusing a copy that cannot fit saves traffic", mix => Finding(mix, V2Limit.Grant)?.Buys.Contains(Measure.Sent)),
         ("V1.5 loses acknowledged writes that V2 keeps",
             mix => mix.Keeps("v1_5", Promise.Lost) == Kept.No && mix.Keeps("v2", Promise.Lost) is Kept.Yes or Kept.UnlessDiskDies),
@@ -57,6 +59,8 @@ public sealed class PublishedClaimsTests
     [
         ("A replay and a copy break even where the missed WAL equals the volume",
             mix => mix.Chart(ChoiceRow.Name) is { } row ? (row.Title + row.Text).Contains("as large as", StringComparison.Ordinal) : null),
+        ("V2 typically catches up after short outages, and rebuilds after long ones",
+            mix => IsCommonest(mix, quarter: 0, Fate.CaughtUp) && IsCommonest(mix, quarter: 3, Fate.RebuiltByDecision)),
         ("V2 recovers faster than V1.5", mix => mix.MedianS("v2") < mix.MedianS("v1_5")),
         ("V2 amended blocks writes longer than V2", mix => mix.BlockedS(_amended) > mix.BlockedS("v2")),
     ];

@@ -76,32 +76,38 @@ internal sealed record ProposalExample(ExampleKind Kind, long Scenario, double O
             : null;
     }
 
+    /// <summary>It steps from event to event. An observer would make the runtime compile the simulator again for each version.</summary>
     private static Course Follow(ProtocolVersion version, ScenarioBuffer drawn)
     {
-        var (state, watcher) = (new TrialState(), new Watcher([]));
-        var outcome = Simulation.Run(version.Base, drawn.Scenario, ref state, ref watcher);
-        double SinceReturnS(double timeS) => Math.Max(0, Math.Min(timeS, outcome.EndS) - drawn.Faults[1].TimeS);
-        var segments = watcher.Segments.Select(one => one with { FromS = SinceReturnS(one.FromS), ToS = SinceReturnS(one.ToS) });
-        return new(version, outcome, [.. segments.Where(one => one.ToS > one.FromS)]);
-    }
-
-    private readonly record struct Watcher(List<Segment> Segments) : ITrialObserver
-    {
-        public void OnTransition(in TrialState state, int node, ReplicaState from, ReplicaState to, Cause cause)
+        var (trial, segments, back) = (new PausingTrial(), new List<Segment>(), drawn.Faults[1]);
+        trial.Start(version.Base, in drawn.Parameters);
+        trial.Continue(drawn.Faults, back.TimeS);
+        for (var fromS = 0.0; !trial.IsOver;)
         {
-            if (Segments is [.., { ToS: double.PositiveInfinity } open])
+            var phase = PhaseOf(trial.State.ReplicaOf(back.Node).State);
+            trial.Continue([], trial.NextEventS);
+            var toS = trial.State.NowS - back.TimeS;
+            if (segments is [.., var last] && (last.Phase, last.ToS) == (phase, fromS))
             {
-                Segments[^1] = open with { ToS = state.NowS };
+                segments[^1] = last with { ToS = toS };
+            }
+            else if (phase is not null && toS > fromS)
+            {
+                segments.Add(new(phase.Value, fromS, toS));
             }
 
-            if (to is not (ReplicaState.InSync or ReplicaState.Failed))
-            {
-                var phase = to is ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild ? Phase.Replaying
-                    : to == ReplicaState.Rebuilding ? Phase.Copying
-                    : to == ReplicaState.PromotionHold ? Phase.Held
-                    : Phase.Waiting;
-                Segments.Add(new(phase, state.NowS, double.PositiveInfinity));
-            }
+            fromS = toS;
         }
+
+        return new(version, trial.State.Result, segments);
     }
+
+    private static Phase? PhaseOf(ReplicaState state) => state switch
+    {
+        ReplicaState.InSync or ReplicaState.Failed => null,
+        ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild => Phase.Replaying,
+        ReplicaState.Rebuilding => Phase.Copying,
+        ReplicaState.PromotionHold => Phase.Held,
+        _ => Phase.Waiting,
+    };
 }

@@ -44,9 +44,8 @@ internal static class ExampleRow
         var name = examples[0].Courses[^1].Version.Label;
         return (isSooner, stops) switch
         {
-            (true, true) => $"{name} beats V1.5 after an address change, and stops a hopeless replay",
             (true, false) => $"{name} beats V1.5 after an address change",
-            (false, true) => $"{name} stops a hopeless replay, and V1.5 does not",
+            (_, true) => $"{name} stops a hopeless replay, and V1.5 does not",
             _ when Has(ExampleKind.Brief, (old, own) => old.Path == RecoveryPath.Catchup && own.Path == RecoveryPath.Catchup) =>
                 $"After a brief disconnect, V1.5 and {name} both replay the WAL",
             _ => "How each version treats a replica that drops out",

@@ -44,8 +44,7 @@ internal static class ValueRow
             return rows.Where((_, at) => shown[at].Curve is not { TooLow: null, TooHigh: null }).FirstOrDefault();
         }
 
-        var isMonotonic = shown.TrueForAll(found => found.Curve is { TooHigh: null, IsInDoubt: false });
-        var title = isMonotonic ? "Tight limits do harm, and generous ones do not" : rows[0].Title;
+        var title = shown[0].Curve is { TooLow: not null, TooHigh: null } ? "Limits that are too tight do harm" : rows[0].Title;
         var caption = shown.Select(found => $"{Instruction(found).TrimEnd('.')} ({LimitText.Reason(found)}).");
         var joint = shown.Where(found => found.Curve!.Others.Count > 0).Select(found => $"the {found.Limit.Label}").ToList();
         var charts = rows.Zip(
