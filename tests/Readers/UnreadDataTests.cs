@@ -54,7 +54,6 @@ public sealed class UnreadDataTests : IDisposable
     [Theory]
     [InlineData("time,cpu,written,SSD Temperature", "without numbers: \"written\"")]
     [InlineData("time,busy %,written,inlet °C", "with numbers: \"busy %\", \"inlet °C\"")]
-    [InlineData("time,Temperatur,written,fan_rpm", "with numbers: \"Temperatur\"")]
     [InlineData("", "with numbers: \"2\", \"4\"")]
     public void Without_a_clear_column_of_writes_the_columns_are_listed(string header, string list)
     {

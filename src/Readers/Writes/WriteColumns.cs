@@ -103,7 +103,7 @@ internal sealed class WriteColumns(LogTable table)
                 table.HeaderLine, $"column {table.Quote(first)} seems to count reads, not writes; export the bytes written", ""),
             [] => AskForColumn(time),
             [var only] => new[] { only },
-            _ when !likely.Exists(at => HasUnit(at) || (table.Header.Length > 0 && RankOf(at) != Rank.Other)) => AskForColumn(time),
+            _ when table.Header.Length == 0 && !likely.Exists(HasUnit) => AskForColumn(time),
             { Count: > Doubt.MostColumns } => Doubt.Confirm(
                 table.HeaderLine, $"{likely.Count} columns could be the writes, and only the first {Doubt.MostColumns} were tried",
                 likely.Take(Doubt.MostColumns).Select(From)),

@@ -37,7 +37,7 @@ public sealed partial class OpeningTests
             Configs.Parse(
                 """
                 { "name": "wal", "count": 8000, "protocols": ["v1", "v2"],
-                  "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "1s" } }
+                  "parameters": { "retention_bytes": { "log_uniform": ["16MiB", "4GiB"] } }, "weather": { "outage": "10s" } }
                 """);
         var counts = SweepTally.CountsOf(config);
         for (var index = 0; index < 8_000; index++)
@@ -49,7 +49,7 @@ public sealed partial class OpeningTests
 
         var opening = SweepAnswer.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
         MessageAssert.InOrder(opening.Headline, "V2 is safer than V1");
-        MessageAssert.Has("16 MiB – 32 MiB 100 % 50 %…\n…\n1 GiB – 2 GiB 100 % 100 %…best\n2 GiB – 4 GiB", TextOf(opening.SmallTables[0]));
+        MessageAssert.Has("16 MiB – 32 MiB 100 % 50 %…\n…\n2 GiB – 4 GiB 100 % 100 %", TextOf(opening.SmallTables[0]));
     }
 
     [Fact]

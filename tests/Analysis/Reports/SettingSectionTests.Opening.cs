@@ -56,7 +56,7 @@ public sealed partial class SettingSectionTests
         int count, double rebuiltWithLess, params string[] facts)
     {
         var config = Configs.Parse($$"""
-            { "name": "less", "count": {{2 * count}}, "protocols": ["v2"], "weather": { "outage": "1ms" },
+            { "name": "less", "count": {{2 * count}}, "protocols": ["v2_3"],
               "parameters": { "retention_bytes": { "log_uniform": ["1MiB", "256MiB"] }, "promotion_hold": { "uniform": ["0s", "8s"] } } }
             """);
         var counts = SweepTally.CountsOf(config);
