@@ -39,11 +39,13 @@ internal static class BoundarySlide
             Finish = row.Named.Count == 0 ? null : NameCurves,
         };
         var origin = row.IsCounted ? row.Origin : $"{findings.Config.Name} · {row.Origin}";
-        return new(row.Title, row.Name is ChoiceRow.Name or ExampleRow.Name ? origin : $"{origin.TrimEnd('.')}. Shaded: 95 % interval.",
-            charts.Draw)
+        var note = row.Name switch
         {
-            Caption = row.Text,
+            ExampleRow.Name => ControlPlaneShare.Assumption(findings),
+            ChoiceRow.Name => "",
+            _ => "Shaded: 95 % interval.",
         };
+        return new(row.Title, $"{origin.TrimEnd('.')}. {note}", charts.Draw) { Caption = row.Text };
     }
 
     private static string FileOf(string name) => $"slide-boundary-{name.Replace('_', '-')}.png";

@@ -29,7 +29,7 @@ internal static class ChangeSection
         var versions = ProtocolList.InOrder([.. new[] { chosen, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
             new ReportConfig("v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.Limits!.Scenarios, versions));
-        string[] headings = ["Choice", "Effect", "Price"];
+        string[] headings = ["Choice", $"Effect on {name}", "Price"];
         return new(Id, "What does the proposal leave open?")
         {
             Paragraphs = [choices.IsSound ? $"{name} is sound with {choices.HowMany}." : $"{name} does better with {choices.HowMany}."],

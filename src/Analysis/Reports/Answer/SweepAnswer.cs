@@ -75,7 +75,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses the table of a varied setting, and then its blank lines.</summary>
+    /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
         List<string> With(IEnumerable<ReportTable> small)
@@ -92,7 +92,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             return lines;
         }
 
-        var (whole, shorter) = (With(SmallTables), With(SmallTables.TakeLast(1)));
+        var (whole, shorter) = (With(SmallTables), With(OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1)));
         return new[] { whole, shorter, shorter.FindAll(line => line.Length > 0) }.FirstOrDefault(lines => lines.Count <= _mostLines, whole);
     }
 

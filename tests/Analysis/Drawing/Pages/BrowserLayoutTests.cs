@@ -68,7 +68,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
             await opened.UnfoldAsync();
             const string Cut = "() => [...document.querySelectorAll(':is(.form, #promises, #build, #safety) .scroll')]"
                 + ".some(box => box.scrollWidth > box.clientWidth)";
-            Assert.False(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut), $"a main table of {path} is cut off");
+            faults.AddRange(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut) ? ["a main table is cut off"] : []);
             await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-view]').forEach(view => { view.hidden = false; })");
             faults.AddRange(folded.Union(await PageLayout.FaultsAsync(opened)).Union(await PageLayout.CardFaultsAsync(opened))
                 .Select(fault => $"{widthPx} px, {fault}"));

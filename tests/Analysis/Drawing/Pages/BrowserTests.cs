@@ -21,7 +21,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
-        Assert.Equal(["Fault", "Retention", "Versions", "Theme"], await opened.Page.Locator("legend").AllInnerTextsAsync());
+        Assert.Equal(["Versions", "Theme", "Fault", "Retention"], await opened.Page.Locator("legend").AllInnerTextsAsync());
     }
 
     /// <summary>Compares with the standalone SVG file, which uses neither the script nor its data.</summary>
@@ -156,13 +156,16 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await using var opened = await report.OpenMapsAsync(browser);
         await opened.Page.ClickAsync("#v2-boundaries>details>summary");
         await opened.Page.ClickAsync("#recovery-times>details>summary");
+        string[] figures =
+        [
+            "regions", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes", "lost-writes", "cluster-map", "recovery",
+        ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                ((string[])["cluster-map", "lost-writes", "boundary-retention", "regions", "recovery"])
-                    .Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
+                figures.Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 
             // The card of a cell at the edge must not widen the page either.

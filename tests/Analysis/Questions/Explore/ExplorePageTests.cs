@@ -176,8 +176,16 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         var (keys, summary) = (Regex.Matches(table, "(?<=data-versions=\")[^\"]+"), File.ReadAllText(folder["out/report/summary.csv"]));
         double Count(int version, string column) =>
             StoredRows.OfCsv(summary).Single(line => line["protocol"] == keys[version - 1].Value).Number(column);
+
+        // That table has no times over all scenarios, so these come from the stored counts.
+        var (sweep, counted) =
+            StoredSweep.Count(new(folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
+        var findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
         string Cell(string name, int version) => name switch
         {
+            _ when name == names[3] || name == withoutWritesRow => VersionMeasure.Cell(
+                findings, VersionMeasure.All.First(one => one.Heading.StartsWith(name, StringComparison.OrdinalIgnoreCase)),
+                findings.Versions[version - 1]).Text,
             "rebuilt" => NumberText.Percent((3000 - Count(version, "caught_up") - Count(version, "not_recovered")) / 3000),
             "not recovered" => NumberText.Percent(Count(version, "not_recovered") / 3000),
             _ => rows.First(row => row[0].StartsWith(name, StringComparison.OrdinalIgnoreCase))[version],

@@ -26,8 +26,7 @@ internal static class ExampleRow
 
         var numbers = DisplayText.Listed(examples.Select(example => $"{example.Scenario}"));
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
-        var caption = $"Each bar starts when the replica returns. It was away for {outages}. A bar that reaches the edge may go on. "
-            + "We assume that V2 has a faster control plane.";
+        var caption = $"Each bar starts when the replica returns. It was away for {outages}. A bar that reaches the edge may go on.";
         return new(Name, Title(examples), caption, [], examples.ConvertAll(Draw))
         {
             Origin = examples.Count == 1 ? $"Scenario {numbers}, a typical one" : $"Scenarios {numbers}, each a typical one of its kind",

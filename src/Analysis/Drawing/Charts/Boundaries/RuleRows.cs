@@ -17,10 +17,18 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     private const int _leastPoints = 3;
 
+    private bool CanOutrun => study.Config.Specs.For(study.Version) is var specs
+        && specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
+
     /// <summary>Null if the ratio hardly varies, or if the chart would not show the finding.</summary>
     internal BoundaryRow? Of(LimitFinding found)
     {
         var (limit, design) = (found.Limit, Design.Of(study.Version).With(found.Limit.Setup));
+        if (limit == V2Limit.FullDevice && !CanOutrun)
+        {
+            return null;
+        }
+
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
         var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift)], saved, stop);
         var (with, without) = (sides[0], sides[1]);
@@ -67,9 +75,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
     /// <summary>Null unless the sweep has V1.5, and writes outrun the replay in some of its scenarios.</summary>
     internal BoundaryRow? OfChase(List<ProtocolVersion> versions)
     {
-        var specs = study.Config.Specs.For(study.Version);
-        var canOutrun = specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
-        if (!canOutrun || !versions.Contains(ProtocolVersion.V15))
+        if (!CanOutrun || !versions.Contains(ProtocolVersion.V15))
         {
             return null;
         }

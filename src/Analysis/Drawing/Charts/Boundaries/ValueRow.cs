@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>What a number buys and what it costs, over its values.</summary>
 internal static class ValueRow
 {
-    private const double _headroom = 0.25;
+    private const double _headroom = 0.35;
 
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
@@ -89,7 +89,8 @@ internal static class ValueRow
     {
         string Text(double value) => LimitText.ValueOf(new(curve.Setting, value));
         double PlaceOf(double value) => curve.Points.FindIndex(point => point.At == value) + 0.5;
-        var axis = ChartAxis.OfNames(SettingNames.Of(curve.Setting), curve.Points.Select(point => Text(point.At)));
+        var owner = plotted.Curves[0].Label is { Length: <= 12 } label ? $"{label}'s " : "";
+        var axis = ChartAxis.OfNames(owner + SettingNames.Of(curve.Setting), curve.Points.Select(point => Text(point.At)));
         var chart = plotted.On(axis, PlaceOf, _headroom);
         var ((least, most), advised) = (curve.Own, PlaceOf(curve.Advised.At));
         string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
@@ -97,9 +98,13 @@ internal static class ValueRow
             : Text(point.X == PlaceOf(least) ? least : most);
         List<Series> series =
             [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
+
+        // A label stands to the right of its dot, on the side that the curve leaves free.
+        List<ChartPoint> points = [.. series.SelectMany(one => one.Points)];
         ChartLabel Label(ChartPoint point) =>
-            new(point.X, point.Y, point.Tooltip!, point.X > 0.8 * curve.Points.Count ? Anchor.End : Anchor.Start);
-        var own = series.SelectMany(one => one.Points).Where(point => point.Tooltip is not null).Select(Label);
+            new(point.X, point.Y, point.Tooltip!, point.X > 0.75 * curve.Points.Count ? Anchor.End : Anchor.Start)
+            { IsBelow = points[^1].Y > point.Y && chart.Y.Axis.DrawnAt(point.Y) > 0.12 };
+        var own = points.Where(point => point.Tooltip is not null && (point.X != advised || curve.IsInDoubt)).Select(Label);
         var mark = new ChartLabel(
             advised, chart.Y.Axis.Max, $"{(curve.Keeps ? "keep" : "use")} {Text(curve.Advised.At)}",
             advised > 0.5 * curve.Points.Count ? Anchor.End : Anchor.Start)
