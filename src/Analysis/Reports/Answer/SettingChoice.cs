@@ -159,7 +159,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
                 one => ReportCell.Of(one.Name.Label)
             },
             { "recovered", "recovers", one => TableCells.Share(one.Costs.Trials - one.Costs.NotRecovered, one.Costs.Trials) },
-            { Measure.CaughtUp.Name, "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
+            { Measure.CaughtUp.Name, hasLater ? null : "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
             {
                 "no_rebuild", hasLater ? "no rebuild" : null,
                 one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent)

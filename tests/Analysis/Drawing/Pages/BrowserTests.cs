@@ -158,7 +158,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#recovery-times>details>summary");
         string[] figures =
         [
-            "regions", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes", "lost-writes", "cluster-map", "recovery",
+            "regions", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes", "lost-writes", "cluster-map",
+            "regions-detail", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

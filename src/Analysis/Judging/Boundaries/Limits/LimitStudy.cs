@@ -125,7 +125,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var (trials, isV2) = (new LimitTrials(Config, Design.Of(Version), Scenarios, stop), Version.Base == ProtocolVersion.V2);
         var numbers = V2Limit.All.Where(limit => limit.Setting is { } setting && trials.Specs[setting] is not AutoSpec
             && !IsComparedByVariants(setting)
-            && trials.Specs.Support(setting) is (< double.MaxValue and var least, var most)
+            && trials.Specs.Support(setting) is var (least, most) && double.IsFinite(least)
             && trials.Suits([new(setting, least)]) && trials.Suits([new(setting, most)])).ToList();
 
         // Endless attempts would hide nothing, and take long.
