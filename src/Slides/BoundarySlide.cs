@@ -1,7 +1,9 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Reports;
+using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Slides;
 
@@ -17,6 +19,15 @@ internal static class BoundarySlide
         from row in findings.BoundaryRows
         let isMain = row.Kind is not null && row == findings.BoundaryRows.FindLast(other => other.Kind == row.Kind)
         select (isMain ? FileOf(row.Kind!.Value) : FileOf(row.Name), Of(findings, row));
+
+    /// <summary>Scripts expect a file for each ratio that a sweep reaches. Without enough scenarios for a chart, it has a table.</summary>
+    internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings) =>
+        from found in findings.Limits?.Limits ?? []
+        let kind = BoundaryRow.KindOf(found.Limit)
+        where kind is not null && !findings.BoundaryRows.Exists(row => row.Kind == kind)
+        where found.Advice != LimitAdvice.NotReached || kind == BoundaryKind.Retention || findings.Config.BoundaryCharts is not null
+        group found by FileOf(kind!.Value) into same
+        select (same.Key, AsTable(findings, same.First()));
 
     internal static Slide Of(SweepFindings findings, BoundaryRow row)
     {
@@ -46,6 +57,18 @@ internal static class BoundarySlide
             _ => "Shaded: 95 % interval.",
         };
         return new(row.Title, $"{origin.TrimEnd('.')}. {note}", charts.Draw) { Caption = row.Text };
+    }
+
+    private static Slide AsTable(SweepFindings findings, LimitFinding found)
+    {
+        Measure[] measures = found.With.Scenarios == 0 ? [] : [Measure.NotRecovered, Measure.Blocked, Measure.Sent, Measure.WalKept];
+        var columns = new TableColumns<Measure>
+        {
+            { "measure", $"It decides {found.With.Scenarios} of {found.Studied} scenarios", one => ReportCell.Of(one.Heading) },
+            { "with", "with it", one => ReportCell.Of(one.Text(found.With[one])) },
+            { "without", "without it", one => ReportCell.Of(one.Text(found.Without[one])) },
+        };
+        return TableSlide.Of(LimitText.Title(findings.Limits!, found), MapFigures.Subtitle(findings), columns.Of("limit", "", measures));
     }
 
     private static string FileOf(string name) => $"slide-boundary-{name.Replace('_', '-')}.png";

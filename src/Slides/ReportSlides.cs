@@ -31,7 +31,7 @@ internal static class ReportSlides
     [
         .. InParallel.Map(_all, one => (one.Name, Slide: one.Of(report)))
             .Where(one => one.Slide is not null).Select(one => (one.Name, one.Slide!)),
-        .. BoundarySlide.All(report.Findings()),
+        .. BoundarySlide.All(report.Findings()), .. BoundarySlide.WithoutCharts(report.Findings()),
     ];
 
     /// <summary>The files, each with its name.</summary>

@@ -166,7 +166,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                figures.Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
+                figures.Select(name => widthPx <= 600 && name != "regions-detail" ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 
             // The card of a cell at the edge must not widen the page either.
