@@ -49,7 +49,7 @@ public sealed partial class OpeningTests
 
         var opening = SweepAnswer.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
         MessageAssert.InOrder(opening.Headline, "V2 is safer than V1");
-        MessageAssert.Has("16 MiB – 32 MiB 100 % 50 %…\n…\n2 GiB – 4 GiB 100 % 100 %", TextOf(opening.SmallTables[0]));
+        MessageAssert.InOrder(TextOf(opening.SmallTables[0]), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
     }
 
     [Fact]
