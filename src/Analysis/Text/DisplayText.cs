@@ -39,12 +39,13 @@ public static class DisplayText
         int length = 0;
         foreach (Rune rune in text.EnumerateRunes())
         {
-            if (length++ == maxLength)
+            if (length == maxLength)
             {
                 clean.Append(_ellipsis);
                 break;
             }
 
+            length++;
             clean.Append(IsBreak(rune) ? " " : IsShowable(rune) ? rune.ToString() : "\ufffd");
         }
 

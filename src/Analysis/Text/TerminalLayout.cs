@@ -93,7 +93,16 @@ internal sealed class TerminalLayout(string[] headings, IReadOnlyList<string[]> 
         var widths = Widths(headingLimit, textLimit);
         while (Total(widths) > width && textLimit > 0)
         {
-            widths = headingLimit > 0 ? Widths(--headingLimit, textLimit) : Widths(0, --textLimit);
+            if (headingLimit > 0)
+            {
+                headingLimit--;
+            }
+            else
+            {
+                textLimit--;
+            }
+
+            widths = Widths(headingLimit, textLimit);
         }
 
         var top = headings.Length == 0 ? [] : Row([.. columns.Select((column, place) => Wrap(headings[column], widths[place]))], true);

@@ -134,8 +134,9 @@ internal sealed class CommandFiles
             for (int links = 0; ahead.TryPop(out string? name);)
             {
                 string next = Path.TrimEndingDirectorySeparator(Path.GetFullPath(Path.Combine(real, name)));
-                if (Path.Exists(next) && new FileInfo(next).LinkTarget is { } target && links++ < _mostLinks)
+                if (Path.Exists(next) && new FileInfo(next).LinkTarget is { } target && links < _mostLinks)
                 {
+                    links++;
                     Follow(target);
                 }
                 else

@@ -52,8 +52,8 @@ internal static class DurationText
     {
         seconds = 0;
         var last = double.PositiveInfinity;
-        var rest = text;
-        while (!(rest = SkipBetween(rest)).IsEmpty)
+        var rest = SkipBetween(text);
+        while (!rest.IsEmpty)
         {
             var length = PlainNumber.LengthOf(rest);
             var word = rest[length..].TrimStart();
@@ -71,7 +71,7 @@ internal static class DurationText
 
             seconds += part;
             last = unit.Seconds;
-            rest = word[wordLength..];
+            rest = SkipBetween(word[wordLength..]);
         }
 
         return double.IsFinite(last) && double.IsFinite(seconds);
@@ -119,10 +119,12 @@ internal static class DurationText
             var part = clock[range];
             if (count == parts.Length || part.IsEmpty || !char.IsAsciiDigit(part[0])
                 || !PlainNumber.TryToPlain(part, part.Contains(',') ? ',' : '.', out var number)
-                || !new UnitWord("s").TryScale(number, out parts[count++]))
+                || !new UnitWord("s").TryScale(number, out parts[count]))
             {
                 return false;
             }
+
+            count++;
         }
 
         // Two parts are hours and minutes or minutes and seconds; the column decides.

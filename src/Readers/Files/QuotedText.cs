@@ -15,11 +15,12 @@ internal static class QuotedText
         var written = 0;
         foreach (var rune in text.EnumerateRunes())
         {
-            if (written++ == _longest)
+            if (written == _longest)
             {
                 return quoted.Append("…\"").ToString();
             }
 
+            written++;
             var isPlain =
                 Rune.GetUnicodeCategory(rune) is not (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator
                     or UnicodeCategory.ParagraphSeparator or UnicodeCategory.OtherNotAssigned or UnicodeCategory.PrivateUse);

@@ -193,10 +193,12 @@ internal sealed class HostColumns
             if (!_numbers.TryGetValue(key, out var number))
             {
                 LogReader.RequireRoom(Count + 1);
-                _numbers[key] = number = Count;
+                number = Count;
+                _numbers[key] = number;
             }
 
-            return _last = number;
+            _last = number;
+            return number;
         }
     }
 }

@@ -129,7 +129,8 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
                 break;
             case (JsonTokenType.StartArray, true) when key is "values":
                 (_timeColumn, _valueColumn, _isInSeries) = (columns.NumberOf("time"), columns.NumberOf(Value), true);
-                Set(columns.NumberOf("series"), (++_seriesCount).ToString(CultureInfo.InvariantCulture));
+                _seriesCount++;
+                Set(columns.NumberOf("series"), _seriesCount.ToString(CultureInfo.InvariantCulture));
                 break;
             case (JsonTokenType.StartArray, _) when key is "Timestamps":
                 while (tokens.MoveNext() && tokens.Kind is JsonTokenType.String or JsonTokenType.Number)
@@ -175,7 +176,8 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
             _lineNumber = tokens.LineNumber;
             Set(_timeColumn, time);
             Set(_valueColumn, tokens.Text);
-            return _isInSeries = true;
+            _isInSeries = true;
+            return true;
         }
 
         if (!_isInSeries)

@@ -150,7 +150,8 @@ internal sealed class JsonColumns
                 throw new LogException(0, $"expected a list of records with at most {_most} different keys, found more keys");
             }
 
-            _numbers[name] = number = Names.Count;
+            number = Names.Count;
+            _numbers[name] = number;
             Names.Add(name.ToString());
         }
 

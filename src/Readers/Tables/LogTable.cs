@@ -51,8 +51,16 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
     public LogRows OpenSample() => new SampleRows(this);
 
-    public IReadOnlyList<string> SampleOf(int column) =>
-        _samples.TryGetValue(column, out var cells) ? cells : _samples[column] = ReadSample(column);
+    public IReadOnlyList<string> SampleOf(int column)
+    {
+        if (!_samples.TryGetValue(column, out var cells))
+        {
+            cells = ReadSample(column);
+            _samples[column] = cells;
+        }
+
+        return cells;
+    }
 
     /// <summary>How many different values a column has in the sample.</summary>
     public int CountValues(int column) => SampleOf(column).Distinct().Count();
@@ -97,14 +105,31 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public virtual bool MayHaveWords(int column) => true;
 
     /// <summary>The words of a column's name, without the labels in <c>up{job="db"}</c> or Windows' <c>Process(w3wp)\</c>.</summary>
-    public List<string> WordsOf(int column) => _words.TryGetValue(column, out var words) ? words
-        : _words[column] = column < Header.Length ? Words(Labels().Replace(Header[column], " ")) : [];
+    public List<string> WordsOf(int column)
+    {
+        if (!_words.TryGetValue(column, out var words))
+        {
+            words = column < Header.Length ? Words(Labels().Replace(Header[column], " ")) : [];
+            _words[column] = words;
+        }
+
+        return words;
+    }
 
     public bool IsNamed(int column, IEnumerable<string> words) => WordsOf(column).Intersect(words).Any();
 
     /// <summary>The columns with one of these words in their name.</summary>
-    public int[] Named(params string[] words) => _named.TryGetValue(string.Join(' ', words), out var columns) ? columns
-        : _named[string.Join(' ', words)] = [.. Columns.Where(column => IsNamed(column, words))];
+    public int[] Named(params string[] words)
+    {
+        var key = string.Join(' ', words);
+        if (!_named.TryGetValue(key, out var columns))
+        {
+            columns = [.. Columns.Where(column => IsNamed(column, words))];
+            _named[key] = columns;
+        }
+
+        return columns;
+    }
 
     public UnitWord? TimeUnitOf(int column) => UnitWord.InName(NameOf(column));
 
@@ -197,7 +222,11 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
 
         public override ReadOnlySpan<char> this[int column] => table.SampleOf(column)[_row];
 
-        public override bool MoveNext() => ++_row < table.SampleCount;
+        public override bool MoveNext()
+        {
+            _row++;
+            return _row < table.SampleCount;
+        }
     }
 }
 

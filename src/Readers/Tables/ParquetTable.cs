@@ -135,7 +135,8 @@ internal sealed class ParquetTable(ParquetFile file, List<DataField> fields, int
             while (_row >= _rows)
             {
                 (_before, _row, _rows) = (_before + _rows, 0, 0);
-                if (++_group >= table.GroupCount)
+                _group++;
+                if (_group >= table.GroupCount)
                 {
                     return false;
                 }

@@ -46,9 +46,13 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
                 return doubt;
             }
 
-            if (row.Filter is null && ++taken > mostRows)
+            if (row.Filter is null)
             {
-                throw TooMany();
+                taken++;
+                if (taken > mostRows)
+                {
+                    throw TooMany();
+                }
             }
         }
 

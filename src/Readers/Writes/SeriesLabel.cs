@@ -58,7 +58,8 @@ internal sealed class SeriesLabel(LogTable table, int column)
         {
             if (!_series.TryGetValue(cell, out _last))
             {
-                _series[cell] = _last = new(cell.ToString(), sample);
+                _last = new(cell.ToString(), sample);
+                _series[cell] = _last;
             }
 
             _changes++;

@@ -42,7 +42,8 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
         isBare = false;
         if (TryReadLsn(cell, choice.SegmentBytes, out value))
         {
-            return HasLsns = true;
+            HasLsns = true;
+            return true;
         }
 
         if ((decimalMark == '.' && double.TryParse(cell, Plain, CultureInfo.InvariantCulture, out value)) || TryReadNumber(cell, out value))
@@ -131,12 +132,19 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
         }
 
         var (text, meant) = (cell.ToString(), choice.Unit?.Contains("bit", StringComparison.Ordinal) == true ? "bit" : "B");
-        if ((found = ByteUnit.Parse(text)) is null
-            && (found = ByteUnit.Parse(text.Replace("b", meant, StringComparison.Ordinal))) is not null)
+        found = ByteUnit.Parse(text);
+        if (found is null)
         {
+            found = ByteUnit.Parse(text.Replace("b", meant, StringComparison.Ordinal));
+            if (found is null)
+            {
+                return null;
+            }
+
             UnclearUnit ??= text;
         }
 
-        return found is null ? null : _units[cell] = found;
+        _units[cell] = found;
+        return found;
     }
 }

@@ -115,7 +115,8 @@ internal ref struct LocatedJson
 
     private LocatedValue ReadValue(string path)
     {
-        if (++_valueCount > _maxValues)
+        _valueCount++;
+        if (_valueCount > _maxValues)
         {
             throw new TooManyValuesException();
         }
@@ -131,7 +132,12 @@ internal ref struct LocatedJson
                 var list = new LocatedValue(JsonKind.Array, place);
                 while (_reader.Read() && _reader.TokenType != JsonTokenType.EndArray)
                 {
-                    _valueCount -= _reader.TokenType == JsonTokenType.Number && ++_listedNumbers <= _maxListedNumbers ? 1 : 0;
+                    if (_reader.TokenType == JsonTokenType.Number)
+                    {
+                        _listedNumbers++;
+                        _valueCount -= _listedNumbers <= _maxListedNumbers ? 1 : 0;
+                    }
+
                     list.Add(ReadValue(path));
                 }
 

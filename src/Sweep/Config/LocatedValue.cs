@@ -43,14 +43,16 @@ internal sealed class LocatedValue(JsonKind kind, TextPlace place, string text =
     public void Add(LocatedValue item)
     {
         item._parent = this;
-        (_items ??= []).Add(item);
+        _items ??= [];
+        _items.Add(item);
     }
 
     /// <summary>Adds a member whose key is new.</summary>
     public void Add(string key, TextPlace place, LocatedValue value)
     {
         value._parent = this;
-        (_members ??= []).Add(new(key, place, value));
+        _members ??= [];
+        _members.Add(new(key, place, value));
     }
 
     public void Remove(string key) => _members?.RemoveAll(member => member.Key == key);

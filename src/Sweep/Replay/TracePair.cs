@@ -60,7 +60,10 @@ public sealed class TracePair
         {
             var leftS = left < First.Events.Count ? First.Events[left].After.TimeS : double.PositiveInfinity;
             var rightS = right < Second.Events.Count ? Second.Events[right].After.TimeS : double.PositiveInfinity;
-            yield return (leftS <= rightS ? First.Events[left++] : null, rightS <= leftS ? Second.Events[right++] : null);
+            var (takesLeft, takesRight) = (leftS <= rightS, rightS <= leftS);
+            yield return (takesLeft ? First.Events[left] : null, takesRight ? Second.Events[right] : null);
+            left += takesLeft ? 1 : 0;
+            right += takesRight ? 1 : 0;
         }
     }
 

@@ -97,13 +97,21 @@ public sealed class FolderAudit
                     }
 
                     var found = receipts.Parts[0].Sweep;
-                    if (found != (parts ??= AsStored(sweep, found)))
+                    parts ??= AsStored(sweep, found);
+                    if (found != parts)
                     {
                         throw OtherSweepException.Of(layout.Root, path, found, parts);
                     }
 
-                    var finished = receipts.Parts.Where((receipt, place) =>
-                        audit.IsFinished(receipts.First + place, receipt, path, layout, files, protocolCount)).ToList();
+                    var finished = new List<PartReceipt>();
+                    foreach (var (place, stored) in receipts.Parts.Index())
+                    {
+                        if (audit.IsFinished(receipts.First + place, stored, path, layout, files, protocolCount))
+                        {
+                            finished.Add(stored);
+                        }
+                    }
+
                     if (finished.Count > 0)
                     {
                         // A bundle still counts parts whose rows were lost. Those counts are valid, and the rows will be simulated

@@ -11,7 +11,8 @@ internal static class SkippedFiles
     /// <summary>Runs a command, and returns its exit code and the files that it skipped.</summary>
     public static (int ExitCode, string[] Paths) Collect(Func<int> command)
     {
-        var paths = _paths.Value = new();
+        var paths = new ConcurrentQueue<string>();
+        _paths.Value = paths;
         try
         {
             return (command(), [.. paths.Distinct().Order(StringComparer.Ordinal)]);

@@ -125,7 +125,8 @@ public sealed class RowBuffer
         {
             if (!_varied[i].Column.IsOncePerRun)
             {
-                PutOwn(_varied[i], own++, in scenarios);
+                PutOwn(_varied[i], own, in scenarios);
+                own++;
                 continue;
             }
 
@@ -146,7 +147,8 @@ public sealed class RowBuffer
         int row = _rowCount;
         foreach (ref long scenario in _scenarios.AsSpan(ScenarioCount, scenarios.Count))
         {
-            scenario = first++;
+            scenario = first;
+            first++;
             for (int protocol = 0; protocol < _protocolCount; protocol++)
             {
                 _protocols[row++] = (byte)protocol;

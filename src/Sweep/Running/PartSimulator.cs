@@ -346,7 +346,8 @@ internal sealed class PartSimulator
             for (int protocol = 0; protocol < _job.Protocols.Length; protocol++)
             {
                 _protocolIndex = protocol;
-                _tally.Add(protocol, VariedOf(in scenarios, index, row), in scenarios.Weather[index], in scenarios.Outcomes[row++]);
+                _tally.Add(protocol, VariedOf(in scenarios, index, row), in scenarios.Weather[index], in scenarios.Outcomes[row]);
+                row++;
             }
         }
     }

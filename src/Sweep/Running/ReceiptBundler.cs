@@ -58,8 +58,18 @@ internal sealed class ReceiptBundler
         }
     }
 
-    private bool Count(int part) =>
-        _missing.TryGetValue(ReceiptBundle.Of(part), out int missing) && (_missing[ReceiptBundle.Of(part)] = missing - 1) == 0;
+    private bool Count(int part)
+    {
+        int bundle = ReceiptBundle.Of(part);
+        if (!_missing.TryGetValue(bundle, out int missing))
+        {
+            return false;
+        }
+
+        missing--;
+        _missing[bundle] = missing;
+        return missing == 0;
+    }
 
     private void Bundle(int bundle) => StorageException.Guard(_layout.ReceiptsFolder, () =>
     {

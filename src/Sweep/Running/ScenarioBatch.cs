@@ -88,7 +88,9 @@ internal sealed class ScenarioBatch(ScenarioSource source, int protocolCount, in
 
         foreach (ref readonly var drawn in _drawn.AsSpan(0, Count))
         {
-            _ordered[_groupStarts[drawn.Group]++] = drawn;
+            ref int next = ref _groupStarts[drawn.Group];
+            _ordered[next] = drawn;
+            next++;
         }
 
         return _ordered.AsSpan(0, Count);

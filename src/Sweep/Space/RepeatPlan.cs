@@ -70,9 +70,14 @@ internal sealed class RepeatPlan
         var next = _drawsEach * (index - 1);
         foreach (ref readonly var step in _steps.AsSpan())
         {
-            var value = step.Distribution is null ? step.Factor
-                : _logUniforms is null ? step.Distribution.Sample(draws[next++])
-                : draws[next++];
+            if (step.Distribution is null)
+            {
+                step.Set(step.Factor, ref values);
+                continue;
+            }
+
+            var value = _logUniforms is null ? step.Distribution.Sample(draws[next]) : draws[next];
+            next++;
             step.Set(value, ref values);
         }
     }

@@ -170,7 +170,12 @@ internal struct Dice(ulong seed, long number, uint purpose)
 
     private uint _thrown;
 
-    public double Uniform() => CounterRandom.Uniform(seed, number, purpose, _thrown++);
+    public double Uniform()
+    {
+        var value = CounterRandom.Uniform(seed, number, purpose, _thrown);
+        _thrown++;
+        return value;
+    }
 
     public int Below(int count) => (int)(Uniform() * count);
 

@@ -35,10 +35,12 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     /// <summary>Each scenario's first recovery time, or NaN.</summary>
     public double[] RecoveryS { get; } = new double[scenarios];
 
+    private (Measured Median, Measured Tail) Quantiles => _quantiles ??= FindQuantiles();
+
     public Measured this[Measure measure] => measure switch
     {
-        _ when measure == Measure.Median => (_quantiles ??= FindQuantiles()).Median,
-        _ when measure == Measure.Tail => (_quantiles ??= FindQuantiles()).Tail,
+        _ when measure == Measure.Median => Quantiles.Median,
+        _ when measure == Measure.Tail => Quantiles.Tail,
         _ => ColumnOf(measure).Sums.Mean,
     };
 

@@ -19,10 +19,11 @@ internal static class ExtraSweep
         var (source, threads) = (config.CreateSource(), new List<TCounts>());
         var failures = new TrialFailedException?[(config.Count + BatchSimulator.Capacity - 1) / BatchSimulator.Capacity];
         var (next, options) = (-1, new ParallelOptions { CancellationToken = stop });
+        int TakeBatch() => Interlocked.Increment(ref next);
         InParallel.For(Math.Min(Math.Min(InParallel.Threads, _mostThreads), failures.Length), options, _ =>
         {
             var (simulator, counts) = (new BatchSimulator(config, source), create());
-            for (int index; (index = Interlocked.Increment(ref next)) < failures.Length;)
+            for (int index = TakeBatch(); index < failures.Length; index = TakeBatch())
             {
                 long first = (long)index * BatchSimulator.Capacity;
                 try

@@ -97,7 +97,9 @@ public sealed class ReceiptCounts(SweepConfig config, ResultsLayout layout)
         {
             for (int index = thread; index < receipts.Count; index += threads)
             {
-                (sums[thread] ??= new ReceiptCounts(config, layout)).Add(receipts[index]);
+                var ofThread = sums[thread] ?? new ReceiptCounts(config, layout);
+                sums[thread] = ofThread;
+                ofThread.Add(receipts[index]);
             }
         });
     }

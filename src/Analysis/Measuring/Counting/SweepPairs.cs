@@ -125,7 +125,8 @@ internal sealed class SweepPairs : CountGroup
         {
             for (var scenario = 0; scenario < batch.ScenarioCount; scenario++)
             {
-                var (index, at) = Math.DivRem(_scenarios[side]++, TrialBatch.Capacity);
+                var (index, at) = Math.DivRem(_scenarios[side], TrialBatch.Capacity);
+                _scenarios[side]++;
                 if (index == _batches.Count)
                 {
                     _batches.Add(new TrialBatch(2 * versions.Count, variedCount: 0));

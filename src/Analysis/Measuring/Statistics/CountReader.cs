@@ -26,11 +26,12 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
             _zeros = ReadVarint();
         }
 
-        if (_zeros-- == 0)
+        if (_zeros == 0)
         {
             throw Damaged();
         }
 
+        _zeros--;
         return 0;
     }
 
@@ -47,7 +48,8 @@ public ref struct CountReader(ReadOnlySpan<byte> bytes)
     {
         for (int at = SkipZeros(counts.Length); at < counts.Length; at += SkipZeros(counts.Length - at))
         {
-            counts[at++] += Read();
+            counts[at] += Read();
+            at++;
         }
     }
 

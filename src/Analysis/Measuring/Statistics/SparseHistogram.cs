@@ -17,7 +17,13 @@ internal sealed class SparseHistogram
     internal void Add(double value)
     {
         var (page, slot) = Math.DivRem(LogHistogram.SlotOf(value), _pageSlots);
-        var counts = _pages[page] ??= new long[_pageSlots];
+        var counts = _pages[page];
+        if (counts is null)
+        {
+            counts = new long[_pageSlots];
+            _pages[page] = counts;
+        }
+
         counts[slot]++;
         (_min, _max) = (Branchless.Min(_min, value), Branchless.Max(_max, value));
     }

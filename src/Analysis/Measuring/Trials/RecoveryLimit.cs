@@ -81,7 +81,8 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
             {
                 if (fault.Kind == FaultKind.WriteRate)
                 {
-                    var before = phases[count - 1] = phases[count - 1] with { ToS = fault.TimeS };
+                    var before = phases[count - 1] with { ToS = fault.TimeS };
+                    phases[count - 1] = before;
                     phases[count++] = From(in scenario.Parameters, fault.TimeS, before.HeadAt(fault.TimeS).AtZero, fault.Value);
                 }
             }

@@ -155,7 +155,8 @@ public sealed class TrialBatch
             Varied[index][ScenarioCount] = varied[index];
         }
 
-        return ++ScenarioCount == Modes.Length;
+        ScenarioCount++;
+        return ScenarioCount == Modes.Length;
     }
 
     /// <summary>Empties the batch.</summary>

@@ -27,7 +27,8 @@ internal static class WorkBudget
         var probed = 0;
         while (probed < _probes && simulator.Events < Events / 10)
         {
-            simulator.Simulate(probed++, 1, stop);
+            simulator.Simulate(probed, 1, stop);
+            probed++;
         }
 
         return (int)Math.Clamp(events * probed / Math.Max(1, simulator.Events), 1, wanted);

@@ -54,10 +54,11 @@ internal sealed class GrowingSample
     internal void Grow(int most, TimeSpan time, DotAxis x, DotAxis y, byte[] dots, CancellationToken stop)
     {
         var (start, next) = (Stopwatch.GetTimestamp(), Count);
+        int TakeChunk() => Interlocked.Add(ref next, BatchSimulator.Capacity) - BatchSimulator.Capacity;
         InParallel.For(_workers.Length, new ParallelOptions(), index =>
         {
             // A chunk that is taken is finished, so the counted scenarios have no gaps.
-            while (Interlocked.Add(ref next, BatchSimulator.Capacity) - BatchSimulator.Capacity is var first && first < most)
+            for (int first = TakeChunk(); first < most; first = TakeChunk())
             {
                 var batch = _workers[index].Simulate(first, Math.Min(BatchSimulator.Capacity, most - first), stop);
                 Write(batch, first, x, y, dots.AsSpan(first * DotBytes));
@@ -134,10 +135,12 @@ internal sealed class GrowingSample
     /// <summary>A warning if the simulator's limits cut off trials that the numbers count as not recovered.</summary>
     internal IEnumerable<string> CutOff(CancellationToken stop)
     {
+        CutOffTrials TrialsOf(int index) =>
+            _cutOff[index] ??= CutOffTrials.Of(Config, Config.Protocols[index], Math.Min(Count, _checkedForCutOff), stop);
         var cut = (from version in Config.Protocols.Index()
                    let failed = (double)_totals[version.Index].CountOf(Fate.NotRecovered) / Count
                    where failed >= CutOffTrials.LeastShare
-                   let trials = _cutOff[version.Index] ??= CutOffTrials.Of(Config, version.Item, Math.Min(Count, _checkedForCutOff), stop)
+                   let trials = TrialsOf(version.Index)
                    where trials.Matter(failed)
                    select (version.Item.Label, trials.All * failed, trials.Key)).ToList();
         return cut.Count > 0 && AnswerWarnings.Words(cut) is var (keys, fact)

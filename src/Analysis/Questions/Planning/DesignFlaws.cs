@@ -139,7 +139,8 @@ internal sealed class DesignFlaws(SweepConfig config, int faults, Samples[] samp
         var cluster = plan.Clusters[Math.Min(like.Number, plan.Clusters.Count) - 1];
         if (like.Draw is { } draw && !_randomClusters.TryGetValue((design.SettingsKey, draw), out cluster))
         {
-            cluster = _randomClusters[(design.SettingsKey, draw)] = plan.ClusterSpace.Random(draw) with { Number = like.Number };
+            cluster = plan.ClusterSpace.Random(draw) with { Number = like.Number };
+            _randomClusters[(design.SettingsKey, draw)] = cluster;
         }
 
         return (plan.Versions[0], cluster, plan.SpaceOf(plan.Versions[0], mode, cluster));

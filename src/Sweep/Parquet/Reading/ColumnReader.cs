@@ -146,7 +146,8 @@ internal sealed class ColumnReader(Column column, int index)
             for (int row = start, end = Math.Min(start + 64, rows.Length); row < end; row++)
             {
                 bool hasValue = levels[row] == 1;
-                rows[row] = hasValue ? values[next++] : none;
+                rows[row] = hasValue ? values[next] : none;
+                next += hasValue ? 1 : 0;
                 valid |= (hasValue ? 1UL : 0) << (row & 63);
             }
 

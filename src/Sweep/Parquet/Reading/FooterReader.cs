@@ -61,7 +61,8 @@ internal sealed class FooterReader(Meta.FileMetaData footer, long start, Place p
                 + $"from {offset} on");
         }
 
-        string? checksum = _checksums?.ElementAtOrDefault(_chunkCount++);
+        string? checksum = _checksums?.ElementAtOrDefault(_chunkCount);
+        _chunkCount++;
         var codec = checksum is null ? Meta.CompressionCodec.UNCOMPRESSED : Meta.CompressionCodec.ZSTD;
         if (chunk.Codec != codec || chunk.NumValues != rows || !chunk.PathInSchema.SequenceEqual([column.Name]))
         {

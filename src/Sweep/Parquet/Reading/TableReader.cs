@@ -126,7 +126,8 @@ public sealed class TableCursor
                 return false;
             }
 
-            RowGroupInfo group = _file.RowGroups[++RowGroup];
+            RowGroup++;
+            RowGroupInfo group = _file.RowGroups[RowGroup];
             if (_rowGroups is not null && !_rowGroups(group))
             {
                 FirstRow += group.RowCount;

@@ -27,7 +27,12 @@ internal sealed class WindowStream : Stream
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
-    public override int ReadByte() => _bytes.Span[checked((int)(Position++ - _offset))];
+    public override int ReadByte()
+    {
+        long at = Position;
+        Position++;
+        return _bytes.Span[checked((int)(at - _offset))];
+    }
 
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) => new(Read(buffer.Span));
 
