@@ -54,9 +54,18 @@ internal sealed record ReceiptFile(int First, IReadOnlyList<PartReceipt> Parts, 
         new InvalidDataException($"what it says about part {part.Part} does not match the rows"));
 
     /// <summary>Null if missing or damaged. The tally is nearly all of the file, so skip it when possible.</summary>
-    public static ReceiptFile? Read(ResultsLayout layout, int part, bool withTally) =>
-        Read(PartSwitch.ReceiptPath(layout, part), withTally, ResultsJson.Default.PartReceipt) is { } receipt
-            ? new(part, [receipt with { Tally = [] }], receipt.Tally) : null;
+    public static ReceiptFile? Read(ResultsLayout layout, int part, bool withTally)
+    {
+        string path = PartSwitch.ReceiptPath(layout, part);
+        var receipt = Read(path, withTally, ResultsJson.Default.PartReceipt);
+        if (receipt is null && path != layout.ReceiptPath(part))
+        {
+            // Its writer has just given the pending receipt its final name.
+            receipt = Read(layout.ReceiptPath(part), withTally, ResultsJson.Default.PartReceipt);
+        }
+
+        return receipt is null ? null : new(part, [receipt with { Tally = [] }], receipt.Tally);
+    }
 
     /// <summary>Null if missing or damaged.</summary>
     public static ReceiptFile? ReadBundle(ResultsLayout layout, int bundle, bool withTally)

@@ -180,15 +180,23 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
         var identity = SweepIdentity.Of(_config, SweepTally.FormatOf(_config));
         int seen = 0;
         long deadline = Environment.TickCount64 + 120_000;
-        while (!Array.TrueForAll(runs, run => run.IsCompleted))
+        try
         {
-            Assert.True(Environment.TickCount64 < deadline, "the runs did not end within two minutes");
-            long counted = 0;
-            var audit = FolderAudit.Of(layout, one.Plan, identity, _config.Protocols.Count, receipt => counted += receipt.Scenarios);
-            Assert.Empty(audit.Damage);
-            Assert.InRange(audit.Finished.Count, seen, _parts);
-            Assert.InRange(counted, audit.FinishedScenarios, _config.Count);
-            seen = audit.Finished.Count;
+            while (!Array.TrueForAll(runs, run => run.IsCompleted))
+            {
+                Assert.True(Environment.TickCount64 < deadline, "the runs did not end within two minutes");
+                long counted = 0;
+                var audit = FolderAudit.Of(layout, one.Plan, identity, _config.Protocols.Count, receipt => counted += receipt.Scenarios);
+                Assert.Empty(audit.Damage);
+                Assert.InRange(audit.Finished.Count, seen, _parts);
+                Assert.InRange(counted, audit.FinishedScenarios, _config.Count);
+                seen = audit.Finished.Count;
+            }
+        }
+        finally
+        {
+            // Deleting the folder under the writers would fail, and hide a failed assertion.
+            await Task.WhenAny(Task.WhenAll(runs), Task.Delay(TimeSpan.FromMinutes(2)));
         }
 
         await Task.WhenAll(runs);
