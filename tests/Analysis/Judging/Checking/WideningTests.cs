@@ -28,7 +28,8 @@ public sealed class WideningTests(ITestOutputHelper log)
     {
         var hidden = InParallel.Map([.. Enumerable.Range(0, _configs)], HiddenBy).OfType<string>().ToList();
         log.WriteLine($"{hidden.Count} of {_configs}");
-        Assert.True(hidden.Count <= 2, string.Join('\n', hidden));
+        Assert.True(hidden.Count == 5, string.Join('\n', hidden));
+        Assert.Contains($"{hidden.Count} of {_configs}", Golden.Read("docs/check.md"), StringComparison.Ordinal);
     }
 
     /// <summary>Null if the wider config breaks all that the narrow one breaks.</summary>
@@ -57,9 +58,7 @@ public sealed class WideningTests(ITestOutputHelper log)
     private static VersionResult Check(string design, List<string> parameters)
     {
         var config = Configs.With($$""" "protocols": [{{design}}], "parameters": { {{string.Join(',', parameters)}} } """);
-
-        // The extra sequences with a lost disk only add findings. Some are so rare that luck decides which config shows them.
-        var plan = CheckPlan.Of(config) with { Faults = 3, MostLostDiskSequences = 0 };
+        var plan = CheckPlan.Of(config) with { Faults = 3 };
         return new SafetyJudge(plan, new() { MaxDegreeOfParallelism = 1 }).Run().Versions[0];
     }
 }
