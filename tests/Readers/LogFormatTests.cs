@@ -100,6 +100,23 @@ public sealed class LogFormatTests
     }
 
     [Fact]
+    public void A_hidden_sheet_is_named_and_read_only_on_request()
+    {
+        using var log = new SizedLog(Workbook(("Hidden", "seconds\n90@0"), ("Now", "seconds\n7@0"), ("Hidden blank", "")), "log.xlsx");
+        Assert.Equal("7", log.Outages());
+        Assert.Contains("hidden sheets were not read: \"Hidden\".", log.Size().Errors, StringComparison.Ordinal);
+        Assert.Equal("90", log.Outages("--sheet hidden"));
+        Assert.DoesNotContain("not read", log.Size("--sheet hidden").Errors, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_workbook_with_rows_only_in_hidden_sheets_names_them()
+    {
+        using var log = new SizedLog(Workbook(("Empty", ""), ("Hidden", "seconds\n90@0")), "log.xlsx");
+        MessageAssert.Names(log.Refusal(), "\"Hidden\"", "--sheet");
+    }
+
+    [Fact]
     public void A_workbook_that_is_cut_off_is_refused()
     {
         using var log = new SizedLog(Workbook(("Log", "seconds\n5@0"))[..^40], "log.xlsx");
@@ -129,11 +146,13 @@ public sealed class LogFormatTests
             cell.Split('@') is [var number, var format]
                 ? $"<c r='{place}' s='{format}'><v>{number}</v></c>"
                 : $"<c r='{place}' t='inlineStr'><is><t>{cell}</t></is></c>";
+        string State(int at) => sheets[at].Name.StartsWith("Hidden", StringComparison.Ordinal) ? "hidden" : "visible";
         string Each(Func<int, string> text) => string.Concat(Enumerable.Range(0, sheets.Length).Select(text));
         var files = new Dictionary<string, string>
         {
             ["xl/workbook.xml"] = $"<workbook xmlns='{Spreadsheet}' xmlns:r='{Relations}'>{properties}<sheets>"
-                + Each(at => $"<sheet name='{sheets[at].Name}' sheetId='{at + 1}' r:id='s{at}'/>") + "</sheets></workbook>",
+                + Each(at => $"<sheet name='{sheets[at].Name}' sheetId='{at + 1}' state='{State(at)}' r:id='s{at}'/>")
+                + "</sheets></workbook>",
             ["xl/_rels/workbook.xml.rels"] = "<Relationships xmlns='http://schemas.openxmlformats.org/package/2006/relationships'>"
                 + Each(at => $"<Relationship Id='s{at}' Type='{Relations}/worksheet' Target='worksheets/s{at}.xml'/>") + "</Relationships>",
             ["xl/styles.xml"] = $"<styleSheet xmlns='{Spreadsheet}'><cellXfs>"

@@ -52,6 +52,17 @@ public sealed class UnreadDataTests : IDisposable
     }
 
     [Theory]
+    [InlineData("""[{ "seconds": 9000 }]""", true)]
+    [InlineData("[[], 9000]", true)]
+    [InlineData("[]", false)]
+    public void A_list_within_a_JSON_record_is_named(string relapses, bool isNamed)
+    {
+        var reply = _files.Outages($$"""[{ "seconds": 5 }, { "relapses": {{relapses}}, "seconds": 600 }]""");
+        AssertGives(1202e6, reply);
+        Assert.True(isNamed == reply.Errors.Contains("not read: \"relapses\"", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Theory]
     [InlineData("time,cpu,written,SSD Temperature", "without numbers: \"written\"")]
     [InlineData("time,busy %,written,inlet °C", "with numbers: \"busy %\", \"inlet °C\"")]
     [InlineData("", "with numbers: \"2\", \"4\"")]

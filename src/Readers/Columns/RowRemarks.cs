@@ -15,9 +15,12 @@ internal sealed class RowRemarks(LogTable table)
     public IEnumerable<string> Notes =>
         _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{pair.Value.Subject} left out: {pair.Key}.")
             .Concat(_mended.Select(pair => $"{pair.Value.Subject} read without {pair.Key}."))
-            .Concat(table.Unread.Count == 0 ? [] : [$"Warning: these parts were not read: {QuotedText.OfAll(table.Unread)}."]);
+            .Concat(UnreadWarnings);
 
     public long LeftOut { get; private set; }
+
+    private IEnumerable<string> UnreadWarnings =>
+        table.Unread.Names.Count == 0 ? [] : [$"Warning: these {table.Unread.Kind} were not read: {QuotedText.OfAll(table.Unread.Names)}."];
 
     public string Account(long used) => (used, LeftOut) switch
     {

@@ -16,11 +16,23 @@ internal static class ExcelTable
     public static OrDoubt<LogTable> Read(string path, ColumnChoice choice)
     {
         var used = new Lazy<(int, int)>(() => FindUsedRange(path));
-        var sheets = Guard(() => SheetsWithRows(path, used, withHidden: choice.Sheet is not null));
-        return TableFile.OpenSheet(choice, sheets, "sheets", sheet => ReadSheet(path, sheet, used, choice));
+        var (sheets, hidden) = Guard(() => SheetsWithRows(path, used));
+        if (choice.Sheet is not null)
+        {
+            // A hidden sheet is read only if it is chosen by name.
+            sheets.AddRange(hidden);
+        }
+
+        if (sheets.Count == 0 && hidden.Count > 0)
+        {
+            var advice = $"choose one with {choice.Spell("sheet", "NAME")}";
+            throw new LogException(0, $"only hidden sheets have rows ({QuotedText.OfAll(hidden)}); {advice}", option: "sheet");
+        }
+
+        return TableFile.OpenSheet(choice, sheets, "sheets", sheet => ReadSheet(path, sheet, used, choice, hidden));
     }
 
-    private static ListedTable ReadSheet(string path, string sheet, Lazy<(int, int)> used, ColumnChoice choice)
+    private static ListedTable ReadSheet(string path, string sheet, Lazy<(int, int)> used, ColumnChoice choice, List<string> hidden)
     {
         IEnumerable<(int, string[])> Rows()
         {
@@ -37,10 +49,14 @@ internal static class ExcelTable
             }
         }
 
-        return new ListedTable(Rows(), TableHead.Of([.. Rows().Take(TableHead.SampleRows)], choice.Names)) { HasTotals = true };
+        return new ListedTable(Rows(), TableHead.Of([.. Rows().Take(TableHead.SampleRows)], choice.Names))
+        {
+            HasTotals = true,
+            Unread = ("hidden sheets", hidden.FindAll(name => name != sheet)),
+        };
     }
 
-    private static List<string> SheetsWithRows(string path, Lazy<(int, int)> used, bool withHidden)
+    private static (List<string> Visible, List<string> Hidden) SheetsWithRows(string path, Lazy<(int, int)> used)
     {
         using var file = SharedFile.OpenRead(path);
         using var archive = OpenArchive(file);
@@ -51,16 +67,17 @@ internal static class ExcelTable
 
         file.Position = 0;
         using var reader = OpenWorkbook(file);
-        var sheets = new List<string>();
+        var (visible, hidden) = (new List<string>(), new List<string>());
         for (var index = 0; index < reader.ResultsCount; index++, reader.NextResult())
         {
-            if ((withHidden || reader.VisibleState == "visible") && RowsOf(reader, used).Any())
+            if (RowsOf(reader, used).Any())
             {
+                var sheets = reader.VisibleState == "visible" ? visible : hidden;
                 sheets.Add(reader.Name);
             }
         }
 
-        return sheets;
+        return (visible, hidden);
     }
 
     private static IEnumerable<(int, string[])> RowsOf(IExcelDataReader reader, Lazy<(int, int)> used)

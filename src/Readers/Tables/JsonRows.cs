@@ -154,12 +154,18 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
         }
     }
 
-    /// <summary>Skips lists nested in a record.</summary>
+    /// <summary>Skips lists nested in a record, and notes those that are not empty.</summary>
     private void ReadCell(ReadOnlySpan<char> key)
     {
         if (tokens.Kind is JsonTokenType.StartArray or JsonTokenType.StartObject)
         {
-            tokens.SkipTo(tokens.Depth);
+            var depth = tokens.Depth;
+            if (tokens.MoveNext() && tokens.Depth > depth)
+            {
+                columns.NoteSkipped(key);
+            }
+
+            tokens.SkipTo(depth);
         }
         else
         {

@@ -64,7 +64,7 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         return new(path, encoding, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
         {
             SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
-            Unread = unread,
+            Unread = ("parts", [.. unread.Union(columns.Skipped)]),
         };
     }
 
@@ -140,6 +140,17 @@ internal sealed class JsonColumns
     public List<string> Names { get; } = [];
 
     public HashSet<string> Metrics { get; } = [];
+
+    /// <summary>The keys of the lists within records, which do not fit in a cell.</summary>
+    public SortedSet<string> Skipped { get; } = new(StringComparer.Ordinal);
+
+    public void NoteSkipped(ReadOnlySpan<char> key)
+    {
+        if (Skipped.Count < _most)
+        {
+            Skipped.Add(key.ToString());
+        }
+    }
 
     public int NumberOf(ReadOnlySpan<char> name)
     {

@@ -40,8 +40,8 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>The value column of a Prometheus response; otherwise null.</summary>
     public int? SampleColumn { get; init; }
 
-    /// <summary>The parts of the file that hold data, but cannot be chosen as its table.</summary>
-    public IReadOnlyList<string> Unread { get; init; } = [];
+    /// <summary>The parts of the file that hold data, but are not offered as its table. The kind is a plural noun.</summary>
+    public (string Kind, IReadOnlyList<string> Names) Unread { get; init; } = ("", []);
 
     public ColumnChoice Choice { get; set; } = new();
 
