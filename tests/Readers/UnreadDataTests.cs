@@ -37,6 +37,18 @@ public sealed class UnreadDataTests : IDisposable
     }
 
     [Theory]
+    [InlineData("59\0\0", true, false)]
+    [InlineData("59000\0\0", false, false)]
+    [InlineData("59", false, true)]
+    public void A_counter_that_NUL_bytes_cut_short_does_not_restart(string last, bool isLeftOut, bool restarts)
+    {
+        var reply = _files.Writes(Table("time,wal_mb_total", 30, row => $"{At(row * 300)},{5000 + (row * 1800)}") + $"{At(9000)},{last}");
+        AssertGives(10_806e6, reply);
+        Assert.True(isLeftOut == reply.Errors.Contains("value short: line 32.", StringComparison.Ordinal), $"{reply}");
+        Assert.True(restarts == reply.Errors.Contains("restarts", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Theory]
     [InlineData("""{ "db7": { "start": "2026-03-01 10:00:00" } }""", true)]
     [InlineData("""{ "db7": "2026-03-01 10:00:00" }""", true)]
     [InlineData("""[{ "start": "2026-03-01 10:00:00" }]""", true)]

@@ -135,6 +135,7 @@ internal sealed class CsvRows(SepReader reader, char delimiter, int firstLine = 
                 Damage = !row.Span.Contains('\0') ? null
                     : start > 0 ? _nuls + (row.Span[..start].Trim('\0') is [_, ..] cut ? $", and without {QuotedText.Of($"{cut}")}" : "")
                     : $"{_nuls}, which may have cut off the last value";
+                EndsInNuls = Damage is not null && row.Span.TrimEnd(' ') is [.., '\0'];
                 if (LineNumber >= firstLine && FindFilled() >= 0 && !IsDecoration(row.Span.Trim()))
                 {
                     return true;

@@ -241,6 +241,9 @@ internal abstract class LogRows(IDisposable? source = null) : IDisposable
     /// <summary>What the row is read without, if its line has NUL bytes. A crash leaves them in place of what was not flushed.</summary>
     public string? Damage { get; protected set; }
 
+    /// <summary>Whether the line ends in NUL bytes, so that its last cell may be cut off.</summary>
+    public bool EndsInNuls { get; protected set; }
+
     public LogRows Current => this;
 
     /// <summary>A trimmed cell of the current row; empty if the row is too short.</summary>

@@ -27,7 +27,8 @@ internal sealed class CounterCurve
 
     public static WriteCurve Of(WriteSamples samples, long stepTicks, ColumnChoice choice, double resolutionBytes)
     {
-        var counter = new CounterCurve(samples, stepTicks, skipsJumps: choice.Jumps != ColumnChoice.Keep);
+        var (whole, cutOff) = samples.SplitCutOff();
+        var counter = new CounterCurve(whole, stepTicks, skipsJumps: choice.Jumps != ColumnChoice.Keep);
         counter.AddIncreases();
         var (curve, restarts) = (counter._curve, counter._restarts);
         if (restarts > 0)
@@ -44,6 +45,13 @@ internal sealed class CounterCurve
         {
             const string Meaning = "with every rise of the counter as writes, and every fall as a restart";
             curve.Rivals.Add(new(Meaning, other => other with { Jumps = ColumnChoice.Keep }));
+        }
+
+        if (cutOff is [var first, ..])
+        {
+            var more = cutOff.Count > 1 ? $" and {cutOff.Count - 1} more" : "";
+            curve.Notes.Add($"Left out where NUL bytes cut the counter's value short: line {first.Line}{more}.");
+            curve.LeftOut += cutOff.Count;
         }
 
         RoundedCounter.Settle(curve, resolutionBytes, choice.Rounding);

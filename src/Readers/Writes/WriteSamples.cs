@@ -22,6 +22,9 @@ internal enum SampleKind
 /// <summary>A row of a write history. The value is in bytes, unless it is a bare number.</summary>
 internal readonly record struct WriteSample(long Ticks, double Value, int Line, bool IsBare = false) : IComparable<WriteSample>
 {
+    /// <summary>Whether NUL bytes follow the value, so that its last digits may be missing.</summary>
+    public bool MayBeCutOff { get; init; }
+
     public int CompareTo(WriteSample other) => Ticks != other.Ticks ? Ticks.CompareTo(other.Ticks) : Value.CompareTo(other.Value);
 }
 
@@ -131,6 +134,19 @@ internal sealed class WriteSamples
         return (usual, alike > 0.5 || kind == SampleKind.Bytes ? usual * 3 / 2 : usual * 5, alike > LogTable.Most);
     }
 
+    /// <summary>Separates the values of a counter that fall where NUL bytes follow them. They have lost digits.</summary>
+    public (WriteSamples Whole, List<WriteSample> CutOff) SplitCutOff()
+    {
+        var cutOff = All.Where((sample, at) => sample.MayBeCutOff && at > 0 && sample.Value < All[at - 1].Value).ToList();
+        if (Count - cutOff.Count < 2)
+        {
+            throw new LogException(0, "a history needs at least two samples that are not cut off by NUL bytes");
+        }
+
+        var whole = cutOff.Count == 0 ? this : new() { All = [.. All.Except(cutOff)], Scale = Scale };
+        return (whole, cutOff);
+    }
+
     /// <summary>A copy in which each sample is 1.</summary>
     public WriteSamples Counted() => new() { All = All.ConvertAll(sample => sample with { Value = 1, IsBare = true }) };
 
@@ -144,16 +160,16 @@ internal sealed class WriteSamples
         }
 
         var joined = new List<WriteSample>(Count);
-        foreach (var (ticks, number, line, isBare) in CollectionsMarshal.AsSpan(All))
+        foreach (var sample in CollectionsMarshal.AsSpan(All))
         {
-            var value = (isBare ? number * bytesEach : number) / perS;
-            if (joined is [.., var last] && last.Ticks == ticks)
+            var value = (sample.IsBare ? sample.Value * bytesEach : sample.Value) / perS;
+            if (joined is [.., var last] && last.Ticks == sample.Ticks)
             {
                 joined[^1] = last with { Value = addsUp ? last.Value + value : Math.Max(last.Value, value) };
             }
             else
             {
-                joined.Add(new(ticks, value, line));
+                joined.Add(sample with { Value = value, IsBare = false });
             }
         }
 

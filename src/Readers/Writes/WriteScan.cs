@@ -49,7 +49,8 @@ internal sealed class WriteScan(LogTable table, WriteSource source, char decimal
             else if (Remarks.Admit(row, last) && TryReadValue(row, out var value, out var isBare) && !IsListedTwice(row, ticks)
                 && !IsTotalOfDay(row, value))
             {
-                Add(row, new(ticks, value, row.LineNumber, isBare));
+                var mayBeCutOff = row.EndsInNuls && source.Values.Contains(row.Count - 1);
+                Add(row, new(ticks, value, row.LineNumber, isBare) { MayBeCutOff = mayBeCutOff });
             }
         }
     }
