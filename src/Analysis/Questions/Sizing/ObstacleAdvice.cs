@@ -12,7 +12,10 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     private readonly OutageTrials _trials = advice.Trials;
 
     /// <summary>The outage after which a version that reserves WAL by itself prefers a copy; null if there is none.</summary>
-    public double? CopiesAfterS => PrefersCopyAfterS() ?? WithSecondReplica.PrefersCopyAfterS();
+    public (double OutageS, bool NeedsReplicaInSync)? CopiesAfter =>
+        PrefersCopyAfterS() is { } aloneS ? (aloneS, false)
+        : WithSecondReplica.PrefersCopyAfterS() is { } withSecondS ? (withSecondS, true)
+        : null;
 
     private ObstacleAdvice WithSecondReplica => advice.For(_trials.With(parameters => parameters with { Replicas = 2 })).Obstacles;
 
@@ -20,13 +23,11 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     public IEnumerable<string> CopiesInstead()
     {
         var copies = $"{advice.Name} may copy the volume instead, because that looks faster.";
-        if (PrefersCopyAfterS() is { } aloneS)
+        if (CopiesAfter is var (outageS, needsReplicaInSync))
         {
-            yield return $"After an outage of more than {SizeText.Duration(aloneS)}, {copies}";
-        }
-        else if (WithSecondReplica.PrefersCopyAfterS() is { } longestS)
-        {
-            yield return $"If another replica is in sync and the outage exceeds {SizeText.Duration(longestS)}, {copies}";
+            yield return needsReplicaInSync
+                ? $"If another replica is in sync and the outage exceeds {SizeText.Duration(outageS)}, {copies}"
+                : $"After an outage of more than {SizeText.Duration(outageS)}, {copies}";
         }
     }
 

@@ -62,7 +62,9 @@ internal static class SizingJson
         if (advice.Trials.SizesDevice)
         {
             json["sizes_are"] = VolumeParameters.WalCapacityBytes.Key;
-            json["copies_after_s"] = advice.Obstacles.CopiesAfterS;
+            var copiesAfter = advice.Obstacles.CopiesAfter;
+            json["copies_after_s"] = copiesAfter?.OutageS;
+            json["copies_only_with_replica_in_sync"] = copiesAfter?.NeedsReplicaInSync;
         }
 
         if (advice.Copy is var (bytes, timeS))

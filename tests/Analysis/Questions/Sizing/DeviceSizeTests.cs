@@ -23,6 +23,7 @@ public sealed class DeviceSizeTests
         var json = Json($"{Cluster} --outage 40s");
         Assert.Equal("wal_capacity_bytes", (string)json["sizes_are"]!);
         Assert.Equal(260.2, (double)json["copies_after_s"]!, 0.1);
+        Assert.False((bool)json["copies_only_with_replica_in_sync"]!);
         Assert.Null(Json("--write-rate 20MB/s --outage 40s")["sizes_are"]);
     }
 

@@ -22,7 +22,9 @@ public sealed class SimulatedAdviceTests
         var options = $"--protocol v2_amended --write-rate 50MB/s --outage 1h --volume {gigabytes}GB --rebuild-rate 100MB/s";
 
         Assert.Contains("\nIf another replica is in sync", Answer(options), StringComparison.Ordinal);
-        Assert.Equal(expectedS, (double)Json(options)["copies_after_s"]!, 1.0);
+        var json = Json(options);
+        Assert.Equal(expectedS, (double)json["copies_after_s"]!, 1.0);
+        Assert.True((bool)json["copies_only_with_replica_in_sync"]!);
     }
 
     [Theory]
