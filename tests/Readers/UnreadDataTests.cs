@@ -75,6 +75,17 @@ public sealed class UnreadDataTests : IDisposable
     }
 
     [Theory]
+    [InlineData("time,inlet,cpu_c", "\"inlet\" are, or whether they are writes at all")]
+    [InlineData("time,inlet,outlet", "if any (\"inlet\", \"outlet\")")]
+    [InlineData("time,written,cpu_c", "\"written\" are.")]
+    public void A_question_says_when_no_column_is_named_as_writes(string header, string question)
+    {
+        var reply = _files.Writes(Table(header, 30, row => $"{At(row * 300)},{21.5 + (row % 4)},{48.5 + (row % 7)}"));
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        Assert.Contains(question, reply.Errors, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("time,cpu,written,SSD Temperature", "without numbers: \"written\"")]
     [InlineData("time,busy %,written,inlet °C", "with numbers: \"busy %\", \"inlet °C\"")]
     [InlineData("", "with numbers: \"2\", \"4\"")]

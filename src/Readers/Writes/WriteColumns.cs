@@ -107,9 +107,12 @@ internal sealed class WriteColumns(LogTable table)
             { Count: > Doubt.MostColumns } => Doubt.Confirm(
                 table.HeaderLine, $"{likely.Count} columns could be the writes, and only the first {Doubt.MostColumns} were tried",
                 likely.Take(Doubt.MostColumns).Select(From)),
-            _ => Doubt.Ask(table.HeaderLine, "several columns could be the writes", likely.Select(From)) with { Rivals = Sums(likely) },
+            _ => Doubt.Ask(table.HeaderLine, DoubtAbout(likely), likely.Select(From)) with { Rivals = Sums(likely) },
         };
     }
+
+    /// <summary>Whether neither an option, a name nor a unit suggests that a column has the writes.</summary>
+    public bool LacksEvidence(int column) => table.Choice.Column is null && RankOf(column) <= Rank.Unknown;
 
     /// <summary>Warns if the name of the only possible column speaks of something else.</summary>
     public IEnumerable<string> WarningsOn(int column)
@@ -132,6 +135,14 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Docker calls reads "block input", and writes "block output". "Block I/O" is both.</summary>
     private static bool NamesBlockIo(List<string> words, params string[] directions) =>
         words is ["block" or "blk" or "blkio", var next, .. var rest] && directions.Contains(next) && !rest.Contains("o");
+
+    private string DoubtAbout(List<int> likely)
+    {
+        var names = QuotedText.OfAll(likely.ConvertAll(table.NameOf));
+        return likely.TrueForAll(LacksEvidence)
+            ? $"cannot tell which column has the writes, if any ({names})"
+            : $"several columns could be the writes ({names})";
+    }
 
     private Doubt AskForColumn(TimeColumn time)
     {

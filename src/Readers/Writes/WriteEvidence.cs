@@ -282,7 +282,10 @@ internal sealed partial class WriteEvidence(WriteRows rows, ColumnChoice choice)
             (_, true) => [.. counter, .. perPeriod, .. bytes, .. rate],
             _ => [.. perPeriod, .. bytes, .. rate, .. counter],
         };
-        return Doubt.Ask(0, $"cannot tell what the values in column {_name} are", likeliestFirst);
+        var question = _source.MayNotBeWrites
+            ? $"cannot tell what the values in column {_name} are, or whether they are writes at all"
+            : $"cannot tell what the values in column {_name} are";
+        return Doubt.Ask(0, question, likeliestFirst);
     }
 
     /// <summary>A "delta" is an amount even if it rises. A "sum" that rises may be a counter.</summary>

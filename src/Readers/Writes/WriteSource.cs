@@ -12,6 +12,7 @@ internal sealed partial class WriteSource
         Name = string.Join('+', values.Select(table.NameOf));
         (TimeName, IsOfPrometheus) = (table.Quote(time.Column), table.SampleColumn is not null);
         Warnings = values.Length > 1 ? [] : [.. new WriteColumns(table).WarningsOn(values[0])];
+        MayNotBeWrites = new WriteColumns(table).LacksEvidence(values[0]);
         (MayBeNegative, HasSegmentValues) = (WriteColumns.HasNoPositives(table, values[0]), table.Has(values[0], 0.5, IsSegment));
         IsOfQueue = table.Header.SelectMany(LogTable.Words).Intersect(["kafka", "topic", "partition", "consumer", "consumergroup"]).Any();
         Period = NamedPeriod.In(Name) ?? Others.Where(table.MayHaveWords).Select(table.SampleOf).Select(NamedPeriod.InCells)
@@ -62,6 +63,9 @@ internal sealed partial class WriteSource
     public bool ListsFiles { get; }
 
     public bool AreCompressed { get; }
+
+    /// <summary>Whether the column was taken only because there is no better one.</summary>
+    public bool MayNotBeWrites { get; }
 
     public bool MayBeNegative { get; }
 
