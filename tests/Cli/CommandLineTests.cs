@@ -297,6 +297,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
+    [Heavy]
     public void A_damaged_tally_is_reported_and_removing_its_receipt_fixes_it()
     {
         using var folder = new TemporaryFolder();

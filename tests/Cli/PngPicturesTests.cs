@@ -57,6 +57,7 @@ public sealed class PngPicturesTests : IDisposable
     }
 
     [Theory]
+    [Heavy]
     [InlineData("knobs", 60, false)]
     [InlineData("retention", 60, false)]
     [InlineData("retention", 3000, true)]

@@ -158,6 +158,7 @@ public sealed class ProcessTests
     }
 
     [PosixFact]
+    [Heavy]
     public void An_unwritable_results_folder_is_named()
     {
         using var folder = new TemporaryFolder();

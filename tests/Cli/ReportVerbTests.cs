@@ -73,6 +73,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void The_suggested_command_resumes_an_unfinished_sweep()
     {
         using var folder = new TemporaryFolder();
@@ -92,6 +93,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void The_documented_folder_tree_lists_what_a_run_writes()
     {
         using var folder = new TemporaryFolder();
@@ -110,6 +112,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void The_report_of_an_unfinished_sweep_says_how_much_it_covers()
     {
         using var folder = new TemporaryFolder();
@@ -144,6 +147,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void Report_removes_its_stale_files_and_keeps_user_files()
     {
         using var folder = new TemporaryFolder();
@@ -177,6 +181,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void A_sweep_of_one_scenario_gets_a_report()
     {
         using var folder = new TemporaryFolder();
@@ -185,6 +190,7 @@ public sealed class ReportVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void A_part_with_a_damaged_receipt_is_named_and_left_out()
     {
         using var folder = new TemporaryFolder();

@@ -11,6 +11,7 @@ public sealed class RulesVerbTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Heavy]
     public void The_same_start_and_target_need_nothing()
     {
         string output = Run("rules", "quickstart", "--from", "V2", "--to", "v2", "--faults", "3", "--out", _folder["plan"]);

@@ -95,6 +95,7 @@ public sealed class SettingsVerbTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("knobs")]
     [InlineData("configs/retention")]
     public void A_shipped_sweep_without_a_choice_is_refused_by_name_and_the_questions_are_listed(string name)

@@ -48,6 +48,7 @@ public sealed class TimedRunTests : IDisposable
         StringComparison.Ordinal);
 
     [Fact]
+    [Heavy]
     public void Status_follows_a_run_and_after_a_kill_offers_the_count_that_ends_the_sweep()
     {
         var (config, root) = (ConfigFiles.Calm(_folder, _endless), _folder["out"]);

@@ -62,6 +62,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_mix_is_stored_verified_defined_and_replayed()
     {
         Run("run", Config("\"v1_5\", \"v1_5_built\""), "--out", _folder["out"], "--no-slides");
@@ -91,6 +92,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_mix_keeps_the_warnings_of_its_rules()
     {
         const string Mix = """{ "name": "mine", "of": "v2_2", "rules": { "promotion": "established" } }""";
@@ -176,6 +178,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void Replay_and_diff_take_it_by_name_or_label()
     {
         Run("run", Config(Variant("v1_5", _tuned)), "--out", _folder["out"], "--no-report");

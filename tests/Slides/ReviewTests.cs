@@ -43,6 +43,7 @@ public sealed class ReviewTests
     }
 
     [Fact]
+    [Heavy]
     public void A_sweep_about_settings_ends_with_its_own_advice_and_claims_nothing_about_rules()
     {
         var pages = PagesOf(ReviewOf(ReportOf("knobs", 2000)));

@@ -7,6 +7,7 @@ public sealed class CauseSectionTests
         new(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), 3_000);
 
     [Fact]
+    [Heavy]
     public void The_table_of_causes_matches_the_trials()
     {
         var table = CauseSection.Build(_failover.Findings).Tables.Single();

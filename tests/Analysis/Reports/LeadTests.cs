@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed class LeadTests
 {
     [Theory]
+    [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
         "V2 recovers every replica, and V1.5 none: its WAL is dropped during the copy.", "holds the WAL during a copy, or keeps 256 MiB")]

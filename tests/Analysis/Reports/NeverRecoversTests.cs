@@ -82,6 +82,7 @@ public sealed class NeverRecoversTests
     }
 
     [Fact]
+    [Heavy]
     public void The_causes_are_listed_below_not_recovered_and_add_up_to_it()
     {
         var table = SummarySection.Table(Findings.Summary, [Durability.SyncQuorum], Findings.Failures);
@@ -99,6 +100,7 @@ public sealed class NeverRecoversTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("plan")]
     [InlineData("run")]
     public void Commands_warn_about_unworkable_clusters_before_simulating(string verb)
@@ -126,6 +128,7 @@ public sealed class NeverRecoversTests
     }
 
     [Fact]
+    [Heavy]
     public void The_failover_page_shows_the_time_without_a_primary()
     {
         var simulated = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), Scenarios);

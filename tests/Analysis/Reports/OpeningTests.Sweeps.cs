@@ -65,6 +65,7 @@ public sealed partial class OpeningTests
 
     /// <summary>Of 200 scenarios 40 end better without the rule. It is not needed, even if 10 end worse.</summary>
     [Theory]
+    [Heavy]
     [InlineData(0)]
     [InlineData(10)]
     public void A_rule_that_does_more_harm_than_good_is_not_called_needed(int worse)

@@ -42,6 +42,7 @@ public sealed partial class OpeningTests
         "V2 is safer than V1.5, but leaves some replicas unrecovered.", "V2 recovers clearly later");
 
     [Fact]
+    [Heavy]
     public void Build_is_said_only_if_every_safety_promise_holds() => Assert.All(
         Promises.In(Promises.OfSafety).SelectMany(promise => new[] { (promise, Kept.No), (promise, Kept.UnlessDiskDies) }),
         flaw => Assert.Matches(

@@ -83,6 +83,7 @@ public sealed class OverviewMapsTests
     }
 
     [Fact]
+    [Heavy]
     public void Catch_ups_end_where_the_missed_WAL_reaches_each_retention()
     {
         var content = OverviewMaps.ByRetention(_findings)!;

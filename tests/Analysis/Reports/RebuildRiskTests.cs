@@ -8,6 +8,7 @@ public sealed class RebuildRiskTests
     private static readonly SimulatedFindings _disks = new(ConfigReader.Load(Golden.PathOf("configs/disks.json")), 4_000);
 
     [Fact]
+    [Heavy]
     public void The_shipped_sweep_shows_that_V2_loses_writes_with_a_rebuild_and_none_with_a_catch_up()
     {
         var (lost, trials) = Count(_disks, ProtocolVersion.V2, "rebuild");

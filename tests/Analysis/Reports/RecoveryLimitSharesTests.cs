@@ -93,6 +93,7 @@ public sealed class RecoveryLimitSharesTests
     }
 
     [Fact]
+    [Heavy]
     public void A_new_folder_has_the_recovery_limit_and_does_not_merge_with_format_10()
     {
         using var folder = new TemporaryFolder();

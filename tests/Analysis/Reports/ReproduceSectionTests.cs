@@ -40,6 +40,7 @@ public sealed class ReproduceSectionTests
     }
 
     [Fact]
+    [Heavy]
     public void An_unknown_figure_is_rejected_with_the_list_of_known_ones()
     {
         using var folder = new TemporaryFolder();

@@ -8,6 +8,7 @@ public sealed partial class SettingSectionTests
 {
     /// <summary>For one of V2's limits, the opening follows that limit's curve, and calls no other value best.</summary>
     [Theory]
+    [Heavy]
     [InlineData(_tooFew, "undecided", "For V2, set the retention")]
     [InlineData(_tooFewRounds, "no", "set the round limit to 512")]
     [InlineData(_good, "yes", "set the round limit to 32")]
@@ -48,6 +49,7 @@ public sealed partial class SettingSectionTests
 
     /// <summary>Half the retention costs less. But 150 scenarios cannot show that as many replicas catch up with it.</summary>
     [Theory]
+    [Heavy]
     [InlineData(150, 0.6, "Too few", "retention and promotion hold")]
     [InlineData(150, 0.5, "Too few", "retention and promotion hold")]
     [InlineData(50_000, 0.6, "Keep the default", "retention and promotion hold")]

@@ -43,6 +43,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Heavy]
     public void The_whole_command_and_those_it_offers_give_the_true_size() => AssertNoFault(Try(Math.Min(Count, 36), simulates: true));
 
     [Fact]

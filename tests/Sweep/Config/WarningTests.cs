@@ -56,6 +56,7 @@ public sealed class WarningTests
         Assert.All(Scripts.Shipped, name => Assert.Empty(ScenarioReader.Load(Golden.PathOf(Scripts.PathOf(name))).Warnings));
 
     [Fact]
+    [Heavy]
     public void Commands_print_a_warning_once_and_still_succeed()
     {
         using var folder = new TemporaryFolder();

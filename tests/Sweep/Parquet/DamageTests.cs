@@ -7,6 +7,7 @@ public sealed class DamageTests
     private static readonly TestTable _small = TestTables.Named().Single(t => t.Name == "runs_of_3_small");
 
     [Theory]
+    [Heavy]
     [InlineData("runs_of_3_small")]
     [InlineData("extremes")]
     [InlineData("all_null")]
@@ -31,6 +32,7 @@ public sealed class DamageTests
     }
 
     [Fact]
+    [Heavy]
     public void Every_flipped_bit_of_a_compressed_file_is_detected()
     {
         byte[] file = _small.WriteCompressed();
@@ -87,6 +89,7 @@ public sealed class DamageTests
     }
 
     [Fact]
+    [Heavy]
     public void A_randomly_damaged_file_is_read_or_rejected_within_bounded_memory()
     {
         int count = LongTier.IsOn ? 1_000_000 : 2_000;

@@ -20,6 +20,7 @@ public sealed partial class JsonTraceTests
 
     /// <summary>Every printed key is documented, and every documented key is printed.</summary>
     [Fact]
+    [Heavy]
     public void The_trace_format_page_lists_exactly_the_keys_that_are_printed()
     {
         var found = new SortedDictionary<string, SortedSet<string>>();

@@ -37,6 +37,7 @@ public sealed class LaterReleaseTests
     }
 
     [Theory]
+    [Heavy]
     [MemberData(nameof(Finished))]
     public void Status_verify_analyze_and_replay_accept_a_released_folder(int release, string name)
     {

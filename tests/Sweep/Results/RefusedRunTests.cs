@@ -45,6 +45,7 @@ public sealed class RefusedRunTests
 
     /// <summary>Every command except <c>run</c> reads results of another model version, and names that version where it matters.</summary>
     [Fact]
+    [Heavy]
     public void Results_of_another_model_can_be_read_and_its_version_is_reported()
     {
         using var folder = new TemporaryFolder();

@@ -10,6 +10,7 @@ public sealed class SecondReleaseTests
     private const string Bundled = "bundled";
 
     [Theory]
+    [Heavy]
     [InlineData(Single, "600")]
     [InlineData(Bundled, "67109864")]
     public void The_report_on_a_Release_2_folder_covers_all_scenarios_and_says_what_is_missing(string name, string scenarios)
@@ -62,6 +63,7 @@ public sealed class SecondReleaseTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData(Single, "700")]
     [InlineData(Bundled, "67110000")]
     public void A_larger_count_extends_a_Release_2_folder(string name, string count)
@@ -119,6 +121,7 @@ public sealed class SecondReleaseTests
 
     /// <summary>That release's overnight is today's extremes.</summary>
     [PosixFact]
+    [Heavy]
     public void An_unfinished_Release_2_overnight_sweep_resumes_with_the_same_command()
     {
         using var folder = new TemporaryFolder();

@@ -30,6 +30,7 @@ public sealed class StoredFolderTests
 
     /// <summary>The counts are those that the old program reported.</summary>
     [Theory]
+    [Heavy]
     [InlineData(AllRows, "v1_5,200,31,40,122,7,49,42,3,419725,0,0,198,86.5,251,")]
     [InlineData(AllRows, "v2,200,48,146,0,6,200,0,0,0,0,0,198,72.5,233,")]
     [InlineData(Every10th, "v2,400,147,106,0,147,400,55,0,0,0,0,253,8.0625,67.25339686620157,")]
@@ -50,6 +51,7 @@ public sealed class StoredFolderTests
 
     /// <summary>If all rows are stored, they must give the same counts as the receipts, or the command fails.</summary>
     [Theory]
+    [Heavy]
     [InlineData(AllRows, "\nv2,200,48,146,0,6,200,")]
     [InlineData(Every10th, "\nv2,40,")]
     [InlineData(Choices, "\nv2,400,127,91,0,182,400,")]
@@ -89,6 +91,7 @@ public sealed class StoredFolderTests
 
     /// <summary>Unless the model has changed: then see <see cref="RefusedRunTests"/>.</summary>
     [Theory]
+    [Heavy]
     [InlineData(AllRows)]
     [InlineData(Every10th)]
     public void Run_finds_an_old_folder_complete_and_can_extend_it(string name)
@@ -115,6 +118,7 @@ public sealed class StoredFolderTests
 
     /// <summary>Old counts belong to ranges of values, even where later releases count each choice separately.</summary>
     [Theory]
+    [Heavy]
     [InlineData(AllRows)]
     [InlineData(Every10th)]
     [InlineData(Choices)]
@@ -132,6 +136,7 @@ public sealed class StoredFolderTests
 
     /// <summary>The report of a new folder shows each value separately.</summary>
     [Fact]
+    [Heavy]
     public void The_report_says_when_an_old_folder_counted_choices_in_ranges()
     {
         using var folder = new TemporaryFolder();

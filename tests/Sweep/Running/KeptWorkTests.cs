@@ -33,6 +33,7 @@ public sealed class KeptWorkTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_second_kill_keeps_what_the_first_one_left()
     {
         var root = Run(_folder["out"], 2);

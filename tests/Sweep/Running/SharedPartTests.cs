@@ -9,6 +9,7 @@ public sealed class SharedPartTests
     private static readonly TimeSpan _patience = TimeSpan.FromMinutes(2);
 
     [Theory]
+    [Heavy]
     [InlineData("\"all\"")]
     [InlineData("{\"every\": 7}")]
     public void A_shared_part_has_the_same_rows_and_receipt_as_from_one_thread(string rows)

@@ -36,6 +36,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
     }
 
     [Theory]
+    [Heavy]
     [InlineData("--up volume", "volume_bytes")]
     [InlineData("--up outage --across outage", "both axes")]
     [InlineData("--up max_catchup_time", "no valid range")]

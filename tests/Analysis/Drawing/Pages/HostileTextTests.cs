@@ -59,6 +59,7 @@ public sealed class HostileTextTests
     }
 
     [Fact]
+    [Heavy]
     public void Very_long_text_is_truncated() => Assert.InRange(Write(new string('x', 3_000_000)).Length, 1, 700_000);
 
     [Theory]

@@ -55,6 +55,7 @@ public sealed class V2BoundaryTests
 
     /// <summary>V2 refuses a copy whose WAL exceeds the rebuild reservation, which is the device unless a config says otherwise.</summary>
     [Theory]
+    [Heavy]
     [InlineData("auto", 1, "fills the device", "wal_capacity_bytes")]
     [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
     public void V2_refuses_a_copy_whose_WAL_does_not_fit(string reservation, double limit, string words, string setting)
@@ -151,6 +152,7 @@ public sealed class V2BoundaryTests
 
     /// <summary>No scenario of these sweeps has one outage and lies well inside the other boundaries, yet a ratio crosses 1.</summary>
     [Theory]
+    [Heavy]
     [InlineData(""" "catchup_rate": { "of": "write_rate", "times": 1.5 } """, LongOutages)]
     [InlineData(""" "replicas": 2 """, $"{LongOutages}, \"outages\": 2")]
     public void A_chart_falls_back_to_all_scenarios_inside_the_other_boundaries(string parameters, string weather)

@@ -14,6 +14,7 @@ public sealed class RandomSearchTests
     private const string _slow = """ "latency": "10ms", "fsync": "40ms", "write_rate": "100/s" """;
 
     [Fact]
+    [Heavy]
     public void V1_5_needs_the_lease_as_a_fourth_rule()
     {
         Assert.Equal(Promises.Only(Promise.TwoPrimaries), Run(PlanOf(_threeRules)).Versions[0].Broken);

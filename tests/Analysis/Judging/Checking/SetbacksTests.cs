@@ -11,6 +11,7 @@ public sealed class SetbacksTests
         """;
 
     [Theory]
+    [Heavy]
     [InlineData("", 1)]
     [InlineData(""" "min_write_share": 0 """, 1)]
     [InlineData(""" "replicas": 4 """, 1)]

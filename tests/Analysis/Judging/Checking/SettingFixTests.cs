@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Analysis.Checking;
 public sealed class SettingFixTests
 {
     [Theory]
+    [Heavy]
     [InlineData("v2_amended", "not_recovered", """{"min_write_share":0}""")]
     [InlineData("v2", "not_recovered", null)]
     [InlineData("v2", "lost", """{"rebuild_target":"beside"}""")]

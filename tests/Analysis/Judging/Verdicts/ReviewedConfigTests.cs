@@ -56,6 +56,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("1GiB", "gives up")]
     [InlineData("4TiB", "refuses the copy")]
     public void Ending_by_a_rule_is_told_apart_from_stalling(string volume, string ending)
@@ -104,6 +105,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Heavy]
     public void The_run_of_a_safety_test_that_was_cut_short_claims_no_safety_either()
     {
         var config = Configs.Parse("""
@@ -142,6 +144,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Heavy]
     public void Counts_without_the_WAL_kept_claim_nothing_about_it()
     {
         var config = Configs.Parse(_tuned);

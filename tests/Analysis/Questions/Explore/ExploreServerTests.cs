@@ -203,6 +203,7 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
+    [Heavy]
     public void The_scenario_summary_says_for_how_long_writes_were_blocked() => MessageAssert.InOrder(
         Sentence("quickstart", "scenario=0&outage=20min&durability=sync_all"), "caught up", "Writes were blocked", "20 min under");
 

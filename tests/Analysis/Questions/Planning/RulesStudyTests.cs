@@ -103,6 +103,7 @@ public sealed class RulesStudyTests
 
     /// <summary>A replica that is away for an hour catches up only if its WAL is kept both far and long enough.</summary>
     [Fact]
+    [Heavy]
     public void A_planted_pair_is_one_step_and_a_planted_useless_rule_is_left_out()
     {
         static Change Planted(string name, ParameterDefinition setting, double value) =>
@@ -153,6 +154,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void A_rule_that_gains_nothing_here_gets_its_chance_in_another_sweep()
     {
         var calm = Parse(""" "weather": { "outage": "1s", "restart_probability": 0 } """);

@@ -33,6 +33,7 @@ public sealed class LimitStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void The_retention_saves_space_and_the_rule_for_a_full_device_protects_writes()
     {
         var study = LimitStudy.Of(Shipped("boundaries", "count=20000"), new(), default)!;
@@ -43,6 +44,7 @@ public sealed class LimitStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void No_saving_outweighs_lost_writes()
     {
         var found = Of(LimitStudy.Of(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
@@ -51,6 +53,7 @@ public sealed class LimitStudyTests
 
     /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>
     [Fact]
+    [Heavy]
     public void A_harmful_limit_is_raised_as_far_as_needed()
     {
         var study = StudyOf(""" "catchup_rate": "1111/s", "max_rounds": 3 """, "\"6s\"");
@@ -60,6 +63,7 @@ public sealed class LimitStudyTests
 
     /// <summary>The replay takes just over 10 min, and a copy far longer.</summary>
     [Theory]
+    [Heavy]
     [InlineData("none", "reservation_ttl=15min")]
     [InlineData("1min", "reservation_ttl=15min max_catchup_time=15min")]
     public void Time_limits_that_end_a_replay_too_soon_move_together(string deadline, string advice) => Assert.Equal(advice, Advice(StudyOf(
@@ -124,6 +128,7 @@ public sealed class LimitStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void A_variant_of_V2_is_studied_with_its_own_settings()
     {
         var config = Configs.With("""
