@@ -25,7 +25,7 @@ internal static class RegressionReport
         text.Append(invariant, $"{Table(result)}\n{Verdict(result)}\n\n");
         text.Append(result.SameRows
             ? "Both wrote the same files of rows (equal SHA-256 of all parts).\n"
-            : "Their files of rows differ, in values or in the descriptions of columns. So they did not do quite the same work.\n");
+            : "Their files of rows differ, in values or in the descriptions of columns. `dotnet test` tells whether results changed.\n");
         if (result.RowsPerS is var (oldRate, newRate))
         {
             text.Append(invariant,
