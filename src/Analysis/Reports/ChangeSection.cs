@@ -85,7 +85,7 @@ internal static class ChangeSection
         return
         [
             "Let a new primary serve only after replicas have joined its epoch",
-            "Leaves a node to promote if the new primary's disk dies at once.",
+            "If the new primary's disk dies at once, another node can still take over.",
             double.IsNaN(afterS) ? "Not measured."
             : afterS >= beforeS + 0.001 ? $"In a failover, writes pause {NumberText.Duration(afterS - beforeS)} longer on average."
             : "None found: a failover is no slower.",

@@ -33,8 +33,7 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
         }
     }
 
-    private string Text() => (Tried == 1 ? "the loss that we tried" : $"{NumberText.Count(Removed)} of {NumberText.Count(Tried)}")
-        + $" under {Version.Label}";
+    private string Text() => $"{NumberText.Count(Removed)} of {NumberText.Count(Tried)} under {Version.Label}";
 
     /// <summary>For each loss, whether it is removed.</summary>
     private static bool[] InSample(SweepFindings findings, ProtocolVersion version)

@@ -164,7 +164,10 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
                 "no_rebuild", hasLater ? "no rebuild" : null,
                 one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent)
             },
-            { "worst_recovery_s", showsTail ? null : "mean time", one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration) },
+            {
+                "worst_recovery_s", showsTail ? null : "mean worst time",
+                one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration)
+            },
             { Measure.Tail.Name, showsTail ? "p99" : null, one => new(Measure.Tail.Text(one.Costs.ValueOf(Measure.Tail).Value), "") },
             { Measure.WalKept.Name, "most WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), one => ReportCell.Of(Remark(one)) },

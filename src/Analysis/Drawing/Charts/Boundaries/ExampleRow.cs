@@ -53,8 +53,11 @@ internal static class ExampleRow
 
     private static Chart Draw(ProposalExample example)
     {
-        // One long copy would leave no room for the others, so it runs off the chart.
-        var (rows, endS) = (example.Courses.Count, 8 * example.Courses.TakeLast(2).Max(course => course.EndS));
+        // A long copy or an endless replay would leave no room for the others, so it runs off the chart.
+        var rows = example.Courses.Count;
+        var endS = example.Kind == ExampleKind.Outrun
+            ? 2 * example.Courses[^1].EndS
+            : 8 * example.Courses.TakeLast(2).Max(course => course.EndS);
         endS = Math.Max(1, Math.Min(endS, example.Courses.Max(course => course.EndS)));
         var time = new ChartAxis(new("time", "time", AxisUnit.Seconds, AxisScale.Linear, 0, endS, 1)) { Title = "", LabelSpacing = 1.5 };
         return new(time, ChartAxis.OfRows(rows), [])

@@ -101,9 +101,19 @@ internal static class ValueRow
 
         // A label stands to the right of its dot, on the side that the curve leaves free.
         List<ChartPoint> points = [.. series.SelectMany(one => one.Points)];
-        ChartLabel Label(ChartPoint point) =>
-            new(point.X, point.Y, point.Tooltip!, point.X > 0.75 * curve.Points.Count ? Anchor.End : Anchor.Start)
-            { IsBelow = points[^1].Y > point.Y && chart.Y.Axis.DrawnAt(point.Y) > 0.12 };
+        ChartLabel Label(ChartPoint point)
+        {
+            var (rises, hasRoomBelow) = (points[^1].Y > point.Y, chart.Y.Axis.DrawnAt(point.Y) > 0.12);
+            if (least == most && advised == point.X + 1 && point.X > 2 && (rises || hasRoomBelow))
+            {
+                // On the right, it would cross the advised value's line.
+                return new(point.X, point.Y, point.Tooltip!, Anchor.End) { IsBelow = !rises };
+            }
+
+            var anchor = point.X > 0.75 * curve.Points.Count ? Anchor.End : Anchor.Start;
+            return new(point.X, point.Y, point.Tooltip!, anchor) { IsBelow = rises && hasRoomBelow };
+        }
+
         var own = points.Where(point => point.Tooltip is not null && (point.X != advised || curve.IsInDoubt)).Select(Label);
         var mark = new ChartLabel(
             advised, chart.Y.Axis.Max, $"{(curve.Keeps ? "keep" : "use")} {Text(curve.Advised.At)}",

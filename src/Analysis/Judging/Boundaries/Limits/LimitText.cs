@@ -42,8 +42,9 @@ internal static class LimitText
     {
         if (found.Curve is not { } curve)
         {
+            var share = $"{NumberText.Percent((double)found.With.Scenarios / Math.Max(1, found.Studied))} of scenarios";
             var changes = found.Buys.Take(1).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety).Take(1)
-                .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without");
+                .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without ({share})");
             return changes.FirstOrDefault("it makes no clear difference");
         }
 
@@ -65,7 +66,7 @@ internal static class LimitText
         var changes = Changes(found.With, found.Without, found.Buys.Concat(found.Costs));
         return $"It decides {NumberText.Count(found.With.Scenarios)} of {NumberText.Counted(found.Studied, "scenario")}."
             + (changes.Length == 0 ? "" : $" Removing it changes their results: {changes}.")
-            + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them, and without bursts in {stranded - byBursts}." : "");
+            + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them; {byBursts} would recover without bursts." : "");
     }
 
     /// <summary>A line for the answer, if the advice saves one replica in twenty.</summary>
@@ -124,7 +125,7 @@ internal static class LimitText
             : above is not null && (below is null || curve.OwnPoints.Contains(curve.TooHigh!))
                 ? $"If the {name} is too high, {version.Label} {above.More}"
             : below is not null ? $"If the {name} is too low, {version.Label} {below.More}"
-            : $"The {name} hardly matters";
+            : $"The exact {name} hardly matters";
     }
 
     private static bool IsHarmedByBursts(LimitFinding found) =>
