@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Readers;
 public sealed class UnreadDataTests : IDisposable
 {
     private const string _resolved = """[{ "start": "2026-03-02 10:00:00", "end": "2026-03-02 10:10:00" }]""";
+    private const string _asRates = "--outage 1800s --writes-are rate --writes-unit MB/s";
 
     private readonly SizeFiles _files = new();
 
@@ -72,6 +73,30 @@ public sealed class UnreadDataTests : IDisposable
         var reply = _files.Outages($$"""[{ "seconds": 5 }, { "relapses": {{relapses}}, "seconds": 600 }]""");
         AssertGives(1202e6, reply);
         Assert.True(isNamed == reply.Errors.Contains("not read: \"relapses\"", StringComparison.Ordinal), $"{reply}");
+    }
+
+    [Theory]
+    [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800, 1700002700], "Values": [6, 6, null, 900] }""")]
+    [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800], "Values": [6, 6, 6, 900] }""")]
+    [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800, 1700002700], "Values": [6, 6, 6] }""")]
+    [InlineData("""{ "metric": {}, "values": [[1700000000, "6"], [1700000900, "6"], null, [1700002700, "900"]] }""")]
+    public void A_series_with_an_incomplete_sample_is_refused(string series)
+    {
+        var reply = _files.Writes($"[{series}]", _asRates);
+        Assert.Equal(ExitCode.Usage, reply.ExitCode);
+        MessageAssert.Names(reply.Errors, "lacks its time or its number");
+    }
+
+    [Theory]
+    [InlineData("""[{ "Code": "ArithmeticError" }]""", true)]
+    [InlineData("[]", false)]
+    public void A_list_after_the_samples_of_a_series_is_named(string messages, bool isNamed)
+    {
+        var reply = _files.Writes(
+            $$"""[{ "Timestamps": [1700000000, 1700000900, 1700001800], "Values": [6, 6, 6], "Id": "a", "Messages": {{messages}} }]""",
+            _asRates);
+        AssertGives(10_806e6, reply);
+        Assert.True(isNamed == reply.Errors.Contains("not read: \"Messages\".", StringComparison.Ordinal), $"{reply}");
     }
 
     [Theory]

@@ -188,7 +188,7 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
 
         if (!_isInSeries)
         {
-            tokens.SkipTo(_recordDepth);
+            EndSeries();
             return false;
         }
 
@@ -197,6 +197,24 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
         Set(_valueColumn, tokens.Depth > depth && tokens.MoveNext() ? tokens.Text : []);
         tokens.SkipTo(depth);
         return true;
+    }
+
+    /// <summary>Checks that no sample is left, and notes the lists in the rest of the record.</summary>
+    private void EndSeries()
+    {
+        if (tokens.Kind != JsonTokenType.EndArray || _timestamps.Count > 0)
+        {
+            throw new LogException(tokens.LineNumber, "a sample of this series lacks its time or its number; export it again");
+        }
+
+        while (tokens.MoveNext() && tokens.Depth > _recordDepth)
+        {
+            var key = tokens.Text.ToString();
+            if (tokens.Kind == JsonTokenType.PropertyName && tokens.MoveNext() && tokens.Kind == JsonTokenType.StartArray)
+            {
+                ReadCell(key);
+            }
+        }
     }
 
     private void Set(int column, ReadOnlySpan<char> text)
