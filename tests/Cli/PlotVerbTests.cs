@@ -114,6 +114,16 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     }
 
     [Fact]
+    public void The_default_file_replaces_an_earlier_plot_but_keeps_a_users_picture()
+    {
+        StoredFolder.CopyFiles(sweep.Root, _folder["out"]);
+        File.WriteAllText(_folder["out/plot.png"], "mine");
+        MessageAssert.Names(TestCli.Expect(ExitCode.Done, "plot", _folder["out"]).Errors, "plot.png.kept-1");
+        TestCli.Expect(ExitCode.Done, "plot", _folder["out"], "--title", "Another");
+        Assert.Equal(["mine"], Directory.GetFiles(_folder["out"], "*.kept-*").Select(File.ReadAllText));
+    }
+
+    [Fact]
     public void One_shard_is_plotted_as_unfinished_and_a_folder_without_rows_is_refused()
     {
         RunTwoParts("--shard", "1/2");

@@ -55,10 +55,9 @@ internal sealed class PlotVerb : Verb
                 Title = call.GetValue(title),
             };
             var layout = new ResultsLayout(call.GetRequiredValue(folder));
-            var path = call.GetValue(picture) ?? Path.Combine(layout.Root, _defaultFile);
             return InParallel.Within(
                 SweepArguments.OrAllProcessors(call.GetValue(threads)),
-                () => Plot(layout, request, path, call.GetValue(size), call.GetValue(csv), streams));
+                () => Plot(layout, request, call.GetValue(picture), call.GetValue(size), call.GetValue(csv), streams));
         });
         return command;
     }
@@ -67,7 +66,7 @@ internal sealed class PlotVerb : Verb
         ? StoredSweep.RunAgainHint("That file is damaged. Remove it", "run the sweep")
         : StoredSweep.Hint(failure, Name);
 
-    private static int Plot(ResultsLayout layout, PlotRequest request, string picture, PlotSize? size, string? csv, Streams streams)
+    private static int Plot(ResultsLayout layout, PlotRequest request, string? picture, PlotSize? size, string? csv, Streams streams)
     {
         var sweep = StoredSweep.Look(layout, streams, CancellationToken.None);
         if (sweep.Audit.FinishedRows == 0)
@@ -75,12 +74,22 @@ internal sealed class PlotVerb : Verb
             throw new UsageException($"The sweep in {layout.Root} has no rows to plot. {sweep.ResumeHint}");
         }
 
+        AnswerFolder.Reserve(picture is null ? layout.Root : null, _defaultFile);
         OutputFile.Require(picture);
         OutputFile.Require(csv);
         var counts = ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
             PlotCounts.Of(layout, sweep.Config, sweep.Audit, request, progress, CancellationToken.None));
         streams.Give(PlotText.Footer(counts));
-        OutputFile.Write(picture, PlotFigure.Of(counts, size).ToFile(ExtensionOf(picture)), streams);
+        var content = PlotFigure.Of(counts, size).ToFile(ExtensionOf(picture ?? _defaultFile));
+        if (picture is null)
+        {
+            new AnswerFolder(layout.Root, streams).Write(_defaultFile, content);
+        }
+        else
+        {
+            OutputFile.Write(picture, content, streams);
+        }
+
         if (csv is not null)
         {
             OutputFile.WriteText(csv, writer => PlotText.WriteCsv(counts, writer), streams);
