@@ -130,7 +130,8 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
             return $"If nothing limits the WAL, an absent replica fills {Space} in {time}.";
         }
 
-        var holds = $"{DisplayText.Capital(Space)} holds {time} of writes.";
+        var shared = MaxWalBytes > _gibibyte ? $" Checkpoints may need {MaxWalText} of that space." : "";
+        var holds = $"{DisplayText.Capital(Space)} holds {time} of writes.{shared}";
         if (system.SlotSetting is null || advice.Trials.Cluster.Settings.SlotLimit is not null)
         {
             return holds;

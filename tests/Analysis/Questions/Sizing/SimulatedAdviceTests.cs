@@ -46,9 +46,9 @@ public sealed class SimulatedAdviceTests
 
     [Theory]
     [InlineData("", "= 76032MB", "max_wal_size of 1GB, the default (a guess: --max-wal-size).")]
-    [InlineData(" --max-wal-size 60GB", "= 30720MB", "max_wal_size of 60GB.")]
-    public void The_ceiling_leaves_room_for_max_wal_size(string option, string ceiling, string assumption) =>
-        MessageAssert.Names(Answer($"{_slots} --write-rate 1MB/s{option}"), ceiling, assumption);
+    [InlineData(" --max-wal-size 60GB", "= 30720MB", "max_wal_size of 60GB.", "Checkpoints may need 60GB")]
+    public void The_ceiling_leaves_room_for_max_wal_size(string option, params string[] facts) =>
+        MessageAssert.Names(Answer($"{_slots} --write-rate 1MB/s{option}"), facts);
 
     [Fact]
     public void A_log_of_checkpoints_raises_the_guess_of_max_wal_size()
