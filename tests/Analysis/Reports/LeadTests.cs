@@ -16,13 +16,16 @@ public sealed class LeadTests
         "V2 recovers every replica, and V1.5 none: V1.5 keeps trying the old address.")]
     [InlineData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V2 blocks writes for over a minute in no scenario, and V1.5 in all: its WAL device fills up.")]
+        "V2 never blocks writes for over a minute, but V1.5 does in every scenario: its WAL device fills up.")]
     [InlineData(
         """ "retention_bytes": "4GiB" """, """ "outage": "10min" """,
         "V2 avoids a rebuild in every scenario, and V1.5 in none: V1.5 has dropped the missed WAL.")]
     [InlineData(
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
         "V1.5 recovers every replica, and V2 none: V2 refuses copies that cannot fit.", "Is the outcome explicit? 0 % 100 %")]
+    [InlineData(
+        """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
+        "V1.5 avoids a rebuild in every scenario, and V2 in none: V2 notices that payloads are lost.")]
     [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V1.5 and V2 hardly differ", "V2 is safer")]
     public void The_first_sentence_has_both_numbers_and_the_cause(string parameters, string weather, params string[] facts)
     {

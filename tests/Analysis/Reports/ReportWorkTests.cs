@@ -112,17 +112,18 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
-    public void A_long_simulation_is_named_while_it_runs()
+    public void A_long_simulation_is_named_with_its_progress_while_it_runs()
     {
         using var errors = new StringWriter();
         var (saved, streams) = (new SavedTrials(), new Streams(TextWriter.Null, TextWriter.Synchronized(errors), false, false, 80, true));
+        saved.NoteProgress("the safety test", 0.4);
         bool HasSaid() => errors.GetStringBuilder().Length > 0;
         using (ProgressDisplay.SayWhileWaiting(streams, () => saved.Running, TimeSpan.FromMilliseconds(20)))
         {
             saved.Of("the safety test", SmallSweep.Config(1), $"", _ => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)), _ => 0);
         }
 
-        Assert.Contains("simulating the safety test", errors.ToString(), StringComparison.Ordinal);
+        Assert.Contains("simulating the safety test (40 %)", errors.ToString(), StringComparison.Ordinal);
         Assert.Empty(saved.Running);
     }
 

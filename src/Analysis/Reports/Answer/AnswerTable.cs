@@ -17,6 +17,9 @@ internal static class AnswerTable
         var (lost, lostHeading) = findings.Summary.TellsSafety
             ? (Measure.Lost, "· lost in this sweep")
             : (Measure.LostInTest, "· lost in random failovers");
+
+        // If primaries fail, the time without one counts too.
+        var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
         var strands = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
         var corner = findings.Config.Durability.Modes is [var only] ? $"Under {Spelling.Of(only)}" : "All modes together";
         var rows = new TableColumns<ProtocolVersion>
@@ -38,7 +41,7 @@ internal static class AnswerTable
             { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
             { "catchup_s", "A catch-up takes, median", version => Time(findings.RecoveriesOf(version).CatchupS) },
             { "rebuild_s", "A rebuild takes, median", version => Time(findings.RecoveriesOf(version).RebuildS) },
-            { "blocked_long", "Writes blocked over a minute", version => Percent(Harm.BlockedWrites.ShareOf(findings, version)) },
+            { "blocked_long", blockedHeading, version => Percent(Harm.BlockedWrites.ShareOf(findings, version)) },
         };
 
         var costs = Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []);

@@ -75,6 +75,7 @@ internal static class Harms
     {
         Cause.NotRetained => "it has dropped the missed WAL",
         Cause.HistoryLostMidway => "it drops WAL during the replay",
+        Cause.PayloadLost => "it notices that payloads are lost",
         Cause.StaleAddress => "it keeps trying the old address",
         Cause.DegradedExcluded => "it never tries a replay",
         Cause.CopyingFaster => "it copies where that is faster",

@@ -72,6 +72,8 @@ internal sealed record Lead(string Sentence, string Remedy = "")
         {
             Harm.LostWrites => In("loses writes", low, high),
             Harm.NotRecovered => $"recovers {Long(1 - low, "replica")}, and {worse.Label} {(high < 1 ? "only " : "")}{Short(1 - high)}",
+            Harm.BlockedWrites when low == 0 =>
+                $"never blocks writes for over a minute, but {worse.Label} does in {Long(high, "scenario")}",
             Harm.BlockedWrites => In("blocks writes for over a minute", low, high),
             _ => In("avoids a rebuild", 1 - low, 1 - high),
         };

@@ -60,6 +60,7 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         }
 
         const string Share = @"(every|all|none|no|[<>]?[\d.]+ %)";
+        lead = Regex.Replace(lead, $"never (blocks .+?), but (.+?) does in {Share} (of )?scenarios?", "$1 in no scenario, and $2 in $3");
         var parts = Regex.Match(lead, $"^(.+?) (loses|recovers|blocks|avoids) .*?{Share} .*, and (.+?) (?:in |only )?{Share}(:|$)").Groups;
         foreach (var (label, text) in new[] { (parts[1].Value, parts[3].Value), (parts[4].Value, parts[5].Value) })
         {
