@@ -15,6 +15,7 @@ internal static partial class MutantTable
         OfLaws("limits-precede-blocking", "Simulator.Ties.cs", "!Blocked && HeadRatePerS > 0", "!Blocked && HeadRatePerS < 0"),
         OfLaws("limits-precede-slowing", "Simulator.Ties.cs", "? EventKind.WalSlow :", "? EventKind.None :"),
         OfLaws("limits-precede-a-full-device", "Simulator.Ties.cs", " || (!Reserves && limit == _s.CapacityEntries)", ""),
+        OfLaws("stale-primaries-overfill", "Simulator.StalePrimary.cs", ": _s.UncommittedEntries;", ": _s.Parameters.InflightEntries;"),
         new("amended-gives-replicas-up", "AmendedRules.cs", "=> ProtocolV23.GivesUpReplicas", "=> !ProtocolV23.GivesUpReplicas")
         {
             Tests = ["WalSweep.Tests.Analysis.Checking.SetbacksTests"],

@@ -63,6 +63,29 @@ public class WalDeviceTests
         Assert.Equal(10 * (1 - (1023.0 / 1024 * 2 / 3)), outcome.BlockedS, tolerance: 1e-9);
     }
 
+    /// <summary>
+    /// A replaced primary takes writes until its device is full, or until 1,024 are in flight. Each entry that it did not take adds one to
+    /// its backlog. Its successor retains too little WAL to fill any of these devices.
+    /// </summary>
+    [Theory]
+    [InlineData(500, 524)]
+    [InlineData(1023, 1)]
+    [InlineData(1025, 0)]
+    public void A_stale_primary_takes_no_more_writes_than_its_device_holds(int entries, int notTaken)
+    {
+        static double Backlog(int entries) => new TestScenario(
+            new ScenarioParameters
+            {
+                StaleClientShare = 0.5,
+                CheckpointWindowBytes = 100 * 4096,
+                SnapshotLagBytes = 100 * 4096,
+                RetentionBytes = 100 * 4096,
+                WalCapacityBytes = entries * 4096,
+            },
+            [new(1, FaultKind.IsolationStart, 0), new(600, FaultKind.IsolationEnd, 0)]).Run(ProtocolVersion.V15).BacklogEntries;
+        Assert.Equal(notTaken, Backlog(entries) - Backlog(100_000));
+    }
+
     private static TestScenario Spike(int entries) => new(
         new ScenarioParameters
         {
