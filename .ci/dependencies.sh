@@ -7,7 +7,7 @@ in_ci() {
   esac
 }
 
-# Says that a check did not run. .ci/run repeats these lines in its summary.
+# Says that a check did not run. The summary repeats these lines.
 skipped() { echo "Skipped: $1" | tee -a "${WALSWEEP_SKIPPED:-/dev/null}"; }
 
 # Usage: provide NAME ARGUMENT... In CI, runs apt-get install with the arguments. Elsewhere, or if that fails, it
@@ -22,5 +22,28 @@ provide() {
     if "${apt[@]}" update && "${apt[@]}" install -y "$@"; then return; fi
   fi
   echo "Missing: $name. On Debian: sudo apt-get install $*"
+  return 1
+}
+
+have() { command -v "$@" >/dev/null; }
+
+# The programs that some tests need: for the Parquet readers from npm, the report in a browser, cluster/parallel.sh and the notebook.
+provide_for_tests() {
+  local missing=() name
+  have npm || provide Node.js nodejs npm || missing+=(Node.js)
+  have chromium || have chromium-browser || have google-chrome || provide Chromium chromium || missing+=(Chromium)
+  have parallel || provide 'GNU parallel' --no-install-recommends parallel || missing+=('GNU parallel')
+  provide_python || missing+=('Python with DuckDB and Matplotlib')
+
+  # CI must not pass with fewer checks just because an install failed.
+  if in_ci && [ ${#missing[@]} -gt 0 ]; then return 1; fi
+  for name in "${missing[@]}"; do skipped "the tests that need $name."; done
+}
+
+provide_python() {
+  export PATH="$PWD/obj/python/bin:$PATH"
+  if python3 -c 'import duckdb, matplotlib' 2>/dev/null; then return; fi
+  if in_ci && have micromamba && micromamba create -y -q -p "$PWD/obj/python" -c conda-forge python-duckdb matplotlib-base; then return; fi
+  echo 'Missing: Python with DuckDB and Matplotlib. To get the packages: pip install duckdb matplotlib'
   return 1
 }

@@ -21,11 +21,11 @@ jobs:
   linux:
     name: Checks on Linux
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The package version includes the number of commits, and .ci/earlier needs old ones.
+          fetch-depth: 0 # The package version includes the number of commits.
           persist-credentials: false
       - uses: actions/setup-dotnet@v5
         with:
@@ -36,7 +36,6 @@ jobs:
       # .ci/run would get these with micromamba, which the runner does not have.
       - name: Install Ruff and the notebook's packages
         run: python3 -m pip install -r .ci/requirements.txt duckdb matplotlib
-      # It lists in the job's summary what it skipped. Here that includes Slurm, ARM64 and Windows.
       - run: .ci/run
 
   regression:

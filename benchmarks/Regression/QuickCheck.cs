@@ -28,7 +28,7 @@ internal static class QuickCheck
     /// <summary>A probe is warm when compiling takes less than this share of its time.</summary>
     private const double _warmShare = 0.2;
 
-    /// <summary>Leaves the rest of three minutes for the last pair, and for building the check itself.</summary>
+    /// <summary>After this time, a row in doubt gets only the pairs that could prove a slowdown.</summary>
     private static readonly TimeSpan _lastStart = TimeSpan.FromSeconds(130);
 
     /// <summary>Runs it.</summary>

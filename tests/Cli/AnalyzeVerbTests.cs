@@ -5,10 +5,10 @@ using static WalSweep.Tests.TestCli;
 
 namespace WalSweep.Tests.Cli;
 
+[Heavy]
 public sealed class AnalyzeVerbTests
 {
     [Fact]
-    [Heavy]
     public void Analyze_prints_the_same_tables_in_every_format_and_from_the_rows()
     {
         using var folder = new TemporaryFolder();
@@ -37,7 +37,6 @@ public sealed class AnalyzeVerbTests
     }
 
     [Fact]
-    [Heavy]
     public void The_table_option_lists_the_tables_or_prints_only_the_named_one()
     {
         using var folder = new TemporaryFolder();

@@ -5,10 +5,10 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Cli;
 
 /// <summary><c>check</c>: its files, exit codes and refusals.</summary>
+[Heavy]
 public sealed class CheckVerbTests
 {
     [Fact]
-    [Heavy]
     public void Any_thread_count_gives_the_same_answer()
     {
         string[] answers =
@@ -97,7 +97,6 @@ public sealed class CheckVerbTests
         Assert.All(TestCli.RunAt(width, "check", "--faults", "2").Output.Split('\n'), line => Assert.InRange(line.Length, 0, width));
 
     [Fact]
-    [Heavy]
     public void Progress_comes_with_an_estimate_that_is_near_the_truth()
     {
         var (plan, progress) = (CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [])), new LastProgress());
@@ -108,7 +107,6 @@ public sealed class CheckVerbTests
     }
 
     [Fact]
-    [Heavy]
     public void An_interrupted_search_reports_the_length_that_it_finished()
     {
         var plan = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));

@@ -20,7 +20,7 @@ public sealed class ConcurrentReportTests : IDisposable
         string config = ConfigFiles.Stormy(_folder, 3000);
         Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-slides", config, "--out", _folder["out"]).ExitCode);
         var expected = TemporaryFolder.HashesOf(_folder["out"]);
-        for (int round = 0; round < (LongTier.IsOn ? 10 : 2); round++)
+        for (int round = 0; round < (TestSample.IsLong ? 10 : 2); round++)
         {
             foreach (string path in Directory.EnumerateFiles(Layout.ReportFolder).Concat(Directory.EnumerateFiles(Layout.CellsFolder)))
             {

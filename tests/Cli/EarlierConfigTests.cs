@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Cli;
 /// After a shipped config changes, the command that began a sweep still resumes it. Each test has a clone with one config, which it
 /// updates.
 /// </summary>
+[Heavy]
 public sealed class EarlierConfigTests : IDisposable
 {
     private const string Notice = "was started with an earlier version of the night config";
@@ -169,7 +170,6 @@ public sealed class EarlierConfigTests : IDisposable
     }
 
     [PosixFact]
-    [Heavy]
     public void Without_out_a_finished_sweep_is_extended_with_the_config_that_began_it()
     {
         string RunInClone(params string[] options)

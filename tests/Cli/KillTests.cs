@@ -4,9 +4,10 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Cli;
 
 /// <summary>Kills the process at random moments. The resumed sweep must match an uninterrupted one.</summary>
+[Sampled]
 public sealed class KillTests(ITestOutputHelper log)
 {
-    private const int Seed = 20_240_607;
+    private static readonly int Seed = TestSample.Seed + 20_240_607;
     private const int Parts = 24;
     private const int ShortestPartMs = 40;
 
@@ -16,7 +17,7 @@ public sealed class KillTests(ITestOutputHelper log)
 
     [PosixFact]
     [Heavy]
-    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() => KillAndResume(kills: LongTier.IsOn ? 200 : 20);
+    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() => KillAndResume(kills: TestSample.IsLong ? 200 : 20);
 
     private void KillAndResume(int kills)
     {

@@ -7,6 +7,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Cli;
 
 /// <summary>A variant is a version like any other, and has the results of a separate sweep with its settings.</summary>
+[Heavy]
 public sealed class VariantSweepTests : IDisposable
 {
     private const string _tuned = """{ "retention_bytes": { "of": "wal_capacity_bytes", "times": 0.875 }, "retention_time": "none" }""";
@@ -26,7 +27,6 @@ public sealed class VariantSweepTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Settings))]
-    [Heavy]
     public void Its_rows_and_counts_equal_those_of_a_separate_sweep(string version, string settings)
     {
         Run("run", Config(Variant(version, settings)), "--out", _folder["both"], "--no-report", "--check");
@@ -62,7 +62,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void A_mix_is_stored_verified_defined_and_replayed()
     {
         Run("run", Config("\"v1_5\", \"v1_5_built\""), "--out", _folder["out"], "--no-slides");
@@ -92,7 +91,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void A_mix_keeps_the_warnings_of_its_rules()
     {
         const string Mix = """{ "name": "mine", "of": "v2_2", "rules": { "promotion": "established" } }""";
@@ -125,7 +123,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void Threads_and_shards_change_no_byte()
     {
         string config = Config(Variant("v1_5", _tuned));
@@ -154,7 +151,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Theory]
-    [Heavy]
     [InlineData("\"v1_5\", \"v2\", ")]
     [InlineData("\"v1\", ")]
     [InlineData("")]
@@ -178,7 +174,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void Replay_and_diff_take_it_by_name_or_label()
     {
         Run("run", Config(Variant("v1_5", _tuned)), "--out", _folder["out"], "--no-report");
@@ -227,7 +222,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void Why_finds_examples_that_compare_reproduces()
     {
         string answer = Run("why", Config(Variant("v1_5", _tuned)), "V1.5", "rebuilt", "--than", "mine", "--out", _folder["why"]);
@@ -237,7 +231,6 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void Why_writes_the_value_that_was_drawn_for_it()
     {
         string config = Config(Variant("v2", """{ "retention_bytes": { "choice": ["256MiB", "1GiB"] } }"""));

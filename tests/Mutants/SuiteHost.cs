@@ -21,6 +21,9 @@ internal sealed class SuiteHost : AssemblyLoadContext
     {
         // Tests look for committed files from their own folder upwards.
         AppContext.SetData("APP_CONTEXT_BASE_DIRECTORY", Path.GetDirectoryName(tests) + Path.DirectorySeparatorChar);
+
+        // A mutant must be caught on the fixed seeds, not by a night's luck.
+        Environment.SetEnvironmentVariable("WALSWEEP_SEED", "0");
         _resolver = new AssemblyDependencyResolver(tests);
         _engine = engine;
         _tests = LoadFromAssemblyPath(tests);

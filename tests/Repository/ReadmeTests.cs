@@ -72,7 +72,7 @@ public sealed class ReadmeTests
         string[] switches =
             [.. Regex.Matches(Golden.Read("docs/testing.md"), $"`(\\w+)=1 {TestCommand}").Select(match => match.Groups[1].Value)];
         Assert.NotEmpty(switches);
-        string sources = Golden.Read("tests/LongTier.cs") + Golden.Read("tests/Golden.cs");
+        string sources = Golden.Read("tests/TestSample.cs") + Golden.Read("tests/Golden.cs");
         Assert.All(switches, name => Assert.Contains($"\"{name}\"", sources, StringComparison.Ordinal));
     }
 
@@ -95,6 +95,7 @@ public sealed class ReadmeTests
 
     /// <summary>Runs the README's first command into a temporary folder. The README quotes the heading of its report.</summary>
     [Fact]
+    [Heavy]
     public void The_gallery_and_the_quoted_heading_match_the_output_of_the_first_README_command()
     {
         using var folder = new TemporaryFolder();

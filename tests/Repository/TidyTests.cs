@@ -44,6 +44,19 @@ public class TidyTests
             .Where(line => calls.Any(line.Replace("SharedFile.", "", StringComparison.Ordinal).Contains)).Select(line => (file, line))));
     }
 
+    /// <summary>Without the attribute, the nightly run would not find the test, and its full size would never run.</summary>
+    [Fact]
+    public void Tests_whose_sample_changes_at_night_are_marked()
+    {
+        string[] uses = [nameof(TestSample.Size), nameof(TestSample.Seed), nameof(TestSample.IsFull)];
+        AssertNone(
+            from file in SourceFiles()
+            let text = File.ReadAllText(file)
+            where uses.Any(use => text.Contains($"{nameof(TestSample)}.{use}", StringComparison.Ordinal))
+            where !text.Contains("[Sampled]", StringComparison.Ordinal)
+            select file);
+    }
+
     private static bool IsProduct(string file) =>
         file.StartsWith(Golden.PathOf("src") + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 

@@ -70,7 +70,7 @@ public sealed class CostSectionTests
     }
 
     private static ReportTable TableOf(SweepConfig config, SweepAccumulator counts) =>
-        CostSection.Build(new SweepFindings(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts))
+        CostSection.Build(SimulatedFindings.In(counts, config, config.Count, hasFailover: false))
             .Tables.Single();
 
     private static void AssertNumbers(ReportTable table, string quantity, string protocol, double countedIn, double[] numbers)

@@ -37,7 +37,7 @@ public sealed class MapSectionTests
         var counts = SweepTally.CountsOf(config);
         counts.Add(new double[config.Specs.Varied.Count], 1, Durability.SyncQuorum,
             [new RegionRow(1, 1, Ending.Completed, RecoveryPath.Catchup, true, false, 5).Outcome]);
-        var findings = new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: false), counts);
+        var findings = SimulatedFindings.In(counts, config, 1, hasFailover: false);
         MessageAssert.InOrder(RegionSection.Build(findings).Missing?.Lack, regions);
         MessageAssert.InOrder(PlaneSection.Build(findings).Missing?.Lack, plane);
     }
@@ -98,6 +98,6 @@ public sealed class MapSectionTests
             counts.Add(varied, weather.FirstOutageS, parameters.Durability, outcomes);
         }
 
-        return new SweepFindings(config, config.Count, counts.Summarize(config.Protocols, hasFailover: false), counts);
+        return SimulatedFindings.In(counts, config, config.Count, hasFailover: false);
     }
 }

@@ -60,7 +60,7 @@ public sealed partial class MissingDataTests
         var counts = SweepTally.CountsOf(config);
         var stalled = new RegionRow(1, 1, Ending.Stalled, RecoveryPath.None, false, false, double.NaN).Outcome;
         counts.Add([], 1, Durability.SyncQuorum, [stalled, stalled]);
-        var section = RecoverySection.Build(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        var section = RecoverySection.Build(SimulatedFindings.In(counts, config, 1, hasFailover: false));
         MessageAssert.InOrder(section.Missing?.Sentence, "nothing recovers", "walsweep run configs/regions.json");
         Assert.Empty(section.Figures);
         Assert.Empty(section.Tables);
@@ -69,7 +69,7 @@ public sealed partial class MissingDataTests
         counts.Add(
             [], 1, Durability.SyncQuorum, [stalled, new RegionRow(1, 1, Ending.Completed, RecoveryPath.Catchup, true, false, 5).Outcome]);
         Assert.Null(
-            RecoverySection.Build(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: false), counts)).Missing);
+            RecoverySection.Build(SimulatedFindings.In(counts, config, 2, hasFailover: false)).Missing);
     }
 
     /// <summary>The suggested sweep must have a map by retention for all three generations, and V2.3.</summary>

@@ -47,7 +47,7 @@ public sealed partial class OpeningTests
                 [_byAccident.Outcome, (bytes < 1 << 30 && index % 2 == 0 ? _byRule : _caughtUp).Outcome]);
         }
 
-        var opening = SweepAnswer.Of(new SweepFindings(config, 8_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        var opening = SweepAnswer.Of(SimulatedFindings.In(counts, config, 8_000, hasFailover: false));
         MessageAssert.InOrder(opening.Headline, "V2 is safer than V1");
         MessageAssert.InOrder(TextOf(opening.SmallTables[0]), "16 MiB – 32 MiB 100 % 50 %", "2 GiB – 4 GiB 100 % 100 %");
     }

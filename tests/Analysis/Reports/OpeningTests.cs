@@ -127,7 +127,7 @@ public sealed partial class OpeningTests
                 [(index < rebuilt ? _byAccident : _stalled).Outcome with { Reason = Cause.ReservationRefused }]);
         }
 
-        var section = CauseSection.Build(new SweepFindings(config, 1_000, counts.Summarize(config.Protocols, hasFailover: false), counts));
+        var section = CauseSection.Build(SimulatedFindings.In(counts, config, 1_000, hasFailover: false));
         Assert.StartsWith("Why V2 does not recover: ", Assert.Single(section.Paragraphs), StringComparison.Ordinal);
     }
 
@@ -163,7 +163,7 @@ public sealed partial class OpeningTests
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
-        var opening = SweepAnswer.Of(new SweepFindings(config, 2, counts.Summarize(config.Protocols, hasFailover: true), counts));
+        var opening = SweepAnswer.Of(SimulatedFindings.In(counts, config, 2, hasFailover: true));
         MessageAssert.InOrder(opening.Warnings[0], "is for sync_all", "Under best_effort, every version can lose writes");
         Assert.Equal("none in 1", Cell(opening, "v2", "losses").Text);
     }
@@ -175,7 +175,7 @@ public sealed partial class OpeningTests
         var config = Configs.With("\"protocols\": [\"v2\"], \"durability\": {\"choice\": [\"best_effort\", \"sync_all\"]}");
         var counts = SweepTally.CountsOf(config);
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
-        var opening = SweepAnswer.Of(new SweepFindings(config, 1, counts.Summarize(config.Protocols, hasFailover: true), counts));
+        var opening = SweepAnswer.Of(SimulatedFindings.In(counts, config, 1, hasFailover: true));
         Assert.DoesNotContain("sync_all", string.Concat(opening.Lines(100, isTerminal: false)), StringComparison.Ordinal);
         Assert.Equal("100\u00a0%", Cell(opening, "v2", "losses").Text);
     }
@@ -198,7 +198,7 @@ public sealed partial class OpeningTests
         }
 
         Assert.Collection(
-            CauseSection.Build(new SweepFindings(config, 200, counts.Summarize(config.Protocols, hasFailover: false), counts)).Paragraphs,
+            CauseSection.Build(SimulatedFindings.In(counts, config, 200, hasFailover: false)).Paragraphs,
             older => MessageAssert.InOrder(older, "V1.5", "by accident", "old address", "100 %"),
             newer =>
             {
@@ -232,7 +232,7 @@ public sealed partial class OpeningTests
             counts.Add([500.0], 5, Durability.SyncQuorum, [_caughtUp.Outcome, _caughtUp.Outcome]);
         }
 
-        var section = ReportSections.Build(new SweepFindings(config, 200, counts.Summarize(config.Protocols, hasFailover: false), counts))
+        var section = ReportSections.Build(SimulatedFindings.In(counts, config, 200, hasFailover: false))
             .Single(section => section.Id == "pairs");
         MessageAssert.InOrder(Assert.Single(section.Paragraphs), "No clear difference");
         Assert.Empty(section.Figures);
@@ -299,6 +299,6 @@ public sealed partial class OpeningTests
             count++;
         }
 
-        return new SweepFindings(config, count, accumulator.Summarize(config.Protocols, hasFailover), accumulator);
+        return SimulatedFindings.In(accumulator, config, count, hasFailover);
     }
 }

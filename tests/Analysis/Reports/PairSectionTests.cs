@@ -312,7 +312,7 @@ public sealed class PairSectionTests
             counts.Add(varied, weather.FirstOutageS, mode.Of(varied), outcomes);
         }
 
-        return new SweepFindings(config, config.Count, counts.Summarize(config.Protocols, hasFailover: true), counts);
+        return SimulatedFindings.In(counts, config, config.Count, hasFailover: true);
     }
 
     private static int IndexOf(string version, SweepConfig? config = null) =>

@@ -6,10 +6,10 @@ using static WalSweep.Tests.TestCli;
 namespace WalSweep.Tests.Analysis.Reports;
 
 /// <summary>The page's commands for reproducing it must work as described.</summary>
+[Heavy]
 public sealed class ReproduceSectionTests
 {
     [Fact]
-    [Heavy]
     public void The_figure_option_prints_each_figure_by_name()
     {
         using var folder = new TemporaryFolder();
@@ -40,7 +40,6 @@ public sealed class ReproduceSectionTests
     }
 
     [Fact]
-    [Heavy]
     public void An_unknown_figure_is_rejected_with_the_list_of_known_ones()
     {
         using var folder = new TemporaryFolder();
@@ -56,7 +55,6 @@ public sealed class ReproduceSectionTests
     }
 
     [Fact]
-    [Heavy]
     public void A_figure_of_an_unfinished_sweep_says_how_many_scenarios_it_covers()
     {
         using var folder = new TemporaryFolder();

@@ -65,7 +65,7 @@ public sealed class SafetySectionTests
             }
         }
 
-        var findings = new SweepFindings(config, Trials, counts.Summarize(config.Protocols, hasFailover: true), counts);
+        var findings = SimulatedFindings.In(counts, config, Trials, hasFailover: true);
         var table = TableOf(findings);
         string[] shown = ["sync_quorum", "V2", "330,000", "0", "0\u00a0%", "0.0011\u00a0%", "1", "0.00030\u00a0%", "0.0017\u00a0%"];
         Assert.Equal(shown, table.ShownColumns().Select(column => table.Rows.Single().Cells[column].Text));

@@ -5,6 +5,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Reports;
 
 /// <summary>The report of a sweep in which no primary fails tests safety itself.</summary>
+[Heavy]
 public sealed class SafetyTestTests : IDisposable
 {
     private const string _bothFail =
@@ -15,7 +16,6 @@ public sealed class SafetyTestTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [Heavy]
     [InlineData("\"sync_quorum\"")]
     [InlineData("""{ "choice": ["best_effort", "sync_all", "sync_quorum"] }""")]
     public void Its_figures_equal_a_recount_from_the_rows_of_its_own_sweep(string durability)
@@ -92,7 +92,6 @@ public sealed class SafetyTestTests : IDisposable
         Assert.Contains("none in 2,000", Run("""  "parameters": { "horizon": "1min" }""").Output, StringComparison.Ordinal);
 
     [Theory]
-    [Heavy]
     [InlineData("""  "parameters": { "event_budget": 20 }""")]
     [InlineData("""  "protocols": ["v1_5", { "name": "x", "of": "v2", "parameters": { "horizon": "3700s", "event_budget": 20 } }]""")]
     public void Limits_that_would_cut_its_trials_short_are_lifted(string limits)
@@ -122,7 +121,6 @@ public sealed class SafetyTestTests : IDisposable
         "V2 is safer than leased");
 
     [Fact]
-    [Heavy]
     public void Its_own_sweep_opens_with_what_the_versions_lose()
     {
         Run($"\"weather\": {{ {_bothFail} }}");
@@ -145,7 +143,6 @@ public sealed class SafetyTestTests : IDisposable
 
     /// <summary>The expected shares come from separate sweeps for each version's settings, before there were variants.</summary>
     [Fact]
-    [Heavy]
     public void One_run_gives_the_fair_comparison()
     {
         const string Device = """parameters.wal_capacity_bytes={"log_uniform": ["20GiB", "256GiB"]}""";

@@ -8,7 +8,7 @@ public class CatchupTests(ITestOutputHelper output)
     private const int _seed = 271828;
     private const int _points = 24;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     [Fact]
     public void Mean_chase_time_is_the_backlog_divided_by_the_rate_difference()

@@ -10,7 +10,7 @@ public class CycleTests(ITestOutputHelper output)
     private const int _seed = 141421;
     private const int _bins = 8;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     /// <summary>The sampler draws the control plane's phase. V1's order comes at the first cycle after the heartbeat.</summary>
     [Fact]

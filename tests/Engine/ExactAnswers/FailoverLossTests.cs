@@ -8,7 +8,7 @@ public class FailoverLossTests(ITestOutputHelper output)
     private const int _seed = 602214;
     private const int _points = 24;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     /// <summary>
     /// Under best_effort a write is acknowledged after the primary's fsync, but reaches the replica after the latency. The loss is d =

@@ -8,7 +8,7 @@ public class LossAndRebuildTests(ITestOutputHelper output)
     private const int _seed = 161803;
     private const int _points = 24;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     /// <summary>
     /// During a burst of random length, the head outruns the replay by w2 − c. History is lost exactly when the lag exceeds R before

@@ -9,7 +9,7 @@ public class RenewalTests(ITestOutputHelper output)
 {
     private const int _seed = 577215;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     /// <summary>
     /// The gap between the outages is exponential with rate λ and drawn by the sampler, and so is the first outage T: P(no second outage

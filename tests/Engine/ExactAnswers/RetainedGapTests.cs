@@ -10,7 +10,7 @@ public class RetainedGapTests(ITestOutputHelper output)
     private const int _seed = 90210;
     private const int _points = 24;
 
-    private static int Trials => LongTier.IsOn ? 200_000 : 10_000;
+    private static int Trials => TestSample.IsLong ? 200_000 : 10_000;
 
     /// <summary>P(retained) = F(R/w − delays), including the delays of detection and probing.</summary>
     [Fact]

@@ -3,6 +3,7 @@ using System.Reflection;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Run rejects arguments that are unsafe or would give a wrong outcome, and names the cause. It accepts the rest.</summary>
+[Sampled]
 public class RunArgumentTests
 {
     private const double _infinity = double.PositiveInfinity;
@@ -149,8 +150,8 @@ public class RunArgumentTests
     public void Extreme_values_are_rejected_or_simulated_without_a_crash()
     {
         double[] extremes = [0, -0.0, double.Epsilon, 1e-9, 1, 1e18, double.MaxValue, _infinity];
-        var (random, scenarios, state) = (new Random(1), new RandomFailovers(1), new TrialState());
-        var (count, simulated) = (LongTier.IsOn ? 1_000_000 : 10_000, 0);
+        var (random, scenarios, state) = (new Random(1), new RandomFailovers(TestSample.Seed + 1), new TrialState());
+        var (count, simulated) = (TestSample.IsLong ? 1_000_000 : 10_000, 0);
         for (var index = 0; index < count; index++)
         {
             var drawn = scenarios.Next();

@@ -4,13 +4,14 @@ namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>Faults after the end of a trial, or of a recovery, do not change what was measured before.</summary>
 [Heavy]
+[Sampled]
 public class EndTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261204;
+    private static readonly int _seed = TestSample.Seed + 20261204;
 
     /// <summary>Trials in which primaries are lost take longer.</summary>
     private static int ScenariosOf(ScenarioFamily family) =>
-        (LongTier.IsOn ? 500_000 : 10_000) / (family == ScenarioFamily.Replicas ? 1 : 2);
+        (TestSample.IsLong ? 500_000 : 10_000) / (family == ScenarioFamily.Replicas ? 1 : 2);
 
     /// <summary>A trial that ran out of time or events never reaches a later fault.</summary>
     [Theory]

@@ -64,7 +64,7 @@ public sealed class EqualSettingsTests
     private static IEnumerable<string> DecidedByRounding(bool isUncorrected)
     {
         ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V15, ProtocolVersion.V22];
-        for (var seed = 0; seed < (LongTier.IsOn ? 100_000 : 6_000); seed++)
+        for (var seed = 0; seed < (TestSample.IsLong ? 100_000 : 6_000); seed++)
         {
             var (scenario, version) = (Draw(seed, isUncorrected), versions[seed % versions.Length]);
             var (one, other) = (Decisions(scenario.Run(version)), Decisions(Slower(scenario, 1 + 1e-11).Run(version)));

@@ -4,11 +4,12 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>How outcomes change with the faults and the retention.</summary>
+[Sampled]
 public class FaultTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261205;
+    private static readonly int _seed = TestSample.Seed + 20261205;
 
-    private static int Scenarios => LongTier.IsOn ? 500_000 : 20_000;
+    private static int Scenarios => TestSample.IsLong ? 500_000 : 20_000;
 
     [Fact]
     [Heavy]

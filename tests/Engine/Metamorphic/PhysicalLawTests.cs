@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>Laws that hold whatever the model's text says. <see cref="InvariantObserver"/> checks three of them after each event.</summary>
+[Sampled]
 public sealed class PhysicalLawTests
 {
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
@@ -73,8 +74,8 @@ public sealed class PhysicalLawTests
 
     private static IEnumerable<(int Index, ProtocolVersion Version, TestScenario Scenario)> Trials(ScenarioFamily family)
     {
-        var (draw, random) = (family.Drawing(seed: 61), new Random(61));
+        var (draw, random) = (family.Drawing(TestSample.Seed + 61), new Random(61));
         ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
-        return Enumerable.Range(0, LongTier.IsOn ? 100_000 : 3_000).Select(index => (index, versions[random.Next(5)], draw()));
+        return Enumerable.Range(0, TestSample.IsLong ? 100_000 : 3_000).Select(index => (index, versions[random.Next(5)], draw()));
     }
 }

@@ -4,9 +4,10 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>A row depends only on its scenario and protocol, not on what the worker ran before.</summary>
+[Sampled]
 public class RowIndependenceTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261206;
+    private static readonly int _seed = TestSample.Seed + 20261206;
     private const int _rows = 600;
 
     /// <summary>Mixes trials with and without failovers.</summary>
@@ -18,7 +19,7 @@ public class RowIndependenceTests(ITestOutputHelper output)
         var scenarios = Enum.GetValues<ScenarioFamily>().SelectMany(family =>
         {
             var next = family.Drawing(_seed);
-            return Enumerable.Range(0, LongTier.IsOn ? 50_000 : 2_000).Select(_ => next());
+            return Enumerable.Range(0, TestSample.IsLong ? 50_000 : 2_000).Select(_ => next());
         }).ToArray();
         var trials =
             scenarios.SelectMany(scenario => ProtocolVersion.All.Select(version => (Scenario: scenario, Version: version))).ToArray();

@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, in the drawn scenarios with most crashes turned into disk losses.</summary>
+[Sampled]
 public sealed class DiskLossAgreementTests
 {
     public static TheoryData<string> Versions => [.. ProtocolVersion.All.Select(version => version.Name)];
@@ -12,9 +13,10 @@ public sealed class DiskLossAgreementTests
     {
         var version = ProtocolVersion.Find(name)!;
         var paces = name is "v2_2" or "v2_3";
-        var wanted = (LongTier.IsOn ? 10 : 1) * (ProtocolVersion.Generations.Contains(version) || paces ? 2_000 : 400);
+        var wanted =
+            TestSample.Size(small: 200, full: 400, longest: 4_000) * (ProtocolVersion.Generations.Contains(version) || paces ? 5 : 1);
         var words = new HashSet<string>();
-        for (var (seed, compared) = (0UL, 0); compared < wanted; seed++)
+        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < wanted; seed++)
         {
             if (Draw(seed, version) is not { } scenario || scenario.RunNaively(version) is not { Outcome: { } naive } result)
             {

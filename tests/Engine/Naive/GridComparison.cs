@@ -9,6 +9,7 @@ namespace WalSweep.Tests.Engine.Naive;
 internal sealed class GridComparison
 {
     private const int _shownDifferences = 3;
+    private const int _scenariosPerBatch = 64;
 
     /// <summary>More examples would add nothing.</summary>
     private const int _mostDifferences = 20;
@@ -18,10 +19,10 @@ internal sealed class GridComparison
     private readonly StringBuilder _differences = new();
 
     /// <summary>Compares the wanted number of scenarios, and then a third as many with a wrong rate_estimate.</summary>
-    internal GridComparison(ProtocolVersion version, int wanted)
+    internal GridComparison(ProtocolVersion version, int wanted, int firstSeed = 0)
     {
-        Compare(version, GridScenarios.Draw, wanted);
-        Compare(version, GridEstimates.Draw, wanted + (wanted / 3));
+        Compare(version, seed => GridScenarios.Draw((ulong)(firstSeed + seed), version), wanted);
+        Compare(version, seed => GridEstimates.Draw((ulong)(firstSeed + seed), version), wanted + (wanted / 3));
     }
 
     /// <summary>How many scenarios fit the grid, so that their outcomes could be compared.</summary>
@@ -35,20 +36,21 @@ internal sealed class GridComparison
     /// <summary>For everything that happened: in how many scenarios, and in how many of those compared.</summary>
     internal Dictionary<string, (int Drawn, int Compared)> Words { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The full sample on the fixed seeds, which are known to cover every rare event.</summary>
     internal static GridComparison Of(ProtocolVersion version) =>
-        _done.GetOrAdd(version, version => new(() => new GridComparison(version, WantedOf(version)))).Value;
+        _done.GetOrAdd(version, version => new(() => new GridComparison(version, FullSize(version)))).Value;
 
     /// <summary>A variant shares most of its rules with V2, so fewer scenarios do.</summary>
-    private static int WantedOf(ProtocolVersion version) =>
-        (LongTier.IsOn ? 10 : 1)
-        * (ProtocolVersion.Generations.Contains(version) || version.Name is "v2_1" or "v2_2" or "v2_3" ? 10_000 : 5_000);
+    internal static int FullSize(ProtocolVersion version) =>
+        ProtocolVersion.Generations.Contains(version) || version.Name is "v2_1" or "v2_2" or "v2_3" ? 10_000 : 5_000;
 
-    private void Compare(ProtocolVersion version, Func<ulong, ProtocolVersion, GridScenario> draw, int wanted)
+    private void Compare(ProtocolVersion version, Func<int, GridScenario> draw, int wanted)
     {
-        for (var seed = 0UL; Compared < wanted && Differences < _mostDifferences; seed++)
+        var trials = Enumerable.Range(0, int.MaxValue).Select(draw).Chunk(_scenariosPerBatch)
+            .SelectMany(batch => batch.Zip(InParallel.Map(batch, scenario => scenario.RunNaively(version))));
+        foreach (var (scenario, naive) in trials.TakeWhile(_ => Compared < wanted && Differences < _mostDifferences))
         {
-            var scenario = draw(seed, version);
-            var (engine, naive) = (NaiveAgreementTests.RunEngine(scenario, version), scenario.RunNaively(version));
+            var engine = NaiveAgreementTests.RunEngine(scenario, version);
             foreach (var word in GridCoverageTests.WordsOf(scenario, version, engine, naive))
             {
                 var (drawn, compared) = Words.GetValueOrDefault(word);

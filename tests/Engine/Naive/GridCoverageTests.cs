@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Engine.Naive;
 /// grid, because only those are compared.
 /// </summary>
 [Collection(nameof(GridComparison))]
-[Heavy]
+[Nightly]
 public sealed class GridCoverageTests
 {
     private const double _leastShare = 0.3;

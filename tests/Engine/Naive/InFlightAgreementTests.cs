@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, on WAL devices that the writes in flight can fill.</summary>
+[Sampled]
 public sealed class InFlightAgreementTests
 {
     [Theory]
@@ -13,7 +14,7 @@ public sealed class InFlightAgreementTests
     {
         var version = ProtocolVersion.Find(name)!;
         var words = new HashSet<string>();
-        for (var (seed, compared) = (0UL, 0); compared < (LongTier.IsOn ? 3_000 : 100); seed++)
+        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < (TestSample.IsLong ? 3_000 : 100); seed++)
         {
             var scenario = WithSmallDevice(GridScenarios.Draw(seed, version), new GridRandom(~seed));
             if (!InFlight.CanFill(new TestScenario(scenario.Parameters, [.. scenario.Timeline]).Scenario)

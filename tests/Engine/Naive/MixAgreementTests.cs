@@ -3,6 +3,7 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, under random mixes of rules (docs/model.md §17, §22, §23).</summary>
+[Sampled]
 public sealed class MixAgreementTests(ITestOutputHelper output)
 {
     /// <summary>The first trial that forgets an unserved epoch.</summary>
@@ -20,9 +21,14 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
         RequireAgreement([.. Enumerable.Range(0, 1_000), _seedOfForgottenEpoch], leastCount: 1);
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Both_simulators_agree_exactly_on_many_mixes() =>
-        RequireAgreement([.. Enumerable.Range(0, LongTier.IsOn ? 100_000 : 10_000)], leastCount: 5, "lag limit refuses an old epoch");
+        RequireAgreement([.. Enumerable.Range(0, 10_000)], leastCount: 5, "lag limit refuses an old epoch");
+
+    [Fact]
+    [Nightly]
+    public void Both_simulators_agree_exactly_on_new_mixes() =>
+        RequireAgreement([.. Enumerable.Range(10_000 + TestSample.Seed, TestSample.IsLong ? 90_000 : 10_000)], leastCount: 0);
 
     /// <summary>Rare cases beyond the first 10,000 seeds.</summary>
     [Theory]
@@ -57,9 +63,8 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     {
         string[] mustOccur = [.. _mustOccur, .. rare];
         var (compared, words) = (0, new List<string>());
-        foreach (var seed in seeds)
+        foreach (var result in InParallel.Map(seeds, seed => Compare((ulong)seed)))
         {
-            var result = Compare((ulong)seed);
             compared += result.Outcome is null ? 0 : 1;
             words.AddRange(result.Words.Intersect(mustOccur));
         }

@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Engine.Naive;
 /// For every scenario that fits the grid, the two outcomes must be equal, bit for bit.
 /// </summary>
 [Collection(nameof(GridComparison))]
+[Sampled]
 public sealed class NaiveAgreementTests(ITestOutputHelper output)
 {
     private static readonly FieldInfo[] _fields = typeof(Outcome).GetFields();
@@ -17,13 +18,24 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(Versions))]
     public void Both_simulators_agree_exactly_on_a_small_sample(string name) =>
-        RequireAgreement(name, new GridComparison(ProtocolVersion.Find(name)!, 300));
+        RequireAgreement(name, new GridComparison(ProtocolVersion.Find(name)!, 60));
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    [Nightly]
+    public void Both_simulators_agree_exactly_on_all_grid_scenarios(string name) =>
+        RequireAgreement(name, GridComparison.Of(ProtocolVersion.Find(name)!));
 
     [Theory]
     [MemberData(nameof(Versions))]
     [Heavy]
-    public void Both_simulators_agree_exactly_on_all_grid_scenarios(string name) =>
-        RequireAgreement(name, GridComparison.Of(ProtocolVersion.Find(name)!));
+    public void Both_simulators_agree_exactly_on_further_seeds(string name)
+    {
+        var version = ProtocolVersion.Find(name)!;
+        var fullSize = GridComparison.FullSize(version);
+        var wanted = TestSample.Size(small: fullSize / 10, full: fullSize, longest: 10 * fullSize);
+        RequireAgreement(name, new GridComparison(version, wanted, firstSeed: 20_000 + TestSample.Seed));
+    }
 
     private void RequireAgreement(string name, GridComparison found)
     {
@@ -66,7 +78,7 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     [Heavy]
     public void Halving_the_time_step_does_not_change_the_naive_outcome()
     {
-        for (var seed = 0UL; seed < 500; seed++)
+        for (var seed = 0UL; seed < (ulong)TestSample.Size(small: 50, full: 500); seed++)
         {
             foreach (var version in ProtocolVersion.All)
             {

@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, in the drawn scenarios with changes of the rebuild rate added.</summary>
+[Sampled]
 public sealed class RebuildRateAgreementTests
 {
     private const int _leastCount = 3;
@@ -14,9 +15,9 @@ public sealed class RebuildRateAgreementTests
     {
         var version = ProtocolVersion.Find(name)!;
         var isGeneration = ProtocolVersion.Generations.Contains(version) || name is "v2_1" or "v2_2" or "v2_3";
-        var wanted = (LongTier.IsOn ? 10 : 1) * (isGeneration ? 1_500 : 300);
+        var wanted = (TestSample.IsLong ? 10 : 1) * (isGeneration ? 1_500 : 300);
         var words = new List<string>();
-        for (var (seed, compared) = (0UL, 0); compared < wanted; seed++)
+        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < wanted; seed++)
         {
             var scenario = Draw(seed, version);
             if (scenario.RunNaively(version) is not { Outcome: { } naive } result)

@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Engine.Naive;
 
 /// <summary>The engine against the naive simulator, with rebuilds that keep the old data.</summary>
+[Sampled]
 public sealed class RebuildTargetAgreementTests
 {
     [Theory]
@@ -13,7 +14,7 @@ public sealed class RebuildTargetAgreementTests
     {
         var version = ProtocolVersion.Find(name)!;
         var words = new HashSet<string>();
-        for (var (seed, compared) = (0UL, 0); compared < (LongTier.IsOn ? 5_000 : 400); seed++)
+        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < (TestSample.IsLong ? 5_000 : 400); seed++)
         {
             var inPlace = (seed % 3 == 0 ? DiskLossAgreementTests.Draw(seed, version) : null) ?? GridScenarios.Draw(seed, version);
             var scenario = inPlace with { Parameters = inPlace.Parameters with { RebuildTarget = RebuildTarget.Beside } };

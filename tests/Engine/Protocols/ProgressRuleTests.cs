@@ -6,14 +6,15 @@ namespace WalSweep.Tests.Engine;
 /// What docs/model.md §20 and §21 promise, in random scenarios. Each condition is worked out from the replicas, not read from the view
 /// that the hook was shown. Each test also counts the cases in which its rule mattered.
 /// </summary>
+[Sampled]
 public sealed class ProgressRuleTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261228;
+    private static readonly int _seed = TestSample.Seed + 20261228;
     private const int _leastCases = 20;
 
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
 
-    private static int Scenarios => LongTier.IsOn ? 300_000 : 5_000;
+    private static int Scenarios => TestSample.IsLong ? 300_000 : 5_000;
 
     [Theory]
     [MemberData(nameof(Families))]

@@ -4,9 +4,10 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>For any legal hook answers, the invariants hold and no recovery beats its best_recovery_s.</summary>
+[Sampled]
 public class RandomProtocolTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261227;
+    private static readonly int _seed = TestSample.Seed + 20261227;
 
     internal static (ReplicaState From, ReplicaState To)[] LegalTransitions =>
     [
@@ -24,7 +25,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
         (ReplicaState.Degraded, ReplicaState.Lagging),
     ];
 
-    private static int Trials => LongTier.IsOn ? 400_000 : 20_000;
+    private static int Trials => TestSample.IsLong ? 400_000 : 20_000;
 
     [Fact]
     [Heavy]

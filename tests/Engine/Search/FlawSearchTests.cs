@@ -20,7 +20,7 @@ public sealed class FlawSearchTests(ITestOutputHelper output)
 
     [Fact]
     [Heavy]
-    public void A_large_search_finds_only_the_published_flaws_of_V23() => RequireOnlyPublished(LongTier.IsOn ? 10_000_000 : 60_000);
+    public void A_large_search_finds_only_the_published_flaws_of_V23() => RequireOnlyPublished(TestSample.IsLong ? 10_000_000 : 60_000);
 
     [Theory]
     [InlineData(Flaw.BlocksForGood)]

@@ -5,6 +5,7 @@ namespace WalSweep.Tests.Engine.Sequences;
 /// <summary>
 /// Copying trials and skipping seen states change nothing: the search counts exactly what plain enumeration counts, promise by promise.
 /// </summary>
+[Sampled]
 public sealed class SequenceSearchTests
 {
     private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
@@ -39,10 +40,11 @@ public sealed class SequenceSearchTests
     [Heavy]
     public void Every_usual_cluster_gives_the_counts_of_plain_enumeration(string name, Durability mode)
     {
-        foreach (var cluster in _usual.Clusters)
+        foreach (var cluster in _usual.Clusters.Where(cluster => TestSample.IsFull || cluster.Number == (int)mode + 1))
         {
-            // Four steps take a minute, so outside the long tier only one cluster has them.
-            var length = LongTier.IsOn || (name, mode, cluster.Number) == ("v2", Durability.SyncQuorum, 3) ? 4 : 3;
+            // Four steps take a minute, so even the full sample has them on only one cluster.
+            var isDeep = TestSample.IsFull && (name, mode, cluster.Number) == ("v2", Durability.SyncQuorum, 3);
+            var length = TestSample.IsLong || isDeep ? 4 : 3;
             RequireSame(_usual.SpaceOf(ProtocolVersion.Find(name)!, mode, cluster), length, $"cluster {cluster.Number}");
         }
     }
@@ -52,10 +54,10 @@ public sealed class SequenceSearchTests
     public void A_few_random_clusters_and_protocols_give_the_counts_of_plain_enumeration() => CompareRandomSpaces(0, 16);
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Many_random_clusters_and_protocols_give_the_counts_of_plain_enumeration()
     {
-        var all = CompareRandomSpaces(1000, LongTier.IsOn ? 5000 : 400);
+        var all = CompareRandomSpaces(1000 + TestSample.Seed, TestSample.IsLong ? 5000 : 400);
         Assert.Equal(Promises.All, all.BrokenPromises);
         Assert.InRange(all.Undecided, 1, all.Sequences / 2);
     }

@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Engine;
 /// Lost disks (docs/model.md §18). Expected values are calculated from <see cref="GoldenTrial.Base"/>: 10 writes per second, a latency
 /// of 1 s, an fsync of 2 s, a lease of 10 s and a control-plane cycle every 50 s.
 /// </summary>
+[Sampled]
 public class DiskLossTests
 {
     private static readonly ScenarioParameters _pair = GoldenTrial.Base;
@@ -108,9 +109,9 @@ public class DiskLossTests
     [Heavy]
     public void Invariants_hold_with_random_disk_losses_and_V2_never_serves_with_synchronous_writes_missing()
     {
-        var (scenarios, random, state) = (new RandomFailovers(18), new Random(18), new TrialState());
+        var (scenarios, random, state) = (new RandomFailovers(TestSample.Seed + 18), new Random(18), new TrialState());
         var (served, lost) = (0, 0);
-        for (var index = 0; index < (LongTier.IsOn ? 500_000 : 10_000); index++)
+        for (var index = 0; index < (TestSample.IsLong ? 500_000 : 10_000); index++)
         {
             var drawn = scenarios.Next();
             Fault Worsen(Fault fault) =>

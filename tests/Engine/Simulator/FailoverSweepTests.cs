@@ -6,9 +6,10 @@ namespace WalSweep.Tests.Engine;
 /// Checks the invariants on a wide range of random failovers. They are drawn in parts with a seed each, so that parts can run in
 /// parallel. With <see cref="RandomSweepTests"/> there are a million trials, and a hundred million in the long tier.
 /// </summary>
+[Sampled]
 public class FailoverSweepTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261126;
+    private static readonly int _seed = TestSample.Seed + 20261126;
     private const int _scenariosPerPart = 10_000;
 
     /// <summary>
@@ -21,7 +22,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
         ProtocolVersion.Find("v2_no_reservation")!,
     ];
 
-    private static int Parts => LongTier.IsOn ? 3_400 : 24;
+    private static int Parts => TestSample.IsLong ? 3_400 : 24;
 
     [Fact]
     public void Invariants_hold_in_a_small_sample_of_random_failovers() => Assert.Empty(Sweep(_seed).Failures);

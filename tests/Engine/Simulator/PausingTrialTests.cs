@@ -6,11 +6,12 @@ namespace WalSweep.Tests.Engine;
 /// A trial that gets its faults one by one, with random pauses, has the outcome of <see cref="Simulation"/> to the last bit. It
 /// cannot see later faults. So best_recovery_s and needless_rebuild may differ if a fault raises a rate above the starting one.
 /// </summary>
+[Sampled]
 public sealed class PausingTrialTests
 {
-    private const int _seed = 20261226;
+    private static readonly int _seed = TestSample.Seed + 20261226;
 
-    private static int Scenarios => LongTier.IsOn ? 100_000 : 1_500;
+    private static int Scenarios => TestSample.IsLong ? 100_000 : 1_500;
 
     [Theory]
     [InlineData(ScenarioFamily.Replicas)]

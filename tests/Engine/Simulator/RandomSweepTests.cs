@@ -3,9 +3,10 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>Properties of every trial, checked on a wide range of random scenarios.</summary>
+[Sampled]
 public class RandomSweepTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261122;
+    private static readonly int _seed = TestSample.Seed + 20261122;
 
     private static readonly ProtocolVersion[] _versions = [.. ProtocolVersion.All];
 
@@ -13,7 +14,7 @@ public class RandomSweepTests(ITestOutputHelper output)
     private static ProtocolVersion[] VersionsIn(int index) =>
         index % 4 == 0 ? _versions : [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
 
-    private static int Scenarios => LongTier.IsOn ? 3_000_000 : 40_000;
+    private static int Scenarios => TestSample.IsLong ? 3_000_000 : 40_000;
 
     [Fact]
     public void Invariants_hold_in_a_small_sample_of_random_scenarios() => CheckEveryRule(4_000);

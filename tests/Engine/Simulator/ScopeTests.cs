@@ -4,11 +4,12 @@ namespace WalSweep.Tests.Engine;
 /// The simulator's fast paths change no outcome. A trial with an observer uses none of them: it has the full scope, and each round goes
 /// through the event loop.
 /// </summary>
+[Sampled]
 public sealed class ScopeTests
 {
     private static readonly Fault[] _outage = [new(1, FaultKind.LinkDown, Node: 1), new(6, FaultKind.LinkUp, Node: 1)];
 
-    private static int Scenarios => LongTier.IsOn ? 1_000_000 : 3_000;
+    private static int Scenarios => TestSample.IsLong ? 1_000_000 : 3_000;
 
     [Fact]
     [Heavy]
@@ -16,7 +17,7 @@ public sealed class ScopeTests
     {
         var source = ConfigReader.Load(Golden.PathOf("configs/extremes.json")).CreateSource();
         var (timeline, varied) = (new Fault[ScenarioSource.TimelineCapacity], new double[source.VariedCount]);
-        var random = new Random(22);
+        var random = new Random(TestSample.Seed + 22);
         var (state, watched, invariants) = (new TrialState(), new TrialState(), new InvariantObserver());
         var seen = new int[Enum.GetValues<Scope>().Length];
         for (var index = 0; index < Scenarios; index++)

@@ -6,11 +6,12 @@ namespace WalSweep.Tests.Engine;
 /// V1.5 keeps synchronously acknowledged writes, except in four situations that it has no rule for. The test groups random failovers by
 /// those situations.
 /// </summary>
+[Sampled]
 public class SurvivalTests(ITestOutputHelper output)
 {
-    private const int _seed = 20261127;
+    private static readonly int _seed = TestSample.Seed + 20261127;
 
-    private static int Scenarios => LongTier.IsOn ? 2_000_000 : 40_000;
+    private static int Scenarios => TestSample.IsLong ? 2_000_000 : 40_000;
 
     [Fact]
     [Heavy]

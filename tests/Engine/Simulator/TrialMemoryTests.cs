@@ -5,6 +5,7 @@ using System.Runtime.InteropServices;
 namespace WalSweep.Tests.Engine;
 
 /// <summary>A trial stays inside its <see cref="TrialState"/>, and so does everything that reads one.</summary>
+[Sampled]
 public class TrialMemoryTests
 {
     private const int _marginBytes = 256;
@@ -30,11 +31,11 @@ public class TrialMemoryTests
     [InlineData(ScenarioFamily.Failovers)]
     public void A_trial_ignores_old_buffer_contents_and_writes_nothing_outside_its_state(ScenarioFamily family)
     {
-        var (next, random) = (family.Drawing(7), new Random(7));
+        var (next, random) = (family.Drawing(TestSample.Seed + 7), new Random(7));
         var noise = new byte[Unsafe.SizeOf<TrialState>() + (2 * _marginBytes)];
         var memory = new byte[noise.Length];
         ref var state = ref MemoryMarshal.AsRef<TrialState>(memory.AsSpan(_marginBytes));
-        for (var index = 0; index < (LongTier.IsOn ? 100_000 : 1_000); index++)
+        for (var index = 0; index < (TestSample.IsLong ? 100_000 : 1_000); index++)
         {
             var scenario = next();
             var version = ProtocolVersion.All[index % ProtocolVersion.All.Count];

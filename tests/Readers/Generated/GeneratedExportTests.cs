@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Readers.Generated;
 /// <c>WALSWEEP_EXPORTS=1@4711</c> the first seed too. A single file is printed whole.
 /// Each answer must be within 5 % of the truth, or else a question or warning must offer the right reading.
 /// </summary>
+[Sampled]
 public sealed class GeneratedExportTests(ITestOutputHelper output)
 {
     private const int _groupsShown = 25;
@@ -16,9 +17,9 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
 
     private static readonly Lazy<List<Finding>> _read = new(() => Try(Count, simulates: false));
 
-    internal static int Count => _asked?[0] ?? (LongTier.IsOn ? 100_000 : 400);
+    internal static int Count => _asked?[0] ?? (TestSample.IsLong ? 100_000 : 400);
 
-    internal static int FirstSeed => _asked is [_, int seed] ? seed : Export.FirstTrickySeed;
+    internal static int FirstSeed => _asked is [_, int seed] ? seed : Export.FirstTrickySeed + TestSample.Seed;
 
     [Fact]
     public void Every_file_gives_the_truth_or_offers_it()

@@ -18,9 +18,8 @@ public sealed class PlanClaimsTests
         ("The one after it is a faster control plane", plan => plan[2] == "a faster control plane"),
     ];
 
-    /// <summary>This takes many minutes, so .ci/heavy runs it only when a file that it depends on has changed.</summary>
     [Fact]
-    [Heavy]
+    [BeforePublishing]
     public void The_recorded_plans_are_those_of_today()
     {
         var plans = InParallel.Map([.. Enumerable.Range(0, _mixes)], PlanOf);

@@ -77,7 +77,7 @@ public sealed class PublishedClaimsTests
     }
 
     [Fact]
-    [Heavy]
+    [BeforePublishing]
     public void Each_claim_holds_in_nineteen_mixes_of_twenty_or_is_dropped()
     {
         (string Text, Func<Mix, bool?> Holds)[] claims = [.. _titles, .. _others, .. _dropped];

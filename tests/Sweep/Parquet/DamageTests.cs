@@ -1,6 +1,7 @@
 namespace WalSweep.Tests.Sweep.Parquet;
 
 /// <summary>The reader rejects a damaged file with one kind of error, quickly and with little memory.</summary>
+[Sampled]
 public sealed class DamageTests
 {
     /// <summary>A small table with every type and encoding that we write.</summary>
@@ -19,7 +20,7 @@ public sealed class DamageTests
         HashSet<int> headers = HeaderBytes(file);
 
         // A stride of 7 goes through every byte, and through all eight places in a byte.
-        for (int bit = 0; bit < file.Length * 8; bit += LongTier.IsOn ? 1 : 7)
+        for (int bit = 0; bit < file.Length * 8; bit += TestSample.IsLong ? 1 : 7)
         {
             file[bit >> 3] ^= (byte)(1 << (bit & 7));
             string? read = TryReadAll(file, out _);
@@ -37,7 +38,7 @@ public sealed class DamageTests
     {
         byte[] file = _small.WriteCompressed();
         ReadAll(file);
-        for (int bit = 0; bit < file.Length * 8; bit += LongTier.IsOn ? 1 : 7)
+        for (int bit = 0; bit < file.Length * 8; bit += TestSample.IsLong ? 1 : 7)
         {
             file[bit >> 3] ^= (byte)(1 << (bit & 7));
             Assert.True(TryReadAll(file, out _) is null, $"bit {bit} flipped: not noticed");
@@ -92,10 +93,10 @@ public sealed class DamageTests
     [Heavy]
     public void A_randomly_damaged_file_is_read_or_rejected_within_bounded_memory()
     {
-        int count = LongTier.IsOn ? 1_000_000 : 2_000;
+        int count = TestSample.IsLong ? 1_000_000 : 2_000;
         byte[][] files = [.. Sources()];
         List<ForgedPage.Page>[] pages = [.. files.Select(ForgedPage.PagesOf)];
-        for (int seed = 0; seed < count; seed++)
+        foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
             byte[] intact = files[seed % files.Length];
             var random = new Random(seed);

@@ -23,7 +23,7 @@ public sealed class InteropTests(ITestOutputHelper output)
         string folder = Directory.CreateTempSubdirectory("walsweep-interop-").FullName;
         try
         {
-            TestTable[] tables = [.. TestTables.Named(), .. Enumerable.Range(0, LongTier.IsOn ? 400 : 12).Select(TestTables.Drawn)];
+            TestTable[] tables = [.. TestTables.Named(), .. Enumerable.Range(0, TestSample.IsLong ? 400 : 12).Select(TestTables.Drawn)];
             foreach (TestTable table in tables)
             {
                 Write(table, Path.Combine(folder, table.Name));

@@ -1,5 +1,6 @@
 namespace WalSweep.Tests.Sweep.Parquet;
 
+[Sampled]
 public sealed class RoundTripTests
 {
     public static TheoryData<string> Names => [.. TestTables.Named().Select(t => t.Name)];
@@ -16,8 +17,8 @@ public sealed class RoundTripTests
     [Heavy]
     public void Random_tables_survive_a_round_trip()
     {
-        int count = LongTier.IsOn ? 20_000 : 300;
-        for (int seed = 0; seed < count; seed++)
+        int count = TestSample.IsLong ? 20_000 : 300;
+        foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
             Check(TestTables.Drawn(seed));
         }

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Sweep.Rows;
 
 /// <summary>A scan of a damaged part either reads the original values or fails with a one-line error, using little memory.</summary>
+[Sampled]
 public sealed class RowScanDamageTests(ITestOutputHelper output)
 {
     private const long _mostAllocated = 12 << 20;
@@ -24,9 +25,9 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
     {
         byte[] intact = new SimulatedPart(name, stored: 200).Bytes;
         var damaged = new DamagedSweep(intact);
-        int whole = damaged.Read(intact, out _, out _)!.Value, count = LongTier.IsOn ? 300_000 : 3_000;
+        int whole = damaged.Read(intact, out _, out _)!.Value, count = TestSample.IsLong ? 300_000 : 3_000;
         var tally = new Tally();
-        for (int seed = 0; seed < count; seed++)
+        foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
             var random = new Random(seed);
             byte[] file = seed % 5 == 0 ? intact[..random.Next(intact.Length)] : Mutation.Of(intact, random);
@@ -48,9 +49,9 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
         byte[] intact = new SimulatedPart(name, stored: 200).Bytes;
         List<ForgedPage.Page> pages = [.. ForgedPage.PagesOf(intact).Where(page => page.ContentBytes > 0)];
         var damaged = new DamagedSweep(intact);
-        int count = LongTier.IsOn ? 200_000 : 2_000;
+        int count = TestSample.IsLong ? 200_000 : 2_000;
         var tally = new Tally();
-        for (int seed = 0; seed < count; seed++)
+        foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
             var random = new Random(seed);
             byte[] file = seed % 2 == 0

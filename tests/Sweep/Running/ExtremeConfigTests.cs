@@ -9,13 +9,15 @@ namespace WalSweep.Tests.Sweep.Running;
 /// With any values, a config is either refused with a reason, or its sweep finishes under --check. WALSWEEP_EXTREMES=20000@5000 tries
 /// 20,000 configs from seed 5000.
 /// </summary>
+[Sampled]
 public sealed class ExtremeConfigTests(ITestOutputHelper output)
 {
     [Fact]
     [Heavy]
     public void A_config_with_extreme_values_is_refused_or_finishes()
     {
-        var asked = (Environment.GetEnvironmentVariable("WALSWEEP_EXTREMES") ?? "300").Split('@').Select(int.Parse).ToList();
+        var asked =
+            (Environment.GetEnvironmentVariable("WALSWEEP_EXTREMES") ?? $"300@{TestSample.Seed}").Split('@').Select(int.Parse).ToList();
         var (failures, refused) = (new ConcurrentBag<string>(), 0);
         Parallel.ForEach(Enumerable.Range(asked.ElementAtOrDefault(1), asked[0]), new() { MaxDegreeOfParallelism = 2 }, seed =>
         {

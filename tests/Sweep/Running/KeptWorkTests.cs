@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Sweep.Running;
 /// After a kill at any moment, a folder has at least the scenarios that it had before. Files only change by a rename or a deletion, so
 /// these tests copy the folder after each of those.
 /// </summary>
+[Heavy]
 public sealed class KeptWorkTests : IDisposable
 {
     private const int _partLength = 8;
@@ -33,7 +34,6 @@ public sealed class KeptWorkTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
     public void A_second_kill_keeps_what_the_first_one_left()
     {
         var root = Run(_folder["out"], 2);
@@ -61,7 +61,6 @@ public sealed class KeptWorkTests : IDisposable
     public void A_killed_merge_loses_nothing() => AssertMergeLosesNothing(before: 11, after: 20);
 
     [Fact]
-    [Heavy]
     public void A_killed_merge_of_bundled_receipts_loses_nothing() =>
         AssertMergeLosesNothing(before: (62 * _partLength) + 3, after: 65 * _partLength);
 

@@ -216,7 +216,7 @@ public sealed class ReceiptBundleTests(ReceiptBundleTests.BundledSweep whole) : 
     [Fact]
     public void Random_damage_is_repaired_by_following_the_error_messages()
     {
-        foreach (int seed in LongTier.IsOn ? Enumerable.Range(3, 97) : [3, 20])
+        foreach (int seed in TestSample.IsLong ? Enumerable.Range(3, 97) : [3, 20])
         {
             DamageAndRepair(new Random(seed));
         }

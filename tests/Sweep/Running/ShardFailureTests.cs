@@ -8,6 +8,7 @@ namespace WalSweep.Tests.Sweep.Running;
 /// Failures of shards (docs/cluster.md). Each ends with the bytes of an undisturbed run, or with a clear error. No result depends on a
 /// lock, because some network file systems have none.
 /// </summary>
+[Heavy]
 public sealed class ShardFailureTests : IDisposable
 {
     private const int PartCount = 7;

@@ -4,6 +4,7 @@ using WalSweep.Tests.Engine;
 namespace WalSweep.Tests.Sweep.Running;
 
 /// <summary>A trial that is copied from another version has the bytes of one that is simulated.</summary>
+[Sampled]
 public sealed class ShortcutTests
 {
     private const string _versions = """
@@ -14,7 +15,7 @@ public sealed class ShortcutTests
           { "name": "slower", "of": "v1_5", "parameters": { "retention_time": "3s", "control_cycle": "7s" } }]
         """;
 
-    private static int Scale => LongTier.IsOn ? 200 : 1;
+    private static int Scale => TestSample.IsLong ? 200 : 1;
 
     [Theory]
     [InlineData("overnight")]
@@ -52,7 +53,7 @@ public sealed class ShortcutTests
     [Fact]
     public void On_random_scenarios_what_is_called_unreached_changes_no_outcome()
     {
-        var (scenarios, random, copied) = (new RandomScenarios(76), new Random(76), new int[3]);
+        var (scenarios, random, copied) = (new RandomScenarios(TestSample.Seed + 76), new Random(76), new int[3]);
         double Around(double value) => value * Math.Pow(4, (2 * random.NextDouble()) - 1);
         for (var index = 0; index < 20_000 * Scale; index++)
         {

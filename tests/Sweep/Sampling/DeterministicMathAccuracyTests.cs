@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Sweep.Sampling;
 /// </summary>
 public sealed class DeterministicMathAccuracyTests(ITestOutputHelper output)
 {
-    private static readonly int PointCount = Environment.GetEnvironmentVariable("WALSWEEP_LONG") == "1" ? 1_000_000 : 4_000;
+    private static readonly int PointCount = TestSample.IsLong ? 1_000_000 : 4_000;
 
     [Theory]
     [InlineData("all magnitudes", 0.52)]

@@ -2,6 +2,7 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Sweep.Space;
 
+[Sampled]
 public class ScenarioSourceTests
 {
     private static readonly string[] _golden = ["tests/Sweep/Space/golden-quickstart.json", "tests/Sweep/Space/golden-overnight.json"];
@@ -12,8 +13,8 @@ public class ScenarioSourceTests
     [Heavy]
     public void Every_accepted_random_config_draws_valid_scenarios()
     {
-        const int seed = 7_041;
-        var many = Environment.GetEnvironmentVariable("WALSWEEP_LONG") == "1" ? 30_000 : 1_500;
+        var seed = TestSample.Seed + 7_041;
+        var many = TestSample.IsLong ? 30_000 : 1_500;
         var random = new RandomConfig(seed);
         var accepted = 0;
         for (var i = 0; i < many; i++)

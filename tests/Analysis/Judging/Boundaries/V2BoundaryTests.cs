@@ -4,6 +4,7 @@ using WalSweep.Tests.Sweep.Config;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>Each of V2's boundaries lies where arithmetic puts it, and its verdict says what the trials did.</summary>
+[Heavy]
 public sealed class V2BoundaryTests
 {
     private const string LongOutages = """ "outage": { "log_uniform": ["1s", "5min"] } """;
@@ -33,7 +34,6 @@ public sealed class V2BoundaryTests
     [InlineData(16)]
     [InlineData(32)]
     [InlineData(64)]
-    [Heavy]
     public void V2_stops_recovering_where_its_rounds_run_out(int rounds)
     {
         var verdict = Assert.Single(Sweep($"{AnyLoad}, \"max_rounds\": {rounds}", """ "outage": "6s" """).Verdicts);
@@ -55,7 +55,6 @@ public sealed class V2BoundaryTests
 
     /// <summary>V2 refuses a copy whose WAL exceeds the rebuild reservation, which is the device unless a config says otherwise.</summary>
     [Theory]
-    [Heavy]
     [InlineData("auto", 1, "fills the device", "wal_capacity_bytes")]
     [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
     public void V2_refuses_a_copy_whose_WAL_does_not_fit(string reservation, double limit, string words, string setting)
@@ -152,7 +151,6 @@ public sealed class V2BoundaryTests
 
     /// <summary>No scenario of these sweeps has one outage and lies well inside the other boundaries, yet a ratio crosses 1.</summary>
     [Theory]
-    [Heavy]
     [InlineData(""" "catchup_rate": { "of": "write_rate", "times": 1.5 } """, LongOutages)]
     [InlineData(""" "replicas": 2 """, $"{LongOutages}, \"outages\": 2")]
     public void A_chart_falls_back_to_all_scenarios_inside_the_other_boundaries(string parameters, string weather)
@@ -174,7 +172,6 @@ public sealed class V2BoundaryTests
 
     /// <summary>Few of its clusters lie near the catch-up rate, and a small sweep must still show that V2 gives up before it.</summary>
     [Fact]
-    [Heavy]
     public void A_small_overnight_sweep_finds_all_four_boundaries()
     {
         var findings = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/overnight.json")), 70_000).Findings;

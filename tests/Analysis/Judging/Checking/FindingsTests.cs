@@ -3,6 +3,8 @@ using WalSweep.Analysis.Checking;
 namespace WalSweep.Tests.Analysis.Checking;
 
 /// <summary>What the check finds in the built-in versions, and in V1.5 with some of V2's safety rules.</summary>
+[Sampled]
+[Heavy]
 public sealed class FindingsTests
 {
     private static readonly CheckPlan _usual = CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []));
@@ -43,12 +45,10 @@ public sealed class FindingsTests
         Assert.True(Run(_usual with { Faults = 3, Random = 0, LostDisks = 0, Versions = [ProtocolVersion.V23] }).Versions[0].KeepsAll);
 
     [Fact]
-    [Heavy]
     public void Any_two_of_the_three_safety_rules_lose_writes_or_bring_them_back() => Assert.All(_safetyRules, without =>
         Assert.Contains(SafetyCheck.Run(V15With(_safetyRules.Except([without]))), one => one.IsBroken && one.Promise <= Promise.CameBack));
 
     [Fact]
-    [Heavy]
     public void With_those_and_the_lease_only_the_primary_can_be_missing()
     {
         var results = SafetyCheck.Run(V15With([.. _safetyRules, Rule.Fencing]));
@@ -56,16 +56,15 @@ public sealed class FindingsTests
         Assert.All(results, one => Assert.Equal(0, one.Undecided));
     }
 
-    /// <summary>The long tier goes as far as the manual says: five steps on three nodes, and four on five.</summary>
+    /// <summary>The longest sample goes as far as the manual says: five steps on three nodes, and four on five.</summary>
     [Theory]
     [InlineData(2, 4)]
     [InlineData(4, 3)]
-    [Heavy]
     public void With_established_epochs_both_designs_are_safe(int replicas, int faults)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("examples/rules/established.json"),
             [new("--set", "parameters.replicas", replicas.ToString(CultureInfo.InvariantCulture))]);
-        var plan = CheckPlan.Of(config) with { Faults = faults + (LongTier.IsOn ? 1 : 0) };
+        var plan = CheckPlan.Of(config) with { Faults = TestSample.Size(small: faults - 1, full: faults, longest: faults + 1) };
         var found = Run(plan).Versions;
         Assert.Equal(4, found.Count);
         Assert.All(found, one =>
@@ -85,7 +84,6 @@ public sealed class FindingsTests
     [Theory]
     [InlineData("boundaries", Promises.All)]
     [InlineData("seaweedfs", Promises.OfWrites)]
-    [Heavy]
     public void V2_amended_keeps_its_promises_on_the_shipped_clusters(string name, int promises)
     {
         var plan = CheckPlan.Of(ConfigReader.Load(Golden.PathOf($"configs/{name}.json")), [Variant.V2Amended]);
@@ -96,7 +94,6 @@ public sealed class FindingsTests
     [Theory]
     [InlineData("in_place", true)]
     [InlineData("beside", false)]
-    [Heavy]
     public void With_payloads_outside_the_WAL_V2_amended_loses_writes_only_if_it_rebuilds_in_place(string target, bool loses)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"),
@@ -108,18 +105,17 @@ public sealed class FindingsTests
     [Theory]
     [InlineData(Durability.SyncQuorum)]
     [InlineData(Durability.SyncAll)]
-    [Heavy]
-    public void V2_loses_no_write_in_two_million_sequences_if_it_rebuilds_beside_the_old_data(Durability mode)
+    public void V2_loses_no_write_in_random_sequences_if_it_rebuilds_beside_the_old_data(Durability mode)
     {
         var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.rebuild_target", "beside")]);
-        var plan = CheckPlan.Of(config, [ProtocolVersion.V2]) with { Modes = [mode], Faults = 3, Random = 2_000_000 };
-        var found = Run(plan with { MostLostDiskSequences = 200_000 }).Versions[0];
+        var sequences = TestSample.Size(small: 100_000, full: 2_000_000);
+        var plan = CheckPlan.Of(config, [ProtocolVersion.V2]) with { Modes = [mode], Faults = 3, Random = sequences };
+        var found = Run(plan with { MostLostDiskSequences = sequences / 10 }).Versions[0];
         Assert.Equal((Kept.Yes, plan.Random), (found.Keeps(Promise.Lost), found.RandomCounts.Sequences));
         Assert.Equal(Kept.UnlessDiskDies, found.Keeps(Promise.NoPrimary));
     }
 
     [Fact]
-    [Heavy]
     public void V2_amended_keeps_all_five_promises_if_it_may_stop_writes()
     {
         var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.min_write_share", "0")]);
@@ -139,7 +135,6 @@ public sealed class FindingsTests
     }
 
     [Fact]
-    [Heavy]
     public void The_manual_has_the_findings_and_the_second_simulator_agrees_on_every_sequence()
     {
         var result = Run(_usual with { Modes = Enum.GetValues<Durability>() });

@@ -7,6 +7,7 @@ using WalSweep.Tests.Sweep.Config;
 namespace WalSweep.Tests.Analysis.Checking;
 
 /// <summary>The report's shallow check, and its picture of lost writes.</summary>
+[Heavy]
 public sealed class LossStoryTests
 {
     private static readonly ProtocolVersion _v1 = ProtocolVersion.V1, _v15 = ProtocolVersion.V15, _v2 = ProtocolVersion.V2;
@@ -89,7 +90,6 @@ public sealed class LossStoryTests
     }
 
     [Fact]
-    [Heavy]
     public void On_overnight_the_shallow_check_finds_what_all_sequences_of_three_steps_find()
     {
         var shallow = Check("overnight", Durability.SyncQuorum, [_v1, _v15, _v2, ProtocolVersion.V23]);

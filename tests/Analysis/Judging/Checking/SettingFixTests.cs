@@ -21,6 +21,7 @@ public sealed class SettingFixTests
     }
 
     [Fact]
+    [Heavy]
     public void The_text_names_it_too()
     {
         MessageAssert.Names($"{SafetyCheck.Run(Variant.V2Amended, faults: 1)[(int)Promise.NotRecovered]}", "min_write_share = 0");

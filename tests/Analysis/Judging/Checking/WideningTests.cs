@@ -24,6 +24,10 @@ public sealed class WideningTests(ITestOutputHelper log)
 
     [Fact]
     [Heavy]
+    public void Widening_hides_no_flaw_in_a_small_sample() => Assert.All(Enumerable.Range(0, 8), seed => Assert.Null(HiddenBy(seed)));
+
+    [Fact]
+    [Nightly]
     public void Widening_a_range_or_leaving_a_value_open_rarely_hides_a_flaw()
     {
         var hidden = InParallel.Map([.. Enumerable.Range(0, _configs)], HiddenBy).OfType<string>().ToList();

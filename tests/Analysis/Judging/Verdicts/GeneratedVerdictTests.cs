@@ -5,13 +5,15 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Analysis.Verdicts;
 
 /// <summary>The verdict on any plausible config agrees with its rows. WALSWEEP_VERDICTS=1000@5000 tries 1,000 from seed 5000.</summary>
+[Sampled]
 public sealed class GeneratedVerdictTests(ITestOutputHelper output)
 {
     [Fact]
     [Heavy]
     public void Verdicts_on_generated_configs_agree_with_a_recount()
     {
-        var asked = (Environment.GetEnvironmentVariable("WALSWEEP_VERDICTS") ?? "30").Split('@').Select(int.Parse).ToList();
+        var usual = $"{TestSample.Size(small: 6, full: 30)}@{TestSample.Seed}";
+        var asked = (Environment.GetEnvironmentVariable("WALSWEEP_VERDICTS") ?? usual).Split('@').Select(int.Parse).ToList();
         var (faults, judged) = (new List<string>(), 0);
         foreach (var seed in Enumerable.Range(asked.ElementAtOrDefault(1), asked[0]))
         {

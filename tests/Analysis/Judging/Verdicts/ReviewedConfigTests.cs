@@ -5,6 +5,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Verdicts;
 
 /// <summary>Verdicts on configs such as a design review needs: with variants, several durability modes and failing primaries.</summary>
+[Heavy]
 public sealed class ReviewedConfigTests
 {
     /// <summary>Both replicas restart, one after the other. Most catch up with 1 GiB, so the median is the same from there on.</summary>
@@ -56,7 +57,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Theory]
-    [Heavy]
     [InlineData("1GiB", "gives up")]
     [InlineData("4TiB", "refuses the copy")]
     public void Ending_by_a_rule_is_told_apart_from_stalling(string volume, string ending)
@@ -77,7 +77,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void A_report_and_the_run_of_its_safety_test_agree()
     {
         using var report = new JudgedSweep(_mixed);
@@ -105,7 +104,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void The_run_of_a_safety_test_that_was_cut_short_claims_no_safety_either()
     {
         var config = Configs.Parse("""
@@ -134,7 +132,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void Every_listed_version_has_a_column()
     {
         using var sweep = new JudgedSweep(_tuned);
@@ -144,7 +141,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void Counts_without_the_WAL_kept_claim_nothing_about_it()
     {
         var config = Configs.Parse(_tuned);
@@ -186,7 +182,6 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
-    [Heavy]
     public void The_checker_finds_a_fault_planted_in_the_headline_or_in_any_cell()
     {
         using var sweep = new JudgedSweep(_restarts);

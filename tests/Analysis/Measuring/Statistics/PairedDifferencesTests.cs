@@ -124,7 +124,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
         var random = new Random(Seed);
         var sound = Bytes(Of([.. Enumerable.Range(0, 50).Select(i => (i * 0.37, 5.0 + (i % 7)))]));
         var (refused, taken) = (0, 0);
-        for (var round = 0; round < (LongTier.IsOn ? 100_000 : 2000); round++)
+        for (var round = 0; round < (TestSample.IsLong ? 100_000 : 2000); round++)
         {
             var bytes = sound.ToArray();
             for (var change = random.Next(1, 4); change > 0; change--)
@@ -177,7 +177,7 @@ public sealed class PairedDifferencesTests(ITestOutputHelper output)
     public void Pure_noise_is_called_a_difference_no_more_often_than_stated(int pairs)
     {
         var random = new Random(Seed);
-        var checks = LongTier.IsOn ? 20_000 : 2000;
+        var checks = TestSample.IsLong ? 20_000 : 2000;
         var (significant, meanHeld) = (0, 0);
         var differences = new PairedDifferences();
         for (var check = 0; check < checks; check++)

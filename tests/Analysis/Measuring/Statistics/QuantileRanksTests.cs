@@ -87,7 +87,7 @@ public sealed class QuantileRanksTests
     public void The_interval_of_a_histogram_covers_the_true_median(string law, int count)
     {
         var random = new Random(Seed);
-        var checks = LongTier.IsOn ? 20_000 : 2000;
+        var checks = TestSample.IsLong ? 20_000 : 2000;
         var (below, above) = (0, 0);
         var histogram = new LogHistogram();
         for (var check = 0; check < checks; check++)

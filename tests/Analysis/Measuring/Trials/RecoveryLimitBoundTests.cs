@@ -6,6 +6,7 @@ namespace WalSweep.Tests.Analysis.Trials;
 
 /// <summary>The limit against the simulator: no trial that leaves writes alone beats it, and a prompt protocol comes close.</summary>
 [Heavy]
+[Sampled]
 public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
 {
     private const double ToleranceS = 1e-6;
@@ -34,7 +35,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void No_trial_of_a_random_cluster_beats_the_limit() => Check(RandomClusters(seed: 42, Scale * 20_000));
+    public void No_trial_of_a_random_cluster_beats_the_limit() => Check(RandomClusters(TestSample.Seed + 42, Scale * 20_000));
 
     /// <summary>With steady writes and no delays, V2.1 misses the limit only where it chooses the slower way.</summary>
     [Fact]
@@ -68,7 +69,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
         Assert.True(finite > 500 && reached > 0.97 * finite, $"{reached} of {finite}");
     }
 
-    private static int Scale => LongTier.IsOn ? 30 : 1;
+    private static int Scale => TestSample.IsLong ? 30 : 1;
 
     private static double LagOf(RecoveryLimit limit, in Outcome outcome) =>
         limit.LagOf(Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit), outcome.RecoveryS - outcome.HoldS);

@@ -12,6 +12,7 @@ public sealed class CompareTests
     private static readonly string _shipped = Golden.PathOf(Scripts.Folder);
 
     [Fact]
+    [Heavy]
     public void The_tables_match_their_golden_files()
     {
         using var folder = new TemporaryFolder();

@@ -9,12 +9,12 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Explore;
 
 /// <summary>What <c>walsweep explore</c> answers, and what it refuses.</summary>
+[Heavy]
 public sealed class ExploreServerTests
 {
     public static TheoryData<string> Sweeps => [.. ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server])];
 
     [Fact]
-    [Heavy]
     public async Task The_server_answers_only_valid_requests_from_its_own_page()
     {
         using var server = new ExploreProcess();
@@ -75,7 +75,6 @@ public sealed class ExploreServerTests
 
     [Theory]
     [MemberData(nameof(Sweeps))]
-    [Heavy]
     public void Every_shipped_sweep_has_maps_whose_dots_are_its_scenarios(string name)
     {
         var (explorer, config) = Of(name);
@@ -103,7 +102,6 @@ public sealed class ExploreServerTests
     }
 
     [Theory]
-    [Heavy]
     [InlineData("quickstart", "", "outage", "write_rate")]
     [InlineData("quickstart", "x=write_rate&y=outage", "write_rate", "outage")]
     [InlineData("retention", "", "outage", "retention_bytes")]
@@ -115,7 +113,6 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    [Heavy]
     public void The_edges_move_with_a_slider_and_the_command_keeps_the_axes()
     {
         var explorer = Of("overnight").Explorer;
@@ -146,7 +143,6 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    [Heavy]
     public void A_sample_is_the_same_when_another_tab_interrupts_it()
     {
         var explorer = Of("quickstart").Explorer;
@@ -195,7 +191,6 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    [Heavy]
     public void The_scenario_summary_mentions_further_outages()
     {
         Assert.EndsWith("the first of 3 outages.", Sentence("quickstart", "scenario=0&outages=3"), StringComparison.Ordinal);
@@ -203,12 +198,10 @@ public sealed class ExploreServerTests
     }
 
     [Fact]
-    [Heavy]
     public void The_scenario_summary_says_for_how_long_writes_were_blocked() => MessageAssert.InOrder(
         Sentence("quickstart", "scenario=0&outage=20min&durability=sync_all"), "caught up", "Writes were blocked", "20 min under");
 
     [Fact]
-    [Heavy]
     public void A_frame_warns_of_trials_that_the_simulator_cut_off() => MessageAssert.InOrder(
         (string)Frame(Of("overnight").Explorer, "from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
         "Raise event_budget", "under 4 versions");

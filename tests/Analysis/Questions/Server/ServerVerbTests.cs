@@ -4,6 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Server;
 
 /// <summary><c>walsweep server</c>, and its files of volumes.</summary>
+[Heavy]
 public sealed class ServerVerbTests
 {
     private const string Clean = "name,size,write_rate\na,1.5GB,2000/s\nb,20GiB,0/s\n";

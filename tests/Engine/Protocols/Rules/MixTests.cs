@@ -3,6 +3,7 @@ using System.Runtime;
 namespace WalSweep.Tests.Engine.Rules;
 
 /// <summary>A mix of rules is data, and behaves as the versions that its rules come from.</summary>
+[Sampled]
 public sealed class MixTests
 {
     private static readonly ProtocolVersion[] _versions = [.. ProtocolVersion.Generations, .. ProtocolVersion.Successors];
@@ -14,8 +15,9 @@ public sealed class MixTests
     public void A_mix_with_every_rule_of_a_version_gives_its_outcomes_to_the_bit(ScenarioFamily family)
     {
         ProtocolVersion[] compiled = [.. _versions, ProtocolVersion.WithRules("amended", "Amended", AmendedRules.List)];
-        var (next, mixes) = (family.Drawing(71), Array.ConvertAll(compiled, version => RandomMixes.Version(version.Rules!.Value)));
-        for (var trial = 0; trial < (LongTier.IsOn ? 100_000 : 1000); trial++)
+        var next = family.Drawing(TestSample.Seed + 71);
+        var mixes = Array.ConvertAll(compiled, version => RandomMixes.Version(version.Rules!.Value));
+        for (var trial = 0; trial < (TestSample.IsLong ? 100_000 : 1000); trial++)
         {
             var scenario = next();
             foreach (var (version, mix) in compiled.Zip(mixes))
@@ -29,8 +31,8 @@ public sealed class MixTests
     [MemberData(nameof(Families))]
     public void Random_mixes_keep_the_invariants_and_give_the_same_outcome_in_every_scope(ScenarioFamily family)
     {
-        var (next, random, state) = (family.Drawing(72), new Random(72), new TrialState());
-        for (var trial = 0; trial < (LongTier.IsOn ? 500_000 : 5000); trial++)
+        var (next, random, state) = (family.Drawing(TestSample.Seed + 72), new Random(72), new TrialState());
+        for (var trial = 0; trial < TestSample.Size(small: 1000, full: 5000, longest: 500_000); trial++)
         {
             var (scenario, mix) = (next(), RandomMixes.Version(RandomMixes.Draw(random)));
             var invariants = default(InvariantObserver);

@@ -58,7 +58,7 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
     public void A_true_edge_is_excluded_no_more_often_than_the_error_rate(int trialsPerCell)
     {
         var random = new Random(Seed);
-        var rows = LongTier.IsOn ? 40_000 : 4000;
+        var rows = TestSample.IsLong ? 40_000 : 4000;
         var (first, middle, last) = (0, 0, 0);
         var trials = Enumerable.Repeat((long)trialsPerCell, Cells).ToArray();
         for (var row = 0; row < rows; row++)
@@ -105,7 +105,7 @@ public sealed class BoundaryBandTests(ITestOutputHelper output)
 
     private void AssertCovers(string law, Func<Random, int, int> trialsOf, Func<Boundary, Interval> band, double maxMedianHalfWidth)
     {
-        var maps = LongTier.IsOn ? 1000 : 100;
+        var maps = TestSample.IsLong ? 1000 : 100;
         var held = 0;
         var halfWidths = new List<double>();
         var errors = new List<double>();

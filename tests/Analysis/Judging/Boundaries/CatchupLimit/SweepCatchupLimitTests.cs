@@ -20,7 +20,7 @@ public sealed class SweepCatchupLimitTests(ITestOutputHelper output)
     [Heavy]
     public void The_band_covers_the_retention_limit_in_every_row()
     {
-        var scenarios = LongTier.IsOn ? 100_000 : 12_000;
+        var scenarios = TestSample.IsLong ? 100_000 : 12_000;
         var holding = 0;
         var halfWidths = new List<double>();
         for (var seed = 1; seed <= Seeds; seed++)

@@ -7,6 +7,7 @@ using Row = System.Collections.Generic.Dictionary<string, string>;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>Follows the advice as a user would, with <c>--set</c>, and measures its effect in the stored rows of another seed.</summary>
+[Sampled]
 public sealed class FollowedAdviceTests
 {
     /// <summary>There are several hundred comparisons, and each has the error of two samples.</summary>
@@ -14,21 +15,27 @@ public sealed class FollowedAdviceTests
 
     [Fact]
     [Heavy]
-    public void The_stated_effects_are_found_on_200_generated_configs()
+    public void The_stated_effects_are_found_on_generated_configs()
     {
-        var (faults, seen) = (new List<string>(), new List<LimitAdvice>());
-        foreach (var seed in Enumerable.Range(0, 200))
-        {
-            var config = new PlausibleConfigs(seed).Next(count: 2_000);
-            config["protocols"] = new JsonArray("v2");
-            var study = LimitStudy.Of(Configs.Parse(config.ToJsonString()), new(), default)!;
-            Assert.Distinct(study.Moves.Select(move => move.Setting));
-            faults.AddRange(Faults(config, study).Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}"));
-            seen.AddRange(study.Limits.Select(found => found.Advice));
-        }
-
+        var results = InParallel.Map([.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 12, full: 200))], Follow);
+        var faults = results.SelectMany(result => result.Faults).ToList();
         Assert.True(faults.Count == 0, string.Join('\n', faults));
-        Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.True(seen.Count(one => one == advice) >= 5, $"{advice}"));
+
+        var seen = results.SelectMany(result => result.Study.Limits).ToLookup(found => found.Advice);
+        Assert.Contains(results, result => result.Study.Moves.Count > 0);
+        if (TestSample.IsFull)
+        {
+            Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.True(seen[advice].Count() >= 5, $"{advice}"));
+        }
+    }
+
+    private static (LimitStudy Study, List<string> Faults) Follow(int seed)
+    {
+        var config = new PlausibleConfigs(seed).Next(count: 2_000);
+        config["protocols"] = new JsonArray("v2");
+        var study = LimitStudy.Of(Configs.Parse(config.ToJsonString()), new(), default)!;
+        Assert.Distinct(study.Moves.Select(move => move.Setting));
+        return (study, [.. Faults(config, study).Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}")]);
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)

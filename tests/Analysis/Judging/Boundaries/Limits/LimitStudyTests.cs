@@ -9,6 +9,7 @@ public sealed class LimitStudyTests
 
     [Theory]
     [MemberData(nameof(Limits))]
+    [Heavy]
     public void Lifting_a_limit_changes_no_decision_in_a_scenario_that_never_meets_it(string name)
     {
         var limit = V2Limit.All.Single(one => one.Name == name);

@@ -1,0 +1,43 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of an earlier night, to repeat its samples
+
+permissions:
+  contents: read
+
+jobs:
+  nightly:
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [samples, platforms, slurm, real, earlier, mutants]
+    runs-on: ubuntu-24.04
+    # Wine, qemu and the real servers need Debian's packages. Slurm needs root and namespaces.
+    container:
+      image: node:20-bookworm
+      options: --privileged --init
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # The part "earlier" builds old commits.
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - name: Install the Python packages of the tests
+        if: matrix.part == 'samples'
+        run: |
+          apt-get -qq update && apt-get -qq install -y python3-venv
+          python3 -m venv obj/python && obj/python/bin/pip install duckdb matplotlib
+      - run: .ci/nightly ${{ matrix.part }}
+        env:
+          WALSWEEP_SEED: ${{ inputs.seed }}

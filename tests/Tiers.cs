@@ -1,0 +1,32 @@
+using Xunit.Abstractions;
+using Xunit.Sdk;
+
+namespace WalSweep.Tests;
+
+/// <summary>Too slow for <c>dotnet test</c>, so <c>.ci/run</c> runs it. See docs/testing.md for the tiers.</summary>
+public sealed class HeavyAttribute() : TierAttribute("heavy");
+
+/// <summary>Only makes sense at its full size, so only <c>.ci/nightly</c> runs it.</summary>
+public sealed class NightlyAttribute() : TierAttribute("nightly");
+
+/// <summary>Checks a published claim, so <c>results/publish</c> runs it.</summary>
+public sealed class BeforePublishingAttribute() : TierAttribute("publish");
+
+/// <summary>Uses <see cref="TestSample"/>. It stays in its tier, and <c>.ci/nightly</c> repeats it at full size on new seeds.</summary>
+public sealed class SampledAttribute() : TierAttribute("sampled");
+
+/// <summary>Gives a test or a class the trait <c>Tier</c>.</summary>
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
+[TraitDiscoverer("WalSweep.Tests.TierDiscoverer", "WalSweep.Tests")]
+public abstract class TierAttribute(string tier) : Attribute, ITraitAttribute
+{
+    public string Tier => tier;
+}
+
+/// <summary>Tells xUnit which trait a <see cref="TierAttribute"/> stands for.</summary>
+public sealed class TierDiscoverer : ITraitDiscoverer
+{
+    /// <inheritdoc/>
+    public IEnumerable<KeyValuePair<string, string>> GetTraits(IAttributeInfo traitAttribute) =>
+        [new("Tier", traitAttribute.GetNamedArgument<string>(nameof(TierAttribute.Tier)))];
+}
