@@ -1,0 +1,12 @@
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>
+/// The three outcomes have these colours in the page, the slides, <c>plot</c> and <c>explore</c>. They differ in lightness as well as hue,
+/// so that colour-blind readers can tell them apart.
+/// </summary>
+internal static class OutcomeColours
+{
+    internal const string CaughtUp = "#2b7bba", Rebuilt = "#f2d088";
+
+    internal static string NotRecovered(bool isDark) => Palette.Black(isDark);
+}
