@@ -270,7 +270,7 @@ public sealed class SweepFolder : IDisposable
         }
     }
 
-    /// <summary>A folder without a config must be empty, apart from what a killed run leaves.</summary>
+    /// <summary>A folder without a config may contain only what a sweep has left there.</summary>
     private static void CheckContent(ResultsLayout layout, bool isKnown)
     {
         if (isKnown || !Directory.Exists(layout.Root))
@@ -278,11 +278,7 @@ public sealed class SweepFolder : IDisposable
             return;
         }
 
-        string[] ours = [.. layout.Folders.Select(folder =>
-            Path.GetRelativePath(layout.Root, folder).Split(Path.DirectorySeparatorChar)[0])];
-        string? foreign = Directory.EnumerateFileSystemEntries(layout.Root).Select(path => Path.GetFileName(path))
-            .Where(name => !PathText.IsSystemFile(name))
-            .FirstOrDefault(name => !name.StartsWith(AtomicFile.TemporaryPrefix, StringComparison.Ordinal) && !ours.Contains(name));
+        string? foreign = ForeignFiles.Find(layout);
 
         // If the config exists now, another process has just started a sweep, and its lock will keep us out.
         if (foreign is null || File.Exists(layout.ConfigLockPath))
@@ -290,7 +286,7 @@ public sealed class SweepFolder : IDisposable
             return;
         }
 
-        throw foreign == Path.GetFileName(layout.ManifestPath)
+        throw foreign == Path.GetFileName(layout.ManifestPath) && ForeignFiles.HasParts(layout)
             ? new ResultsFolderException(FolderProblem.StrayFile,
                 $"{layout.Root} has lost its {Path.GetFileName(layout.ConfigLockPath)}. Remove {foreign} too, then run the same config "
                     + $"again: {_partsAreKept}")
