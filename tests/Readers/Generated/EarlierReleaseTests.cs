@@ -14,6 +14,9 @@ public sealed class EarlierReleaseFactAttribute : FactAttribute
 public sealed class EarlierReleaseTests(ITestOutputHelper output)
 {
     [EarlierReleaseFact]
+    public void The_record_matches_the_files_that_it_answers() => ReaderRecord.CheckRelease();
+
+    [EarlierReleaseFact]
     public void What_an_earlier_release_answered_rightly_keeps_its_answer()
     {
         var (count, firstSeed) = (GeneratedExportTests.Count, GeneratedExportTests.FirstSeed);
