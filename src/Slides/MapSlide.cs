@@ -19,10 +19,26 @@ internal static class MapSlide
     internal static Slide? OfCluster(SweepFindings findings) =>
         findings.Scenarios > 0 && findings.Extra.ClusterMaps.Value is var maps ? Of(maps.First, maps.IsFlat) : null;
 
-    internal static Slide? OfSweep(SweepFindings findings) =>
-        RegionSection.FirstMap(findings) is { } map && OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp) is var row
-            ? Of(row.WithoutFlatMaps().Merged(), row.IsFlat)! with { Caption = Ranges(findings, map.Map) }
-            : null;
+    /// <summary>The page's first picture.</summary>
+    internal static Slide? OfSweep(SweepFindings findings)
+    {
+        if (findings.Regions?.ForSlide() is { } chart)
+        {
+            return new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
+            {
+                Caption = chart.Text.Summary,
+                IsBlank = MapFigures.OnlyOutcome(findings) is not null,
+            };
+        }
+
+        if (RegionSection.FirstMap(findings) is not { } map)
+        {
+            return null;
+        }
+
+        var row = OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp);
+        return Of(row.WithoutFlatMaps().Merged(), row.IsFlat)! with { Caption = Ranges(findings, map.Map) };
+    }
 
     internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
 
@@ -43,6 +59,15 @@ internal static class MapSlide
     private static Slide? Of(MapRow? row, bool isFlat = false) => row is null
         ? null
         : new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box)) { IsBlank = isFlat };
+
+    private static void Draw(RegionChart chart, SKCanvas canvas, SKRect box)
+    {
+        // The figure's own margins may overlap the slide's.
+        const float Scale = 2, MarginPx = (float)Figure.MarginPx;
+        box.Inflate(Scale * MarginPx, 0);
+        box.Top -= 1.4f * Scale * MarginPx;
+        DiagramPlot.Draw(chart.LayOut(RegionText.None, new("regions", box.Width / Scale, box.Height / Scale)), canvas, box.Location, Scale);
+    }
 
     private static void Draw(MapRow row, SKCanvas canvas, SKRect box)
     {

@@ -31,7 +31,8 @@ internal static class OverviewMaps
             Detail = NumberText.Percent(one.Line.ShareOf(scale.Outcome)),
             IsInTitle = scale == ShareScale.CaughtUp && one.Line == main.Line,
         });
-        return RowOf(findings, name, title, main.Shares, scale, panels);
+        var row = RowOf(findings, name, title, main.Shares, scale, panels);
+        return scale == ShareScale.CaughtUp ? row with { Notes = [.. Stranded(versions.Select(one => one.Line))] } : row;
     }
 
     /// <summary>A version's outcomes on a map, in the smallest cells that were counted and have enough scenarios.</summary>
@@ -82,8 +83,15 @@ internal static class OverviewMaps
         var title = $"{findings.Config.Protocols[main].Label} catches up in {panels[0].Detail} with a retention of {panels[0].Heading}, "
             + $"and in {panels[^1].Detail} with {panels[^1].Heading}";
         var row = RowOf(findings, "regions-by-retention", title, shares[0], scale, panels);
-        return row with { Scale = $"{scale.Label} under {findings.Config.Protocols[main].Label}" };
+        var stranded = Stranded([findings.Summary.Protocols[main]]);
+        return row with { Scale = $"{scale.Label} under {findings.Config.Protocols[main].Label}", Notes = [.. stranded] };
     }
+
+    /// <summary>A share of catch-ups alone would suggest that all other replicas are rebuilt.</summary>
+    private static IEnumerable<string> Stranded(IEnumerable<ProtocolSummary> versions) =>
+        from version in versions
+        where version.ShareOf(Fate.NotRecovered) >= RegionText.NotableShare
+        select $"{version.Protocol.Label} leaves {NumberText.Percent(version.ShareOf(Fate.NotRecovered))} unrecovered.";
 
     private static MapRow RowOf(SweepFindings findings, string name, string title, MapShares any, ShareScale scale, List<MapPanel> maps) =>
         new(name, title, MapFigures.Subtitle(findings), any.X, any.Y, scale.Looks, maps) { Scale = scale.Label, SidePx = _sidePx };

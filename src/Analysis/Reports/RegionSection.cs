@@ -4,16 +4,20 @@ using WalSweep.Analysis.Pages;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>
-/// Where replicas catch up and where they are rebuilt: an overview map for each version. The detailed maps, with their limits, are
-/// folded.
-/// </summary>
+/// <summary>Where catch-up ends: the map, the cliff, and folded below them the maps of all scenarios.</summary>
 internal static class RegionSection
 {
     internal const string Id = "regions";
 
     /// <summary>With more versions than this, the page has only the first map.</summary>
     private const int _fewVersions = 4;
+
+    private static readonly string[] _guide =
+    [
+        "The formula uses a scenario's first outage, and its write rate outside bursts. The WAL device caps the retention.",
+        "V1.5's timer is retention_time: after that long, it drops the WAL that it kept for an absent replica.",
+        "The detailed maps count all scenarios. Each of their cells mixes all values of the other parameters.",
+    ];
 
     private static readonly (string Map, string Name)[] _figures =
         [
@@ -23,7 +27,33 @@ internal static class RegionSection
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var section = new ReportSection(Id, "How often, in the whole sweep?");
+        var counted = FromCounts(findings);
+        var (map, cliff) = (findings.Regions?.Map, findings.Regions?.Cliff);
+        if ((map ?? cliff) is not { } first)
+        {
+            return counted;
+        }
+
+        // Below the map, the cliff is a second figure. In the map's place, it still gets its own file.
+        var lead = first.OnPage(Id);
+        ReportFigure[] ratio = cliff is null ? [] : [cliff.OnPage("regions-ratio")];
+        var details = counted.Figures.Where(figure => figure.Wide is RegionFigure).Select(figure => figure with { NotesFrom = null });
+        var onlyOutcome = MapFigures.OnlyOutcome(findings);
+        return counted with
+        {
+            Missing = null,
+            Paragraphs = onlyOutcome is null ? [] : [onlyOutcome],
+            Figures = onlyOutcome is null ? [lead, .. map is null ? [] : ratio, .. details] : [],
+            OffPage = [lead, .. ratio, .. counted.OffPage.Where(figure => figure.Wide.Name != Id)],
+            Tables = [.. counted.Tables, .. findings.Regions!.Tables()],
+            Guide = [.. _guide, .. counted.Guide.Except(MapReadingGuide.OfOverviewMaps)],
+        };
+    }
+
+    /// <summary>The maps that need only the stored counts. Each cell averages over all other parameters, the retention too.</summary>
+    internal static ReportSection FromCounts(SweepFindings findings)
+    {
+        var section = new ReportSection(Id, "Where does catch-up end?");
         if (!Maps(findings).Any())
         {
             return section with

@@ -6,6 +6,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -28,8 +29,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private SafetyCase? _safety;
     private List<BoundaryRow>? _rows;
     private OpenChoices? _choices;
-    private bool _hasChoices;
-    private object? _safetyLock, _rowsLock, _choicesLock;
+    private RegionCharts? _regions;
+    private bool _hasChoices, _hasRegions;
+    private object? _safetyLock, _rowsLock, _choicesLock, _regionsLock;
 
     private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
 
@@ -64,6 +66,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <inheritdoc cref="OpenChoices.Of"/>
     internal OpenChoices? Choices =>
         LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Of(this));
+
+    /// <inheritdoc cref="RegionSample.Simulate"/>
+    internal RegionCharts? Regions => LazyInitializer.EnsureInitialized(ref _regions, ref _hasRegions, ref _regionsLock, SimulateRegions);
 
     internal RecoverySample RecoveriesOf(ProtocolVersion version) =>
         _recoveries.GetOrAdd(version, _ => RecoverySample.Of(Config.EndingAt(Scenarios), version, Extra.Saved, Extra.Stop));
@@ -141,6 +146,13 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>The path of one of the report's files, in <see cref="UsualFolder"/>.</summary>
     internal string UsualPathOf(ReportConfig file) => $"{UsualFolder}/report/{file.FileName}";
+
+    private RegionCharts? SimulateRegions()
+    {
+        List<ProtocolVersion> versions = [.. OverviewMaps.VersionsOf(Config).Select(index => Config.Protocols[index])];
+        var sample = Scenarios == 0 ? null : RegionSample.Simulate(Config.EndingAt(Scenarios), versions, Extra.Saved, Extra.Stop);
+        return sample is null ? null : new(this, sample);
+    }
 
     private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(Fate.NotRecovered) / Scenarios;
 }

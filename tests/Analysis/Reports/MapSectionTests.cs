@@ -68,7 +68,7 @@ public sealed class MapSectionTests
     {
         var findings =
             Swept(Configs.Parse($$"""{ "name": "swept", "seed": 3, "count": 400, "protocols": ["v1", "v1_5", "v2"], {{members}} }"""));
-        var section = RegionSection.Build(findings);
+        var section = RegionSection.FromCounts(findings);
         Assert.Equal([("regions", false), ("regions-detail", true)], section.Figures.Select(figure => (figure.Wide.Name, figure.IsFolded)));
         Assert.Equal(hasLimits, Drawn.Alone(section.Figures[1].Wide).Contains("backlog = retention", StringComparison.Ordinal));
         var drawn = XDocument.Parse(Drawn.Alone(section.Figures[1].Wide)).Descendants().ToList();

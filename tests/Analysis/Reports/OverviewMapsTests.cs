@@ -15,7 +15,7 @@ public sealed class OverviewMapsTests
     [Fact]
     public void The_first_map_has_a_scale_and_each_label_names_the_band_that_it_is_in()
     {
-        var figure = RegionSection.Build(_findings).Figures[0].Wide;
+        var figure = RegionSection.FromCounts(_findings).Figures[0].Wide;
         MessageAssert.InOrder(figure.Title, "longer the outage", "V2 catches up");
         var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
         var labels = ((MapRowFigure)figure).Layout.Pictures.SelectMany(picture => picture.Value.Labels).ToList();
@@ -40,7 +40,7 @@ public sealed class OverviewMapsTests
         Assert.Equal(["V1", "V1.5", "V2", "V2.1", "V2.2"], content.Panels.Select(map => map.Heading));
         Assert.Equal("The longer the outage, the less often V2 catches up", figure.Title);
         Assert.InRange(figure.HeightPx, 300, 360);
-        Assert.Equal("regions-not-recovered", RegionSection.Build(findings).Figures[1].Wide.Name);
+        Assert.Equal("regions-not-recovered", RegionSection.FromCounts(findings).Figures[1].Wide.Name);
     }
 
     [Fact]
@@ -125,7 +125,8 @@ public sealed class OverviewMapsTests
     {
         var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings;
         Assert.Equal(
-            ["regions", "regions-detail", "regions-retention"], RegionSection.Build(findings).Figures.Select(figure => figure.Wide.Name));
+            ["regions", "regions-detail", "regions-retention"],
+            RegionSection.FromCounts(findings).Figures.Select(figure => figure.Wide.Name));
     }
 
     [Fact]
@@ -141,7 +142,7 @@ public sealed class OverviewMapsTests
         Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
 
         // The section itself draws nothing, because every scenario has the same outcome.
-        Assert.Empty(RegionSection.Build(findings).Figures);
+        Assert.Empty(RegionSection.FromCounts(findings).Figures);
         var figure = MapFigures.OverviewAndDetailed(findings, RegionSection.FirstMap(findings)!, "regions").First();
         var grid = SvgWriter.WriteForPage(figure.Wide, Stream.Null)[0];
         var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
@@ -153,7 +154,7 @@ public sealed class OverviewMapsTests
     [Fact]
     public void A_page_that_is_too_large_leaves_the_notes_of_folded_figures_to_their_files()
     {
-        string PageWith(int letters) => PageWriter.Write(new ReportPage("t", "", "", [], [], [RegionSection.Build(_findings) with
+        string PageWith(int letters) => PageWriter.Write(new ReportPage("t", "", "", [], [], [RegionSection.FromCounts(_findings) with
         {
             Paragraphs = [.. Enumerable.Repeat(new string('a', 1000), letters / 1000)],
         }]));

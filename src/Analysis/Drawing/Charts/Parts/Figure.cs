@@ -32,7 +32,7 @@ public abstract class Figure : IFigure
 
     /// <summary>A page contains both layouts of a figure, so their names must differ.</summary>
     private protected Figure(string name, string title, string subtitle, FigureShape shape)
-        : this(shape == FigureShape.Narrow ? name + "-narrow" : name, title, subtitle, shape == FigureShape.Narrow ? 420 : 900) =>
+        : this(FigureFrame.OnPage(name, shape).Name, title, subtitle, FigureFrame.OnPage(name, shape).WidthPx) =>
         IsNarrow = shape == FigureShape.Narrow;
 
     /// <inheritdoc/>
@@ -102,6 +102,13 @@ public abstract class Figure : IFigure
             y += stepPx;
         }
     }
+}
+
+/// <summary>The room for a figure. On a page, the figure chooses its own height.</summary>
+internal sealed record FigureFrame(string Name, double WidthPx, double? HeightPx = null, bool IsNarrow = false)
+{
+    internal static FigureFrame OnPage(string name, FigureShape shape) =>
+        shape == FigureShape.Narrow ? new($"{name}-narrow", 420, IsNarrow: true) : new(name, 900);
 }
 
 /// <summary>A figure that can be drawn on a canvas.</summary>

@@ -136,10 +136,12 @@ public static class Theme
         dashes == 0 ? "curve" : string.Create(CultureInfo.InvariantCulture, $"curve curve{dashes}");
 
     /// <summary>Blends a colour with the background at an opacity in percent.</summary>
-    internal static string OnGround(string colour, int percent, bool isDark)
+    internal static string OnGround(string colour, int percent, bool isDark) => Blend(colour, percent, Palette.Ground(isDark));
+
+    internal static string Blend(string colour, int percent, string ground)
     {
-        var (over, under) = (Convert.FromHexString(colour[1..]), Convert.FromHexString(Palette.Ground(isDark)[1..]));
-        byte Blend(int channel) => (byte)(((over[channel] * percent) + (under[channel] * (100 - percent)) + 50) / 100);
-        return $"#{Convert.ToHexStringLower([Blend(0), Blend(1), Blend(2)])}";
+        var (over, under) = (Convert.FromHexString(colour[1..]), Convert.FromHexString(ground[1..]));
+        byte Mix(int channel) => (byte)(((over[channel] * percent) + (under[channel] * (100 - percent)) + 50) / 100);
+        return $"#{Convert.ToHexStringLower([Mix(0), Mix(1), Mix(2)])}";
     }
 }

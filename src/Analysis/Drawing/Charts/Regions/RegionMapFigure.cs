@@ -1,0 +1,202 @@
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Where catch-up ends: a row of panels for each version, with the formula's line on each.</summary>
+internal sealed class RegionMapFigure : Figure
+{
+    private const string _stranded = "stranded", _formula = "formula-line", _timer = "formula-line timer-line";
+
+    /// <summary>The colour goes from rebuilt to caught up in this many steps.</summary>
+    private const int _steps = 8;
+
+    private const double _headingPx = 26, _axisPx = 46;
+
+    private readonly RegionMap _map;
+    private readonly string _folder;
+
+    /// <summary><paramref name="folder"/> is the results folder, for the command that replays a cell's scenario.</summary>
+    internal RegionMapFigure(RegionMap map, RegionText text, string folder, FigureFrame frame)
+        : base(frame.Name, text.Title, text.Summary, frame.WidthPx, mostSubtitleLines: 8)
+    {
+        (_map, _folder) = (map, folder);
+        var columns = frame.IsNarrow ? 1 : ColumnsOf(map);
+        var rows = (map.Panels.Count + columns - 1) / columns;
+        List<LegendItem> legend = [.. LegendItems()];
+        var roomPx = frame.HeightPx - TopPx - _axisPx - new Legend([legend], InnerPx).HeightPx;
+        var place = new PanelRows(map.Panels.Count, columns, TopPx - 10, WidthPx)
+        {
+            LeftPx = 92,
+            GapPx = 18,
+            AbovePx = _headingPx,
+            BelowPx = frame.IsNarrow ? _axisPx : 0,
+            PlotHeightPx = (roomPx / rows) - _headingPx ?? (rows == 1 ? 220 : 136),
+        };
+        var panels = map.Panels.Select((panel, index) => PanelIn(place[index], panel) with
+        {
+            HasXLabels = frame.IsNarrow || index + columns >= map.Panels.Count,
+            HasYLabels = place.BeginsRow(index),
+        });
+        Show(panels, place.BottomPx + _axisPx - place.BelowPx, [legend], text.Footer);
+    }
+
+    public override string Description =>
+        $"Maps over {AxisText.Span(_map.X)} and {AxisText.Span(_map.Y)}. "
+        + string.Join(' ', _map.Panels.Select(panel => $"{Heading(panel)}: {Share(panel)}."));
+
+    public override string StyleRules(bool isDark)
+    {
+        var ink = Palette.Ink(isDark: false);
+        var blends = Enumerable.Range(0, _steps + 1).Select(step => $".ws .{BlendStyle(step)}{{fill:{Blend(step)}}}\n");
+        return string.Concat(blends) + $$"""
+            .ws .{{_stranded}}{fill:{{OutcomeColours.NotRecovered(isDark)}};stroke:{{ink}};stroke-width:{{(isDark ? "0.5" : "0")}}px}
+            .ws .formula-line{fill:none;stroke:{{ink}};stroke-width:1.6px}
+            .ws .timer-line{stroke-dasharray:5 3}
+            .ws .formula-ground{fill:none;stroke:{{Palette.Ground(isDark: false)}};stroke-width:3px}
+
+            """;
+    }
+
+    /// <summary>With a single retention, the versions stand side by side.</summary>
+    private static int ColumnsOf(RegionMap map) => (map.RetentionCount, map.Panels.Count) switch
+    {
+        ( > 1, _) => map.RetentionCount,
+        (_, 4) => 2,
+        _ => Math.Min(3, map.Panels.Count),
+    };
+
+    private static string BlendStyle(int step) => FormattableString.Invariant($"blend{step}");
+
+    private static string Blend(int step) => Theme.Blend(OutcomeColours.CaughtUp, 100 * step / _steps, OutcomeColours.Rebuilt);
+
+    private static string? StyleOf(RegionCell? cell) => cell?.Outcomes switch
+    {
+        null => null,
+        { CaughtUp: 0 } => BlendStyle(0),
+        var (caughtUp, rebuilt, _) => BlendStyle((int)Math.Round((double)_steps * caughtUp / (caughtUp + rebuilt))),
+    };
+
+    private static string Retention(RegionPanel panel) => (panel.HasOneRetention ? "" : "about ") + NumberText.Bytes(panel.RetentionBytes);
+
+    private static string Heading(RegionPanel panel) => $"{panel.Version.Label}, retention {Retention(panel)}";
+
+    private static string Share(RegionPanel panel) => $"{NumberText.Percent(panel.Outcomes.CaughtUpShare)} catch up";
+
+    private static void DrawHeading(ICanvas canvas, BoxPx box, RegionPanel panel)
+    {
+        const double BoldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
+        var roomPx = box.Width - DisplayText.WidthPx(Share(panel), Theme.NoteSizePx);
+        var heading = Heading(panel);
+        if (DisplayText.WidthPx(heading, BoldPx) > roomPx)
+        {
+            var end = $", {Retention(panel)}";
+            var labelPx = roomPx - DisplayText.WidthPx(end, BoldPx);
+            heading = string.Concat(DisplayText.Wrap(DisplayText.Clean(panel.Version.Label), labelPx, BoldPx, maxLines: 1)) + end;
+        }
+
+        canvas.Text(new(box.X, box.Y - 6), heading, "strong");
+        canvas.Text(new(box.Right, box.Y - 6), Share(panel), "note", Anchor.End);
+    }
+
+    private static void DrawCells(ICanvas canvas, PlotArea area, RegionPanel panel)
+    {
+        canvas.BeginGroup("cells");
+        foreach (var (style, blocks) in CellBlock.Of(area, (x, y) => StyleOf(panel[x, y])))
+        {
+            canvas.Blocks(area, blocks, style);
+        }
+
+        canvas.EndGroup();
+
+        // A darker blend could pass for a catch-up. So stranded replicas get a mark that covers their share of the cell.
+        foreach (var (x, y) in area.Cells.Where(at => panel[at.X, at.Y]?.Outcomes.NotRecovered > 0))
+        {
+            var (cell, scale) = (area.CellBox(x, y), Math.Sqrt(panel[x, y]!.Outcomes.NotRecoveredShare));
+            var (width, height) = (scale * cell.Width, scale * cell.Height);
+            canvas.Rectangle(new(cell.Middle.X - (width / 2), cell.Middle.Y - (height / 2), width, height), _stranded);
+        }
+    }
+
+    private static void DrawLine(ICanvas canvas, List<PointPx> points, string style)
+    {
+        canvas.Line([.. points], "formula-ground");
+        canvas.Line([.. points], style);
+    }
+
+    private static LegendItem LineItem(string text, string style) => new(
+        text, 22, (canvas, sample) => DrawLine(canvas, [new(sample.X, sample.Middle.Y), new(sample.Right, sample.Middle.Y)], style));
+
+    private void DrawFormula(ICanvas canvas, PlotArea area, RegionPanel panel)
+    {
+        const int Segments = 48;
+        var formula = _map.Y.CurveValues(Segments).Select(rate => (panel.RetentionBytes / rate.Value, rate.DrawnAt));
+        area.Clip([.. formula]).ForEach(part => DrawLine(canvas, part, _formula));
+        if (double.IsFinite(panel.TimerS))
+        {
+            // Above the formula's line, the WAL is gone before the timer ends.
+            area.Clip([(panel.TimerS, 0), (panel.TimerS, panel.RetentionBytes / panel.TimerS)])
+                .ForEach(part => DrawLine(canvas, part, _timer));
+        }
+    }
+
+    private Panel PanelIn(BoxPx box, RegionPanel panel)
+    {
+        void Draw(ICanvas canvas, PlotArea area)
+        {
+            DrawHeading(canvas, box, panel);
+            DrawCells(canvas, area, panel);
+            DrawFormula(canvas, area, panel);
+        }
+
+        return new(new PlotArea(box, _map.X, _map.Y))
+        {
+            Layers = [Draw],
+            Versions = panel.Version.Name,
+            XTitle = "outage",
+            YTitle = "write rate",
+            YTitlePx = 68,
+            YTicks = new ChartAxis(_map.Y) { LabelOf = tick => $"{tick.Label}/s" }.TicksAlong(box.Height, isVertical: true),
+            Texts = HoverTexts(panel),
+        };
+    }
+
+    private CellGrid HoverTexts(RegionPanel panel)
+    {
+        CellField[] fields =
+        [
+            new("scenarios") { JoinsLine = true }, new("caught up"), new("rebuilt") { JoinsLine = true }, new("not recovered"),
+            new("typical", $"walsweep replay {_folder} --scenario ", $" --protocol {panel.Version.Name}", IsCommand: true),
+        ];
+        string[]? ValuesAt(int x, int y)
+        {
+            if (panel[x, y] is not var (outcomes, example))
+            {
+                return null;
+            }
+
+            int[] counts = [outcomes.Total, outcomes.CaughtUp, outcomes.Rebuilt, outcomes.NotRecovered];
+            return [.. counts.Select(count => NumberText.Count(count)), panel.Version.IsBuiltIn ? $"{example}" : ""];
+        }
+
+        return new(Heading(panel), _map.X, _map.Y, fields, ValuesAt, RegionWords.NothingHere);
+    }
+
+    private IEnumerable<LegendItem> LegendItems()
+    {
+        yield return LegendItem.OfArea("caught up", BlendStyle(_steps));
+        yield return LegendItem.OfArea("rebuilt", BlendStyle(0));
+        if (_map.Panels.Exists(panel => panel.Outcomes.NotRecovered > 0))
+        {
+            yield return LegendItem.OfArea("not recovered, by area", _stranded);
+        }
+
+        yield return LineItem("outage × write rate = retention", _formula);
+        foreach (var panel in _map.Panels.Where(panel => double.IsFinite(panel.TimerS)).DistinctBy(panel => panel.TimerS))
+        {
+            var median = panel.HasOneTimer ? "" : "median ";
+            yield return LineItem($"{panel.Version.Label}'s timer: {median}{NumberText.Duration(panel.TimerS)}", _timer);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using WalSweep.Analysis.Maps;
+
+namespace WalSweep.Analysis.Regions;
+
+/// <summary>Outcomes over outage and write rate, with a panel for each version and for up to three retentions.</summary>
+internal sealed record RegionMap(Axis X, Axis Y, int RetentionCount, List<RegionPanel> Panels)
+{
+    private const int _mostRetentions = 3;
+    private const int _leastRows = 4, _mostRows = 24;
+    private const int _scenariosPerCell = 12;
+    private const double _columnsPerRow = 1.5;
+
+    /// <summary>Null unless outage and write rate vary, and the retention has only a few values.</summary>
+    internal static RegionMap? Count(RegionSample sample, IEnumerable<VersionRegions> versions)
+    {
+        var (all, trials) = (sample.Retentions, sample.Main.Trials);
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
+        var cells = trials.Count / all.Count / _scenariosPerCell;
+        var rows = Math.Clamp((int)Math.Sqrt(cells / _columnsPerRow), _leastRows, _mostRows);
+        var x = AxisOver(trials.ConvertAll(trial => trial.OutageS), "outage", AxisUnit.Seconds, (int)(_columnsPerRow * rows));
+        var y = AxisOver(trials.ConvertAll(trial => trial.WriteBytesPerS), "writes per second", AxisUnit.Bytes, rows);
+        if (x is null || y is null)
+        {
+            return null;
+        }
+
+        var retentions = all.Count <= _mostRetentions ? all : [all[0], all[(all.Count - 1) / 2], all[^1]];
+        var panels = versions.SelectMany(version => retentions.Select(retention => new RegionPanel(version, retention, x, y)));
+        return new(x, y, retentions.Count, [.. panels]);
+    }
+
+    /// <summary>Null if the values differ only by rounding.</summary>
+    private static Axis? AxisOver(List<double> values, string label, AxisUnit unit, int cells)
+    {
+        const double Rounding = 1e-9;
+
+        // A sample never quite reaches the ends of its range, where the round ticks are.
+        const double Margin = 0.002;
+        var (min, max) = (values.Min(), values.Max());
+        if (max - min <= Rounding * max)
+        {
+            return null;
+        }
+
+        var listed = RegionSample.FewValues(values, _mostRows / 2);
+        return listed.Count > 0
+            ? Axis.OfValues(label, label, unit, listed)
+            : new(label, label, unit, MapPlan.ScaleOf(min, max), min * (1 - Margin), max * (1 + Margin), cells);
+    }
+}
+
+/// <summary>A cell's outcomes. <c>Example</c> is its first scenario with the commonest outcome.</summary>
+internal sealed record RegionCell(OutcomeCounts Outcomes, int Example);
+
+/// <summary>One version at one of the sweep's retentions.</summary>
+internal sealed class RegionPanel
+{
+    private readonly RegionCell?[,] _cells;
+
+    internal RegionPanel(VersionRegions version, double sweptRetentionBytes, Axis x, Axis y)
+    {
+        var trials = version.Trials.FindAll(trial => trial.SweptRetentionBytes == sweptRetentionBytes);
+        (Version, SweptRetentionBytes, Outcomes) = (version.Version, sweptRetentionBytes, OutcomeCounts.Count(trials));
+        RetentionBytes = RegionSample.Median(trials.Select(trial => trial.RetentionBytes));
+        HasOneRetention = trials.Count(trial => trial.RetentionBytes == RetentionBytes) > trials.Count / 2;
+        TimerS = version.HasTimer ? RegionSample.Median(version.Trials.Select(trial => trial.TimerS)) : double.PositiveInfinity;
+        HasOneTimer = trials.TrueForAll(trial => trial.TimerS == TimerS);
+
+        _cells = new RegionCell[x.CellCount, y.CellCount];
+        foreach (var column in trials.GroupBy(trial => x.CellOf(trial.OutageS)).Where(column => column.Key >= 0))
+        {
+            foreach (var cell in column.GroupBy(trial => y.CellOf(trial.WriteBytesPerS)).Where(cell => cell.Key >= 0))
+            {
+                var commonest = cell.GroupBy(trial => (int)trial.Fate).MaxBy(same => same.Count())!;
+                _cells[column.Key, cell.Key] = new(OutcomeCounts.Count([.. cell]), commonest.First().Scenario);
+            }
+        }
+    }
+
+    internal ProtocolVersion Version { get; }
+
+    internal double SweptRetentionBytes { get; }
+
+    /// <summary>The median of what the version really keeps.</summary>
+    internal double RetentionBytes { get; }
+
+    /// <summary>Whether most trials have exactly that retention.</summary>
+    internal bool HasOneRetention { get; }
+
+    /// <summary>The median <c>retention_time</c>; infinite if no outage reaches it.</summary>
+    internal double TimerS { get; }
+
+    internal bool HasOneTimer { get; }
+
+    internal OutcomeCounts Outcomes { get; }
+
+    /// <summary>Null for a cell without scenarios.</summary>
+    internal RegionCell? this[int column, int row] => _cells[column, row];
+}

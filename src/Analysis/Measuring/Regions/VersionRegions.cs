@@ -1,0 +1,118 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Regions;
+
+/// <summary>The formula's terms in one trial, and its outcome.</summary>
+/// <param name="Scenario">Its number in the sweep.</param>
+/// <param name="OutageS">The first outage.</param>
+/// <param name="WriteBytesPerS">The write rate outside bursts.</param>
+/// <param name="SweptRetentionBytes">The sweep's retention, which a variant may replace.</param>
+/// <param name="RetentionBytes">The version's own retention, capped by the WAL device.</param>
+/// <param name="TimerS">How long the version keeps WAL for an absent replica; infinite if it has no timer.</param>
+/// <param name="Fate">The outcome.</param>
+/// <param name="WritesStopped">Whether writes stopped for most of the outage, so that little WAL was missed.</param>
+internal sealed record RegionTrial(
+    int Scenario, double OutageS, double WriteBytesPerS, double SweptRetentionBytes, double RetentionBytes, double TimerS, Fate Fate,
+    bool WritesStopped)
+{
+    internal double MissedOverRetention => OutageS * WriteBytesPerS / RetentionBytes;
+
+    internal bool FormulaSaysCatchup => MissedOverRetention <= 1 && OutageS < TimerS;
+
+    internal bool FormulaIsRight => FormulaSaysCatchup == (Fate == Fate.CaughtUp);
+}
+
+/// <summary>How some trials ended.</summary>
+internal sealed record OutcomeCounts(int CaughtUp, int Rebuilt, int NotRecovered)
+{
+    internal int Total => CaughtUp + Rebuilt + NotRecovered;
+
+    internal double CaughtUpShare => (double)CaughtUp / Total;
+
+    internal double NotRecoveredShare => (double)NotRecovered / Total;
+
+    internal static OutcomeCounts Count(List<RegionTrial> trials)
+    {
+        var caughtUp = trials.Count(trial => trial.Fate == Fate.CaughtUp);
+        var notRecovered = trials.Count(trial => trial.Fate == Fate.NotRecovered);
+        return new(caughtUp, trials.Count - caughtUp - notRecovered, notRecovered);
+    }
+}
+
+/// <summary>One version's trials in a <see cref="RegionSample"/>.</summary>
+internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial> Trials)
+{
+    /// <summary>A title states the formula only if it is right this often.</summary>
+    private const double _leastRightShare = 0.9;
+
+    /// <summary>A sweep tests the formula only if this share of it lies on each side of the line.</summary>
+    private const double _leastSideShare = 0.01;
+
+    internal OutcomeCounts Outcomes { get; } = OutcomeCounts.Count(Trials);
+
+    internal double RightShare => ShareThat(trial => trial.FormulaIsRight);
+
+    internal bool HasTimer => Trials.Exists(trial => trial.OutageS >= trial.TimerS);
+
+    /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
+    internal bool FollowsFormula =>
+        RightShare >= _leastRightShare && IsMostlyRight(whereWalFits: true) && IsMostlyRight(whereWalFits: false);
+
+    internal static VersionRegions Simulate(
+        SweepConfig config, ProtocolVersion version, int count, SavedTrials saved, CancellationToken stop)
+    {
+        var settings = version is Variant ? $"{version.Rules} {Design.Of(version).SettingsKey}" : "";
+        return saved.Of(
+            "the map of regions", config, $"{version.Name} {settings} {count}",
+            writer => WriteOutcomes(new(config, version, stop), count, writer),
+            reader => new VersionRegions(version, ReadTrials(config, version, count, reader)));
+    }
+
+    internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
+
+    private static void WriteOutcomes(VersionTrials trials, int count, BinaryWriter writer)
+    {
+        for (var scenario = 0; scenario < count; scenario++)
+        {
+            ref readonly var outcome = ref trials.Run(scenario).Result;
+            var halfOutageS = trials.Drawn.Weather.FirstOutageS / 2;
+            var missedLittle = outcome.BacklogEntries < halfOutageS * trials.Parameters.WriteRatePerS;
+            writer.Write((byte)Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit));
+            writer.Write(missedLittle && outcome.BlockedS + outcome.UnavailableS > halfOutageS);
+        }
+    }
+
+    /// <summary>Only outcomes are saved, because drawing a scenario again is cheap.</summary>
+    private static List<RegionTrial> ReadTrials(SweepConfig config, ProtocolVersion version, int count, BinaryReader reader)
+    {
+        var swept = new ScenarioBuffer(config.CreateSource());
+        var ofVariant = version is Variant ? new ScenarioBuffer(config.CreateSource(version)) : null;
+        var hasTimer = version.Retention == RetentionRule.Holds;
+        var trials = new List<RegionTrial>(count);
+        for (var scenario = 0; scenario < count; scenario++)
+        {
+            var (fate, writesStopped) = ((Fate)reader.ReadByte(), reader.ReadBoolean());
+            if (swept.Draw(scenario).Weather.Outages == 0)
+            {
+                continue;
+            }
+
+            ref var own = ref (ofVariant?.Draw(scenario) ?? swept).Parameters;
+            var retentionBytes = Math.Min(own.RetentionBytes, own.WalCapacityBytes);
+            var timerS = hasTimer ? own.RetentionTimeS : double.PositiveInfinity;
+            trials.Add(new(
+                scenario, swept.Weather.FirstOutageS, own.WriteRatePerS * own.EntryBytes, swept.Parameters.RetentionBytes, retentionBytes,
+                timerS, fate, writesStopped));
+        }
+
+        return trials;
+    }
+
+    private bool IsMostlyRight(bool whereWalFits)
+    {
+        var side = Trials.FindAll(trial => trial.MissedOverRetention <= 1 == whereWalFits);
+        return side.Count >= _leastSideShare * Trials.Count && side.Count(trial => trial.FormulaIsRight) > side.Count / 2;
+    }
+}

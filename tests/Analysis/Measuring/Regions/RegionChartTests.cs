@@ -1,0 +1,127 @@
+using System.Xml.Linq;
+using WalSweep.Tests.Analysis.Charts;
+using WalSweep.Tests.Analysis.Reports;
+using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Regions;
+
+/// <summary>The report's first two charts: the map of regions, and the cliff.</summary>
+public sealed class RegionChartTests
+{
+    private const string _fiveRetentions = """ "retention_bytes": { "choice": ["64MiB", "256MiB", "1GiB", "2GiB", "4GiB"] } """;
+    private const string _rule = "catches up while outage × write rate fits the retention";
+
+    [Fact]
+    [Heavy]
+    public void The_cells_the_cliff_and_the_score_agree_with_the_stored_rows()
+    {
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", "4k", "--set", "rows=all", "--set", "seed=77", "--out", folder.Path);
+        var rows = StoredRows.Of(folder.Path).ToLookup(row => row["protocol"]);
+        List<Row> Table(string name) => StoredRows.OfCsv(File.ReadAllText(folder[$"report/{name}.csv"]));
+        static double BytesPerS(Row row) => 4096 * row.Number(VolumeParameters.WriteRate.Column);
+        static double Ratio(Row row) =>
+            row.Number("outage_s") * BytesPerS(row) / Math.Min(row.Number("retention_bytes"), row.Number("wal_capacity_bytes"));
+
+        var cells = Table("regions-cells");
+        Assert.Equal(9, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
+        Assert.Contains(cells, cell => cell.Number("not_recovered") > 0);
+        Assert.All(cells, cell => AssertCounts(cell, rows[cell["protocol"]].Where(row =>
+            row.Number("retention_bytes") == cell.Number("retention_bytes")
+            && IsIn(cell, "outage_s", row.Number("outage_s")) && IsIn(cell, "write_bytes_per_s", BytesPerS(row)))));
+
+        var points = Table("regions-ratio").FindAll(point => rows.Contains(point["protocol"]));
+        Assert.InRange(points.Count, 60, 200);
+        Assert.All(points, point => AssertCounts(point, rows[point["protocol"]].Where(row =>
+            IsIn(point, "retention_bytes", row.Number("retention_bytes")) && IsIn(point, "ratio", Ratio(row)))));
+
+        var right = rows["v2"].Average(row => Ratio(row) <= 1 == (OutcomeOf(row) == "caught_up") ? 1.0 : 0);
+        var caughtUp = rows["v2"].Where(row => row.Number("retention_bytes") == 1 << 30)
+            .Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0);
+        string[] expected =
+            [_rule, $"{NumberText.Percent(right)} for V2 and", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
+        var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[1];
+        MessageAssert.Names(slide, [.. expected.Select(Slides.ReviewTests.Packed)]);
+    }
+
+    [Fact]
+    public void Each_version_has_a_panel_for_three_retentions_with_the_formula_and_the_timer()
+    {
+        var figures = FiguresOf(_fiveRetentions);
+        Assert.Equal(["regions", "regions-ratio"], figures.Select(figure => figure.Name));
+        Assert.Equal($"A replica {_rule}", figures[0].Title);
+        MessageAssert.InOrder(figures[0].Description, "V1.5, retention 64 MiB", "V1.5, retention 1 GiB", "V2, retention 4 GiB");
+        MessageAssert.InOrder(TextOf(figures[0]), "V1 always rebuilds", "V1.5's timer: 5 min");
+
+        // The legend has one of each line. At 64 MiB, the WAL is gone before the timer ends.
+        var shapes = ShapesOf(figures[0]);
+        Assert.Equal((1 + 6, 1 + 2), (shapes["formula-line"].Count(), shapes["formula-line timer-line"].Count()));
+        Assert.Empty(shapes["stranded"]);
+    }
+
+    [Fact]
+    public void The_cliff_replaces_the_map_if_the_retention_is_a_range()
+    {
+        var figure = Assert.Single(FiguresOf(""" "retention_bytes": { "log_uniform": ["64MiB", "4GiB"] } """));
+        Assert.Equal("regions", Assert.IsType<CliffFigure>(figure).Name);
+    }
+
+    [Fact]
+    public void Where_writes_stop_both_charts_say_so_and_neither_states_the_rule() => Assert.All(FiguresOf("\"replicas\": 1"), figure =>
+    {
+        Assert.Matches("^(Where|How often) replicas catch up", figure.Title);
+        MessageAssert.Names(TextOf(figure), "Writes stop in");
+    });
+
+    [Fact]
+    public void A_sweep_that_never_exceeds_the_retention_does_not_prove_the_rule() => Assert.DoesNotContain(
+        _rule, FiguresOf(""" "retention_bytes": "1TiB", "wal_capacity_bytes": "2TiB" """)[0].Title, StringComparison.Ordinal);
+
+    [Fact]
+    public void Replicas_that_do_not_recover_show_even_where_most_catch_up()
+    {
+        var figures = FiguresOf(""" "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] } """);
+        var shapes = ShapesOf(figures[0]);
+        static double Area(XElement box) => (double)box.Attribute("width")! * (double)box.Attribute("height")!;
+        var all = shapes.Where(style => style.Key.StartsWith("blend", StringComparison.Ordinal)).Sum(style => style.Sum(Area));
+        Assert.InRange(shapes["stranded"].Sum(Area) / all, 0.28, 0.38);
+        MessageAssert.Names(TextOf(figures[1]), "not recovered under V");
+    }
+
+    private static bool IsIn(Row cell, string range, double value) =>
+        value >= cell.Number($"{range}_from") && (cell[$"{range}_to"] == "inf" || value <= cell.Number($"{range}_to"));
+
+    private static string OutcomeOf(Row row) => (row["ended"], row["path"]) switch
+    {
+        (not "completed", _) => "not_recovered",
+        (_, "catchup" or "no_gap") => "caught_up",
+        _ => "rebuilt",
+    };
+
+    private static void AssertCounts(Row cell, IEnumerable<Row> rows)
+    {
+        var outcomes = rows.ToLookup(OutcomeOf);
+        Assert.All(["caught_up", "rebuilt", "not_recovered"], (string name) => Assert.Equal(outcomes[name].Count(), cell.Number(name)));
+    }
+
+    private static ILookup<string, XElement> ShapesOf(IFigure figure) =>
+        XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
+
+    private static string TextOf(IFigure figure) => string.Join(
+        ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
+
+    private static List<IFigure> FiguresOf(string parameters)
+    {
+        var config = Configs.Parse($$"""
+            {
+              "name": "calm", "count": 1500, "weather": { "outage": { "log_uniform": ["5s", "1h"] } },
+              "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
+            }
+            """);
+        var section = RegionSection.Build(new SimulatedFindings(config, 1500).Findings);
+        return [.. section.Figures.Where(figure => !figure.IsFolded).Select(figure => figure.Wide)];
+    }
+}
