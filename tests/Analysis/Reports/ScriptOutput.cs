@@ -13,6 +13,9 @@ internal sealed record ScriptOutput(string Place, string Name, string Type = "")
     /// <summary>Stands for the items of an empty list.</summary>
     private const string _noItems = "None";
 
+    /// <summary>One value in config syntax. It has keys only if the best value happens to be a multiple of another setting.</summary>
+    private const string _bestLimit = "json/answer/v2_limits[]/best";
+
     /// <summary>These keys hold values in config syntax, which allows several types.</summary>
     private static readonly string[] _configKeys = ["parameters", "weather", "protocols", "best"];
 
@@ -34,7 +37,7 @@ internal sealed record ScriptOutput(string Place, string Name, string Type = "")
     {
         var found = today.ToLookup(output => output.FullName);
         var emptyLists = found.Where(same => !same.Any(output => output.IsPromise)).Select(same => same.Key).ToList();
-        foreach (var earlier in promised.Where(output => output.IsPromise).GroupBy(output => output.FullName))
+        foreach (var earlier in promised.Where(output => output.IsPromise && output.Place != _bestLimit).GroupBy(output => output.FullName))
         {
             // A list that is empty today has lost no key.
             if (!found.Contains(earlier.Key) && !emptyLists.Exists(list => earlier.Key.StartsWith(list, StringComparison.Ordinal)))
