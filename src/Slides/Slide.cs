@@ -53,7 +53,8 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
 
     internal static byte[] ToPng(SKSizeI size, Action<SKCanvas> draw)
     {
-        using var surface = SKSurface.Create(new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Opaque));
+        using var surface = SKSurface.Create(new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Opaque))
+            ?? throw new InsufficientMemoryException("There is not enough memory for the picture.");
         draw(surface.Canvas);
         return ToPng(surface);
     }
@@ -101,7 +102,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     internal static byte[] ToPng(SKSurface surface)
     {
         using var pixels = surface.PeekPixels();
-        using var png = pixels.Encode(_encoding)!;
+        using var png = pixels.Encode(_encoding) ?? throw new InsufficientMemoryException("There is not enough memory for the PNG file.");
         return png.ToArray();
     }
 }

@@ -20,6 +20,13 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
     internal void Draw(SKCanvas canvas, string text, float x, float baseline)
     {
         using var paint = new SKPaint { Color = Colour, IsAntialias = true };
+        if (SvgTexts.Of(canvas) is { } texts)
+        {
+            using var ours = FontOf(SlideFonts.Of(IsBold));
+            canvas.DrawText(texts.PlaceholderFor(text), x, baseline, ours, paint);
+            return;
+        }
+
         using var halo = new SKPaint
         {
             Color = SKColors.White,
@@ -169,6 +176,12 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
             {
                 parts[^1] = (parts[^1].Text + rune, typeface);
             }
+            else if (IsOurs(typeface) && parts.Count > 0 && parts[^1].Text.EndsWith(' '))
+            {
+                // At the end of a right-to-left run, the space would be drawn on the wrong side.
+                parts[^1] = (parts[^1].Text[..^1], parts[^1].Typeface);
+                parts.Add(($" {rune}", typeface));
+            }
             else
             {
                 parts.Add((rune.ToString(), typeface));
@@ -187,6 +200,8 @@ internal static class SlideFonts
     private static readonly ConcurrentDictionary<int, SKTypeface> _others = [];
 
     internal static SKTypeface Of(bool isBold) => isBold ? _bold : _regular;
+
+    internal static bool Covers(string text) => text.Length == 0 || _regular.ContainsGlyphs(text);
 
     internal static SKTypeface For(int character, bool isBold) =>
         Of(isBold).ContainsGlyph(character) ? Of(isBold)

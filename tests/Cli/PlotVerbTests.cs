@@ -31,6 +31,9 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     [InlineData("--where retention_bytes!=1GB", "is never 1GB", "1 GiB")]
     [InlineData("--where outage>2h", "no row has outage > 2h", "outage runs from")]
     [InlineData("--protocols v2_3", "v1, v1_5, v2 and roomy")]
+    [InlineData("--minus v2_3", "--minus", "v1, v1_5, v2 and roomy")]
+    [InlineData("--protocols v2 --minus v2", "two different versions")]
+    [InlineData("--minus v2 --show outcome", "Show caught_up")]
     [InlineData("--size 100000x900", "8000x8000")]
     [InlineData("--out map.jpg", ".png, .svg or .pdf")]
     public void A_mistake_is_refused_with_its_remedy(string options, params string[] facts)
@@ -69,9 +72,9 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
 
     /// <summary>An address changes only in a restart, so the top left cell is empty.</summary>
     [Theory]
-    [InlineData("caught_up", "path=catchup", "ended=completed", Palette.Blue)]
-    [InlineData("caught_up", "outage>1s", "ended!=completed", Palette.Vermillion)]
-    [InlineData("recovery_p99", "outage>1s", "ended!=completed", Palette.Vermillion)]
+    [InlineData("caught_up", "path=catchup", "ended=completed", OutcomeColours.CaughtUp)]
+    [InlineData("caught_up", "outage>1s", "ended!=completed", "#000000")]
+    [InlineData("recovery_p99", "outage>1s", "ended!=completed", "#000000")]
     public void Cells_have_the_colour_of_their_value_and_empty_ones_are_white(string show, string filter, string ending, string colour)
     {
         var figure = SweepPlot.Draw(sweep.Root, new()
@@ -94,12 +97,26 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     }
 
     [Fact]
-    public void A_line_has_a_point_for_each_counted_share()
+    public void Categories_have_a_dot_for_each_counted_share_and_no_line()
     {
         var request = new PlotRequest { Across = "restarted", Protocols = ["v1_5"] };
         var line = SweepPlot.Draw(sweep.Root, request).Subplots.GetPlot(1).GetPlottables<ScottPlot.Plottables.Scatter>().Single();
         var values = sweep.Count(request).Values;
-        Assert.Equal([new(0.25, values.ValueOf(0)), new(0.75, values.ValueOf(1))], line.Data.GetScatterPoints());
+        var dots = line.Data.GetScatterPoints().Where(point => !double.IsNaN(point.Y));
+        Assert.Equal([new(0.25, values.ValueOf(0)), new(0.75, values.ValueOf(1))], dots);
+        Assert.Equal(0, line.LineWidth);
+    }
+
+    [Theory]
+    [InlineData("--show", "recovery_distribution", "recovery.svg")]
+    [InlineData("--up", "cdf", "recovery.svg")]
+    [InlineData("--across", "ratio", "regions-ratio.svg")]
+    public void An_error_names_the_chart_that_the_report_has(string option, string name, string file)
+    {
+        StoredFolder.CopyFiles(sweep.Root, _folder["out"]);
+        var chart = Path.Combine(Directory.CreateDirectory(_folder["out/report"]).FullName, file);
+        File.WriteAllText(chart, "");
+        MessageAssert.Names(TestCli.Expect(ExitCode.Usage, "plot", _folder["out"], option, name).Errors, "The report shows", chart);
     }
 
     [Fact]

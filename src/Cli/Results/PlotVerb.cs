@@ -20,7 +20,8 @@ internal sealed class PlotVerb : Verb
     public override Command Build(Streams streams)
     {
         var folder = SweepArguments.Folder();
-        var across = TextOption("--across", "KEY", "The horizontal axis: a config key or a column. Without --up, each version is a line.");
+        var across = TextOption("--across", "KEY", "The horizontal axis: a config key, a column, write_bytes, missed_wal, "
+            + "missed_over_retention or write_over_catchup. Without --up, each version is a line.");
         var up = TextOption("--up", "KEY", "The vertical axis. Each version is then a heat map.");
         var by = TextOption("--by", "KEY", "Adds a panel for each value, or for a few ranges.");
         var where = new Option<string[]>("--where")
@@ -28,10 +29,11 @@ internal sealed class PlotVerb : Verb
             Description = "Keeps only some rows, such as restarted=true or \"outage<1min\". Can be repeated.",
             HelpName = "CONDITION",
         };
-        var show = TextOption("--show", "MEASURE", "caught_up, rebuilt, not_recovered, lost_writes, or a numeric column with _mean, "
-            + "_median or _p99, such as recovery_p99. [default: caught_up]");
-        show.CompletionSources.Add([.. PlotMeasure.Shares.Select(share => share.Name)]);
+        var show = TextOption("--show", "MEASURE", "caught_up, rebuilt, not_recovered, outcome (all three), lost_writes, "
+            + "or a numeric column with _mean, _median or _p99, such as recovery_p99. [default: caught_up]");
+        show.CompletionSources.Add([.. PlotMeasure.Named.Select(measure => measure.Name)]);
         var protocols = TextOption("--protocols", "LIST", "The versions to draw, separated by commas. [default: all]");
+        var minus = TextOption("--minus", "VERSION", "Plots the difference from this version, in the same scenarios.");
         var picture = TextOption("--out", "FILE", $"A PNG, SVG or PDF file. [default: {_defaultFile} in the results folder]")
             .Expecting("a file that ends in .png, .svg or .pdf", path => PlotFigure.Extensions.Contains(ExtensionOf(path)));
         var size = ParsedOption(
@@ -41,7 +43,10 @@ internal sealed class PlotVerb : Verb
         var threads = SweepArguments.Threads();
         const string Purpose = "Plots a sweep's rows over any axes. Without options, draws where replicas catch up. "
             + "If the sweep is unfinished, uses the finished parts and exits with 3.";
-        var command = new Command(Name, Purpose) { folder, across, up, by, where, show, protocols, picture, size, title, csv, threads };
+        var command = new Command(Name, Purpose)
+        {
+            folder, across, up, by, where, show, protocols, minus, picture, size, title, csv, threads,
+        };
         command.SetAction(call =>
         {
             var request = new PlotRequest
@@ -52,6 +57,7 @@ internal sealed class PlotVerb : Verb
                 Where = call.GetValue(where) ?? [],
                 Show = call.GetValue(show),
                 Protocols = call.GetValue(protocols) is { } names and not "all" ? names.Split(',', StringSplitOptions.TrimEntries) : [],
+                Minus = call.GetValue(minus),
                 Title = call.GetValue(title),
             };
             var layout = new ResultsLayout(call.GetRequiredValue(folder));
@@ -80,7 +86,11 @@ internal sealed class PlotVerb : Verb
         var counts = ProgressDisplay.Show(streams.Errors, streams.ErrorsAreTerminal, progress =>
             PlotCounts.Of(layout, sweep.Config, sweep.Audit, request, progress, CancellationToken.None));
         streams.Give(PlotText.Footer(counts));
-        var content = PlotFigure.Of(counts, size).ToFile(ExtensionOf(picture ?? _defaultFile));
+        if (Draw(counts, size, ExtensionOf(picture ?? _defaultFile), streams) is not { } content)
+        {
+            return ExitCode.Incomplete;
+        }
+
         if (picture is null)
         {
             new AnswerFolder(layout.Root, streams).Write(_defaultFile, content);
@@ -96,6 +106,26 @@ internal sealed class PlotVerb : Verb
         }
 
         return sweep.CheckFinished("the plot covers", streams);
+    }
+
+    /// <summary>Says why and returns null if this machine cannot draw the picture.</summary>
+    internal static byte[]? Draw(PlotCounts counts, PlotSize? size, string extension, Streams streams)
+    {
+        try
+        {
+            return PlotFigure.Of(counts, size).ToFile(extension);
+        }
+        catch (OutOfMemoryException)
+        {
+            streams.Say("There is not enough memory for the picture. Choose a smaller --size, or write an SVG or PDF file with --out.");
+        }
+        catch (Exception failure) when (failure.GetBaseException() is DllNotFoundException or BadImageFormatException)
+        {
+            streams.Say("Cannot draw the plot, because the graphics library Skia did not load. Reinstall walsweep, or free some memory.");
+            streams.Say(failure.GetBaseException().Message.Split(". ")[0] + ".");
+        }
+
+        return null;
     }
 
     private static string ExtensionOf(string path) => Path.GetExtension(path).ToLowerInvariant();

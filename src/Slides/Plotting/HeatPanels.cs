@@ -1,10 +1,8 @@
 using ScottPlot;
-using ScottPlot.Colormaps;
 using ScottPlot.Plottables;
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Plotting;
-using Palette = WalSweep.Analysis.Charts.Palette;
 
 namespace WalSweep.Slides;
 
@@ -14,125 +12,183 @@ internal sealed class HeatPanels
     /// <summary>A corner is named after an outcome if that has at least this share of its trials.</summary>
     private const double _clearShare = 0.8;
 
-    /// <summary>The shades of the colour bar run from 0 to 1. ScottPlot refuses ∞, and a map that has only NaN.</summary>
-    private const double _neverShade = 2, _emptyShade = -1;
+    /// <summary>Where a larger share is not recovered, another outcome's name would cover the squares.</summary>
+    private const double _mostCoveredShare = 0.005;
 
-    private static readonly Color _rebuild = Color.FromHex(Palette.PaleYellow), _catchup = Color.FromHex(Palette.Blue);
+    /// <summary>A smaller square would vanish.</summary>
+    private const float _smallestSquarePx = 1.5f;
 
     private readonly PlotCounts _counts;
-    private readonly ChartAxis _scale;
+    private readonly PlotPlan _plan;
     private readonly IColormap _colours;
     private readonly PlotPanels _panels;
 
+    /// <summary>Null for the blend of all outcomes, which has no colour bar.</summary>
+    private readonly ChartAxis? _scale;
+
     private HeatPanels(PlotCounts counts, float textPx)
     {
-        (_counts, _scale, _colours) = (counts, ValueScale.Of(counts), ColoursOf(counts.Plan.Measure));
-        _panels = new(counts.Plan.Across, counts.Plan.Up!.ChartAxis with { LabelSpacing = 1.5 }, textPx);
-        _panels.Plots.AddRange(counts.Maps.Select(map => MapOf(map.Version, map.Panel)));
-        AddColourBar();
+        (_counts, _plan, _colours) = (counts, counts.Plan, PlotColours.ScaleOf(counts.Plan));
+        _scale = _plan.Measure == PlotMeasure.Outcome ? null : ValueScale.Of(counts);
+        _panels = new(_plan.Across, _plan.Up!.ChartAxis with { LabelSpacing = 1.5 }, textPx);
+        if (_scale is null)
+        {
+            Array.ForEach(PlotColours.Outcomes[..^1], one => _panels.Explain(one.Swatch));
+            _panels.Explain(Square);
+        }
+
+        foreach (var (version, panel) in counts.Maps)
+        {
+            AddMap(version, panel);
+        }
+
+        if (_scale is not null)
+        {
+            AddColourBar(_scale);
+        }
     }
 
-    private bool ShowsRegions => _counts.Plan.Measure is { Field: null, IsFailure: false };
+    private bool NamesRegions => _plan is { Measure.IsOfRegions: true, Baseline: null };
+
+    private Swatch Square => new(
+        PlotColours.NotRecovered,
+        $"not recovered{(_plan.Baseline is null ? "" : " under the first version")} (the square's area is the share)",
+        Size: 0.6f);
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;
 
-    /// <summary>No scale has white, which is for empty cells.</summary>
-    private static IColormap ColoursOf(PlotMeasure measure) => measure switch
+    private void AddMap(int version, int panel)
     {
-        { Field: not null } => new Viridis(),
-        _ when measure == PlotMeasure.CaughtUp => new CustomInterpolated([_rebuild, _catchup]),
-        _ when measure == PlotMeasure.Rebuilt => new CustomInterpolated([_catchup, _rebuild]),
-        _ => new FailureColours(),
-    };
-
-    private Plot MapOf(int version, int panel)
-    {
-        var (plan, plot) = (_counts.Plan, ChartPlot.Blank(_panels.TextPx));
-        ChartPlot.SetAxes(plot, _panels.X, _panels.Y);
-        ChartPlot.SetHeading(plot, plan.Versions[version].Label + (PlotText.Heading(plan, panel) is { } heading ? $", {heading}" : ""));
+        var plot = _panels.AddPanel(_plan, version, panel);
         AddCells(plot, version, panel);
-        _panels.MarkRetention(plot, RetentionLine.Of(plan, version, panel), "Dashed");
-        if (ShowsRegions)
+        if (_plan.Measure.IsOfRegions)
         {
-            NameRegion(plot, version, panel, PlotMeasure.CaughtUp, "catch-up", [(0, 0), (0, 1), (1, 0), (1, 1)]);
-            NameRegion(plot, version, panel, PlotMeasure.Rebuilt, "rebuild", [(1, 1), (1, 0), (0, 1), (0, 0)]);
-            NameRegion(plot, version, panel, PlotMeasure.NotRecovered, "no recovery", [(1, 1), (1, 0), (0, 1), (0, 0)]);
+            AddSquares(plot, version, panel);
         }
 
-        return plot;
+        _panels.SetInfinityApart(plot, _plan);
+        _panels.MarkRetention(plot, RetentionLine.Of(_plan, version, panel), "Dashed");
+        if (NamesRegions)
+        {
+            NameRegion(plot, version, panel, PlotMeasure.CaughtUp, "catch-up", [(0, 0), (0, 1), (1, 0), (1, 1)]);
+            NameRegion(plot, version, panel, PlotMeasure.Rebuilt, "rebuild", [(1, 1), (1, 0.5), (1, 0), (0, 1), (0, 0)]);
+            NameRegion(plot, version, panel, PlotMeasure.NotRecovered, "no recovery", [(1, 1), (1, 0), (0, 1), (0, 0)]);
+        }
     }
 
     private void AddCells(Plot plot, int version, int panel)
     {
         var shades = new double[_counts.Height, _counts.Width];
+        var ownColours = new Color?[shades.Length];
         foreach (var (place, cell) in _counts.CellsOf(version, panel).Index())
         {
             var (y, x) = Math.DivRem(place, _counts.Width);
-            (shades[y, x], var note) = ShadeOf(cell);
-            if (note is not null)
-            {
-                _panels.Note(note);
-            }
+            ownColours[place] = OwnColourOf(cell);
+            shades[y, x] = ownColours[place] is null ? Math.Clamp(_scale!.Axis.FractionOf(_counts.Values.ValueOf(cell)), 0, 1) : 0;
         }
 
-        plot.Add.Plottable(new Heatmap(shades) { ManualRange = new(0, 1), Colormap = _colours, RenderStrategy = new OverlappingCells() });
+        var cells = new OverlappingCells(ownColours);
+        plot.Add.Plottable(new Heatmap(shades) { ManualRange = new(0, 1), Colormap = _colours, RenderStrategy = cells });
     }
 
-    /// <summary>The note explains a colour that the colour bar lacks.</summary>
-    private (double Shade, string? Note) ShadeOf(int cell) => _counts.Values.ValueOf(cell) switch
+    /// <summary>Chooses and explains a colour that the colour bar lacks; null if the bar has the cell's colour.</summary>
+    private Color? OwnColourOf(int cell)
     {
-        double.NaN => (_emptyShade, "White: no rows."),
-        double.PositiveInfinity => (_neverShade, $"Orange: {_counts.Plan.Measure.Field!.WordForInfinity}."),
-        0 when _counts.Plan.Measure.IsFailure => (0, "Blue: 0 %."),
-        _ when ShowsRegions && _counts.ShareOf(PlotMeasure.NotRecovered, [cell]) > 0.5 => (_neverShade, "Orange: mostly not recovered."),
-        var value => (Math.Clamp(_scale.Axis.FractionOf(value), 0, 1), null),
-    };
+        if (_counts.Values.TrialsIn(cell) == 0)
+        {
+            _panels.Note("White: no rows.");
+            return Colors.White;
+        }
 
-    /// <summary>Writes the name into the first corner where the outcome clearly prevails.</summary>
-    private void NameRegion(Plot plot, int version, int panel, PlotMeasure outcome, string name, (int Right, int Top)[] corners)
+        // The bar runs from one outcome to the other, so it would count the third as one of them.
+        var hasThirdOutcome = NamesRegions && _counts.Values.CountOf(PlotMeasure.NotRecovered, cell) > 0;
+        if (_scale is null || hasThirdOutcome)
+        {
+            return PlotColours.Blend(_counts, cell);
+        }
+
+        var (field, isNever) = (_plan.Measure.Field, _counts.Values.IsNever(cell));
+        Swatch? swatch = _counts.Values.ValueOf(cell) switch
+        {
+            _ when isNever && field!.CanBeNever => new(PlotColours.NotRecovered, "never (not recovered)"),
+            _ when isNever => new(PlotStyles.Muted, field!.WordForInfinity),
+            double.NegativeInfinity => new(PlotColours.Grey, $"{field!.WordForInfinity}, but only under {_plan.Baseline!.Version.Label}"),
+            0 when _plan is { Measure.IsFailure: true, Baseline: null } => new(PlotColours.Zero, "exactly 0 %"),
+            _ => null,
+        };
+        if (swatch is not null)
+        {
+            _panels.Explain(swatch);
+        }
+
+        return swatch?.Colour;
+    }
+
+    /// <summary>A square covers the share of its cell that is not recovered. It stretches if the cell is too narrow.</summary>
+    private void AddSquares(Plot plot, int version, int panel)
+    {
+        var shares = _counts.CellsOf(version, panel).Select(cell => (float)_counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
+        var marked = shares.Index().Where(one => one.Item > 0).ToList();
+        if (marked.Count == 0)
+        {
+            return;
+        }
+
+        _panels.Explain(Square);
+        var (width, height) = ((double)_counts.Width, (double)_counts.Height);
+        Painter.Add(plot, (pack, axes) =>
+        {
+            foreach (var (place, share) in marked)
+            {
+                var (y, x) = Math.DivRem(place, _counts.Width);
+                SKRect cell = SKRectI.Round(axes.GetPixelRect(new(x / width, (x + 1) / width, y / height, (y + 1) / height)).ToSKRect());
+                var area = Math.Max(share * cell.Width * cell.Height, _smallestSquarePx * _smallestSquarePx);
+                var widthPx = Math.Max(1, Math.Min(cell.Width, Math.Max(MathF.Sqrt(area), area / cell.Height)));
+                Painter.Fill(pack.Canvas, Painter.Around(new(cell.MidX, cell.MidY), widthPx, area / widthPx), PlotColours.NotRecovered);
+            }
+        });
+    }
+
+    /// <summary>Writes the name into the first place where the outcome clearly prevails.</summary>
+    private void NameRegion(Plot plot, int version, int panel, PlotMeasure outcome, string name, (int Right, double Top)[] places)
     {
         var (width, height, textPx) = ((_counts.Width + 2) / 3, (_counts.Height + 5) / 6, _panels.TextPx);
-        foreach (var (right, top) in corners)
+        foreach (var (right, top) in places)
         {
             var cells = from x in Enumerable.Range(right * (_counts.Width - width), width)
-                        from y in Enumerable.Range(top * (_counts.Height - height), height)
+                        from y in Enumerable.Range((int)(top * (_counts.Height - height)), height)
                         select _counts.CellAt(version, panel, x, y);
-            if (cells.Average(cell => _counts.ShareOf(outcome, [cell])) >= _clearShare)
+            double[] shares = [.. cells.Select(cell => _counts.ShareOf(outcome, [cell])).Where(double.IsFinite)];
+            var isMostlyFilled = 2 * shares.Length > width * height;
+            var coversSquares = outcome != PlotMeasure.NotRecovered && _counts.ShareOf(PlotMeasure.NotRecovered, cells) > _mostCoveredShare;
+            if (isMostlyFilled && !coversSquares && shares.Average() >= _clearShare)
             {
-                var font = new SlideText(textPx, IsBold: true, outcome == PlotMeasure.Rebuilt ? SlideTheme.Ink : SKColors.White);
+                var hasWhiteCells = shares.Length < width * height;
+                var isOnLight = outcome == PlotMeasure.Rebuilt || (outcome == PlotMeasure.CaughtUp && hasWhiteCells);
+                var font = new SlideText(textPx, IsBold: true, isOnLight ? SlideTheme.Ink : SKColors.White);
                 plot.Add.Plottable(new PlotLabel(name, new(right, top), font, right == 1 ? Anchor.End : Anchor.Start)
                 {
                     OffsetX = (0.5f - right) * textPx,
-                    OffsetY = (top == 1 ? 1.25f : -0.6f) * textPx,
+                    OffsetY = float.Lerp(-0.6f, 1.25f, (float)top) * textPx,
                 });
                 return;
             }
         }
     }
 
-    private void AddColourBar()
+    private void AddColourBar(ChartAxis scale)
     {
         var textPx = _panels.TextPx;
         var bar = _panels.Frame.Add.ColorBar(_panels.Plots[0].GetPlottables<Heatmap>().Single());
-        (bar.Width, bar.Label, bar.Axis.TickGenerator) = (textPx, _scale.Title, new PlotTicks(_scale, hasLabels: true));
+        (bar.Width, bar.Label, bar.Axis.TickGenerator) = (textPx, scale.Title, new PlotTicks(scale, hasLabels: true));
         PlotFonts.Apply(bar.LabelStyle, textPx, PlotStyles.Ink);
         PlotFonts.Apply(bar.Axis.TickLabelStyle, textPx, PlotStyles.Muted);
         bar.LabelStyle.OffsetX = textPx / 2;
-        _panels.KeyPx = (3 * textPx) + PlotPanels.LabelsPx(_scale, 30 * textPx, textPx);
-    }
-
-    /// <summary>Zero has a colour of its own, so that a single failure in a cell shows.</summary>
-    private sealed class FailureColours : IColormap
-    {
-        private readonly CustomInterpolated _some = new(Color.FromHex([Palette.PaleYellow, Palette.Vermillion, Palette.DarkVermillion]));
-
-        public string Name => "failures";
-
-        public Color GetColor(double position) => position > 0 ? _some.GetColor(position) : Color.FromHex(Palette.PaleBlue);
+        _panels.KeyPx = (3 * textPx) + PlotPanels.LabelsPx(scale, 30 * textPx, textPx);
     }
 
     /// <summary>Viewers of PDF and SVG blur a bitmap, and show seams between rectangles that only touch.</summary>
-    private sealed class OverlappingCells : Heatmap.IRenderStrategy
+    private sealed class OverlappingCells(Color?[] ownColours) : Heatmap.IRenderStrategy
     {
         public void Render(RenderPack rp, Heatmap hm)
         {
@@ -142,12 +198,8 @@ internal sealed class HeatPanels
             {
                 for (var x = 0; x < width; x++)
                 {
-                    paint.Color = hm.Intensities[y, x] switch
-                    {
-                        _emptyShade => SKColors.White,
-                        _neverShade => SKColor.Parse(Palette.Vermillion),
-                        var shade => hm.Colormap.GetColor(shade, hm.GetRange()).ToSKColor(),
-                    };
+                    var colour = ownColours[(y * (int)width) + x] ?? hm.Colormap.GetColor(hm.Intensities[y, x], hm.GetRange());
+                    paint.Color = colour.ToSKColor();
                     var cell = hm.Axes.GetPixelRect(new(x / width, (x + 1.5) / width, y / height, (y + 1.5) / height));
                     rp.Canvas.DrawRect(SKRectI.Round(cell.ToSKRect()), paint);
                 }

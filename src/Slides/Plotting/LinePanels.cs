@@ -1,11 +1,13 @@
 using ScottPlot;
+using ScottPlot.Plottables;
+using SkiaSharp;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Plotting;
 
 namespace WalSweep.Slides;
 
-/// <summary>A plot over one axis: a line for each version, with its 95 % band.</summary>
-internal static class LinePanels
+/// <summary>A plot over one axis: a line for each version, with its 95 % band. Categories have no order, so they get dots.</summary>
+internal sealed class LinePanels
 {
     /// <summary>Room above and below the scale, so that a line at 0 % or 100 % is not hidden by the frame.</summary>
     private const double _margin = 0.025;
@@ -13,68 +15,243 @@ internal static class LinePanels
     /// <summary>A legend with more names needs smaller type.</summary>
     private const int _mostLargeNames = 16;
 
-    internal static PlotPanels Of(PlotCounts counts, float textPx)
+    /// <summary>The strip for "never" lies this far outside the scale.</summary>
+    private const double _stripFrom = 0.06, _stripTo = 0.15, _stripMiddle = (_stripFrom + _stripTo) / 2;
+
+    /// <summary>The part of a bin over which the versions' dots spread, so that none hides another.</summary>
+    private const double _spread = 0.6;
+
+    private static readonly MarkerShape[] _repeatShapes =
+        [MarkerShape.None, MarkerShape.OpenCircle, MarkerShape.Eks, MarkerShape.OpenSquare, MarkerShape.Cross];
+
+    private static readonly MarkerShape[] _dotShapes =
+        [MarkerShape.FilledCircle, MarkerShape.FilledDiamond, MarkerShape.FilledTriangleUp, MarkerShape.OpenCircle, MarkerShape.Eks];
+
+    private readonly PlotCounts _counts;
+    private readonly PlotPlan _plan;
+    private readonly PlotPanels _panels;
+    private readonly float _textPx;
+    private readonly bool _hasUpperStrip, _hasLowerStrip;
+
+    private LinePanels(PlotCounts counts, float textPx)
     {
-        var plan = counts.Plan;
-        var panels = new PlotPanels(plan.Across, ValueScale.Of(counts), textPx);
-        panels.Note("Shaded: 95 % interval.");
-        foreach (var panel in counts.Panels)
+        (_counts, _plan, _textPx) = (counts, counts.Plan, textPx);
+        _panels = new(_plan.Across, ValueScale.Of(counts), textPx);
+        double[] strips = [.. counts.Versions.SelectMany(counts.AllCellsOf).Select(StripOf)];
+        (_hasUpperStrip, _hasLowerStrip) = (strips.Any(y => y > 1), strips.Any(y => y < 0));
+        if (counts.Values is not StatisticDifferences)
         {
-            Series[] lines = [.. counts.Versions.Select(version => LineOf(counts, panels, version, panel))];
-            var plot = ChartPlot.Of(new Chart(panels.X, panels.Y, lines) { Heading = PlotText.Heading(plan, panel) ?? "" }, textPx);
-            plot.Axes.SetLimitsY(-_margin, 1 + _margin);
-            plot.HideLegend();
-            MarkRepeatedStyles(plot, lines, textPx);
-            panels.Plots.Add(plot);
-
-            // Variants with different retentions would each need their own mark.
-            var marks = counts.Versions.Select(version => RetentionLine.Of(plan, version, panel)).ToList();
-            panels.MarkRetention(plot, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
+            _panels.Note("Shaded: 95 % interval.");
         }
 
-        var legend = panels.Frame.ShowLegend(panels.Plots[0].Legend.GetItems(), Alignment.UpperLeft);
-        (legend.Margin, legend.Padding, legend.InterItemPadding) = (new(0), new(0), new(textPx / 4));
-        if (counts.Versions.Count > _mostLargeNames)
+        if (_hasUpperStrip && _plan.Baseline is not null)
         {
-            (legend.FontSize, legend.InterItemPadding) = (textPx * _mostLargeNames / counts.Versions.Count, new(0));
+            _panels.Note("Upper strip: under the first version, or both.");
         }
 
-        var font = SlideTheme.Text with { SizePx = legend.FontSize ?? textPx };
-        panels.KeyPx = legend.SymbolWidth + legend.SymbolPadding + legend.ManualItems.Max(item => font.WidthPx(item.LabelText));
-        return panels;
+        if (_hasLowerStrip)
+        {
+            _panels.Note($"Lower strip: only under {_plan.Baseline!.Version.Label}.");
+        }
+
+        _panels.Plots.AddRange(counts.Panels.Select(PanelOf));
+        AddLegend();
     }
 
-    /// <summary>There are only eight styles, so a line that repeats one also gets markers.</summary>
-    private static void MarkRepeatedStyles(Plot plot, Series[] lines, float textPx)
+    private bool IsOfCategories => _plan.Across.Field.Names is not null;
+
+    internal static PlotPanels Of(PlotCounts counts, float textPx) => new LinePanels(counts, textPx)._panels;
+
+    private Plot PanelOf(int panel)
     {
-        MarkerShape[] shapes = [MarkerShape.None, MarkerShape.OpenCircle, MarkerShape.Eks, MarkerShape.OpenSquare, MarkerShape.Cross];
-        foreach (var (index, line) in plot.GetPlottables<ScottPlot.Plottables.Scatter>().Index())
+        Series[] lines = [.. _counts.Versions.Select(version => LineOf(version, panel))];
+        var plot = ChartPlot.Of(new Chart(_panels.X, _panels.Y, lines) { Heading = PlotText.Heading(_plan, panel) ?? "" }, _textPx);
+        plot.Axes.SetLimitsY(_hasLowerStrip ? -_stripTo : -_margin, 1 + (_hasUpperStrip ? _stripTo : _margin));
+        plot.HideLegend();
+        Scatter[] drawn = [.. plot.GetPlottables<Scatter>()];
+        SetMarkers(plot, lines, drawn);
+        if (_hasUpperStrip || _hasLowerStrip)
+        {
+            AddStrips(plot);
+        }
+
+        foreach (var (version, line) in _counts.Versions.Zip(drawn))
+        {
+            var never = _counts.CellsOf(version, panel).Select((cell, bin) => new Coordinates(SpreadX(version, bin), StripOf(cell)));
+            AddDots(plot, never, line.LineColor);
+            AddNotRecovered(plot, version, panel, line.LineColor);
+            ClearDashesAfter(plot, line);
+        }
+
+        if (_plan.Baseline is not null)
+        {
+            plot.MoveToBack(plot.Add.HorizontalLine(_panels.Y.Axis.FractionOf(0), _textPx / 10, PlotColours.Grey));
+        }
+
+        _panels.SetInfinityApart(plot, _plan);
+
+        // Variants with different retentions would each need their own mark.
+        var marks = _counts.Versions.Select(version => RetentionLine.Of(_plan, version, panel)).ToList();
+        _panels.MarkRetention(plot, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
+        return plot;
+    }
+
+    private void AddLegend()
+    {
+        var legend = _panels.Frame.ShowLegend(_panels.Plots[0].Legend.GetItems(), Alignment.UpperLeft);
+        (legend.Margin, legend.Padding, legend.InterItemPadding) = (new(0), new(0), new(_textPx / 4));
+        if (_counts.Versions.Count > _mostLargeNames)
+        {
+            (legend.FontSize, legend.InterItemPadding) = (_textPx * _mostLargeNames / _counts.Versions.Count, new(0));
+        }
+
+        var font = SlideTheme.Text with { SizePx = legend.FontSize ?? _textPx };
+        _panels.KeyPx = legend.SymbolWidth + legend.SymbolPadding + legend.ManualItems.Max(item => font.WidthPx(item.LabelText));
+    }
+
+    /// <summary>There are only eight styles, so a line that repeats one also gets markers. Categories get only markers.</summary>
+    private void SetMarkers(Plot plot, Series[] lines, Scatter[] drawn)
+    {
+        foreach (var (index, line) in drawn.Index())
         {
             var repeats = lines[..index].Count(earlier => earlier.Style == lines[index].Style);
-            (line.MarkerShape, line.MarkerSize, line.MarkerColor) = (shapes[repeats % shapes.Length], 0.6f * textPx, line.LineColor);
-            line.MarkerLineWidth = textPx / 10;
+            (line.MarkerShape, line.MarkerSize) = (_repeatShapes[repeats % _repeatShapes.Length], 0.6f * _textPx);
+            if (IsOfCategories)
+            {
+                (line.MarkerShape, line.MarkerSize) = (_dotShapes[index % _dotShapes.Length], 0.8f * _textPx);
+                (line.LineWidth, line.LinePattern) = (0, LinePattern.Solid);
+            }
+
+            (line.MarkerColor, line.MarkerLineWidth) = (line.LineColor, _textPx / 10);
+        }
+
+        if (IsOfCategories)
+        {
+            plot.Remove<Markers>();
         }
     }
 
-    private static Series LineOf(PlotCounts counts, PlotPanels panels, int version, int panel)
-    {
-        ChartPoint PointOf(int cell, int bin)
-        {
-            var (x, top) = (panels.X.Axis.ValueAt((bin + 0.5) / counts.Width), panels.Y.Axis.Max);
-            if (counts.Values.TrialsIn(cell) == 0)
-            {
-                return new(x, double.NaN);
-            }
+    /// <summary>ScottPlot fills a shape with the dashes of the line before it, and Skia's SVG canvas then prints a complaint.</summary>
+    private static void ClearDashesAfter(Plot plot, Scatter line) =>
+        plot.PlottableList.Insert(plot.PlottableList.IndexOf(line) + 1, new Painter((pack, _) => pack.Paint.SKPathEffect = null!));
 
-            // With too few trials, an interval has an open end. A tooltip makes ChartShapes draw a dot.
-            var (low, high) = counts.Values.IntervalOf(cell);
-            return new(x, Math.Min(counts.Values.ValueOf(cell), top), new(double.MaxNumber(low, 0), double.MinNumber(high, top)))
-            {
-                Tooltip = counts.Plan.Across.Axis.HasListedValues ? counts.Plan.Across.TextOf(bin) : null,
-            };
+    private void AddDots(Plot plot, IEnumerable<Coordinates> points, Color colour) => Painter.Add(plot, (pack, axes) =>
+    {
+        using var paint = new SKPaint { Color = colour.ToSKColor(), IsAntialias = true };
+        foreach (var point in points.Where(point => !double.IsNaN(point.Y)))
+        {
+            pack.Canvas.DrawCircle(axes.GetPixel(point).ToSKPoint(), _textPx / 4, paint);
+        }
+    });
+
+    /// <summary>Without these squares, a reader would take every replica that does not catch up to be rebuilt.</summary>
+    private void AddNotRecovered(Plot plot, int version, int panel, Color colour)
+    {
+        var squares = _counts.CellsOf(version, panel)
+            .Select((cell, bin) => new Coordinates(SpreadX(version, bin), _counts.ShareOf(PlotMeasure.NotRecovered, [cell])))
+            .Where(point => point.Y > 0).ToList();
+        if (squares.Count == 0 || _plan is not { Measure.IsOfRegions: true, Baseline: null })
+        {
+            return;
         }
 
-        var drawn = counts.Plan.Versions[version];
-        return new(drawn.Label, VersionTheme.IndexOf(drawn, counts.Plan.Versions), [.. counts.CellsOf(version, panel).Select(PointOf)]);
+        _panels.Explain(new(PlotColours.NotRecovered, "share not recovered, framed in its version's colour", Size: 0.4f));
+        Painter.Add(plot, (pack, axes) =>
+        {
+            foreach (var middle in squares.Select(axes.GetPixel))
+            {
+                Painter.Fill(pack.Canvas, Painter.Around(middle, _textPx / 2, _textPx / 2), colour);
+                Painter.Fill(pack.Canvas, Painter.Around(middle, _textPx / 4, _textPx / 4), PlotColours.NotRecovered);
+            }
+        });
+    }
+
+    /// <summary>"Never" is not a time, so it gets a strip outside the frame, which no line reaches.</summary>
+    private void AddStrips(Plot plot)
+    {
+        void AddBox(double from, double to, Color colour, float framePx = 0)
+        {
+            var box = plot.Add.Rectangle(0, 1, Math.Min(from, to), Math.Max(from, to));
+            (box.FillColor, box.LineColor, box.LineWidth) = (colour, PlotColours.Grey, framePx);
+        }
+
+        void AddStrip(int end, int outward)
+        {
+            AddBox(end + (outward * _margin), end + (outward * _stripFrom), Colors.White);
+            AddBox(end + (outward * _stripFrom), end + (outward * _stripTo), PlotColours.Zero);
+            var font = new SlideText(_textPx, IsBold: true, SlideTheme.Ink);
+            var word = _plan.Measure.Field!.WordForInfinity;
+            Painter.Add(plot, (pack, axes) =>
+            {
+                // Like the axis's title, the word appears only in the first column.
+                if (plot.Axes.Left.Label.IsVisible)
+                {
+                    var at = axes.GetPixel(new(0, end + (outward * _stripMiddle)));
+                    pack.CanvasState.DisableClipping();
+                    font.Draw(pack.Canvas, word, at.X - font.WidthPx(word) - (_textPx / 2), at.Y + (0.3f * _textPx));
+                }
+            });
+        }
+
+        if (_hasUpperStrip)
+        {
+            AddStrip(end: 1, outward: 1);
+        }
+
+        if (_hasLowerStrip)
+        {
+            AddStrip(end: 0, outward: -1);
+        }
+
+        AddBox(-_margin, 1 + _margin, Colors.Transparent, plot.Axes.Left.FrameLineStyle.Width);
+        plot.Axes.FrameWidth(0);
+    }
+
+    /// <summary>The middle of the strip that a cell belongs in; NaN if its value is on the scale.</summary>
+    private double StripOf(int cell) => _counts.Values.ValueOf(cell) switch
+    {
+        _ when _counts.Values.IsNever(cell) => 1 + _stripMiddle,
+        double.NegativeInfinity => -_stripMiddle,
+        _ => double.NaN,
+    };
+
+    private double SpreadX(int version, int bin) =>
+        (bin + 0.5 + (_spread * (((version + 0.5) / _plan.Versions.Length) - 0.5))) / _counts.Width;
+
+    private Series LineOf(int version, int panel)
+    {
+        List<ChartPoint> points = [];
+        foreach (var (bin, cell) in _counts.CellsOf(version, panel).Index())
+        {
+            var x = _panels.X.Axis.ValueAt(IsOfCategories ? SpreadX(version, bin) : (bin + 0.5) / _counts.Width);
+            var isApart = IsOfCategories ? bin > 0 : _plan.Across.EndsInInfinity && bin == _counts.Width - 1;
+            if (isApart)
+            {
+                points.Add(new(x, double.NaN));
+            }
+
+            // A tooltip makes ChartShapes draw a dot.
+            points.Add(PointOf(cell, x) with { Tooltip = _plan.Across.Axis.HasListedValues ? _plan.Across.TextOf(bin) : null });
+        }
+
+        return new(PlotText.NameOf(_plan, version), VersionTheme.IndexOf(_plan.Versions[version], _plan.Versions), points);
+    }
+
+    private ChartPoint PointOf(int cell, double x)
+    {
+        var value = _counts.Values.ValueOf(cell);
+        if (!double.IsFinite(value))
+        {
+            return new(x, double.NaN);
+        }
+
+        if (_counts.Values is StatisticDifferences)
+        {
+            return new(x, value);
+        }
+
+        // With too few trials, an interval has an open end.
+        var (low, high) = _counts.Values.IntervalOf(cell);
+        return new(x, value, new(double.MaxNumber(low, _panels.Y.Axis.Min), double.MinNumber(high, _panels.Y.Axis.Max)));
     }
 }

@@ -12,10 +12,18 @@ internal sealed record PlotFigure(Multiplot Multiplot, PlotSize Size, string Tit
     /// <summary>Without a size, it is 1600 by 900 pixels, or larger if it has many panels.</summary>
     internal static PlotFigure Of(PlotCounts counts, PlotSize? wanted)
     {
+        // This throws if Skia cannot be loaded. Creating one of its objects would throw again in the finalizer, which ends the process.
+        _ = SkiaSharpVersion.Native;
         var (columns, rows) = GridOf(counts);
         var size = wanted ?? new(Math.Clamp(400 * columns, 1600, 8000), Math.Clamp(300 * (rows + 1), 900, 8000));
         var textPx = Math.Min(size.Width / Math.Max(72f, 18 * columns), size.Height / Math.Max(40f, 12 * (rows + 1)));
-        var panels = counts.Plan.Up is null ? LinePanels.Of(counts, textPx) : HeatPanels.Of(counts, textPx);
+        var panels = counts.Plan switch
+        {
+            { IsOfLines: true } => LinePanels.Of(counts, textPx),
+            { Up: null } => StackPanels.Of(counts, textPx),
+            _ => HeatPanels.Of(counts, textPx),
+        };
+        OtherScripts.TakeOver(panels);
         var title = PlotText.Title(counts.Plan);
         var figure = new Multiplot(panels.Frame);
         panels.Plots.ForEach(figure.AddPlot);
@@ -34,8 +42,8 @@ internal sealed record PlotFigure(Multiplot Multiplot, PlotSize Size, string Tit
     /// <summary>Maps have a row for each version and a column for each panel. A list, or a grid with gaps, is wrapped.</summary>
     private static (int Columns, int Rows) GridOf(PlotCounts counts)
     {
-        var versions = counts.Plan.Up is null ? 1 : counts.DrawnVersions.Count;
-        var count = counts.Plan.Up is null ? counts.Panels.Count : counts.Maps.Count;
+        var versions = counts.Plan.IsOfLines ? 1 : counts.DrawnVersions.Count;
+        var count = counts.Plan.IsOfLines ? counts.Panels.Count : counts.Maps.Count;
         if (versions > 1 && counts.Panels.Count > 1 && count == versions * counts.Panels.Count)
         {
             return (counts.Panels.Count, versions);

@@ -8,6 +8,7 @@ internal sealed class PlotGrid : IMultiplotLayout
     private readonly PlotPanels _panels;
     private readonly int _columns;
     private readonly Caption _title, _footer;
+    private Pixel _swatchesAt;
 
     internal PlotGrid(PlotPanels panels, int columns, string title, string footer)
     {
@@ -15,6 +16,7 @@ internal sealed class PlotGrid : IMultiplotLayout
         _title = new(title, 1.8f * panels.TextPx, PlotStyles.Ink, isBold: true);
         _footer = new(footer, 0.95f * panels.TextPx, PlotStyles.Muted, isBold: false);
         panels.Frame.PlottableList.AddRange([_title, _footer]);
+        Painter.Add(panels.Frame, (pack, _) => DrawSwatches(pack));
         panels.Frame.Axes.SetLimits(0, 1, 0, 1);
         foreach (var axis in panels.Frame.Axes.GetAxes())
         {
@@ -36,6 +38,8 @@ internal sealed class PlotGrid : IMultiplotLayout
         var (em, rows) = (plots[0].Axes.Left.TickLabelStyle.FontSize, (plots.Length + _columns - 1) / _columns);
         var page = figureRect.Contract(new PixelPadding(2 * em, em));
         var top = _title.Place(page, isAtTop: true) + (0.5f * em);
+        _swatchesAt = new(page.Left, top + (0.5f * em));
+        top += _panels.Swatches.Count > 0 ? 1.3f * em : 0;
         var bottom = _footer.Place(page, isAtTop: false) - (2 * em);
         var (abovePx, belowPx, gapPx) = (plots[0].Axes.Title.Label.Text.Length > 0 ? 2.4f * em : em, 1.9f * em, 2 * em);
         var heightPx = Math.Max(em, ((bottom - top) / rows) - abovePx - belowPx);
@@ -58,6 +62,19 @@ internal sealed class PlotGrid : IMultiplotLayout
         var keyRight = _panels.Frame.Legend.ManualItems.Count > 0 ? figureRect.Right : keyLeft;
         _panels.Frame.Layout.Fixed(new PixelRect(keyLeft - 1, keyRight, bottom - belowPx, top + abovePx));
         return [.. Enumerable.Repeat(figureRect, subplots.Count)];
+    }
+
+    private void DrawSwatches(RenderPack pack)
+    {
+        var (em, x, y) = (_panels.TextPx, _swatchesAt.X, _swatchesAt.Y);
+        var font = SlideTheme.Text with { SizePx = em };
+        pack.CanvasState.DisableClipping();
+        foreach (var (colour, label, size) in _panels.Swatches)
+        {
+            Painter.Fill(pack.Canvas, Painter.Around(new(x + (em / 2), y), size * em, size * em), colour);
+            font.Draw(pack.Canvas, Analysis.Text.DisplayText.Clean(label), x + (1.4f * em), y + (0.35f * em));
+            x += font.WidthPx(label) + (3 * em);
+        }
     }
 
     /// <summary>Unlike a number, a word cannot be guessed from its neighbours, so none is left out. Returns the extra height.</summary>

@@ -8,6 +8,7 @@ namespace WalSweep.Slides;
 internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
 {
     private readonly List<string> _notes = [];
+    private readonly List<Swatch> _swatches = [];
 
     internal ChartAxis X { get; } = across.ChartAxis;
 
@@ -30,6 +31,44 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
     internal IEnumerable<string> Notes => _notes.Distinct();
 
     internal void Note(string sentence) => _notes.Add(sentence);
+
+    internal IReadOnlyList<Swatch> Swatches => _swatches;
+
+    internal void Explain(Swatch swatch)
+    {
+        if (!_swatches.Contains(swatch))
+        {
+            _swatches.Add(swatch);
+        }
+    }
+
+    /// <summary>Adds an empty panel for one version.</summary>
+    internal Plot AddPanel(PlotPlan plan, int version, int panel)
+    {
+        var plot = ChartPlot.Blank(textPx);
+        ChartPlot.SetAxes(plot, X, Y);
+        ChartPlot.SetHeading(plot, PlotText.NameOf(plan, version) + (PlotText.Heading(plan, panel) is { } heading ? $", {heading}" : ""));
+        Plots.Add(plot);
+        return plot;
+    }
+
+    /// <summary>Draws a break before the bin for "never" or "none", which is not on the scale.</summary>
+    internal void SetInfinityApart(Plot plot, PlotPlan plan)
+    {
+        LineStyle[] layers = [new(0.35f * textPx, PlotColours.Grey), new(0.2f * textPx, Colors.White)];
+        foreach (var layer in layers)
+        {
+            if (plan.Across.EndsInInfinity)
+            {
+                plot.Add.VerticalLine(1 - (1.0 / plan.Across.Count)).LineStyle = layer;
+            }
+
+            if (plan.Up is { EndsInInfinity: true } up)
+            {
+                plot.Add.HorizontalLine(1 - (1.0 / up.Count)).LineStyle = layer;
+            }
+        }
+    }
 
     /// <summary>The widest label that a vertical axis has at this length.</summary>
     internal static float LabelsPx(ChartAxis axis, float lengthPx, float textPx) => axis

@@ -10,15 +10,17 @@ internal static class PlotSvg
 {
     internal static byte[] Of(PlotSize size, Action<SKCanvas> draw)
     {
+        var texts = new SvgTexts();
         using var drawn = new MemoryStream();
         using (var canvas = SKSvgCanvas.Create(SKRect.Create(size.Width, size.Height), drawn))
         {
+            texts.CollectFrom(canvas);
             draw(canvas);
         }
 
         var svg = XElement.Parse(Encoding.UTF8.GetString(drawn.ToArray()));
         svg.SetAttributeValue("viewBox", FormattableString.Invariant($"0 0 {size.Width} {size.Height}"));
-        svg.Descendants(svg.Name.Namespace + "text").ToList().ForEach(FitAnyFont);
+        svg.Descendants(svg.Name.Namespace + "text").ToList().ForEach(text => FitAnyFont(text, texts));
         RenumberClips(svg);
         using var file = new MemoryStream();
         using (var writer = XmlWriter.Create(file, new() { Indent = true, NewLineChars = "\n", Encoding = new UTF8Encoding(false) }))
@@ -30,15 +32,20 @@ internal static class PlotSvg
     }
 
     /// <summary>Skia places each letter, which looks uneven in another font. A start and a length work in all.</summary>
-    private static void FitAnyFont(XElement text)
+    private static void FitAnyFont(XElement text, SvgTexts texts)
     {
-        text.Value = text.Value.Trim('\n', '\t');
+        text.Value = texts.Restore(text.Value.Trim('\n', '\t'));
         var font = new SlideText((float)text.Attribute("font-size")!, text.Attribute("font-weight") is not null, default);
         text.SetAttributeValue("x", text.Attribute("x")!.Value.Split(',')[0]);
         text.SetAttributeValue("y", text.Attribute("y")!.Value.Split(',')[0]);
-        text.SetAttributeValue("textLength", MathF.Round(font.WidthPx(text.Value)));
-        text.SetAttributeValue("lengthAdjust", "spacingAndGlyphs");
         text.SetAttributeValue("font-family", "Inter, Helvetica, Arial, sans-serif");
+
+        // Only the viewer knows how wide other scripts will be.
+        if (SlideFonts.Covers(text.Value))
+        {
+            text.SetAttributeValue("textLength", MathF.Round(font.WidthPx(text.Value)));
+            text.SetAttributeValue("lengthAdjust", "spacingAndGlyphs");
+        }
     }
 
     /// <summary>Skia numbers its clip paths across the whole process, so the same plot would not always give the same bytes.</summary>

@@ -13,12 +13,22 @@ internal abstract class CellValues
 
     protected Lock Gate { get; } = new();
 
-    internal static CellValues For(PlotMeasure measure, int cellCount) => measure switch
+    internal static CellValues For(PlotMeasure measure, Baseline? baseline, int cellCount)
     {
-        { Field: { } field, PerMille: { } perMille } => new CellQuantiles(field, perMille, cellCount),
-        { Field: { } field } => new CellMeans(field, cellCount),
-        _ => new CellShares(measure, cellCount),
-    };
+        if (measure.Field is not { } field)
+        {
+            return baseline is null ? new CellShares(measure, cellCount) : new ShareDifferences(measure, baseline, cellCount);
+        }
+
+        CellStatistics Statistics() =>
+            measure.PerMille is { } perMille ? new CellQuantiles(field, perMille, cellCount) : new CellMeans(field, cellCount);
+        return baseline is null ? Statistics() : new StatisticDifferences(Statistics(), Statistics(), baseline);
+    }
+
+    /// <summary>The trials with an outcome; 0 if the measure does not count outcomes.</summary>
+    internal virtual long CountOf(PlotMeasure share, int cell) => 0;
+
+    internal virtual bool IsNever(int cell) => double.IsPositiveInfinity(ValueOf(cell));
 
     internal abstract void Add(PlotBatch batch);
 
@@ -34,12 +44,14 @@ internal abstract class CellValues
 /// <summary>Counts the trials of each outcome, or those with and without lost writes.</summary>
 internal sealed class CellShares(PlotMeasure measure, int cellCount) : CellValues
 {
-    private const int _kinds = 4;
+    internal const int Kinds = 4;
 
     /// <summary>The first counters take the rows that are left out, which saves a branch.</summary>
-    private readonly long[] _counts = new long[(1 + cellCount) * _kinds];
+    private readonly long[] _counts = new long[(1 + cellCount) * Kinds];
 
-    internal override IReadOnlyList<RowField> Fields { get; } =
+    internal override IReadOnlyList<RowField> Fields { get; } = FieldsFor(measure);
+
+    internal static RowField[] FieldsFor(PlotMeasure measure) =>
         measure == PlotMeasure.LostWrites ? [new(RowColumns.CommittedSafe, null)] : [];
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -52,19 +64,19 @@ internal sealed class CellShares(PlotMeasure measure, int cellCount) : CellValue
         {
             for (var row = 0; row < outcomes.Length; row++)
             {
-                _counts[((1 + cells[row]) * _kinds) + outcomes[row]]++;
+                _counts[((1 + cells[row]) * Kinds) + outcomes[row]]++;
             }
 
             for (var row = 0; row < safe.Length; row++)
             {
-                _counts[((1 + cells[row]) * _kinds) + (safe[row] == 0 ? _kinds - 1 : 0)]++;
+                _counts[((1 + cells[row]) * Kinds) + (safe[row] == 0 ? Kinds - 1 : 0)]++;
             }
         }
     }
 
-    internal long CountOf(PlotMeasure share, int cell) => _counts[((1 + cell) * _kinds) + Array.IndexOf(PlotMeasure.Shares, share)];
+    internal override long CountOf(PlotMeasure share, int cell) => _counts[((1 + cell) * Kinds) + share.Kind];
 
-    internal override long TrialsIn(int cell) => _counts.Skip((1 + cell) * _kinds).Take(_kinds).Sum();
+    internal override long TrialsIn(int cell) => _counts.Skip((1 + cell) * Kinds).Take(Kinds).Sum();
 
     internal override double ValueOf(int cell) => (double)CountOf(measure, cell) / TrialsIn(cell);
 
@@ -78,11 +90,11 @@ internal abstract class CellStatistics(RowField source, int cellCount) : CellVal
 
     internal override IReadOnlyList<RowField> Fields => [source];
 
+    internal override void Add(PlotBatch batch) => Add(batch.Cells, batch.ValuesOf(source));
+
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal override void Add(PlotBatch batch)
+    internal void Add(ReadOnlySpan<int> cells, ReadOnlySpan<double> values)
     {
-        var cells = batch.Cells;
-        var values = batch.ValuesOf(source);
         lock (Gate)
         {
             for (var row = 0; row < cells.Length; row++)

@@ -12,6 +12,9 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
     /// <summary>Results can be tiny by rounding, so their axes span at most this ratio.</summary>
     private const double _widestRatio = 1e7;
 
+    /// <summary>A product of parameters can really span more.</summary>
+    private const double _widestDerivedRatio = 1e15;
+
     /// <summary>Whether a logarithmic scale needs one more bin, from 0 up to <see cref="Min"/>.</summary>
     internal bool StartsAtZero { get; private init; }
 
@@ -21,6 +24,12 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
     /// <summary>What the config and the filters allow; null if only the rows can tell.</summary>
     internal static FieldExtent? InConfig(RowField field, IReadOnlyList<SpaceSpecs> specs, IEnumerable<RowFilter> allFilters)
     {
+        if (field.Derived is { } derived)
+        {
+            var isNarrowed = allFilters.Any(filter => filter.Field.Sources.Intersect(field.Sources).Any());
+            return isNarrowed || !specs.All(derived.FillsRangeIn) ? null : OfDerived(derived, specs);
+        }
+
         RowFilter[] filters = [.. allFilters.Where(filter => filter.Field == field)];
         bool Passes(double value) => filters.All(filter => filter.Passes(value));
 
@@ -88,9 +97,16 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
                 }
             }
         });
+        var widestRatio = field.Derived is null ? _widestRatio : _widestDerivedRatio;
         return distinct.Count <= _mostValues
             ? OfValues([.. distinct.Order()], field.IsWhole || distinct.DistinctBy(field.Text).Count() == distinct.Count)
-            : OfRange(min, leastPositive, max) with { HasInfinity = distinct.Contains(double.PositiveInfinity) };
+            : OfRange(min, leastPositive, max, widestRatio) with { HasInfinity = distinct.Contains(double.PositiveInfinity) };
+    }
+
+    private static FieldExtent? OfDerived(DerivedValue derived, IReadOnlyList<SpaceSpecs> specs)
+    {
+        var (min, max) = (specs.Min(one => derived.RangeIn(one).Min), specs.Max(one => derived.RangeIn(one).Max));
+        return min > 0 && min < max ? OfRange(min, min, max, _widestDerivedRatio) : null;
     }
 
     /// <summary>Values that were measured, or differ only by rounding, belong on a scale rather than in a list.</summary>
@@ -109,9 +125,9 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
         };
     }
 
-    private static FieldExtent OfRange(double min, double leastPositive, double max)
+    private static FieldExtent OfRange(double min, double leastPositive, double max, double widestRatio = _widestRatio)
     {
-        var start = Math.Max(leastPositive, max / _widestRatio);
+        var start = Math.Max(leastPositive, max / widestRatio);
         return MapPlan.ScaleOf(start, max) == AxisScale.Linear
             ? new(max - min < max / _widestRatio ? 0 : min, max, AxisScale.Linear, null)
             : new(start, max, AxisScale.Logarithmic, null) { StartsAtZero = min < start };

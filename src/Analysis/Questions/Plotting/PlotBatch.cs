@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Rows;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -10,14 +11,14 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
 {
     private const int _pathBits = 3;
 
-    private static readonly int _notRecovered = Array.IndexOf(PlotMeasure.Shares, PlotMeasure.NotRecovered);
+    private static readonly int _notRecovered = PlotMeasure.NotRecovered.Kind;
 
     /// <summary>The outcome for each ending and path. Looking it up avoids branches that the CPU cannot predict.</summary>
     private static readonly int[] _outcomes =
         [.. Enumerable.Range(0, Enum.GetValues<Ending>().Length << _pathBits).Select(OutcomeOf)];
 
     private RowCursor _rows = null!;
-    private double[] _values = [];
+    private double[] _values = [], _terms = [];
     private int[] _cells = [], _bins = [];
 
     /// <summary>The cell of each row; negative if the row is left out.</summary>
@@ -73,6 +74,12 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
     internal Span<double> ValuesOf(RowField field)
     {
         var values = _values.AsSpan(0, _rows.RowCount);
+        if (field.Derived is { } derived)
+        {
+            Derive(derived, field.Terms, values);
+            return values;
+        }
+
         RowTrials.Copy(_rows[Array.IndexOf(columns, field.Column)], first: 0, step: 1, values);
         if (field.CanBeNever)
         {
@@ -103,6 +110,61 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         }
 
         return outcomes;
+    }
+
+    /// <summary>The kind of <see cref="PlotMeasure.LostWrites"/> for each row that lost some, and 0 for the others.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal Span<int> Losses(RowField committedSafe)
+    {
+        var lost = PlotMeasure.LostWrites.Kind;
+        var safe = ValuesOf(committedSafe);
+        var kinds = _bins.AsSpan(0, safe.Length);
+        for (var row = 0; row < kinds.Length; row++)
+        {
+            kinds[row] = safe[row] == 0 ? lost : 0;
+        }
+
+        return kinds;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Derive(DerivedValue derived, RowTerm[] terms, Span<double> values)
+    {
+        values.Fill(1);
+        foreach (var term in terms.AsSpan(0, derived.Factors.Length))
+        {
+            var factors = ValuesOf(term);
+            for (var row = 0; row < values.Length; row++)
+            {
+                values[row] *= factors[row];
+            }
+        }
+
+        var divisors = derived.Divisor is null ? [] : ValuesOf(terms[^1]);
+        for (var row = 0; row < divisors.Length; row++)
+        {
+            values[row] = DerivedValue.Ratio(values[row], divisors[row]);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Span<double> ValuesOf(RowTerm term)
+    {
+        Array.Resize(ref _terms, _values.Length);
+        var values = _terms.AsSpan(0, _rows.RowCount);
+        if (term.Column is null)
+        {
+            values.Fill(term.Times);
+            return values;
+        }
+
+        RowTrials.Copy(_rows[Array.IndexOf(columns, term.Column)], first: 0, step: 1, values);
+        foreach (ref var value in term.Times == 1 ? [] : values)
+        {
+            value = SpaceSpecs.Multiple(value, term.Times, term.IsRounded);
+        }
+
+        return values;
     }
 
     private byte[] BytesOf(RowColumn column) => _rows[Array.IndexOf(columns, column)].Bytes;

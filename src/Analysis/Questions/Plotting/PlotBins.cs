@@ -12,6 +12,9 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
 
     internal int Count => Axis.CellCount;
 
+    /// <summary>Whether finite bins are followed by one for "never" or "none".</summary>
+    internal bool EndsInInfinity => Count > 1 && double.IsInfinity(RangeOf(Count - 1).From);
+
     /// <summary>Whether the first bin reaches down to 0, which a logarithmic axis cannot.</summary>
     private bool StartsAtZero { get; init; }
 
@@ -34,7 +37,17 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
             return new(field, Axis.OfValues(field.Column.Name, field.Label, field.Unit, values));
         }
 
-        return OfRanges(field, extent, EvenAxis(field, extent, count));
+        var axis = EvenAxis(field, extent, count);
+        if (field.Derived?.Divisor is not null && extent is { Min: < 1, Max: > 1 })
+        {
+            // Outcomes change where a ratio passes 1, so no bin may straddle it.
+            var below = Math.Clamp((int)Math.Round(count * axis.FractionOf(1)), 1, count - 1);
+            var lower = Enumerable.Range(0, below).Select(EvenAxis(field, extent with { Max = 1 }, below).EdgeAt);
+            var upper = Enumerable.Range(0, count - below + 1).Select(EvenAxis(field, extent with { Min = 1 }, count - below).EdgeAt);
+            axis = axis.WithEdges([.. lower, .. upper], isDrawnEvenly: false);
+        }
+
+        return OfRanges(field, extent, axis);
     }
 
     internal static PlotBins OfPanels(RowField field, FieldExtent extent) =>

@@ -2,6 +2,7 @@ using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -16,12 +17,12 @@ internal sealed class PlotCounts
     private PlotCounts(PlotPlan plan, PlotScan rows, FolderAudit audit)
     {
         (Plan, Audit, _panelCount) = (plan, audit, plan.By?.Count ?? 1);
-        if (plan.Up is not null && plan.Versions.Length * _panelCount is > _mostMaps and var maps)
+        if (!plan.IsOfLines && plan.Versions.Length * _panelCount is > _mostMaps and var maps)
         {
             throw PlotRequest.Refusal("--by", $"this needs {maps} maps, but the limit is {_mostMaps}. Use --protocols or --where.");
         }
 
-        Values = CellValues.For(plan.Measure, plan.Versions.Length * _panelCount * Width * Height);
+        Values = CellValues.For(plan.Measure, plan.Baseline, plan.Versions.Length * _panelCount * Width * Height);
         SelectedRows = Scan(rows);
         var (versions, panels) = (Enumerable.Range(0, plan.Versions.Length), Enumerable.Range(0, _panelCount));
         long[][] trials = [.. versions.Select(version => panels.Select(panel => CellsOf(version, panel).Sum(Values.TrialsIn)).ToArray())];
@@ -29,10 +30,10 @@ internal sealed class PlotCounts
         Panels = [.. panels.Where(panel => trials.Any(ofVersion => ofVersion[panel] > 0))];
         Versions = [.. versions.Where(version => trials[version].Sum() > 0)];
 
-        // The regions of a version that always rebuilds are one colour, so a sentence replaces them.
-        var isOfRegions = plan is { HasDefaultAxes: true, Up: not null, Request: { Protocols: [], Show: null } };
-        int[] rebuilding = isOfRegions ? [.. Versions.Where(version => ShareOf(PlotMeasure.Rebuilt, AllCellsOf(version)) == 1)] : [];
-        AlwaysRebuilding = rebuilding.Length < Versions.Count ? rebuilding : [];
+        var isOfRegions = plan is { HasDefaultAxes: true, Up: not null, Request.Protocols: [], Baseline: null }
+            && (plan.Request.Show is null || plan.Measure == PlotMeasure.Outcome);
+        int[] plain = isOfRegions ? [.. Versions.Where(version => AlwaysRebuilds(version) || RepeatsOneMap(version))] : [];
+        Summarised = plain.Length < Versions.Count ? plain : [];
     }
 
     internal PlotPlan Plan { get; }
@@ -53,9 +54,10 @@ internal sealed class PlotCounts
     /// <summary>The versions that have rows, as indexes of <see cref="PlotPlan.Versions"/>.</summary>
     internal IReadOnlyList<int> Versions { get; }
 
-    internal IReadOnlyList<int> AlwaysRebuilding { get; }
+    /// <summary>The versions whose maps would all look alike, so that a sentence replaces them.</summary>
+    internal IReadOnlyList<int> Summarised { get; }
 
-    internal IReadOnlyList<int> DrawnVersions => [.. Versions.Except(AlwaysRebuilding)];
+    internal IReadOnlyList<int> DrawnVersions => [.. Versions.Except(Summarised)];
 
     /// <summary>The maps that have rows. A variant with its own value of <c>--by</c> has only one.</summary>
     internal IReadOnlyList<(int Version, int Panel)> Maps =>
@@ -99,7 +101,12 @@ internal sealed class PlotCounts
 
     /// <summary>The share of any outcome in some cells. The plot's own measure must be an outcome too.</summary>
     internal double ShareOf(PlotMeasure outcome, IEnumerable<int> cells) =>
-        (double)cells.Sum(cell => ((CellShares)Values).CountOf(outcome, cell)) / cells.Sum(Values.TrialsIn);
+        (double)cells.Sum(cell => Values.CountOf(outcome, cell)) / cells.Sum(Values.TrialsIn);
+
+    internal bool AlwaysRebuilds(int version) => ShareOf(PlotMeasure.Rebuilt, AllCellsOf(version)) == 1;
+
+    private bool RepeatsOneMap(int version) => Panels.Count > 1 && Plan.By?.Field.Parameter == VolumeParameters.RetentionBytes
+        && Plan.Versions[version].Retention == RetentionRule.CheckpointOnly;
 
     private long Scan(PlotScan rows)
     {

@@ -19,6 +19,14 @@ internal sealed record PlotMeasure(string Name, string Label, string Title)
     /// <summary>Each trial has exactly one of the first three.</summary>
     internal static readonly PlotMeasure[] Shares = [CaughtUp, Rebuilt, NotRecovered, LostWrites];
 
+    /// <summary>All three outcomes at once.</summary>
+    internal static readonly PlotMeasure Outcome = new("outcome", "share of scenarios", "What happens to the replica");
+
+    internal static readonly PlotMeasure[] Outcomes = [CaughtUp, Rebuilt, NotRecovered];
+
+    /// <summary>The measures that need no column.</summary>
+    internal static readonly PlotMeasure[] Named = [Outcome, .. Shares];
+
     private const string _option = "--show";
 
     private static readonly (string Word, int? PerMille)[] _statistics = [("mean", null), ("median", 500), ("p99", 990)];
@@ -32,16 +40,22 @@ internal sealed record PlotMeasure(string Name, string Label, string Title)
     /// <summary>Whether it is the share of something that should be rare.</summary>
     internal bool IsFailure => this == NotRecovered || this == LostWrites;
 
+    /// <summary>Whether it tells catch-ups from rebuilds. Its plot must then also show the replicas that do not recover.</summary>
+    internal bool IsOfRegions => Field is null && !IsFailure;
+
+    /// <summary>A share's index in <see cref="Shares"/>.</summary>
+    internal int Kind => Array.IndexOf(Shares, this);
+
     /// <exception cref="ConfigException">There is no such measure.</exception>
     internal static PlotMeasure Parse(string? typed, SweepFields fields)
     {
         var name = SweepFields.Normalised(typed ?? CaughtUp.Name);
-        if (Array.Find(Shares, share => share.Name == name) is { } found)
+        if (Array.Find(Named, share => share.Name == name) is { } found)
         {
             return found;
         }
 
-        List<string> known = [.. Shares.Select(share => share.Name)];
+        List<string> known = [.. Named.Select(share => share.Name)];
         foreach (var field in fields.All.Where(one => one.Names is null))
         {
             foreach (var (word, perMille) in _statistics)
@@ -58,7 +72,8 @@ internal sealed record PlotMeasure(string Name, string Label, string Title)
             }
         }
 
-        throw PlotRequest.Refusal(_option, $"expected {string.Join(", ", known.Take(Shares.Length))}, or a numeric column with _mean, "
-            + $"_median or _p99, found {QuotedText.Of(name)}. {SweepFields.Suggestion(name, known, "An example is recovery_p99.")}");
+        throw PlotRequest.Refusal(_option, $"expected {string.Join(", ", known.Take(Named.Length))}, or a numeric column with _mean, "
+            + $"_median or _p99, found {QuotedText.Of(name)}. {SweepFields.Suggestion(name, known, "An example is recovery_p99.")}"
+            + fields.ReportHint(name));
     }
 }

@@ -21,15 +21,25 @@ internal sealed record PlotPlan
     internal PlotPlan(SweepConfig config, PlotScan rows, PlotRequest request)
     {
         (Config, _rows, Request) = (config, rows, request);
-        Versions = request.Protocols.Count > 0
-            ? [.. request.Protocols.Select(VersionNamed).Distinct()]
-            : [.. config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf)];
-        PlaceOfVersion = [.. config.Protocols.Select(version => Array.IndexOf(Versions, version))];
-        Fields = new SweepFields(config, rows.Schema, Versions);
-        Measure = PlotMeasure.Parse(request.Show, Fields);
-        Filters = [.. request.Where.Select(text => RowFilter.Parse(text, Fields))];
+        if (request.Minus is { } name)
+        {
+            var subtracted = VersionNamed("--minus", name);
+            Baseline = new(subtracted, config.Protocols.ToList().IndexOf(subtracted), config.Protocols.Count);
+        }
 
+        Versions = ChooseVersions();
+        PlaceOfVersion = [.. config.Protocols.Select(version => Array.IndexOf(Versions, version))];
+        Fields = new SweepFields(config, rows, Versions);
+        Measure = PlotMeasure.Parse(request.Show, Fields);
+        if (Baseline is not null && Measure == PlotMeasure.Outcome)
+        {
+            throw PlotRequest.Refusal("--minus", "it needs one number, but outcome has three. Show caught_up, rebuilt or not_recovered.");
+        }
+
+        Filters = [.. request.Where.Select(text => RowFilter.Parse(text, Fields))];
         var (across, up, by) = ChooseFields();
+        Faults = [.. NeededFault.Of(Fields, [.. new[] { across, up, by }.OfType<RowField>()], Filters)];
+        Filters = [.. Filters, .. Faults.Select(fault => fault.FilterIn(Fields))];
         By = by is null ? null : PlotBins.OfPanels(by, ExtentOf(by));
         (_across, _up) = (ExtentOf(across), up is null ? null : ExtentOf(up));
         (Across, Up) = Cut(across, up, rows.Scenarios);
@@ -48,11 +58,16 @@ internal sealed record PlotPlan
 
     internal PlotMeasure Measure { get; }
 
+    internal Baseline? Baseline { get; }
+
+    /// <summary>The request's conditions, and then one for each of the <see cref="Faults"/>.</summary>
     internal RowFilter[] Filters { get; }
+
+    internal NeededFault[] Faults { get; }
 
     internal PlotBins Across { get; private init; }
 
-    /// <summary>Null for lines.</summary>
+    /// <summary>Null for lines and stacks.</summary>
     internal PlotBins? Up { get; private init; }
 
     internal PlotBins? By { get; }
@@ -60,7 +75,12 @@ internal sealed record PlotPlan
     /// <summary>Cells are numbered by version, and then by these bins.</summary>
     internal PlotBins[] Splits => [.. new[] { By, Up, Across }.OfType<PlotBins>()];
 
-    internal bool HasDefaultAxes => Request is { Across: null, Up: null };
+    /// <summary>The write rate in bytes gives the default map too, in another unit.</summary>
+    internal bool HasDefaultAxes =>
+        Request.Across is null && (Request.Up is null || Fields.Find("--up", Request.Up).Derived == DerivedValue.WriteBytes);
+
+    /// <summary>Whether the versions share their panels, with a line each.</summary>
+    internal bool IsOfLines => Up is null && Measure != PlotMeasure.Outcome;
 
     /// <summary>The plan with bins that suit this many scenarios; null if they are the same.</summary>
     internal PlotPlan? CoarserFor(long scenarios) =>
@@ -83,11 +103,22 @@ internal sealed record PlotPlan
             + $"Change or drop a condition. In this sweep:{string.Concat(lines)}");
     }
 
-    private ProtocolVersion VersionNamed(string name)
+    private ProtocolVersion[] ChooseVersions()
+    {
+        var wanted = Request.Protocols.Count > 0
+            ? Request.Protocols.Select(name => VersionNamed("--protocols", name)).Distinct()
+            : Config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf);
+        ProtocolVersion[] versions = [.. wanted.Where(version => version != Baseline?.Version)];
+        return versions.Length > 0
+            ? versions
+            : throw PlotRequest.Refusal("--minus", "it needs two different versions, as in --protocols v2 --minus v1_5.");
+    }
+
+    private ProtocolVersion VersionNamed(string option, string name)
     {
         string[] known = [.. Config.Protocols.Select(version => version.Name)];
         return ProtocolVersion.Find(name, Config.Protocols) ?? throw PlotRequest.Refusal(
-            "--protocols", $"this sweep has no version {QuotedText.Of(name)}. It has {DisplayText.Listed(known)}.");
+            option, $"this sweep has no version {QuotedText.Of(name)}. It has {DisplayText.Listed(known)}.");
     }
 
     private (RowField Across, RowField? Up, RowField? By) ChooseFields()
@@ -117,15 +148,20 @@ internal sealed record PlotPlan
 
         var (across, up, by) = (Named("--across", Request.Across), Named("--up", Request.Up), Named("--by", Request.By));
         List<RowField> free = [.. Fields.Varied.Except(taken).Where(field => ValueCount(field) != 1)];
+        if (up?.Derived == DerivedValue.WriteBytes)
+        {
+            free.RemoveAll(field => field.Parameter == VolumeParameters.WriteRate);
+        }
+
         across ??= free.FirstOrDefault() ?? throw PlotRequest.Refusal(
             "--across", "no varying parameter is left for this axis. Name a column, such as restarted, or vary more in the config.");
         if (HasDefaultAxes)
         {
-            up = free.ElementAtOrDefault(1);
+            up ??= free.ElementAtOrDefault(1);
 
             // A durability mode decides whether writes can be lost at all.
             by ??= Measure == PlotMeasure.LostWrites ? Fields.All.FirstOrDefault(one => one.Key == DurabilitySpec.Column) : null;
-            by ??= free.Skip(2)
+            by ??= free.Where(one => one != across && one != up)
                 .FirstOrDefault(one => one.Parameter == VolumeParameters.RetentionBytes && ValueCount(one) <= _mostDefaultPanels);
         }
 
@@ -146,7 +182,7 @@ internal sealed record PlotPlan
         var cells = scenarios / (up is null ? 300.0 : 30.0) / (Measure.PerMille > 500 || Measure.IsFailure ? 7 : 1);
         if (Measure.PerMille is not null)
         {
-            cells = Math.Min(cells, _mostHistograms / Versions.Length);
+            cells = Math.Min(cells, _mostHistograms / Versions.Length / (Baseline is null ? 1 : 2));
         }
 
         cells /= By?.Count ?? 1;

@@ -17,11 +17,14 @@ public sealed record PlotRequest
     /// <summary>Conditions that a row must all meet, such as <c>outage&lt;1min</c>.</summary>
     public IReadOnlyList<string> Where { get; init; } = [];
 
-    /// <summary>A share such as <c>rebuilt</c>, or a statistic such as <c>recovery_p99</c>. The default is <c>caught_up</c>.</summary>
+    /// <summary>Such as <c>outcome</c>, <c>rebuilt</c> or <c>recovery_p99</c>. The default is <c>caught_up</c>.</summary>
     public string? Show { get; init; }
 
     /// <summary>The names of the versions to draw, in order; empty for all.</summary>
     public IReadOnlyList<string> Protocols { get; init; } = [];
+
+    /// <summary>A version to subtract. The plot then shows how each other version differs from it in the same scenarios.</summary>
+    public string? Minus { get; init; }
 
     /// <summary>Replaces the title.</summary>
     public string? Title { get; init; }

@@ -11,15 +11,17 @@ internal sealed class PlotScan
     /// <summary>Each thread has its own buffers, but all add to the same cells. More threads would only take memory.</summary>
     private const int _mostThreads = 8;
 
-    private readonly string _root;
     private readonly RowScan _scan;
 
     internal PlotScan(ResultsLayout layout, FolderAudit audit)
     {
-        _root = layout.Root;
-        _scan = StorageException.Guard(_root, () => RowScan.Open([.. audit.Finished.Select(receipt => layout.RowsPath(receipt.Part))]));
+        Layout = layout;
+        var parts = audit.Finished.Select(receipt => layout.RowsPath(receipt.Part));
+        _scan = StorageException.Guard(layout.Root, () => RowScan.Open([.. parts]));
         Scenarios = audit.FinishedRows / Schema.Protocols.Count;
     }
+
+    internal ResultsLayout Layout { get; }
 
     internal RowSchema Schema => _scan.Schema;
 
@@ -34,7 +36,7 @@ internal sealed class PlotScan
     internal void Run(IReadOnlyList<RowField> fields, bool needsOutcomes, Action<PlotBatch> take)
     {
         RowColumn[] ofOutcomes = needsOutcomes || fields.Any(field => field.CanBeNever) ? [RowColumns.Ended, RowColumns.Path] : [];
-        RowColumn[] columns = [.. fields.Select(field => field.Column).Union(ofOutcomes)];
+        RowColumn[] columns = [.. fields.SelectMany(field => field.Sources).Union(ofOutcomes)];
         var (clock, gate, done) = (Stopwatch.StartNew(), new Lock(), 0L);
         var reportAt = Progress?.Interval;
         void TakeAndReport(PlotBatch batch)
@@ -52,6 +54,6 @@ internal sealed class PlotScan
         }
 
         var threads = Math.Min(InParallel.Threads, _mostThreads);
-        StorageException.Guard(_root, () => _scan.Run(columns, () => new PlotBatch(columns, TakeAndReport), threads, Stop));
+        StorageException.Guard(Layout.Root, () => _scan.Run(columns, () => new PlotBatch(columns, TakeAndReport), threads, Stop));
     }
 }

@@ -25,8 +25,17 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
         [RowColumns.WalPinnedByteS] = "WAL kept over time",
     };
 
+    /// <summary>Null for a stored column.</summary>
+    internal DerivedValue? Derived { get; init; }
+
+    /// <summary>Where to find each parameter of <see cref="Derived"/>.</summary>
+    internal RowTerm[] Terms { get; init; } = [];
+
+    /// <summary>The columns that a scan must read for it.</summary>
+    internal IEnumerable<RowColumn> Sources => Derived is null ? [Column] : Terms.Select(term => term.Column).OfType<RowColumn>();
+
     /// <summary>The config's key, or else the column's name without its unit.</summary>
-    internal string Key => Parameter?.Key ?? Column.Unit switch
+    internal string Key => Derived?.Key ?? Parameter?.Key ?? Column.Unit switch
     {
         "s" or "bytes" or "entries" => Column.Name[..Column.Name.LastIndexOf('_')],
         "byte·s" => Column.Name[..^"_byte_s".Length],
@@ -34,7 +43,7 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     };
 
     internal string Label => Parameter is null
-        ? _labels.GetValueOrDefault(Column, Column.Name.Replace('_', ' '))
+        ? Derived?.Label ?? _labels.GetValueOrDefault(Column, Column.Name.Replace('_', ' '))
         : SettingNames.Of(Parameter).Replace(" bytes", " size", StringComparison.Ordinal);
 
     /// <summary>The words for 0, 1, …; null if its values are numbers.</summary>
@@ -47,7 +56,7 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
 
     internal string WordForInfinity => CanBeNever ? NumberText.Never : Units.None;
 
-    internal UnitKind Kind => Parameter?.Unit ?? Column.Unit switch
+    internal UnitKind Kind => Derived?.Kind ?? Parameter?.Unit ?? Column.Unit switch
     {
         "s" => UnitKind.Duration,
         "bytes" => UnitKind.Size,

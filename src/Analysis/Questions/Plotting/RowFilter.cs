@@ -72,6 +72,9 @@ internal sealed class RowFilter
         return new(field, $"{name} {sign} {rest}", sign, values);
     }
 
+    internal static RowFilter AtLeast(RowField field, int least) =>
+        new(field, $"{field.Column} {(field.Names is null ? ">=" : "=")} {field.Text(least)}", ">=", [least]);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal bool Passes(double value)
     {

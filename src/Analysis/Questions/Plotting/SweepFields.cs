@@ -1,16 +1,18 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
-using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
 
 /// <summary>Finds a sweep's columns by the names that people type, and knows what its config says about their values.</summary>
-internal sealed class SweepFields(SweepConfig config, RowSchema schema, IReadOnlyList<ProtocolVersion> versions)
+internal sealed class SweepFields(SweepConfig config, PlotScan rows, IReadOnlyList<ProtocolVersion> versions)
 {
     internal IReadOnlyList<RowField> All { get; } =
-        [.. schema.Columns.Select(column => new RowField(column, ParameterSpace.All.FirstOrDefault(one => one.Column == column.Name)))];
+    [
+        .. rows.Schema.Columns.Select(column => new RowField(column, ParameterSpace.All.FirstOrDefault(one => one.Column == column.Name))),
+        .. DerivedValue.All.Select(value => value.FieldIn(rows.Schema, config.Specs)).OfType<RowField>(),
+    ];
 
     /// <summary>The specs of each plotted version. They differ only for variants.</summary>
     internal IReadOnlyList<SpaceSpecs> Specs { get; } = [.. versions.Select(config.Specs.For)];
@@ -43,6 +45,12 @@ internal sealed class SweepFields(SweepConfig config, RowSchema schema, IReadOnl
             throw Fixed(option, parameter.Key, Units.Format(value, parameter.Unit));
         }
 
+        if (found is { Derived: not null } && IsConstant(found))
+        {
+            var parts = DisplayText.Listed(found.Derived.Parameters.Select(one => one.Key));
+            throw PlotRequest.Refusal(option, $"{found.Key} is the same in every row. It is computed from {parts}.\n{Choices}");
+        }
+
         return found ?? throw (parameter is null ? Unknown(option, name) : NotStored(option, parameter));
     }
 
@@ -53,6 +61,12 @@ internal sealed class SweepFields(SweepConfig config, RowSchema schema, IReadOnl
             ?? known.FirstOrDefault(one => name.Length > 2 && one.Contains(name, StringComparison.Ordinal));
         return meant is null ? otherwise : $"Did you mean {meant}?";
     }
+
+    internal string ReportHint(string name) => ReportCharts.HintFor(name, rows.Layout);
+
+    /// <summary>Whether a derived value reads no column, or divides a column by a multiple of itself.</summary>
+    private static bool IsConstant(RowField field) =>
+        !field.Sources.Any() || (field.Terms is [var first, var second] && first.Column == second.Column);
 
     private string Choices => Varied.Any()
         ? $"This sweep varies {DisplayText.Listed(Varied.Select(one => one.Key))}. Columns such as restarted work too."
@@ -69,7 +83,8 @@ internal sealed class SweepFields(SweepConfig config, RowSchema schema, IReadOnl
         }
 
         string[] known = [.. All.SelectMany(one => new[] { one.Key, one.Column.Name }), .. ParameterSpace.All.Select(one => one.Key)];
-        return PlotRequest.Refusal(option, $"there is no key or column {QuotedText.Of(name)}. {Suggestion(name, known, Choices)}");
+        return PlotRequest.Refusal(
+            option, $"there is no key or column {QuotedText.Of(name)}. {Suggestion(name, known, Choices)}{ReportHint(name)}");
     }
 
     private ConfigException NotStored(string option, ParameterDefinition parameter) => PlotRequest.Refusal(

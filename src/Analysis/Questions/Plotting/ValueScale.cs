@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -11,10 +12,15 @@ internal static class ValueScale
 
     internal static ChartAxis Of(PlotCounts counts)
     {
-        var (measure, isOfLines) = (counts.Plan.Measure, counts.Plan.Up is null);
+        var (measure, isOfLines) = (counts.Plan.Measure, counts.Plan.IsOfLines);
         int[] cells = [.. counts.DrawnVersions.SelectMany(counts.AllCellsOf).Where(cell => counts.Values.TrialsIn(cell) > 0)];
         double[] values = [.. cells.Select(counts.Values.ValueOf)];
         var bands = isOfLines ? Array.ConvertAll(cells, counts.Values.IntervalOf) : [];
+        if (counts.Plan.Baseline is not null)
+        {
+            return AroundZero(measure, [.. values, .. bands.Select(band => band.Low), .. bands.Select(band => band.High)]);
+        }
+
         var max = values.Concat(bands.Select(band => band.High)).Where(double.IsFinite).DefaultIfEmpty().Max();
         if (measure.Field is not { } field)
         {
@@ -37,17 +43,33 @@ internal static class ValueScale
             ownTicks.Add((axis.Min, values.Any(value => value > 0 && value < least) ? "≈ 0" : "0"));
         }
 
-        if (isOfLines && values.Any(double.IsInfinity))
-        {
-            // "Never" gets an extra eighth at the top.
-            axis = new(axis.Column, axis.Label, axis.Unit, axis.Scale, axis.Min, isLogarithmic ? max * eighth / least : max + eighth, 1);
-            ownTicks.Add((axis.Max, field.WordForInfinity));
-        }
-
         return new(axis)
         {
             LabelOf = tick => tick.Value >= first && tick.Value <= max ? tick.Label + field.Suffix : "",
             OwnTicks = ownTicks,
+        };
+    }
+
+    private static ChartAxis AroundZero(PlotMeasure measure, double[] differences)
+    {
+        var largest = differences.Where(double.IsFinite).Select(Math.Abs).DefaultIfEmpty().Max();
+        var end = largest > 0 ? largest : 1;
+        var label = $"difference in {measure.Label}";
+        if (measure.Field is null)
+        {
+            end = 1 / RoundNumber.AtMost(1 / Math.Min(end, 1));
+            label += " (points)";
+        }
+
+        string SizeOf(double value) => measure.Field?.Text(value) ?? NumberText.Plain(100 * value);
+        return new(new Axis(measure.Name, label, measure.Field?.Unit ?? AxisUnit.None, AxisScale.Linear, -end, end, 1))
+        {
+            LabelOf = tick => tick.Value switch
+            {
+                > 0 => $"+{SizeOf(tick.Value)}",
+                < 0 => $"−{SizeOf(-tick.Value)}",
+                _ => "0",
+            },
         };
     }
 }

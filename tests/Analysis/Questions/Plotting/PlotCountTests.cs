@@ -9,7 +9,19 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     {
         var counts = sweep.Count(new());
         Assert.Equal(["retention_bytes", "write_rate", "outage"], counts.Plan.Splits.Select(bins => bins.Field.Key));
-        Assert.Equal("Sweep plotted: 36,000 rows. Durability modes are mixed.", PlotText.Footer(counts));
+        Assert.Equal([1, 2, 3], counts.DrawnVersions);
+        Assert.Matches(
+            @"^Sweep plotted: 36,000 rows\. Durability modes are mixed\. V1 keeps no WAL for catch-ups: .+% rebuilt, .+% not recovered\.$",
+            PlotText.Footer(counts));
+    }
+
+    [Theory]
+    [InlineData("missed_over_retention")]
+    [InlineData("write_over_catchup")]
+    public void A_ratio_has_an_edge_at_1(string key)
+    {
+        var bins = sweep.Count(new() { Across = key }).Plan.Across;
+        Assert.Contains(1, Enumerable.Range(0, bins.Count).Select(bins.Axis.EdgeAt));
     }
 
     [Fact]
@@ -74,10 +86,12 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     [Theory]
     [InlineData("restarted=true", true)]
     [InlineData("outages>=1", false)]
-    public void The_footer_says_if_rows_lack_the_fault_that_a_filter_measures(string filter, bool isMixed)
+    [InlineData("outages=0", false)]
+    [InlineData("outage=0", false)]
+    public void A_filter_on_a_fault_needs_that_fault_unless_another_filter_decides(string filter, bool isImplied)
     {
         var footer = PlotText.Footer(sweep.Count(new() { Across = "write_rate", Where = ["outage<10s", filter] }));
-        Assert.Equal(isMixed, footer.Contains("without an outage; --where \"outages>=1\"", StringComparison.Ordinal));
+        Assert.Equal(isImplied, footer.Contains("Only scenarios with an outage.", StringComparison.Ordinal));
     }
 
     /// <summary>The control cycle is uniform from 1 s to 1 min, whatever the outage and the write rate.</summary>
@@ -101,6 +115,14 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         sweep.Count(new(), progress);
         Assert.InRange(progress[0], 0.001, 0.9);
         Assert.Equal(1, progress[^1]);
+    }
+
+    [Fact]
+    public void A_derived_axis_needs_no_extra_scan_if_the_config_gives_its_range()
+    {
+        var progress = new Shares();
+        sweep.Count(new() { Up = "write_bytes" }, progress);
+        Assert.Single(progress, share => share == 1);
     }
 
     private sealed class Shares : List<double>, IProgressSink

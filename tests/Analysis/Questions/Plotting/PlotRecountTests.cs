@@ -7,7 +7,8 @@ namespace WalSweep.Tests.Analysis.Plotting;
 
 /// <summary>DuckDB counts the cells of generated plots again. It takes only the edges of the bins from our CSV file.</summary>
 [Heavy]
-public sealed class PlotRecountTests(PlottedSweep sweep, ITestOutputHelper output) : IClassFixture<PlottedSweep>
+public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITestOutputHelper output)
+    : IClassFixture<PlottedSweep>, IClassFixture<FaultSweep>
 {
     private const string Failed = "(ended <> 'completed' or path = 'none')";
     private const string Recovery = $"(case when {Failed} then 'inf'::double else recovery_s end)";
@@ -42,15 +43,106 @@ public sealed class PlotRecountTests(PlottedSweep sweep, ITestOutputHelper outpu
         ("rebuilds_median", "rebuilds", "quantile_disc(v, 0.5)", 0),
     ];
 
+    private static readonly string[][] _shapes = [["--across"], ["--across", "--up"], ["--across", "--by"], ["--across", "--up", "--by"]];
+
+    /// <summary>Each has the condition that it implies.</summary>
+    private static readonly (string Key, string Column, string Sql)[] _faultAxes =
+    [
+        ("write_bytes", "write_bytes_per_s", "true"), ("missed_wal", "missed_wal_bytes", "true"), ("path", "path", "true"),
+        ("missed_over_retention", "missed_over_retention", "true"), ("write_over_catchup", "write_over_catchup", "true"),
+        ("burst_factor", "burst_factor", "burst"), ("outage_gap", "outage_gap_s", "outages > 1"),
+        ("primary_loss", "primary_loss_s", "primary_lost"), ("retention_bytes", "retention_bytes", "true"),
+    ];
+
+    private static readonly (string Ours, string Sql)[] _faultFilters =
+    [
+        ("write_bytes>1MiB/s", "write_bytes_per_s > 1048576"), ("missed_wal<1GiB", "missed_wal_bytes < 1073741824"),
+        ("missed_over_retention>=0.01", "missed_over_retention >= 0.01"), ("write_over_catchup<0.5", "write_over_catchup < 0.5"),
+        ("burst_factor>3", "burst_factor > 3 and burst"), ("outage_gap<50s", "outage_gap_s < 50 and outages > 1"),
+    ];
+
     [NodeFact]
-    public void Forty_generated_plots_agree_with_DuckDB_in_every_cell()
+    public void Forty_generated_plots_agree_with_DuckDB_in_every_cell() => Recount(sweep.Root, 40, Plot);
+
+    [NodeFact]
+    public void Outcomes_over_derived_values_and_faults_agree_with_DuckDB() => Recount(faults.Root, 24, (random, number, csv) =>
+    {
+        var shares = _measures[..3];
+        var (command, tables) = FaultPlot(random, _shapes[number % _shapes.Length], csv, ["--show", "outcome"]);
+        var isWrong = shares.Select(share => $"coalesce(abs({share.Name} - their_{share.Name}) > 1e-12, trials > 0)");
+        return (command, $"""
+            {tables}, theirs as (
+                select protocol, columns('_from$'), count(*) as n,
+                    {string.Join(", ", shares.Select(share => $"avg({share.Value}) as their_{share.Name}"))}
+                from binned group by all)
+            {Verdict(string.Join(" or ", isWrong))}
+            """);
+    });
+
+    [NodeFact]
+    public void Differences_agree_with_a_join_in_DuckDB() => Recount(faults.Root, 40, (random, number, csv) =>
+    {
+        var measure = _measures[number % _measures.Length];
+        var baseline = random.GetItems(["v2", "v1_5", "big"], 1)[0];
+        var (command, tables) = FaultPlot(random, _shapes[number / _measures.Length], csv, ["--show", measure.Name, "--minus", baseline]);
+        var isWrong = FormattableString.Invariant($"""
+            case when isfinite(own - other) then coalesce(abs(value::double - own + other) > {measure.Error} * (own + other), true)
+                 else value::double is distinct from nullif(own - other, 'nan'::double) end
+            """);
+        return (command, $"""
+            {tables}, pairs as (
+                from (select *, {measure.Value} as v from binned where protocol <> '{baseline}')
+                join (select scenario, {measure.Value} as w from stored where protocol = '{baseline}') using (scenario)),
+            theirs as (
+                select protocol, columns('_from$'), count(*) as n, {measure.Statistic}::double as own,
+                    {measure.Statistic.Replace("(v", "(w", StringComparison.Ordinal)}::double as other
+                from pairs where v is not null and w is not null group by all)
+            {Verdict(isWrong)}
+            """);
+    });
+
+    private static string Verdict(string isWrong) => $"""
+        select count(*) filter (trials <> coalesce(n, 0)) || ' wrong counts, ' || count(*) filter ({isWrong}) || ' wrong values, '
+            || (select sum(n) from theirs) - sum(trials)::bigint || ' rows missed'
+        from ours natural left join theirs
+        """;
+
+    private static string BinOf(string column) => $"""
+        (select max({column}_from) from (select distinct {column}_from, {column}_to from ours)
+         where {column} between {column}_from and {column}_to) as {column}_from
+        """;
+
+    private (string Command, string Tables) FaultPlot(Random random, string[] options, string csv, string[] more)
+    {
+        var axes = _faultAxes.OrderBy(_ => random.Next()).Take(options.Length).ToList();
+        var filters = random.GetItems(_faultFilters, random.Next(3));
+        string[] words =
+        [
+            .. options.Zip(axes).SelectMany(pair => new[] { pair.First, pair.Second.Key }),
+            .. filters.SelectMany(filter => new[] { "--where", filter.Ours }), .. more,
+        ];
+        TestCli.Expect(ExitCode.Done, ["plot", faults.Root, .. words, "--csv", csv, "--size", "400x300"]);
+        return (string.Join(' ', words), $"""
+            with ours as (from read_csv('{csv}', sample_size = -1, auto_type_candidates = ['boolean', 'double'])),
+            stored as (
+                select *, write_rate_per_s * entry_bytes as write_bytes_per_s, write_bytes_per_s * outage_s as missed_wal_bytes,
+                    round(missed_wal_bytes / retention_bytes, 12) as missed_over_retention,
+                    round(write_rate_per_s / 30000, 12) as write_over_catchup
+                from 'rows/*/*.parquet'),
+            binned as (
+                select *, {string.Join(", ", axes.Select(axis => BinOf(axis.Column)))}
+                from stored where {string.Join(" and ", axes.Select(axis => axis.Sql).Concat(filters.Select(filter => filter.Sql)))})
+            """);
+    }
+
+    private void Recount(string root, int count, Func<Random, int, string, (string Command, string Query)> generate)
     {
         using var folder = new TemporaryFolder();
         var random = new Random(94);
-        var plots = Enumerable.Range(0, 40).Select(number => Plot(random, number, folder[$"{number}.csv"])).ToList();
+        var plots = Enumerable.Range(0, count).Select(number => generate(random, number, folder[$"{number}.csv"])).ToList();
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(plots.Select(plot => plot.Query)));
         Node.Install(output);
-        var (exitCode, printed) = Node.Run(null, "node", "queries.mjs", sweep.Root, folder["queries.json"]);
+        var (exitCode, printed) = Node.Run(null, "node", "queries.mjs", root, folder["queries.json"]);
         Assert.True(exitCode == 0, printed);
 
         var answers = JsonSerializer.Deserialize<string[][][]>(printed)!;
@@ -60,8 +152,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, ITestOutputHelper outpu
 
     private (string Command, string Query) Plot(Random random, int number, string csv)
     {
-        string[][] shapes = [["--across"], ["--across", "--up"], ["--across", "--by"], ["--across", "--up", "--by"]];
-        var (options, measure) = (shapes[number / _measures.Length], _measures[number % _measures.Length]);
+        var (options, measure) = (_shapes[number / _measures.Length], _measures[number % _measures.Length]);
         var axes = _axes.OrderBy(_ => random.Next()).Take(options.Length).ToList();
         var filters = random.GetItems(_filters, random.Next(3));
         string[] words =
@@ -72,10 +163,12 @@ public sealed class PlotRecountTests(PlottedSweep sweep, ITestOutputHelper outpu
         TestCli.Expect(ExitCode.Done, ["plot", sweep.Root, .. words, "--csv", csv, "--size", "400x300"]);
 
         var conditions = filters.Select(filter => filter.Sql).Concat(axes.Select(axis => $"{axis.Column} is not null"));
-        var bins = axes.Select(axis => axis.Column).Select(column => $"""
-            (select max({column}_from) from (select distinct {column}_from, {column}_to from ours)
-             where {column} between {column}_from and {column}_to) as {column}_from
-            """);
+        if (filters.Any(filter => filter.Ours == "outage<1min") && !axes.Exists(axis => axis.Key == "outage"))
+        {
+            conditions = conditions.Append("outages > 0");
+        }
+
+        var bins = axes.Select(axis => BinOf(axis.Column));
         return (string.Join(' ', words), $"""
             with ours as (from read_csv('{csv}', sample_size = -1, auto_type_candidates = ['boolean', 'double'])),
             binned as (

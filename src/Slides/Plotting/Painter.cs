@@ -1,0 +1,29 @@
+using ScottPlot;
+using SkiaSharp;
+
+namespace WalSweep.Slides;
+
+/// <summary>Draws what ScottPlot has no shape for.</summary>
+internal sealed class Painter(Action<RenderPack, IAxes> draw) : IPlottable
+{
+    public bool IsVisible { get; set; } = true;
+
+    public IAxes Axes { get; set; } = new Axes();
+
+    public IEnumerable<LegendItem> LegendItems => [];
+
+    public AxisLimits GetAxisLimits() => AxisLimits.NoLimits;
+
+    public void Render(RenderPack rp) => draw(rp, Axes);
+
+    internal static void Add(Plot plot, Action<RenderPack, IAxes> draw) => plot.Add.Plottable(new Painter(draw));
+
+    internal static void Fill(SKCanvas canvas, SKRect box, Color colour)
+    {
+        using var paint = new SKPaint { Color = colour.ToSKColor(), IsAntialias = true };
+        canvas.DrawRect(box, paint);
+    }
+
+    internal static SKRect Around(Pixel middle, float widthPx, float heightPx) =>
+        SKRect.Create(middle.X - (widthPx / 2), middle.Y - (heightPx / 2), widthPx, heightPx);
+}
