@@ -19,10 +19,11 @@ internal static class PointKind
 
     internal static IReadOnlyList<RegionLook> Looks { get; } =
     [
-        .. Pair(Fate.CaughtUp, "caught up", Palette.Blue, Palette.PaleBlue),
-        .. Pair(Fate.RebuiltByDecision, "rebuilt", Palette.PaleYellow, Palette.DarkYellow),
-        .. Pair(Fate.RebuiltByAccident, "rebuilt", Palette.PaleVermillion, Palette.DarkVermillion),
-        new("not-recovered", Fates.Label(Fate.NotRecovered), Palette.Ink(isDark: false), Palette.Ink(isDark: true))
+        .. Pair(Fate.CaughtUp, "caught up", OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed),
+        .. Pair(Fate.RebuiltByDecision, "rebuilt", OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed),
+        .. Pair(Fate.RebuiltByAccident, "rebuilt", OutcomeColours.RebuiltByAccident, OutcomeColours.RebuiltByAccidentSlowed),
+        new("not-recovered", Fates.Label(Fate.NotRecovered),
+            OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: true))
         {
             Names = [Fates.Label(Fate.NotRecovered)],
         },

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Xunit.Abstractions;
+using WalSweep.Analysis.ClusterMaps;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
@@ -9,7 +9,7 @@ namespace WalSweep.Tests.Analysis.Charts;
 /// physiologically-based model for simulation of color vision deficiency" (IEEE Transactions on Visualization and Computer Graphics 15,
 /// 2009).
 /// </summary>
-public sealed class ColourBlindnessTests(ITestOutputHelper output)
+public sealed class ColourBlindnessTests
 {
     private static readonly Dictionary<string, double[]> _sights = new()
     {
@@ -28,57 +28,44 @@ public sealed class ColourBlindnessTests(ITestOutputHelper output)
 
     private static readonly int[] _channels = [1, 3, 5];
 
-    private static readonly string[] _palette =
-        [Palette.Blue, Palette.Yellow, Palette.Vermillion, Palette.BluishGreen, Palette.SkyBlue, Palette.Orange, Palette.ReddishPurple];
-
     /// <summary>The distances that the comments of Theme and DifferenceTheme state.</summary>
     [Theory]
-    [InlineData(false, 14.22, 5.26, 5.65)]
-    [InlineData(true, 10.53, 4.83, 4.83)]
+    [InlineData(false, 23.11, 7.09, 5.26, 5.65)]
+    [InlineData(true, 12.94, 12.94, 4.83, 4.83)]
     public void Shades_stay_the_documented_distance_apart_for_colour_blind_readers(
-        bool isDark, double ofFates, double ofChanges, double ofBetterAndWorse)
+        bool isDark, double ofOutcomes, double ofFates, double ofChanges, double ofBetterAndWorse)
     {
         var fates = Fates.All.SelectMany(fate => Shades(fate, shade => Theme.FateStyle(fate, shade), Theme.PageRules(isDark))).ToList();
         var changes = FateChanges.Changes.SelectMany(change =>
             Shades(change, shade => DifferenceTheme.StyleOf((int)change, shade), DifferenceTheme.Rules(isDark))).ToList();
         Assert.Equal((16, 16), (fates.Count, changes.Count));
+        Assert.Equal(ofOutcomes, Least(fates, AreOtherOutcomes), 2);
         Assert.Equal(ofFates, Least(fates, (one, other) => one != other), 2);
         Assert.Equal(ofChanges, Least(changes, (one, other) => one != other), 2);
         Assert.Equal(ofBetterAndWorse, Least(changes, (one, other) => FateChanges.IsBetter(one) != FateChanges.IsBetter(other)), 2);
     }
 
-    /// <summary>The candidates are the palette plus black, which becomes white on a dark background.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_outcome_colours_are_the_most_distinct_four_of_the_palette(bool isDark)
+    public void The_cluster_map_has_the_same_outcome_colours_and_keeps_them_apart(bool isDark)
     {
-        string[] colours = [.. _palette, Palette.Black(isDark)];
-        var shades = colours.Select(colour => Enumerable.Range(0, Theme.ShadeCount)
-            .Select(shade => (colour, Theme.OnGround(colour, Theme.StrengthOf(shade), isDark))).ToList()).ToList();
-        var apart = new double[colours.Length, colours.Length];
-        for (var one = 0; one < colours.Length; one++)
-        {
-            for (var other = 0; other < one; other++)
-            {
-                apart[one, other] = apart[other, one] = Least([.. shades[one], .. shades[other]], (first, second) => first != second);
-            }
-        }
+        var kinds = Enumerable.Range(0, PointKind.CutOff).Select(kind => (kind, PointKind.Looks[kind].Fill(isDark))).ToList();
+        Assert.All(Fates.All, fate =>
+            Assert.Equal(Theme.ColourOf(fate, Theme.ShadeCount - 1, isDark), PointKind.Looks[2 * (int)fate].Fill(isDark)));
+        Assert.InRange(Least(kinds, (one, other) => AreOtherOutcomes(PointKind.FateOf(one), PointKind.FateOf(other))), 25, 100);
+        Assert.InRange(Least(kinds, (one, other) => one != other), 14, 100);
+    }
 
-        double Of(int[] four) => four.SelectMany(one => four.Where(other => other != one).Select(other => apart[one, other])).Min();
-        var best = (from a in Enumerable.Range(0, colours.Length)
-                    from b in Enumerable.Range(0, a)
-                    from c in Enumerable.Range(0, b)
-                    from d in Enumerable.Range(0, c)
-                    select Of([a, b, c, d])).Max();
-        int[] ours =
-        [
-            .. new[] { Palette.Blue, Palette.Yellow, Palette.Vermillion, Palette.Black(isDark) }.Select(
-                colour => Array.IndexOf(colours, colour)),
-        ];
-        output.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"{(isDark ? "dark" : "white")}: the best four {best:F2}, those of fates {Of(ours):F2}"));
-        Assert.Equal(best, Of(ours), 9);
+    [Theory]
+    [InlineData(OutcomeColours.CaughtUp, OutcomeColours.CaughtUpSlowed)]
+    [InlineData(OutcomeColours.Rebuilt, OutcomeColours.RebuiltSlowed)]
+    [InlineData(OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident)]
+    [InlineData(OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccidentSlowed)]
+    public void Kinds_of_one_outcome_share_its_hue(string outcome, string kind)
+    {
+        static double HueDegrees(double[] lab) => double.RadiansToDegrees(Math.Atan2(lab[2], lab[1]));
+        Assert.Equal(HueDegrees(Lab(outcome, "usual")), HueDegrees(Lab(kind, "usual")), tolerance: 15);
     }
 
     /// <summary>
@@ -96,6 +83,10 @@ public sealed class ColourBlindnessTests(ITestOutputHelper output)
         // Pure sRGB red in CIELAB, from published tables.
         Assert.Equal([53.2, 80.1, 67.2], Lab("#ff0000", "usual").Select(value => Math.Round(value, 1)));
     }
+
+    private static bool AreOtherOutcomes(Fate one, Fate other) => one != other && !(IsRebuilt(one) && IsRebuilt(other));
+
+    private static bool IsRebuilt(Fate fate) => fate is Fate.RebuiltByDecision or Fate.RebuiltByAccident;
 
     /// <summary>The shades of one kind, read from the style sheet.</summary>
     private static IEnumerable<(TKind Kind, string Colour)> Shades<TKind>(TKind kind, Func<int, string> style, string css) =>

@@ -24,7 +24,7 @@ public sealed class MapReadingGuideTests
     public void Only_what_the_map_shows_is_explained()
     {
         string[] Topics(SweepAccumulator accumulator, string? retention = null) =>
-            [.. from topic in (string[])["fewer than 10", "Mixed:", "outside", "Bar:", "Dashed lines", "Small squares"]
+            [.. from topic in (string[])["fewer than 10", "Mixed:", "outside", "Bar:", "Dashed lines", "Hollow squares"]
                 where MapReadingGuide.Of(accumulator.Maps[0], retention is null ? null : CatchupLimitOf(accumulator, retention))
                     .Any(sentence => sentence.Contains(topic, StringComparison.Ordinal))
                 select topic];
@@ -38,7 +38,7 @@ public sealed class MapReadingGuideTests
         accumulator.Add(outside, outside, outside);
         Assert.Equal(["fewer than 10", "outside"], Topics(accumulator));
         Assert.Equal(["Mixed:", "Bar:", "Dashed lines"], Topics(SyntheticSweep.Accumulate(20_000), _retention));
-        Assert.Equal(["Mixed:", "Bar:", "Dashed lines", "Small squares"], Topics(SyntheticSweep.Accumulate(20_000), _tooMuchRetention));
+        Assert.Equal(["Mixed:", "Bar:", "Dashed lines", "Hollow squares"], Topics(SyntheticSweep.Accumulate(20_000), _tooMuchRetention));
     }
 
     private static MapBoundary CatchupLimitOf(SweepAccumulator accumulator, string retention = _retention) =>

@@ -241,6 +241,7 @@ public sealed class RegionFigureTests
         Assert.Equal([.. Fates.All.Select(Fates.Label), "stronger colour: larger share", "mixed"], lines[0]);
         Assert.Equal(["w·T = R"], lines[1]);
         Assert.Equal("most caught up to here, with its 95 % interval", lines[2][0].Replace('\u00a0', ' '));
+        Assert.Equal(StrandedSquare.Label, lines[2][^1]);
     }
 
     /// <summary>Uses three kinds of catch-up limit, and both a rising and a falling curve.</summary>

@@ -39,7 +39,7 @@ public sealed partial class ThemeTests
             .. Directory.EnumerateFiles(Golden.PathOf(Path.Combine("src", "Analysis")), "*.cs", SearchOption.AllDirectories)
                 .Where(file => ColourRule().IsMatch(File.ReadAllText(file))),
         ];
-        Assert.Equal(["Palette.cs"], files.Select(Path.GetFileName));
+        Assert.Equal(["OutcomeColours.cs", "Palette.cs"], files.Select(Path.GetFileName).Order(StringComparer.Ordinal));
     }
 
     [Fact]
@@ -69,14 +69,14 @@ public sealed partial class ThemeTests
             Assert.Equal(4, rules.Select(rule => rule[(rule.IndexOf('{', StringComparison.Ordinal))..]).Distinct().Count());
         }
 
-        // On white the full colours are those of Okabe and Ito.
-        Assert.Contains(".ws .f03{fill:#0072b2}", sheets[0], StringComparison.Ordinal);
-        Assert.Contains(".ws .f13{fill:#f0e442}", sheets[0], StringComparison.Ordinal);
-        Assert.Contains(".ws .f23{fill:#d55e00}", sheets[0], StringComparison.Ordinal);
+        // On white the full colours are those of OutcomeColours.
+        Assert.Contains(".ws .f03{fill:#2b7bba}", sheets[0], StringComparison.Ordinal);
+        Assert.Contains(".ws .f13{fill:#f2d088}", sheets[0], StringComparison.Ordinal);
+        Assert.Contains(".ws .f23{fill:#a87400}", sheets[0], StringComparison.Ordinal);
         Assert.Contains(".ws .f33{fill:#000000}", sheets[0], StringComparison.Ordinal);
 
-        // 40 % blue on white: 255 − 0.4·255 = 153, 255 − 0.4·(255 − 114) = 198.6, 255 − 0.4·(255 − 178) = 224.2.
-        Assert.Contains(".ws .f00{fill:#99c7e0}", sheets[0], StringComparison.Ordinal);
+        // 40 % blue on white: 153 + 0.4·43 = 170.2, 153 + 0.4·123 = 202.2, 153 + 0.4·186 = 227.4.
+        Assert.Contains(".ws .f00{fill:#aacae3}", sheets[0], StringComparison.Ordinal);
     }
 
     /// <summary>A page includes the CSS of all its figures, so a class that two figures define would get both definitions.</summary>

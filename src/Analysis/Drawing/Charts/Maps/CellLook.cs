@@ -11,6 +11,9 @@ internal sealed record CellLook(string Style, string? Name = null, Action<ICanva
     /// <summary>With fewer scenarios, the shares are too uncertain for a shade or for "mixed".</summary>
     internal const int FewScenarios = 10;
 
+    /// <summary>The share not recovered, for a <see cref="StrandedSquare"/>; 0 if the cell has that outcome's colour.</summary>
+    internal double StrandedShare { get; init; }
+
     /// <summary>
     /// The look of a cell; null without scenarios. If chance may decide which of two outcomes leads, the cell has both
     /// colours, at the shade of their mean share. So neighbours that differ by chance look alike.
@@ -23,20 +26,24 @@ internal sealed record CellLook(string Style, string? Name = null, Action<ICanva
         }
 
         var dominant = cell.Dominant;
+        CellLook Coloured(Fate fate, int strength) => new(Theme.FateStyle(fate, strength), Fates.Label(fate))
+        {
+            StrandedShare = fate == Fate.NotRecovered ? 0 : (double)cell.NotRecovered / cell.Total,
+        };
         if (cell.Total < FewScenarios)
         {
-            return new CellLook(Theme.FateStyle(dominant, 0), Fates.Label(dominant));
+            return Coloured(dominant, 0);
         }
 
         if (cell.Contender is not { } contender)
         {
-            return new CellLook(Theme.FateStyle(dominant, Theme.ShadeOf(cell[dominant], cell.Total)), Fates.Label(dominant));
+            return Coloured(dominant, Theme.ShadeOf(cell[dominant], cell.Total));
         }
 
         var shade = Theme.ShadeOf(cell[dominant] + cell[contender], 2 * cell.Total);
         var (first, second) = dominant < contender ? (dominant, contender) : (contender, dominant);
         var other = Theme.FateStyle(second, shade);
-        return new CellLook(Theme.FateStyle(first, shade), Mixed, (canvas, box) => FillHalf(canvas, box, other));
+        return Coloured(first, shade) with { Name = Mixed, Mark = (canvas, box) => FillHalf(canvas, box, other) };
     }
 
     internal static void FillHalf(ICanvas canvas, BoxPx box, string style) =>

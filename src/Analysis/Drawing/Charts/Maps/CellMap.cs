@@ -35,6 +35,7 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
     private MapPicture PictureIn(PlotArea area, bool hasTooltips) => new()
     {
         Cells = (x, y) => Looks[x, y],
+        StrandedShares = (x, y) => Looks[x, y]?.StrandedShare ?? 0,
         Tooltips = hasTooltips ? Texts.Text : null,
         Lines =
         [

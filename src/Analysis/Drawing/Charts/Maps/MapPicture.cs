@@ -9,6 +9,9 @@ internal sealed record MapPicture
     /// <summary>By column and row. A cell without a look is hatched.</summary>
     internal Func<int, int, CellLook?>? Cells { get; init; }
 
+    /// <summary>The share of each cell that a <see cref="StrandedSquare"/> covers.</summary>
+    internal Func<int, int, double>? StrandedShares { get; init; }
+
     /// <summary>The tooltips of the cells in an SVG file. Without them, equal neighbours are merged.</summary>
     internal Func<int, int, string>? Tooltips { get; init; }
 
@@ -25,6 +28,11 @@ internal sealed record MapPicture
         if (Cells is not null)
         {
             DrawCells(canvas, area, Cells);
+        }
+
+        if (StrandedShares is not null)
+        {
+            StrandedSquare.Draw(canvas, area, StrandedShares);
         }
 
         foreach (var (outlines, style) in Regions)

@@ -77,7 +77,7 @@ internal static class MapReadingGuide
         yield return "Limits leave out bursts, new addresses and a slow control plane.";
         if (catchupLimit.Comparisons.Any(compared => compared.Disagreeing.Count > 0))
         {
-            yield return "Small squares: most replicas clearly do otherwise than the limits say.";
+            yield return "Hollow squares: most replicas clearly do otherwise than the limits say.";
         }
     }
 }

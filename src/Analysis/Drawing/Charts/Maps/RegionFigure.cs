@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Charts;
 
 /// <summary>
 /// A map for each version over the same two axes. A cell has the colour of its most frequent outcome, and its shade is
-/// the share of that outcome.
+/// the share of that outcome. A square shows the share that does not recover.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class RegionFigure : Figure
@@ -60,6 +60,7 @@ public sealed class RegionFigure : Figure
 
     private IReadOnlyList<IReadOnlyList<LegendItem>> Legend(List<CellMap> maps)
     {
+        List<CellLook> looks = [.. maps.SelectMany(map => map.Looks.OfType<CellLook>())];
         List<LegendItem> marks = [];
         if (_content.Bands.Any(band => band.Rows.Any(row => row.IsOnMap)))
         {
@@ -77,6 +78,8 @@ public sealed class RegionFigure : Figure
             marks.Add(LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle));
         }
 
+        marks.AddRange(StrandedSquare.Legend(looks.Select(look => look.StrandedShare)));
+
         // "Darker" would be wrong, because strong colours are bright on a dark background.
         List<LegendItem> colours =
         [
@@ -84,7 +87,7 @@ public sealed class RegionFigure : Figure
                 LegendItem.OfAreas(Fates.Label(outcome), [.. Theme.Shades.Select(shade => Theme.FateStyle(outcome, shade))])),
             LegendItem.Note("stronger colour: larger share"),
         ];
-        if (maps.SelectMany(map => map.Looks.OfType<CellLook>()).Any(look => look.Name == CellLook.Mixed))
+        if (looks.Exists(look => look.Name == CellLook.Mixed))
         {
             colours.Add(new(CellLook.Mixed, 14, (canvas, sample) =>
             {

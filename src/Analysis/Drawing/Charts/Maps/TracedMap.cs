@@ -10,17 +10,20 @@ namespace WalSweep.Analysis.Charts;
 /// <param name="Dark">Its colour on a dark page.</param>
 internal sealed record RegionLook(string Style, string Label, string Light, string Dark)
 {
+    /// <summary>Up to this relative luminance, white has the contrast of 4.5 that WCAG 2 asks for.</summary>
+    private const double _mostLuminanceForWhite = 0.183;
+
     /// <summary>What to write in such a region: the first that fits.</summary>
     internal IReadOnlyList<string> Names { get; init; } = [];
 
     internal string Fill(bool isDark) => isDark ? Dark : Light;
 
-    /// <summary>Black or white, whichever has more contrast by the relative luminance of WCAG 2.</summary>
+    /// <summary>White if that has enough contrast, or else black.</summary>
     internal string Ink(bool isDark)
     {
         var rgb = Convert.FromHexString(Fill(isDark).AsSpan(1));
         double Linear(int channel) => DeterministicMath.Pow(((rgb[channel] / 255.0) + 0.055) / 1.055, 2.4);
-        return Palette.Black(isDark: (0.2126 * Linear(0)) + (0.7152 * Linear(1)) + (0.0722 * Linear(2)) < 0.179);
+        return Palette.Black(isDark: (0.2126 * Linear(0)) + (0.7152 * Linear(1)) + (0.0722 * Linear(2)) < _mostLuminanceForWhite);
     }
 }
 

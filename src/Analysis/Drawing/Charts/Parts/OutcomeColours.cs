@@ -8,5 +8,11 @@ internal static class OutcomeColours
 {
     internal const string CaughtUp = "#2b7bba", Rebuilt = "#f2d088";
 
+    /// <summary>Kinds of one outcome share its hue, and differ in lightness.</summary>
+    internal const string RebuiltByAccident = "#a87400";
+
+    /// <summary>The same outcomes where writes were held up.</summary>
+    internal const string CaughtUpSlowed = "#9cc4e8", RebuiltSlowed = "#d4a53f", RebuiltByAccidentSlowed = "#755000";
+
     internal static string NotRecovered(bool isDark) => Palette.Black(isDark);
 }

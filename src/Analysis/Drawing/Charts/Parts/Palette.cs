@@ -16,10 +16,10 @@ internal static class Palette
 
     internal const string Grey = "#808080";
 
-    // Shades for the map of one cluster, where each outcome needs two.
+    // Shades for the colour scales of plots.
     internal const string PaleBlue = "#a6cee4";
-    internal const string PaleYellow = "#f6ef9e", DarkYellow = "#d9c53a";
-    internal const string PaleVermillion = "#e28a45", DarkVermillion = "#9c4200";
+    internal const string PaleYellow = "#f6ef9e";
+    internal const string DarkVermillion = "#9c4200";
 
     /// <summary>The line between two regions of a map.</summary>
     internal const string MapEdge = "#3d444d";

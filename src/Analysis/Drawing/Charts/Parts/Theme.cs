@@ -3,8 +3,8 @@ using WalSweep.Analysis.Trials;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// Colours and fonts of all figures. Outcomes are Okabe and Ito's blue, yellow, vermillion and black. No other four of the palette stay
-/// as distinct for colour-blind readers in all shades: the CIELAB distance is at least 14.2 on white and 10.5 on dark
+/// Colours and fonts of all figures. Outcomes have shades of <see cref="OutcomeColours"/>. For colour-blind readers, the CIELAB
+/// distance between any shades of caught up, rebuilt and not recovered is at least 23.1 on white and 12.9 on dark
 /// (ColourBlindnessTests). Rules avoid CSS variables, which PNG and PDF converters do not support.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -30,7 +30,7 @@ public static class Theme
     /// <summary>The style of a cell without scenarios.</summary>
     public const string NoDataStyle = "nodata";
 
-    /// <summary>The style of the squares on cells.</summary>
+    /// <summary>The style of the flags on cells. They are hollow, because a solid square means "not recovered".</summary>
     internal const string FlagStyle = "flag";
 
     /// <summary>Added to a name that covers squares, so that they do not show between its letters.</summary>
@@ -44,7 +44,7 @@ public static class Theme
     private const string _fonts =
         """system-ui,-apple-system,"Segoe UI",Roboto,"Helvetica Neue",Arial,"Noto Sans","DejaVu Sans",sans-serif""";
 
-    private static readonly string[] _colourNames = ["blue", "yellow", "vermillion", "black (white on a dark ground)"];
+    private static readonly string[] _colourNames = ["blue", "sand", "dark sand", "black (white on a dark ground)"];
 
     /// <summary>The opacity of each shade, in percent.</summary>
     private static readonly int[] _strengths = [40, 60, 80, 100];
@@ -70,7 +70,8 @@ public static class Theme
 
     internal static string ColourOf(Fate fate, int shade, bool isDark)
     {
-        string[] fates = [Palette.BlueLine(isDark), Palette.Yellow, Palette.Vermillion, Palette.Black(isDark)];
+        string[] fates =
+            [OutcomeColours.CaughtUp, OutcomeColours.Rebuilt, OutcomeColours.RebuiltByAccident, OutcomeColours.NotRecovered(isDark)];
         return OnGround(fates[(int)fate], _strengths[shade], isDark);
     }
 
@@ -125,7 +126,8 @@ public static class Theme
             .ws .{{GridStyle}}{stroke:{{Palette.GridLine(isDark)}}}
             .ws .hatch{stroke:{{Palette.Hatch(isDark)}};stroke-width:1.5px}
             .ws .curve,.ws .{{BandStyle}}{stroke:{{ink}}}
-            .ws .flag{fill:{{ink}};stroke:{{ground}}}
+            .ws .flag{fill:{{ground}};stroke:{{ink}}}
+            .ws .{{StrandedSquare.Style}}{fill:{{OutcomeColours.NotRecovered(isDark)}};pointer-events:none}
             .ws .halo,.ws .region,.ws .curvelabel{stroke:{{ground}}}
             {{string.Concat(outcomes)}}
             """;

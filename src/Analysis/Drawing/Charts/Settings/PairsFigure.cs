@@ -4,8 +4,8 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// A small map for each pair of settings, to show where the defaults are beaten. Colour is the share that catches up, a square marks an
-/// efficient choice, and a frame marks the defaults.
+/// A small map for each pair of settings, to show where the defaults are beaten. Colour is the share that catches up, and a solid square
+/// the share that does not recover. A hollow square marks an efficient choice, and a frame marks the defaults.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PairsFigure : Figure
@@ -33,6 +33,7 @@ public sealed class PairsFigure : Figure
             [
                 [
                     LegendItem.OfAreas($"{NumberText.Percent(shades.Least)} to {NumberText.Percent(shades.Most)} caught up", colours, 80),
+                    .. StrandedSquare.Legend(pairs.SelectMany(pair => pair.Compared.Select(pair.At)).Select(StrandedShare)),
                     new("efficient: no other choice is shown to beat it", 12, SettingsMap.DrawDot),
                     SettingsMap.OutlineItem(SettingWords.Defaults, SettingTheme.Today), .. SettingsMap.TooFew(pairs),
                 ],
@@ -52,11 +53,14 @@ public sealed class PairsFigure : Figure
             : pair.Defaults is { } defaults ? $"{SettingWords.Defaults} {SettingWords.StandingOf(defaults)}"
             : $"{SettingWords.Defaults} not tried";
 
+    private static double StrandedShare(SettingCosts costs) => costs.HasEnoughTrials ? (double)costs.NotRecovered / costs.Trials : 0;
+
     private static Panel PanelOf(SettingsPanel settings, BoxPx box, CaughtUpShades shades)
     {
         var pair = settings.Pair;
         var panel = SettingsMap.Of(settings, box, setting => CaughtUpShades.StyleOf(shades.ShadeOf(pair.At(setting))), (canvas, area) =>
         {
+            StrandedSquare.Draw(canvas, area, (x, y) => StrandedShare(pair.At((x, y))));
             foreach (var (x, y) in pair.Efficient)
             {
                 SettingsMap.DrawDot(canvas, area.CellBox(x, y));

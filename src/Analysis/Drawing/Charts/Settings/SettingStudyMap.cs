@@ -40,7 +40,8 @@ internal sealed class SettingStudyMap : Figure
             LegendItem.OfArea("the replica catches up by replay", Theme.FateStyle(Fate.CaughtUp, _pale)),
             LegendItem.OfArea("the volume is copied", Theme.FateStyle(Fate.RebuiltByDecision, _pale)),
             LegendItem.OfArea("dark: the faster way would save the time in the cell", Theme.FateStyle(Fate.CaughtUp, _dark)),
-            .. study.Results.Any(IsLost) ? [LegendItem.OfArea("the replica does not recover", Theme.NoDataStyle)] : (LegendItem[])[],
+            .. study.Results.Any(IsLost) ? [LegendItem.OfArea("the replica does not recover", LostStyle)] : (LegendItem[])[],
+            .. StrandedSquare.Legend(study.Results.Select(StrandedShare)),
             LegendItem.OfLine("line: both ways take equally long, by arithmetic and without any waiting", "curve"),
         ];
         Show([.. _panels.Select((results, index) => PanelOf(results, rows[index], isLast: index == _panels.Length - 1))],
@@ -48,6 +49,8 @@ internal sealed class SettingStudyMap : Figure
     }
 
     public override string Description => $"{Subtitle}. {string.Join(". ", _panels.Select(Describe))}";
+
+    private static string LostStyle => Theme.FateStyle(Fate.NotRecovered, _dark);
 
     /// <summary>Whether the study varies the outage and exactly one other setting.</summary>
     internal static bool Fits(SettingStudy study) =>
@@ -61,12 +64,14 @@ internal sealed class SettingStudyMap : Figure
 
     private static bool IsLost(SettingResult result) => result.NotRecoveredShare > 0.5;
 
+    private static double StrandedShare(SettingResult result) => IsLost(result) ? 0 : result.NotRecoveredShare;
+
     /// <summary>Also true if the replica took both ways in turn.</summary>
     private static bool TakesSlowerWay(SettingResult result) => result.LostS > _tieShare * result.MeanRecoveryS;
 
     private static string StyleOf(SettingResult result) =>
         IsLost(result)
-            ? Theme.NoDataStyle
+            ? LostStyle
             : Theme.FateStyle(Copies(result) ? Fate.RebuiltByDecision : Fate.CaughtUp, TakesSlowerWay(result) ? _dark : _pale);
 
     private Panel PanelOf(SettingResult[] results, BoxPx box, bool isLast)
@@ -87,6 +92,11 @@ internal sealed class SettingStudyMap : Figure
     /// <summary>A dark cell shows the time lost.</summary>
     private static CellLook LookOf(SettingResult result) => new(StyleOf(result), Mark: (canvas, cell) =>
     {
+        if (StrandedSquare.IsDrawn(StrandedShare(result)))
+        {
+            canvas.Region([StrandedSquare.Outline(cell, result.NotRecoveredShare)], StrandedSquare.Style);
+        }
+
         var lost = NumberText.Duration(result.LostS);
         if (TakesSlowerWay(result) && DisplayText.WidthPx(lost, Theme.LabelSizePx) < cell.Width)
         {

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Knobs;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>
-/// Styles of the figures of settings. The main version has a wider line. Efficient choices are larger and sky blue, which no outcome
+/// Styles of the figures of settings. The main version has a wider line. Efficient choices are larger and green, which no outcome
 /// uses; beaten ones are grey.
 /// </summary>
 internal static class SettingTheme
@@ -19,15 +19,15 @@ internal static class SettingTheme
 
     internal static string Rules(bool isDark)
     {
-        var (efficient, ink, ground) = (Palette.SkyBlueLine(isDark), Palette.Ink(isDark), Palette.Ground(isDark));
-        string FillOf(int shade) => Theme.OnGround(Palette.BlueLine(isDark), CaughtUpShades.StrengthOf(shade), isDark);
+        var (efficient, ink, ground) = (Palette.BluishGreen, Palette.Ink(isDark), Palette.Ground(isDark));
+        string FillOf(int shade) => Theme.OnGround(OutcomeColours.CaughtUp, CaughtUpShades.StrengthOf(shade), isDark);
         var shades = Enumerable.Range(0, CaughtUpShades.Count)
             .Select(shade => $".ws .{CaughtUpShades.StyleOf(shade)}{{fill:{FillOf(shade)}}}\n");
         return VersionTheme.Rules(isDark) + string.Concat(shades) + string.Create(CultureInfo.InvariantCulture, $$"""
             .ws .{{MainLine}}{stroke-width:3.4px}
             .ws .{{Efficient}}{fill:{{efficient}};stroke:{{ground}};stroke-width:0.8px;vector-effect:non-scaling-stroke}
             .ws .{{Beaten}}{fill:{{Theme.OnGround(Palette.Grey, 45, isDark)}}}
-            .ws .{{Dot}}{fill:{{ink}};stroke:{{ground}};stroke-width:1.2px}
+            .ws .{{Dot}}{fill:{{ground}};stroke:{{ink}};stroke-width:1.2px}
             .ws .{{Gap}}{fill:none;stroke:{{ground}};stroke-width:1.4px}
             .ws .{{Edge}}{fill:none;stroke:{{efficient}};stroke-width:1.6px}
             .ws .{{Today}},.ws .{{Nearest}}{fill:none;stroke:{{ink}};stroke-width:2.4px}

@@ -1,0 +1,54 @@
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Charts;
+
+/// <summary>Shows replicas that do not recover in a cell of another colour. The square covers their share of the cell.</summary>
+internal static class StrandedSquare
+{
+    internal const string Style = "stranded-square";
+
+    /// <summary>A smaller square would be a speck.</summary>
+    private const double _leastShare = 0.05;
+
+    private const double _sampleShare = 0.4;
+
+    internal static string Label => $"area: share not recovered, from {NumberText.ExactPercent(_leastShare)}";
+
+    internal static bool IsDrawn(double share) => share >= _leastShare;
+
+    /// <summary>The square lies in the lower right corner, because other marks take the middle.</summary>
+    internal static List<PointPx> Outline(BoxPx cell, double share)
+    {
+        var left = cell.Right - (cell.Width * Math.Sqrt(share));
+        var top = cell.Bottom - (cell.Height * Math.Sqrt(share));
+        return [new(left, top), new(cell.Right, top), new(cell.Right, cell.Bottom), new(left, cell.Bottom)];
+    }
+
+    /// <summary>All squares of a map are one shape, which keeps the page small.</summary>
+    internal static void Draw(ICanvas canvas, PlotArea area, Func<int, int, double> shareAt)
+    {
+        List<List<PointPx>> squares = [];
+        foreach (var (x, y) in area.Cells)
+        {
+            var share = shareAt(x, y);
+            if (IsDrawn(share))
+            {
+                squares.Add(Outline(area.CellBox(x, y), share));
+            }
+        }
+
+        if (squares.Count > 0)
+        {
+            canvas.Region(squares, Style);
+        }
+    }
+
+    /// <summary>A legend item, if any of the shares gets a square.</summary>
+    internal static LegendItem[] Legend(IEnumerable<double> shares) => shares.Any(IsDrawn) ? [new(Label, 14, DrawSample)] : [];
+
+    private static void DrawSample(ICanvas canvas, BoxPx sample)
+    {
+        canvas.Outline(sample, "frame");
+        canvas.Region([Outline(sample, _sampleShare)], Style);
+    }
+}
