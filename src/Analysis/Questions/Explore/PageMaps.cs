@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -40,7 +41,9 @@ internal static class PageMaps
     internal static JsonObject Of(ClusterMap map, SweepConfig config, PageRequest request, bool isFinal, CancellationToken stop)
     {
         var row = map.RowOf(map.Trace(config.Protocols, isFinal ? ClusterMap.FinestCells : _quickCells, stop), ClusterMap.Name);
-        return Json(row, config, request, _ => "takes too many events");
+        var maps = Json(row, config, request, _ => "takes too many events");
+        maps["scope"] = "The maps show only this cluster and fault. The numbers below them cover the sweep's scenarios.";
+        return maps;
     }
 
     /// <summary>The shares among the scenarios of a sample, from the dots that <see cref="GrowingSample.Grow"/> wrote.</summary>
@@ -50,7 +53,7 @@ internal static class PageMaps
         var across = Math.Clamp((int)Math.Sqrt((double)sample.Count / _scenariosPerCell), _leastCellsAcross, _mostCellsAcross);
         int Cells(DotAxis axis) => axis.Axis.CutEvenly(axis.Key.Length == 0 ? 1 : across).CellCount;
         var (columns, rows) = (Cells(x), Cells(y));
-        MapPanel PanelOf(ProtocolVersion version, int index)
+        FateCounts[,] CellsOf(int index)
         {
             var (counts, cells) = (new long[columns * rows * Fates.Count], new FateCounts[columns, rows]);
             for (var at = 0; at < sample.Count * sample.DotBytes; at += sample.DotBytes)
@@ -68,13 +71,46 @@ internal static class PageMaps
                 cells[cell % columns, cell / columns] = new(own[0], own[1], own[2], own[3]);
             }
 
-            return scale.PanelOf(new(x.Axis, y.Axis, cells), version, version.Label);
+            return cells;
         }
 
+        List<FateCounts[,]> outcomes = [.. Enumerable.Range(0, config.Protocols.Count).Select(CellsOf)];
+        MapPanel PanelOf(ProtocolVersion version, int index) => scale.PanelOf(new(x.Axis, y.Axis, outcomes[index]), version, version.Label);
         string? WhyOff(ProtocolVersion version) => DotAxis.WhyOff(config, version, x, y);
         List<MapPanel> panels = [.. config.Protocols.Select(PanelOf).Where(panel => WhyOff(panel.Version!) is null)];
         var caption = $"All scenarios: the {scale.Label} at each place. A click picks the nearest scenario.";
-        return Json(new("shares", "", caption, x.Axis, y.Axis, scale.Looks, panels), config, request, WhyOff);
+        var maps = Json(new("shares", "", caption, x.Axis, y.Axis, scale.Looks, panels), config, request, WhyOff);
+        var outside = sample.Count - outcomes[0].Cast<FateCounts>().Sum(cell => cell.Total);
+        if (outside > 0)
+        {
+            maps["scope"] = $"The numbers include {NumberText.Counted(outside, "scenario")} beyond the axes, which the maps leave out.";
+        }
+
+        if (scale.Outcome != Fate.NotRecovered)
+        {
+            maps["stranded"] = new JsonObject
+            {
+                ["label"] = StrandedSquare.Label,
+                ["fill"] = new JsonArray(OutcomeColours.NotRecovered(isDark: false), OutcomeColours.NotRecovered(isDark: true)),
+                ["paths"] = List(outcomes, cells => StrandedPath(cells, request)),
+            };
+        }
+
+        return maps;
+    }
+
+    /// <summary>The squares of one version's replicas that do not recover.</summary>
+    private static string StrandedPath(FateCounts[,] cells, PageRequest request)
+    {
+        var (columns, rows) = (cells.GetLength(0), cells.GetLength(1));
+        var (widthPx, heightPx) = (request.Plot.Width / columns, request.Plot.Height / rows);
+        return string.Concat(
+            from column in Enumerable.Range(0, columns)
+            from row in Enumerable.Range(0, rows)
+            let share = (double)cells[column, row].NotRecovered / cells[column, row].Total
+            where StrandedSquare.IsDrawn(share)
+            let cell = new BoxPx(column * widthPx, (rows - 1 - row) * heightPx, widthPx, heightPx)
+            select SvgCanvas.Compact([.. StrandedSquare.Outline(cell, share)]));
     }
 
     private static JsonObject Json(MapRow row, SweepConfig config, PageRequest request, Func<ProtocolVersion, string?> whyOff)

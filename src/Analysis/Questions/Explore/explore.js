@@ -145,6 +145,7 @@ function showFrame(frame, shown) {
   setText($("lost"), frame.lost);
   menu("view").value = shown.get("view") ?? setup.views[0][0];
   setText($("caption"), frame.maps.caption);
+  setText($("scope"), frame.maps.scope ?? "");
   $("count").textContent = `The numbers are for ${frame.count.toLocaleString("en")} scenario${frame.count === 1 ? "" : "s"} of the sweep.`;
   for (const id of /** @type {const} */ (["run", "replay", "sentence"])) setText($(id), frame[id] ?? "");
   $("sentence").hidden = parentOf("replay").hidden = $("timelines").hidden = !frame.sentence;
@@ -156,7 +157,8 @@ function showFrame(frame, shown) {
 function repaint() {
   if (!frame) return;
   paint(canvases, frame.maps, frame.marked);
-  $("legend").replaceChildren(...frame.maps.looks.filter(look => look.label).map(({ label, fill }) => {
+  const { looks, stranded } = frame.maps, items = stranded?.paths.some(Boolean) ? [...looks, stranded] : looks;
+  $("legend").replaceChildren(...items.filter(look => look.label).map(({ label, fill }) => {
     const item = make("li");
     item.append(make("i", { style: `background:${themed(fill)}` }), make("span", { textContent: label }));
     return item;

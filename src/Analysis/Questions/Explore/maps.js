@@ -3,8 +3,9 @@
 /** @typedef {{text: string, kind: number, isOfEdge: boolean, place: number[]}} Label */
 /** @typedef {{regions: [number, string][], edges: string, labels: Label[]}} Panel */
 /** @typedef {{label: string | null, fill: string[], ink: string[]}} Look */
-/** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[], caption: string}} Maps
- * A string says why a version has no map. */
+/** @typedef {{label: string, fill: string[], paths: string[]}} Stranded */
+/** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[], caption: string, scope?: string, stranded?: Stranded}} Maps
+ * A string says why a version has no map. `scope` says how the scenarios of the maps differ from those of the numbers. */
 /** @typedef {{width: number, height: number}} Size */
 const outside = 65535, margin = { left: 48, top: 6, right: 6, bottom: 36 };
 
@@ -55,10 +56,14 @@ export function paint(canvases, maps, marked) {
     if (typeof panel === "string") return pen.fillText(panel, plot.width / 2, plot.height / 2, plot.width);
     for (const [kind, path] of panel.regions) Object.assign(pen, { fillStyle: themed(maps.looks[kind].fill) }).fill(new Path2D(path));
     Object.assign(pen, { strokeStyle: "#3d444d", lineWidth: .7 }).stroke(new Path2D(panel.edges));
+    const squares = maps.stranded?.paths[version];
+    if (maps.stranded) Object.assign(pen, { fillStyle: themed(maps.stranded.fill) }).fill(new Path2D(squares));
     for (const { text, kind, isOfEdge, place: [x, y, cos, sin] } of panel.labels) {
       pen.save();
       pen.transform(cos, sin, -sin, cos, x, y);
-      Object.assign(pen, { fillStyle: themed(maps.looks[kind].ink), font: isOfEdge ? fonts.edge : fonts.area }).fillText(text, 0, 0);
+      Object.assign(pen, { fillStyle: themed(maps.looks[kind].ink), font: isOfEdge ? fonts.edge : fonts.area });
+      if (squares) Object.assign(pen, { strokeStyle: themed(maps.looks[kind].fill), lineWidth: 4, miterLimit: 1 }).strokeText(text, 0, 0);
+      pen.fillText(text, 0, 0);
       pen.restore();
     }
     if (!marked) return;

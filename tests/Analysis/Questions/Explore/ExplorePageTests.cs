@@ -126,6 +126,43 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    public Task The_page_says_when_maps_and_numbers_cover_different_scenarios() =>
+        UseAsync(["quickstart", "--set", "count=5000"], async (page, _) =>
+    {
+        MessageAssert.InOrder(await TextAsync(page, "#scope"), "only this cluster", "numbers", "sweep");
+        await page.SelectOptionAsync("#view", "caught_up");
+        await SettleAsync(page);
+        Assert.Equal("", await TextAsync(page, "#scope"));
+    });
+
+    [BrowserFact]
+    public Task The_page_counts_the_scenarios_beyond_the_axes() => UseAsync(
+        ["quickstart", "--set", "count=5000", "--set", """weather.outage={"exponential":{"mean":"10s","max":"1h"}}"""], async (page, _) =>
+    {
+        await page.SelectOptionAsync("#view", "caught_up");
+        await SettleAsync(page);
+        Assert.Matches(@"include \d+ scenarios beyond the axes", await TextAsync(page, "#scope"));
+    });
+
+    [BrowserFact]
+    public Task The_map_of_catch_ups_is_black_where_replicas_do_not_recover() =>
+        UseAsync(["quickstart", "--set", "count=2000", "--set", "parameters.catchup_rate=2k/s"], async (page, _) =>
+    {
+        await page.SelectOptionAsync("#view", "caught_up");
+        await SettleAsync(page);
+        MessageAssert.Names(await TextAsync(page, "#legend"), "not recovered");
+        var blackPercent = await page.Locator("canvas").Nth(2).EvaluateAsync<double>("""
+            async map => {
+              const plot = (await import("./maps.js")).plotOf(map);
+              const pixels = new Uint32Array(map.getContext("2d").getImageData(0, 0, map.width, map.height).data.buffer);
+              return 100 * pixels.filter(pixel => pixel === 0xff000000).length / (plot.width * plot.height);
+            }
+            """);
+        var stranded = await TextAsync(page, ".map:nth-child(3) dt:text('not recovered') + dd b");
+        Assert.InRange(blackPercent / double.Parse(stranded.TrimEnd('%'), CultureInfo.InvariantCulture), 0.8, 1.2);
+    });
+
+    [BrowserFact]
     public Task A_hostile_title_is_escaped() => UseAsync(["--set", "count=500", "--set", "title=<b id=x>A</b> &amp;"], async (page, _) =>
     {
         Assert.Equal(("<b id=x>A</b> &amp;", "<b id=x>A</b> &amp;"), (await page.TitleAsync(), await page.InnerTextAsync("h1")));
@@ -202,7 +239,8 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         const string Events = "<desc.*</desc>", Times = "<text class=\"tick\" x=\"[\\d.]+(?=[^>]*middle)";
         Assert.Equal(Parts(File.ReadAllText(folder["v2.svg"]), Events), Parts(await TimelineAsync("v2"), Events));
         Assert.Equal(Parts(await TimelineAsync("v1"), Times), Parts(await TimelineAsync("v2"), Times));
-        await page.WaitForFunctionAsync($"[...timelines.children].filter(image => image.naturalWidth > 0).length === {versions.Count}");
+        await page.WaitForFunctionAsync(
+            $"() => [...timelines.children].filter(image => image.naturalWidth > 0).length === {versions.Count}");
 
         await (await page.RunAndWaitForDownloadAsync(() => page.ClickAsync("#save-config"))).SaveAsAsync(folder["saved.json"]);
         Assert.Equal(File.ReadAllBytes(folder["out/config.lock.json"]), ConfigLock.Write(ConfigReader.Load(folder["saved.json"])));
