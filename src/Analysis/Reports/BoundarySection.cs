@@ -38,6 +38,12 @@ internal static class BoundarySection
         var rows = findings.BoundaryRows;
         static ReportFigure Draw(string name, string heading, string origin, List<BoundaryRow> drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, shape));
+        var inReview = RowsInReview(findings);
+        ReportVerdict VerdictOf(BoundaryRow row)
+        {
+            var chart = Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]);
+            return new(chart with { IsFolded = !inReview.Contains(row) }, row.Text);
+        }
 
         // The file has every ratio that was counted, even one that shows no boundary.
         List<BoundaryRow> all = [.. rows, .. verdicts.Select(BoundaryRow.Of).ExceptBy(rows.Select(row => row.Kind), row => row.Kind)];
@@ -48,6 +54,7 @@ internal static class BoundarySection
         {
             Paragraphs = [.. LimitText.Summary(findings.Limits), .. section.Paragraphs],
             Remarks = study is null ? [] : [.. Remarks(study, rows)],
+            OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
             Commands = [.. FollowingAdvice(findings), .. section.Commands],
             Tables =
             [
@@ -57,9 +64,7 @@ internal static class BoundarySection
             ],
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,
-            Verdicts = rows.ConvertAll(row =>
-                new ReportVerdict(
-                    Draw($"boundary-{row.Name.Replace('_', '-')}", row.Title, row.IsCounted ? "" : row.Origin, [row]), row.Text)),
+            Verdicts = [.. inReview.UnionBy(rows, row => row.Name).Select(VerdictOf)],
             Guide =
             [
                 "An upright line marks a ratio of 1, or the advised value. Shading around a curve is its 95 % interval.",
@@ -67,6 +72,23 @@ internal static class BoundarySection
                 .. verdicts.Count == 0 ? [] : GuideToCounts(verdicts),
             ],
         };
+    }
+
+    /// <summary>The charts of review.pdf. The page folds the others.</summary>
+    internal static List<BoundaryRow> RowsInReview(SweepFindings findings)
+    {
+        if (findings.Limits is not { Limits.Count: > 0 } study)
+        {
+            return findings.BoundaryRows;
+        }
+
+        BoundaryRow? Row(params string[] names) => findings.BoundaryRows.Find(row => names.Contains(row.Name));
+        BoundaryRow?[] rows =
+        [
+            Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(V2Limit.Retention.Name),
+            Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), ValueRow.OfBudgets(study), Row(V2Limit.Grant.Name),
+        ];
+        return [.. rows.OfType<BoundaryRow>()];
     }
 
     /// <summary>A variant's own settings would override the command's.</summary>

@@ -38,6 +38,7 @@ internal static class PromiseSection
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [Table(check)],
             Remarks = [Scope(check), .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
+            OpenRemarkCount = 1,
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
@@ -73,7 +74,7 @@ internal static class PromiseSection
         }
 
         var table = columns.Of(Id, "Faults that break a promise", groups);
-        return table with { IsOfPageOnly = true, IsTurned = table.Rows.Count > _mostRows };
+        return table with { IsOfPageOnly = true, IsStackedOnPhones = true, IsTurned = table.Rows.Count > _mostRows };
     }
 
     private static string? Finding(VersionResult found, Promise promise) =>

@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
+using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -52,7 +53,7 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
         var drawings = InParallel.Map(shapes, SvgWriter.ToBytes, stop);
 
         // Build the page while the other files wait for the disk.
-        var html = InParallel.Begin(() => Encoding.UTF8.GetBytes(PageWriter.Write(page)));
+        var html = InParallel.Begin(() => PageWriter.Write(page));
         foreach (var table in tables)
         {
             stop.ThrowIfCancellationRequested();
@@ -78,27 +79,43 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
         }
 
         stop.ThrowIfCancellationRequested();
-        byte[] content = html.GetAwaiter().GetResult();
+        string text = html.GetAwaiter().GetResult();
         var slides = writeSlides(files);
-        if (slides.Count == 0 && files.Holds(_pageFile, content))
-        {
-            KeepSlides(files);
-        }
+        var linked = slides.Count == 0 ? KeepSlides(files, text) : slides.ConvertAll(path => Path.GetFileName(path));
 
         // Clean up first, so that an old picture never sits beside the new page.
         files.Keep(_pageFile);
         files.RemoveOthers();
-        files.Write(_pageFile, content);
+        files.Write(_pageFile, Encoding.UTF8.GetBytes(SlideLinks.AddTo(text, linked)));
         return new ReportFiles(files, [.. slides, .. names.Select(files.PathOf)],
             [.. figures.Select(figure => new ReportPicture(files.PathOf(FigureFile(figure.Wide)), figure.Wide.WidthPx))]);
     }
 
-    private static void KeepSlides(OwnFiles files)
+    /// <summary>Keeps the earlier slides if the page is unchanged. Returns those that it linked to and that still exist.</summary>
+    private static List<string> KeepSlides(OwnFiles files, string page)
     {
-        files.Keep("review.pdf");
-        foreach (string path in StorageException.Guard(files.Folder, () => Directory.GetFiles(files.Folder, "slide-*.png")))
+        string earlier = ReadPage(files.PathOf(_pageFile), Encoding.UTF8.GetByteCount(page) + SlideLinks.MostBytes);
+        if (SlideLinks.RemoveFrom(earlier) != page)
         {
-            files.Keep(Path.GetFileName(path));
+            return [];
+        }
+
+        var pictures = StorageException.Guard(files.Folder, () => Directory.GetFiles(files.Folder, "slide-*.png"));
+        List<string> slides = [SlideLinks.Deck, .. pictures.Select(path => Path.GetFileName(path))];
+        slides.ForEach(files.Keep);
+        return slides.FindAll(name => SlideLinks.Has(earlier, name) && File.Exists(files.PathOf(name)));
+    }
+
+    /// <summary>Empty if the page cannot be read. It then counts as changed.</summary>
+    private static string ReadPage(string path, int mostBytes)
+    {
+        try
+        {
+            return File.Exists(path) && !BoundedFile.HasNoLength(path) ? Encoding.UTF8.GetString(BoundedFile.Read(path, mostBytes)) : "";
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return "";
         }
     }
 

@@ -73,17 +73,21 @@ internal static class ReportSections
         ReportSection? Drawn(string? id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
         var map = Drawn(RegionSection.Id) ?? Drawn(ClusterSection.Id);
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
-        List<string?> story =
-            own is null ? [map?.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id, ClusterSection.Id] : [own, map?.Id];
+        List<string?> story = own is null ? [map?.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id] : [own, map?.Id];
+
+        // A map that is on the first screen may leave only its guide behind.
+        if (map is not null && map.Figures.All(figure => ReferenceEquals(figure, lead) || figure.IsFolded))
+        {
+            story.Remove(map.Id);
+        }
+
         ReportSection Placed(ReportSection section) => section with
         {
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
             Tables = [.. section.Tables.Select(table =>
                 section.Id == own && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
-
-            // A map that is on the first screen leaves only its guide behind.
-            IsFolded = sections.Count > 1
-                && (!story.Contains(section.Id) || (section.Id == map?.Id && ReferenceEquals(section.Figures[0], lead))),
+            IsFolded = sections.Count > 1 && !story.Contains(section.Id),
+            FoldsCommands = story.Contains(section.Id),
         };
         return [.. sections.Select(Placed).OrderBy(section => section.IsFolded ? story.Count : story.IndexOf(section.Id))];
     }

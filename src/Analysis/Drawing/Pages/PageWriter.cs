@@ -60,10 +60,13 @@ public static class PageWriter
     private static string WithinSize(XElement page)
     {
         var html = Html.Write(page);
-        bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes;
+        bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes - SlideLinks.MostBytes;
         List<XElement> figures = [.. page.Descendants("details").Elements("figure").Where(one => one.Element("figcaption")!.HasElements)];
         static int Folds(XElement part) => part.Ancestors("details").Count();
-        var allNotes = figures.Elements("script").OrderByDescending(one => (Folds(one), one.Value.Length));
+
+        // A figure with switches goes last, because its file has only one of its views.
+        static bool HasViews(XElement figure) => figure.Elements().Attributes("data-view").Any();
+        var allNotes = figures.Where(one => !HasViews(one)).Elements("script").OrderByDescending(one => (Folds(one), one.Value.Length));
         foreach (var notes in allNotes.TakeWhile(_ => IsTooLarge()))
         {
             notes.Parent!.Element("figcaption")!.AddFirst("For the numbers of its cells, open ");
@@ -71,7 +74,7 @@ public static class PageWriter
             html = Html.Write(page);
         }
 
-        var largestFirst = figures.OrderByDescending(one => (Folds(one), one.Value.Length));
+        var largestFirst = figures.OrderBy(HasViews).ThenByDescending(one => (Folds(one), one.Value.Length));
         foreach (var figure in IsTooLarge() ? largestFirst.TakeWhile(_ => IsTooLarge()) : [])
         {
             var link = figure.Element("figcaption")!.Element("a");
@@ -116,6 +119,13 @@ public static class PageWriter
     {
         var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
         List<string> remarks = [.. page.Opening.Except(page.Cautions)];
+        var notes = Html.Of(
+            "div", ("class", "beside"),
+            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
+            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
+            page.Note.Split('\n').Where(line => line.Trim().Length > 0)
+                .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
+            Html.Of("p", page.Origin, ("class", "origin")));
         return Html.Of(
             "div", ("class", "opening"),
             Html.Of(
@@ -123,11 +133,7 @@ public static class PageWriter
                 page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
                 page.SmallTables.Count == 0 ? null : Html.Of("div", ("class", "small"), page.SmallTables.Select(TableWriter.Write))),
             lead is null ? null : SectionWriter.Lead(lead),
-            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
-            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
-            page.Note.Split('\n').Where(line => line.Trim().Length > 0)
-                .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
-            Html.Of("p", page.Origin, ("class", "origin")));
+            notes);
     }
 
     private static XElement? Contents(IReadOnlyList<ReportSection> sections) => sections.Count < 2 ? null : Html.Of(

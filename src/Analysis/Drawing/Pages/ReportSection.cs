@@ -37,6 +37,9 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>What the pictures and tables leave out or assume, shown below them.</summary>
     internal IReadOnlyList<string> Remarks { get; init; } = [];
 
+    /// <summary>How many of the remarks are in sight. The others are folded under "Evidence".</summary>
+    internal int OpenRemarkCount { get; init; } = int.MaxValue;
+
     /// <summary>Charts with their findings below them. These charts have no files.</summary>
     internal IReadOnlyList<ReportVerdict> Verdicts { get; init; } = [];
 
@@ -45,6 +48,9 @@ public sealed record ReportSection(string Id, string Heading)
 
     /// <summary>Whether the page shows only its heading until the reader opens it.</summary>
     internal bool IsFolded { get; init; }
+
+    /// <summary>Whether its commands have a fold of their own.</summary>
+    internal bool FoldsCommands { get; init; }
 
     /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];

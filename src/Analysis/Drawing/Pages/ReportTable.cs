@@ -26,6 +26,9 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
     /// <summary>Whether it has no file, like the key numbers at the top of the page.</summary>
     public bool IsOfPageOnly { get; init; }
 
+    /// <summary>Whether a narrow page lists each row's values below each other, so that none is scrolled out of sight.</summary>
+    internal bool IsStackedOnPhones { get; init; }
+
     /// <summary>Whether the page folds it away under "More".</summary>
     public bool IsFolded { get; init; }
 

@@ -11,6 +11,10 @@ internal static class SectionWriter
         ReportFigure[] figures = [.. section.Figures.Where(figure => !figure.IsLead)];
         var drawn = Draw([.. figures, .. section.Verdicts.Select(verdict => verdict.Chart)]);
 
+        IEnumerable<XElement> Charts(bool isFolded) =>
+            from verdict in section.Verdicts
+            where verdict.Chart.IsFolded == isFolded
+            select FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")));
         XElement[] Data(bool isFolded) =>
         [
             .. figures.Where(figure => figure.IsFolded == isFolded).Select(figure => figure.IsFileOnly
@@ -25,25 +29,19 @@ internal static class SectionWriter
 
         // A folded section that has nothing else to show needs no second fold.
         var isAllFolded = section.IsFolded && shown.Length == 0;
+        XElement[] remarks = [.. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks")))];
         XElement?[] content =
         [
             .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             section.Missing is null ? null : Html.Of("p", section.Missing.Sentence, ("class", "missing")),
             .. isAllFolded ? folded : shown,
-            .. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks"))),
-            .. section.Verdicts.Select(verdict =>
-                FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")))),
-            section.Guide.Count == 0
-                ? null
-                : Html.Of("details", Html.Of("summary", "How to read this"),
-                    Html.Of("ul", section.Guide.Select(sentence => Html.Of("li", sentence)))),
-            folded.Length == 0 || isAllFolded ? null : Html.Of("details", Html.Of("summary", more), folded),
-            section.Commands.Count == 0
-                ? null
-                : Html.Of(
-                    "dl",
-                    section.Commands.SelectMany(command =>
-                        new[] { Html.Of("dt", command.Purpose), Html.Of("dd", Html.Of("code", command.Line)) })),
+            .. remarks.Take(section.OpenRemarkCount),
+            .. Charts(isFolded: false),
+            section.Guide.Count == 0 ? null : Fold("How to read this", [Html.Of("ul", section.Guide.Select(line => Html.Of("li", line)))]),
+            Fold("More charts", [.. Charts(isFolded: true)]),
+            Fold("Evidence", [.. remarks.Skip(section.OpenRemarkCount)]),
+            isAllFolded ? null : Fold(more, folded),
+            Commands(section),
         ];
         return Html.Of(
             "section", ("id", section.Id), ("aria-labelledby", $"{section.Id}-heading"),
@@ -53,6 +51,21 @@ internal static class SectionWriter
 
     /// <summary>The figure of the first screen.</summary>
     internal static XElement Lead(ReportFigure figure) => FigureOf(figure, Draw([figure]), Html.Of("figcaption", Link(figure)));
+
+    private static XElement? Fold(string summary, XElement[] content) =>
+        content.Length == 0 ? null : Html.Of("details", Html.Of("summary", summary), content);
+
+    private static XElement? Commands(ReportSection section)
+    {
+        if (section.Commands.Count == 0)
+        {
+            return null;
+        }
+
+        var list = Html.Of(
+            "dl", section.Commands.SelectMany(one => new[] { Html.Of("dt", one.Purpose), Html.Of("dd", Html.Of("code", one.Line)) }));
+        return section.FoldsCommands ? Fold("Commands", [list]) : list;
+    }
 
     private static XElement Link(ReportFigure figure) =>
         Html.Of("a", figure.Wide.Name + SvgWriter.Extension, ("href", figure.Wide.Name + SvgWriter.Extension));

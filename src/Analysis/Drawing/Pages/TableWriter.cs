@@ -21,9 +21,24 @@ internal static class TableWriter
                 "caption", Html.Of("span", table.Caption), Html.Of("a", table.FileName, ("class", "files"), ("href", table.FileName)));
         bool HasValues(int column) => table.Rows.Count == 0 || table.Rows.Any(row => row.Cells[column].Text is not ("" or "–"));
         int[] shown = [.. table.ShownColumns().Where(column => column == 0 || HasValues(column))];
+        var parts = table.IsTurned ? Turned(table, shown) : Upright(table, shown);
+        if (table.IsStackedOnPhones)
+        {
+            LabelCells(head: parts[0], body: parts[1]);
+        }
+
         return Html.Of(
             "div", ("class", "scroll"), ("tabindex", "0"), ("role", "region"), ("aria-label", table.Caption),
-            Html.Of("table", caption, table.IsTurned ? Turned(table, shown) : Upright(table, shown)));
+            Html.Of("table", ("class", table.IsStackedOnPhones ? "stacked" : null), caption, parts));
+    }
+
+    /// <summary>Gives each value its column's heading, which the style sheet shows beside it.</summary>
+    private static void LabelCells(XElement head, XElement body)
+    {
+        foreach (var (cell, heading) in body.Elements().SelectMany(row => row.Elements().Zip(head.Elements().Elements()).Skip(1)))
+        {
+            cell.SetAttributeValue("data-label", heading.Value);
+        }
     }
 
     private static XElement[] Upright(ReportTable table, int[] shown)

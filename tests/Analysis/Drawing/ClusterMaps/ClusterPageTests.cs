@@ -57,6 +57,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         await using var opened = await _browser.OpenAsync(_folder["report/index.html"]);
         var (page, frames) = (opened.Page, opened.Page.Locator("[data-view] .panel > .frame:visible"));
         await page.SetViewportSizeAsync(1280, 900);
+        await opened.UnfoldAsync();
 
         // Side by side, the card is about the retention of the map that was clicked.
         Assert.Equal(6, await frames.CountAsync());

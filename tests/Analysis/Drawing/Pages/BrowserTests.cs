@@ -21,6 +21,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
         Assert.Equal(0, await opened.Page.Locator("img").CountAsync());
+        await opened.UnfoldAsync();
         Assert.Equal(["Versions", "Theme", "Fault", "Retention"], await opened.Page.Locator("legend").AllInnerTextsAsync());
     }
 
@@ -155,6 +156,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     {
         await using var opened = await report.OpenMapsAsync(browser);
         await opened.Page.ClickAsync("#v2-boundaries>details>summary");
+        await opened.Page.ClickAsync("#cluster>details>summary");
         await opened.Page.ClickAsync("#recovery-times>details>summary");
         string[] figures =
         [

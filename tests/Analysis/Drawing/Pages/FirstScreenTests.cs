@@ -12,10 +12,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
-    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 9_000, boundaries: 9);
+    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 4_999, boundaries: 9);
 
     [BrowserFact]
-    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 6_000, boundaries: 3);
+    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 4_999, boundaries: 3);
 
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
@@ -58,9 +58,12 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.True(lines.Length <= 28 && lines.All(line => line.Length <= 100), printed);
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        string[] story = [BoundarySection.Id, PromiseSection.Id, ChangeSection.Id, ClusterSection.Id];
-        Assert.Equal(story, await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
-        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 10);
+        // The regions stay open if they have a chart besides the first map.
+        var hasSecondChart = await page.Locator("#regions .wide").CountAsync() > 0;
+        string[] story = [RegionSection.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id];
+        Assert.Equal(
+            story.Skip(hasSecondChart ? 0 : 1),
+            await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(
             await page.EvaluateAsync<double>(
@@ -71,6 +74,45 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.False(await page.Locator("#costs table").IsVisibleAsync());
         await page.Locator("nav a[href='#costs']").ClickAsync();
         Assert.True(await page.Locator("#costs table").IsVisibleAsync());
+
+        await CheckSlidesAsync(opened, folder["out/report"]);
+        await CheckSafetyOnPhoneAsync(opened);
+        await opened.UnfoldAsync();
+        Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 11);
+    }
+
+    /// <summary>The first screen links to every slide, and the open charts are those of the deck.</summary>
+    private static async Task CheckSlidesAsync(OpenPage opened, string report)
+    {
+        var page = opened.Page;
+        await page.ClickAsync("header summary");
+        var links = await page.Locator("header a:visible").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
+        var pictures = Directory.GetFiles(report, "slide-*.png").Select(Path.GetFileName).Order(StringComparer.Ordinal);
+        Assert.Equal(pictures.Prepend("review.pdf"), links);
+        await page.ClickAsync("header summary");
+
+        // The deck also has the answer and the map before them, and the loss and the choices after them.
+        var deck = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf"))).Skip(2).SkipLast(2).ToList();
+        var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
+        Assert.Equal(deck.Count, captions.Count);
+        Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));
+    }
+
+    /// <summary>Each failure is within the window, beside the name of its promise.</summary>
+    private static async Task CheckSafetyOnPhoneAsync(OpenPage opened)
+    {
+        const int PhonePx = 400;
+        await opened.Page.SetViewportSizeAsync(PhonePx, _screenPx);
+        var promises = await opened.Page.Locator("#promises thead th").AllTextContentsAsync();
+        var failures = await opened.Page.Locator("#promises td.broken").AllAsync();
+        Assert.NotEmpty(failures);
+        foreach (var failure in failures)
+        {
+            var box = (await failure.BoundingBoxAsync())!;
+            Assert.InRange(box.X, 0, PhonePx - box.Width);
+            var promise = promises[await failure.EvaluateAsync<int>("cell => cell.cellIndex")];
+            Assert.Equal($"\"{promise}\"", await failure.EvaluateAsync<string>("cell => getComputedStyle(cell, '::before').content"));
+        }
     }
 
     private static string Plain(string text) => text.Replace('\u00a0', ' ');
