@@ -54,6 +54,7 @@ internal static class BoundarySlide
         {
             ExampleRow.Name => ControlPlaneShare.Assumption(findings),
             ChoiceRow.Name => "",
+            _ when row.Named.Exists(line => line.Label == ThreeChoices.Label) => $"{ThreeChoices.Meaning} Shaded: 95 % interval.",
             _ => "Shaded: 95 % interval.",
         };
         return new(row.Title, $"{origin.TrimEnd('.')}. {note}", charts.Draw) { Caption = row.Text };

@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
@@ -53,16 +51,7 @@ internal static class ReportSlides
         var (findings, named) = (report.Findings(), slides.ToDictionary());
         Slide? First(params string[] names) =>
             names.Select(name => named.GetValueOrDefault(name)).FirstOrDefault(one => one is { IsBlank: false });
-        Slide? Drawn(BoundaryRow? row) => row is null ? null : BoundarySlide.Of(findings, row);
-        Slide? Row(params string[] names) => Drawn(findings.BoundaryRows.Find(row => names.Contains(row.Name)));
-        Slide?[] limits = findings.Limits is { Limits.Count: > 0 } study
-            ?
-            [
-                Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(V2Limit.Retention.Name),
-                Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), Drawn(ValueRow.OfBudgets(study)),
-                Row(V2Limit.Grant.Name),
-            ]
-            : [.. findings.BoundaryRows.Select(Drawn)];
+        var limits = BoundarySection.RowsInReview(findings).Select(row => BoundarySlide.Of(findings, row));
         var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
         Slide?[] story = [First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), .. limits, First(_loss),
             First(_changes), ofSettings];

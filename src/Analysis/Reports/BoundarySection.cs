@@ -18,9 +18,13 @@ internal static class BoundarySection
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
-        "The advised value is the smallest that comes within 15 % of the best one. Safety counts first, then replicas not recovered, "
-            + "blocked writes, the mean and p99 of the recovery time, the WAL kept, and catch-ups.",
-        "The retention costs disk space all the time, so it may also give up a tenth of its gain in recovery time.",
+        "The advice starts from the best case: all limits lifted, and the best retention up to 7/8 of the device. It then tightens one "
+            + "limit at a time, the retention first. Your value stays if it passes, and otherwise the smallest that passes is advised.",
+        $"The retention may cost {NumberText.ExactPercent(LimitSearch.RetentionAllowance)}, and each other limit "
+            + $"{NumberText.ExactPercent(LimitSearch.OtherAllowance)}, in replicas not recovered, blocked writes, and the mean and p99 "
+            + "of the recovery time. None may cost safety. The table at the top confirms the whole set on other scenarios.",
+        "The three choices are to stream new WAL during a copy, to keep the old data until it ends, and to let a new primary wait for "
+            + "replicas to join its epoch.",
     ];
 
     internal static ReportSection Build(SweepFindings findings)
@@ -30,7 +34,7 @@ internal static class BoundarySection
         var where =
             main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
-        if (study is null && verdicts.Count == 0 && findings.Limits is not { Moves: [_, ..] })
+        if (study is null && verdicts.Count == 0 && findings.Limits is not { RecoversMore: true })
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
@@ -52,13 +56,12 @@ internal static class BoundarySection
         section = WithOwnScenarios(section, findings);
         return section with
         {
-            Paragraphs = [.. LimitText.Summary(findings.Limits), .. section.Paragraphs],
             Remarks = study is null ? [] : [.. Remarks(study, rows)],
             OpenRemarkCount = rows.Count == 0 ? int.MaxValue : 0,
             Commands = [.. FollowingAdvice(findings), .. section.Commands],
             Tables =
             [
-                .. study is null ? [] : new[] { LimitTable.Of(study) },
+                .. study is null ? [] : LimitTable.Reasons(study).Append(LimitTable.Of(study)),
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
                 .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
             ],
@@ -91,15 +94,10 @@ internal static class BoundarySection
         return [.. rows.OfType<BoundaryRow>()];
     }
 
-    /// <summary>A variant's own settings would override the command's.</summary>
-    private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings)
-    {
-        if (findings.Limits is { Moves: [_, ..] moves, Version.IsVariant: false })
-        {
-            var changes = string.Concat(moves.Select(move => $" --set {move.Setting.SectionKey}.{move}"));
-            yield return new("Run the sweep with this advice", $"walsweep run {findings.UsualFolder}/config.lock.json{changes}");
-        }
-    }
+    private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings) =>
+        LimitAnswer.For(findings.Limits)?.Command(findings.UsualFolder) is [_, ..] words
+            ? [new("Run the sweep with this advice", string.Join(' ', words))]
+            : [];
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
     private static string TitleOf(SweepFindings findings, BoundaryVerdict verdict) =>
@@ -170,7 +168,7 @@ internal static class BoundarySection
     private static ReportTable Positions(SweepFindings findings)
     {
         string Setting(BoundaryVerdict verdict) =>
-            LimitAt(findings, verdict) is { Curve.Move: not null } found ? ValueRow.Instruction(found) : "";
+            LimitAt(findings, verdict) is { Move: not null } found ? ValueRow.Instruction(found) : "";
         static ReportCell Words(IEnumerable<string> sentences) => ReportCell.Of(CsvText.Prose(string.Join(' ', sentences)));
         static Measured LimitOf(BoundaryVerdict verdict) => verdict.Boundary.Limit ?? new(double.NaN, Interval.Unbounded);
         static ReportCell Number(double ratio) => TableCells.Number(ratio, double.IsNaN(ratio) ? "–" : BoundaryVerdict.RatioText(ratio));

@@ -24,7 +24,7 @@ internal static class ChangeSection
 
         var (name, chosen) = (choices.Version.Label, choices.VariantWith([.. choices.Needed]));
         var rows = choices.Needed.Select(
-            one => one == OpenChoices.Stream ? Stream(choices) : one == OpenChoices.Beside ? Beside(choices) : Establish(choices))
+            one => one == ThreeChoices.Stream ? Stream(choices) : one == ThreeChoices.Beside ? Beside(choices) : Establish(choices))
             .Concat(findings.Versions.Where(VariantText.IsAmended).SelectMany(amended => Amendments(choices, amended)));
         var versions = ProtocolList.InOrder([.. new[] { chosen, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
@@ -39,7 +39,7 @@ internal static class ChangeSection
                     [.. rows.Select(row => new ReportRow([.. row.Select(ReportCell.Of)]))])
                 { IsOfPageOnly = true },
             ],
-            Remarks = [Outcome(choices), .. choices.Needed.Contains(OpenChoices.Stream) ? [_throttle] : Array.Empty<string>()],
+            Remarks = [Outcome(choices), .. choices.Needed.Contains(ThreeChoices.Stream) ? [_throttle] : Array.Empty<string>()],
             Configs = [file],
             Commands = [new("Search longer for a flaw", $"walsweep check {findings.UsualPathOf(file)} --random 400k")],
         };
@@ -58,7 +58,7 @@ internal static class ChangeSection
 
     private static string[] Stream(OpenChoices choices)
     {
-        var (own, shared, stranded) = (choices.Run(OpenChoices.Stream), choices.Run(OpenChoices.StreamOnSharedLink), Measure.NotRecovered);
+        var (own, shared, stranded) = (choices.Run(ThreeChoices.Stream), choices.Run(ThreeChoices.StreamOnSharedLink), Measure.NotRecovered);
         var price = shared.IsWorseThan(own, stranded) ? $" If it shares the copy's link, {stranded.Text(shared[stranded])} do not recover."
             : shared.IsWorseThan(own, Measure.Mean) ? $" If it shares the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
             : "";
@@ -81,7 +81,7 @@ internal static class ChangeSection
 
     private static string[] Establish(OpenChoices choices)
     {
-        var (beforeS, afterS) = (choices.PauseS(), choices.PauseS(OpenChoices.Establish));
+        var (beforeS, afterS) = (choices.PauseS(), choices.PauseS(ThreeChoices.Establish));
         return
         [
             "Let a new primary serve only after replicas have joined its epoch",

@@ -8,38 +8,25 @@ using WalSweep.Sweep.Sampling;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The tables of V2's limits: the verdicts, their short form for the answer, and the points of the charts.</summary>
+/// <summary>The tables of V2's limits: the verdicts, their reasons, and the points of the charts.</summary>
 internal static class LimitTable
 {
     internal const string PointsName = "v2-chart-points";
 
     internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
 
-    /// <summary>A line for each limit that the sweep reaches, except for lesser numbers that can stay. Null if there is none.</summary>
-    internal static ReportTable? Brief(SweepFindings findings)
+    /// <summary>A line for each limit that the sweep reaches, with the reason for its value.</summary>
+    internal static IEnumerable<ReportTable> Reasons(LimitStudy study)
     {
-        static bool IsShown(LimitFinding found) => found.Advice != LimitAdvice.NotReached
-            && (found.Curve is not { Move: null } || BoundaryRow.KindOf(found.Limit) is not null);
-        if (findings.Limits is not { } study || study.Limits.FindAll(IsShown) is not [_, ..] shown)
-        {
-            return null;
-        }
-
-        static bool IsJoint(LimitFinding found) => found.Curve is { Others: [_, ..] };
-        var heading = shown.Exists(IsJoint) ? "why (* if other limits move too)" : "why";
+        var reached = study.Limits.FindAll(found => found.Advice != LimitAdvice.NotReached);
         var columns = new TableColumns<LimitFinding>
         {
-            { Words("limit", $"{study.Version.Label}'s limits"), found => ReportCell.Of(found.Limit.Label) },
+            { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Label) },
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
-            { Words("reason", heading), found => ReportCell.Of(LimitText.Reason(found) + (IsJoint(found) ? " *" : "")) },
+            { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
         };
-        var table = columns.Of("limits", "The answer on each limit", shown.OrderBy(found => found.Curve is null));
-
-        // The retention has the first row.
-        var keys = string.Join(", ", study.DecisiveDefaults.Select(one => one.Setting.Key));
-        ReportRow[] defaults =
-            keys.Length == 0 ? [] : [new([ReportCell.Of("· assumes"), ReportCell.Of("the default"), ReportCell.Of(keys)])];
-        return table with { IsOfPageOnly = true, Rows = [table.Rows[0], .. defaults, .. table.Rows.Skip(1)] };
+        var table = columns.Of("limits", "Each limit, and why", reached.OrderBy(found => found.Curve is null));
+        return reached.Count == 0 ? [] : [table with { IsOfPageOnly = true, IsFolded = true }];
     }
 
     internal static ReportTable Of(LimitStudy study)
@@ -63,7 +50,7 @@ internal static class LimitTable
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
         static Measure? Deciding(LimitFinding found) =>
-            found.Curve is { Move: not null } curve ? curve.FlawOf(curve.Worst) : null;
+            found.Move is null ? null : found.Curve?.FlawOf(found.Curve.Worst) ?? Measure.Mean;
         ReportCell Confirmed(LimitFinding found, int side) =>
             Number(Deciding(found) is { } measure ? measure.Shown(study.Confirmed[side][measure]) : null);
 

@@ -10,13 +10,6 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Simulates three choices that the proposal leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
 internal sealed class OpenChoices
 {
-    internal static readonly Change Stream = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed).Change;
-    internal static readonly Change Beside = new Move(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
-    internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
-
-    /// <summary>Streaming without a link of its own.</summary>
-    internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
-
     private readonly SweepFindings _findings;
     private readonly LimitStudy _study;
 
@@ -26,12 +19,13 @@ internal sealed class OpenChoices
         bool Fixes(Change change, Promise promise) => own.ExampleOf(promise) is { } example && VariantWith(change) is var changed
             && SettingFix.Keeps(BrokenBy(example, changed), Promises.Only(promise));
         Losses = findings.Safety.InPlaceLosses.FirstOrDefault(one => one.Version == Version);
-        StreamRecoversMore =
-            findings.TotalsOf(Version).CountOf(Fate.NotRecovered) > 0 && Run().IsWorseThan(Run(Stream), Measure.NotRecovered);
+        StreamRecoversMore = findings.TotalsOf(Version).CountOf(Fate.NotRecovered) > 0
+            && Run().IsWorseThan(Run(ThreeChoices.Stream), Measure.NotRecovered);
         Change?[] needed =
         [
-            StreamRecoversMore || Fixes(Stream, Promise.NotRecovered) ? Stream : null, Losses is null ? null : Beside,
-            Fixes(Establish, Promise.NoPrimary) ? Establish : null,
+            StreamRecoversMore || Fixes(ThreeChoices.Stream, Promise.NotRecovered) ? ThreeChoices.Stream : null,
+            Losses is null ? null : ThreeChoices.Beside,
+            Fixes(ThreeChoices.Establish, Promise.NoPrimary) ? ThreeChoices.Establish : null,
         ];
         Needed = [.. needed.OfType<Change>()];
         if (Needed.Count > 0)
@@ -87,7 +81,7 @@ internal sealed class OpenChoices
     private static int BrokenBy(Counterexample example, Variant changed)
     {
         var (parameters, end) = (example.Space.Parameters, new TrialState());
-        foreach (var (setting, spec) in Stream.Settings.Concat(Beside.Settings).Intersect(changed.Settings))
+        foreach (var (setting, spec) in ThreeChoices.Stream.Settings.Concat(ThreeChoices.Beside.Settings).Intersect(changed.Settings))
         {
             setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
         }
@@ -98,6 +92,7 @@ internal sealed class OpenChoices
 
     private StudyPoint Run(SweepConfig config, Design design, int count) => _findings.Extra.Saved.Of(
         "the choices that the proposal leaves open", config, $"{design.Rules} {design.SettingsKey} {count}",
-        writer => StudyPoint.WriteAll(writer, [new LimitTrials(config, design, count, _findings.Extra.Stop).Run([], count)]),
+        writer => StudyPoint.WriteAll(
+            writer, [StudyPoint.Of(StudyPoint.NewSample(count).Fill(new(config, design.AsVariant(), _findings.Extra.Stop)))]),
         reader => StudyPoint.ReadAll(reader)[0]);
 }

@@ -84,13 +84,23 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
         }
     }
 
+    private List<string> AnswerLines(Streams streams)
+    {
+        var lines = Answer?.Lines(streams.Width, streams.OutputIsTerminal) ?? [];
+
+        // The new folder is named after this one, which "." and ".." do not allow.
+        var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
+        var command = Answer?.Limits?.Command(root.EndsWith('.') ? Path.GetFullPath(root) : root) ?? [];
+        return command.Length == 0 ? lines : [.. lines, $"To try the advice: {string.Join(' ', command.Select(ShellText.Quote))}"];
+    }
+
     /// <summary>Prints the answer as the command's output.</summary>
-    public void GiveAnswer(Streams streams) => streams.Give(Answer?.Lines(streams.Width, streams.OutputIsTerminal).Prepend("") ?? []);
+    public void GiveAnswer(Streams streams) => streams.Give(Answer is null ? [] : AnswerLines(streams).Prepend(""));
 
     /// <summary>Prints the answer and the report's path as messages, and returns the exit code.</summary>
     public int Conclude(Streams streams)
     {
-        streams.Say(Answer?.Lines(streams.Width, streams.OutputIsTerminal) ?? []);
+        streams.Say(AnswerLines(streams));
         return PointToFiles(streams);
     }
 

@@ -131,7 +131,9 @@ public static class PageWriter
             Html.Of(
                 "div", ("class", "form"),
                 page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
-                page.SmallTables.Count == 0 ? null : Html.Of("div", ("class", "small"), page.SmallTables.Select(TableWriter.Write))),
+                page.SmallTables.Count == 0 ? null : Html.Of(
+                    "div", ("class", "small"), page.SmallTables.Select(TableWriter.Write),
+                    page.LimitAdvice is null ? null : Html.Of("p", page.LimitAdvice))),
             lead is null ? null : SectionWriter.Lead(lead),
             notes);
     }

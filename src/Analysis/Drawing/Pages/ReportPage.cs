@@ -33,6 +33,9 @@ public sealed record ReportPage(
     /// <summary>The tables beside <see cref="Numbers"/>.</summary>
     internal IReadOnlyList<ReportTable> SmallTables { get; init; } = [];
 
+    /// <summary>The advice on limits, below the last small table; null for none.</summary>
+    internal string? LimitAdvice { get; init; }
+
     /// <summary>The content of verdict.json; null for a page without a verdict.</summary>
     internal JsonObject? Verdict { get; init; }
 

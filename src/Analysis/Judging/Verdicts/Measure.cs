@@ -116,6 +116,11 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal static Measure Sent { get; } = new("transferred_bytes_mean", "data sent, mean", Topic.Wal, "saves traffic", "sends more data")
     { Statistic = "mean", InTrial = trial => trial.Outcome.TransferredBytes };
 
+    /// <summary>For trials that never end: their blocked time grows with the horizon, but this share levels off.</summary>
+    internal static Measure HeldBack { get; } =
+        new("held_back_share", "writes held back", Topic.Writes, "holds fewer writes back", "holds more writes back")
+        { InTrial = trial => trial.Outcome.BlockedS / trial.Outcome.EndS };
+
     /// <summary>The most important first.</summary>
     internal static List<Measure> All { get; } =
     [

@@ -131,6 +131,21 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         return sums.Mean;
     }
 
+    /// <summary>Both mean recovery times, over the scenarios in which both have one.</summary>
+    public (double Own, double Rival) MeansWhereBothRecover(TrialSample rival)
+    {
+        var (ownS, rivalS, count) = (0.0, 0.0, 0);
+        for (var index = 0; index < scenarios; index++)
+        {
+            if (double.IsFinite(RecoveryS[index] + rival.RecoveryS[index]))
+            {
+                (ownS, rivalS, count) = (ownS + RecoveryS[index], rivalS + rival.RecoveryS[index], count + 1);
+            }
+        }
+
+        return (ownS / count, rivalS / count);
+    }
+
     /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
     public double ErrorAgainst(TrialSample rival, Measure measure)
     {

@@ -47,9 +47,16 @@ internal sealed record RegionMap(Axis X, Axis Y, int RetentionCount, List<Region
         }
 
         var listed = RegionSample.FewValues(values, _mostRows / 2);
-        return listed.Count > 0
-            ? Axis.OfValues(label, label, unit, listed)
-            : new(label, label, unit, MapPlan.ScaleOf(min, max), min * (1 - Margin), max * (1 + Margin), cells);
+        if (listed.Count > 0)
+        {
+            return Axis.OfValues(label, label, unit, listed);
+        }
+
+        // The scale whose middle is nearer to the median fills its cells more evenly.
+        var (linearMiddle, logMiddle) = ((min + max) / 2, Math.Sqrt(min * max));
+        var isLogarithmic = min > 0 && max > 2 * min && RegionSample.Median(values) < (linearMiddle + logMiddle) / 2;
+        var scale = isLogarithmic ? AxisScale.Logarithmic : AxisScale.Linear;
+        return new(label, label, unit, scale, min * (1 - Margin), max * (1 + Margin), cells);
     }
 }
 

@@ -15,6 +15,8 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="WithoutTimer">V1.5 with <c>retention_time: none</c>; null if the sweep has no V1.5 with a timer.</param>
 internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions, VersionRegions Main, VersionRegions? WithoutTimer)
 {
+    internal const string WithoutTimerName = "v1_5_without_timer";
+
     /// <summary>A sweep with more values than this has a range of retentions.</summary>
     private const int _mostRetentions = 12;
 
@@ -46,7 +48,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         List<ProtocolVersion> designs = [.. versions];
         if (hasTimer && untimed.Suits(config.Specs))
         {
-            designs.Add(untimed.AsVariant("v1_5_without_timer", "V1.5 without its timer"));
+            designs.Add(untimed.AsVariant(WithoutTimerName, "V1.5 without its timer"));
         }
 
         var results = InParallel.Map(designs, design => VersionRegions.Simulate(config, design, count, saved, stop), stop);

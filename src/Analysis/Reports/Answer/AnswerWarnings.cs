@@ -4,6 +4,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -30,7 +31,7 @@ internal static class AnswerWarnings
             hidden.Count == 0 ? null : $"With a failing primary, {Words(hidden).Fact}.",
             findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
             lead?.Remedy is [_, ..] ? lead.Remedy : null,
-            .. study is not null && (claim.Subject ?? study.Version).Equals(study.Version) ? LimitText.Urgent(study) : [],
+            .. study is not null && (claim.Subject ?? study.Version).Equals(study.Version) ? Urgent(study) : [],
             .. claim.OtherFlaws,
             isCutUrgent ? null : ofCut,
             lucky is null ? null : $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does.",
@@ -77,6 +78,17 @@ internal static class AnswerWarnings
         if (findings.Counts.Find<VerdictCounts>() is null)
         {
             yield return "The answer leaves out the WAL kept, because an earlier release counted this sweep.";
+        }
+    }
+
+    /// <summary>The first slide has no room for the advice on limits, unless that saves many replicas.</summary>
+    private static IEnumerable<string> Urgent(LimitStudy study)
+    {
+        const double ManySaved = 0.05;
+        if (study.Confirmed is [var now, var advised, _] && now[Measure.NotRecovered] - advised[Measure.NotRecovered] >= ManySaved)
+        {
+            var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
+            yield return $"With the advised limits, {study.Version.Label} recovers {recovered}.";
         }
     }
 

@@ -104,11 +104,17 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     [
         .. from part in any.Parts
            where version.Equals(findings.Limits?.Version)
-           from move in findings.Limits!.Moves.Union(findings.Limits.Limits.Select(found => found.Curve).OfType<ValueCurve>()
-               .Select(curve => new Move(curve.Setting, curve.Advised.At)))
+           from move in ChosenValues(findings.Limits!)
            where move.Setting == part.Knob.Definition
            select move,
     ];
+
+    /// <summary>A config that compares a few retentions is first told which of those to take.</summary>
+    private static IEnumerable<Move> ChosenValues(LimitStudy study)
+    {
+        var kept = study.Limits.Select(found => found.Curve).OfType<ValueCurve>().Select(curve => new Move(curve.Setting, curve.Own.Min));
+        return study.Moves.Prepend(study.Pick).OfType<Move>().UnionBy(kept, move => move.Setting);
+    }
 
     /// <summary>A report advises one value for a setting, so the choice is the range nearest to it. Null without such advice.</summary>
     private static SettingChoice? FollowingAdvice(SweepFindings findings, ProtocolVersion version, List<Values> all)
@@ -122,8 +128,13 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         var verdict = Decide(all, all.Find(one => one.IsDefault), [.. nearest.Select(one => one.Name)]).ExplainingSize();
         var rows = Shown(all, all.Find(one => one.Name == verdict.Choice)!);
         var sentence = advice.FindAll(findings.Limits!.Moves.Contains) is [_, ..] moves
-            ? $"For {version.Label}, set {LimitText.Moves(moves)}"
+            ? $"For {version.Label}, {LimitText.Instruction(moves)}"
             : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
+        if (findings.Limits.Pick is { } pick && advice.Contains(pick))
+        {
+            sentence = $"Of these retentions, take {LimitText.ValueOf(pick)} for {version.Label}";
+        }
+
         return Of(findings, version, sentence, verdict, rows);
     }
 

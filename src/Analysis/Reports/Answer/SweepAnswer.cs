@@ -13,8 +13,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
 {
     internal const int MostWarnings = 2;
 
-    /// <summary>With up to four versions. It leaves room for the paths of the report and the slides on a screen of 30 lines.</summary>
-    private const int _mostLines = 28;
+    /// <summary>With up to four versions. It leaves room for a command and two paths on a screen of 30 lines.</summary>
+    private const int _mostLines = 27;
 
     /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
@@ -27,6 +27,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal ReportTable? Table { get; private init; }
 
     internal IReadOnlyList<ReportTable> SmallTables { get; private init; } = [];
+
+    /// <summary>The advice on V2's limits, whose table is the last small one; null if the sweep reaches none.</summary>
+    internal LimitAnswer? Limits { get; private init; }
 
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
@@ -78,9 +81,10 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
+        IEnumerable<string> Wrapped(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
         List<string> With(IEnumerable<ReportTable> small)
         {
-            List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(text => isTerminal ? TerminalLayout.Wrap(text, width) : [text])];
+            List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(Wrapped)];
             foreach (var table in small.Prepend(Table).OfType<ReportTable>())
             {
                 var (headings, rows, _) = TableText.Shown(table);
@@ -89,11 +93,12 @@ internal sealed record SweepAnswer(string Question, string Headline)
                 lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
             }
 
-            return lines;
+            return [.. lines, .. Limits?.Sentences().SelectMany(Wrapped) ?? []];
         }
 
         var (whole, shorter) = (With(SmallTables), With(OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1)));
-        return new[] { whole, shorter, shorter.FindAll(line => line.Length > 0) }.FirstOrDefault(lines => lines.Count <= _mostLines, whole);
+        return new[] { whole, shorter, shorter.FindAll(line => line.Length > 0) }
+            .FirstOrDefault(lines => lines.Count <= _mostLines, shorter);
     }
 
     /// <summary>The content of verdict.json.</summary>
@@ -116,13 +121,14 @@ internal sealed record SweepAnswer(string Question, string Headline)
     {
         var lead = versions is not null && claim.SurvivesCutOff ? Lead.Of(findings, versions) : null;
         List<string> warnings = [.. AnswerWarnings.Of(findings, claim, lead)];
-        var limits = findings.Scenarios < Sample.Least ? null : LimitTable.Brief(findings);
+        var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.Limits);
         return new(question, claim.Headline)
         {
             Lead = lead,
+            Limits = limits,
             Warnings = [.. warnings.Take(MostWarnings)],
             Table = AnswerTable.Of(findings, claim.Named),
-            SmallTables = [.. new[] { small, limits }.OfType<ReportTable>()],
+            SmallTables = [.. new[] { small, limits?.Table() }.OfType<ReportTable>()],
             Notes = [.. warnings.Skip(MostWarnings), .. AnswerWarnings.Assumptions(findings)],
             SettingsToRaise = claim.SurvivesCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };

@@ -36,7 +36,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
     [BrowserFact]
     public async Task The_layout_check_detects_each_kind_of_fault()
     {
-        const string Label = "document.querySelector('#regions-figure .headline')";
+        const string Label = "document.querySelector('#regions-figure .strong')";
         foreach (var (fault, damage) in ((string, string)[])
         [
             ("overlap", $"const one = {Label}, next = one.cloneNode(true); one.after(next); "

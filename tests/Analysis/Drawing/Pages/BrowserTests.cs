@@ -44,6 +44,15 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     }
 
     [BrowserFact]
+    public async Task A_cell_of_the_first_map_gives_its_outcomes_and_a_scenario_to_replay()
+    {
+        await using var opened = await report.OpenMapsAsync(browser);
+        var map = opened.Page.Locator("#regions-figure [data-versions=v2] .grid");
+        await map.HoverAsync(new() { Position = new() { X = (await map.BoundingBoxAsync())!.Width - 3, Y = 3 } });
+        MessageAssert.InOrder(await opened.CardAsync(), "V2, retention 64 MiB", "caught up", "0", "rebuilt", "walsweep replay");
+    }
+
+    [BrowserFact]
     public async Task A_click_pins_the_card_of_a_cell()
     {
         await using var opened = await report.OpenMapsAsync(browser);
@@ -62,7 +71,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     {
         await using var opened = await report.OpenMapsAsync(browser);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync("#regions>details>summary");
+        await opened.Page.FocusAsync(SweptPage.FoldOfMaps);
         await keys.PressAsync("Tab");
         Assert.StartsWith("V1\n", await opened.CardAsync(), StringComparison.Ordinal);
         await keys.PressAsync("Tab");
@@ -92,11 +101,11 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         foreach (int widthPx in (int[])[1280, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
-            Assert.Equal(_versions, await Shown(opened, "svg[id^=regions]:not([id*=detail]) g.panel"));
+            Assert.Equal(_versions, await Shown(opened, "#regions-detail-figure g.panel"));
             Assert.Equal(_versions, await Shown(opened, "#summary thead th"));
             var before = await Places(opened);
             await opened.Page.UncheckAsync("input[value=v1]");
-            Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=regions]:not([id*=detail]) g.panel"));
+            Assert.Equal(_versions[1..], await Shown(opened, "#regions-detail-figure g.panel"));
             Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=recovery]:visible g.version"));
             Assert.Equal(["v1_5 v2"], await Shown(opened, "svg[id^=differences]:visible g.panel"));
             Assert.Equal(["v1_5 v2"], (await Shown(opened, "svg[id^=pair-times]:visible g.pair")).Distinct());
@@ -109,6 +118,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
             Assert.Equal(before[..2], (await Places(opened))[..2]);
             await opened.Page.UncheckAsync("input[value=v1_5]");
             Assert.True(await opened.Page.IsDisabledAsync("input[value=v2]"));
+            Assert.Equal(["v2"], await Shown(opened, ".opening svg:visible g.panel"));
             Assert.Equal(before[..1], (await Places(opened))[..1]);
             await opened.Page.CheckAsync("input[value=v1]");
             await opened.Page.CheckAsync("input[value=v1_5]");
@@ -160,8 +170,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#recovery-times>details>summary");
         string[] figures =
         [
-            "regions", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes", "lost-writes", "cluster-map",
-            "regions-detail", "recovery",
+            "regions", "regions-ratio", "regions-detail", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes",
+            "lost-writes", "cluster-map", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

@@ -55,14 +55,17 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
             text => MessageAssert.Names(text, [.. sentences.Concat(rows).Select(ReviewTests.Packed)]));
         Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
         var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
-        Assert.True(lines.Length <= 28 && lines.All(line => line.Length <= 100), printed);
+
+        // Only a terminal wraps the advice. Its command is never wrapped, so that it can be pasted.
+        var tables = lines[..Array.FindLastIndex(lines, line => line.StartsWith("without limits", StringComparison.Ordinal))];
+        Assert.True(lines.Length <= 28 && tables.All(line => line.Length <= 100), printed);
+        MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
+        MessageAssert.InOrder(await page.InnerTextAsync(".small"), "now", "as advised", "without limits", "set the retention to");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        // The regions stay open if they have a chart besides the first map.
-        var hasSecondChart = await page.Locator("#regions .wide").CountAsync() > 0;
         string[] story = [RegionSection.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id];
         Assert.Equal(
-            story.Skip(hasSecondChart ? 0 : 1),
+            story,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(

@@ -10,6 +10,8 @@ public sealed class SweptPage : IDisposable
 {
     public const string Title = "</title><script>alert(1)</script>\" onload='alert(2)' ]]> & more";
 
+    public const string FoldOfMaps = "#regions details:has(>figure)>summary";
+
     private readonly TemporaryFolder _folder = new();
 
     public SweptPage()
@@ -31,11 +33,11 @@ public sealed class SweptPage : IDisposable
 
     public string Path => System.IO.Path.Combine(_folder["out"], "report", "index.html");
 
-    /// <summary>Opens the page, and unfolds the section with the maps of the whole sweep as a reader would.</summary>
+    /// <summary>Opens the page, and unfolds the detailed maps as a reader would.</summary>
     public async Task<OpenPage> OpenMapsAsync(Browser browser, bool withScript = true)
     {
         var opened = await browser.OpenAsync(Path, withScript);
-        await opened.Page.ClickAsync("#regions>details>summary");
+        await opened.Page.ClickAsync(FoldOfMaps);
         return opened;
     }
 

@@ -33,7 +33,19 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
 
         var unit = measure.Statistic is null ? AxisUnit.None : measure.Topic == Topic.Wal ? AxisUnit.Bytes : AxisUnit.Seconds;
         Series[] curves = [.. lines.Select(line => line.Look with { Points = line.Points.ConvertAll(PointOf) })];
-        return new(measure.Name, DisplayText.Capital(measure.Heading), unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail };
+        var omitsReplicas = measure == Verdicts.Measure.Mean && lines.Any(line => line.Points.Exists(point => point.Strands));
+        var heading = omitsReplicas ? "Mean time, if recovered" : DisplayText.Capital(measure.Heading);
+        return new(measure.Name, heading, unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail };
+    }
+
+    /// <summary>The line of V2 with its three choices; none if it would hardly differ from V2's own.</summary>
+    internal static IEnumerable<(Series Look, List<StudyPoint> Points)> WithChoices(
+        ProtocolVersion version, List<StudyPoint> own, List<StudyPoint> withChoices, List<Measure> measures)
+    {
+        const int Style = 4;
+        bool Differ(StudyPoint first, StudyPoint second) =>
+            measures.Exists(measure => first.IsWorseThan(second, measure) || second.IsWorseThan(first, measure));
+        return own.Zip(withChoices, Differ).Contains(true) ? [(new(ThreeChoices.Label, Style, []) { Version = version }, withChoices)] : [];
     }
 
     internal static Series LookOf(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep) =>

@@ -30,10 +30,11 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         }
 
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
-        var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift)], saved, stop);
+        var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift), design.With(ThreeChoices.All)], saved, stop);
         var (with, without) = (sides[0], sides[1]);
-        var (gains, price) =
-            (found.Buys.Take(limit == V2Limit.Progress ? 2 : 1).ToList(), found.Costs.FirstOrDefault(Measure.NotRecovered));
+        var gains = found.Buys.Take(limit == V2Limit.Progress ? 2 : 1)
+            .Select(one => one == Measure.Blocked ? Measure.HeldBack : one).ToList();
+        var price = found.Costs.FirstOrDefault(Measure.NotRecovered);
         var (quoted, isKept) = (Quoted(with), found is { Advice: LimitAdvice.Keep, Buys: [_, ..] });
         var harmed = Enumerable.Range(0, with.Count).Where(at => with[at].IsWorseThan(without[at], price) && found.Costs.Count > 0)
             .OrderBy(at => without[at][price] - with[at][price]).Take(1).ToList();
@@ -59,7 +60,14 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             .. harmed.Select(at => Effect("raises", [price], at)),
         ];
         var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
-        var row = Row(kind, [.. gains.Union([price])], [.. looks.Zip(sides)], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
+        List<Measure> measures = [.. gains.Union([price])];
+        if (measures.Contains(Measure.Mean) && with.Concat(without).Any(point => point.Strands))
+        {
+            measures = [.. measures.Union([Measure.NotRecovered])];
+        }
+
+        var lines = looks.Zip(sides).Concat(BoundaryChart.WithChoices(study.Version, with, sides[2], measures));
+        var row = Row(kind, measures, [.. lines], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
         return row with
         {
             Name = limit.Name,
@@ -86,7 +94,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             return null;
         }
 
-        var (quoted, blocked, stranded) = (Quoted(first), Measure.Blocked, Measure.NotRecovered);
+        var (quoted, blocked, stranded) = (Quoted(first), Measure.HeldBack, Measure.NotRecovered);
         StudyPoint Under(ProtocolVersion version) => lines[versions.IndexOf(version)][quoted];
         var (old, own, name) = (Under(ProtocolVersion.V15), Under(study.Version), study.Version.Label);
         var finding = (old.IsWorseThan(own, blocked) && old[blocked] > 2 * own[blocked], own[stranded] > 0.5) switch
@@ -96,23 +104,52 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             (false, true) => $"{name} gives up",
             _ => $"{name} still recovers most replicas",
         };
-        var times = DisplayText.Listed(versions.Select(one => $"{blocked.Text(Under(one)[blocked])} under {one.Label}"));
-        var advice = from found in study.Limits
-                     where found is { Advice: LimitAdvice.Keep, Buys: [_, ..] }
-                         && (found.Limit == V2Limit.Progress || found.Limit == V2Limit.FullDevice)
-                     select found.Limit == V2Limit.Progress ? "when it makes no progress" : "when the WAL device is full";
-        var caption = $"At a ratio of {NumberText.Plain(own.At)}, writes are blocked for {times}."
-            + (advice.Any() ? $" {name} should keep stopping a replay {DisplayText.Listed(advice)}." : "");
         var looks = versions.Select(
             one => BoundaryChart.LookOf(one, study.Config.Protocols) with { Emphasis = one == study.Version ? Series.Main : null });
         var widestFirst = looks.Zip(lines).OrderBy(one => one.First.Emphasis is null);
-        return Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
+        var row = Row(BoundaryKind.ReplayRate, [blocked, stranded], [.. widestFirst], _ => quoted) with
         {
             Name = Chase,
             Title = $"When writes outrun the replay, {finding}",
-            Text = caption,
-            Origin = "Times run until the trial ends. 2 min at half speed count as 1 min blocked",
+            Text = $"At a ratio of {NumberText.Plain(own.At)}, V1.5 holds back {blocked.Text(old[blocked])} of the writes.",
+            Origin = "Writes count until the replica recovers, or the trial ends",
         };
+        return WithRemedies(row, lines[versions.IndexOf(study.Version)], quoted);
+    }
+
+    /// <summary>Adds a chart of what would save V2's stranded replicas: its three choices, or more rounds.</summary>
+    private BoundaryRow WithRemedies(BoundaryRow row, List<StudyPoint> own, int quoted)
+    {
+        const int SharedLinkStyle = 0;
+        var (design, stranded, name) = (Design.Of(study.Version), Measure.NotRecovered, study.Version.Label);
+        var chosen = design.With(ThreeChoices.All);
+        List<Design> designs = [chosen, chosen.With(ThreeChoices.StreamOnSharedLink), design.With(V2Limit.Rounds.Lift)];
+        var results = RatioCurves.Of(study, BoundaryKind.ReplayRate, designs, saved, stop);
+        var (streamed, shared, unlimited) = (results[0], results[1], results[2]);
+        string Share(StudyPoint point) => stranded.Text(point[stranded]);
+
+        var (lines, text) = (BoundaryChart.WithChoices(study.Version, own, streamed, [stranded]).ToList(), row.Text);
+        if (lines.Count > 0)
+        {
+            lines.Add((new("on a shared link", SharedLinkStyle, []) { Version = study.Version }, shared));
+            text += $" With the three choices, {name} strands {Share(streamed[quoted])}, or {Share(shared[quoted])} on a shared link.";
+        }
+
+        var worst = Enumerable.Range(0, own.Count).MaxBy(at => own[at][stranded] - unlimited[at][stranded]);
+        if (own[worst].At < 1 && own[worst].IsWorseThan(unlimited[worst], stranded))
+        {
+            lines.Add((new("no round limit", _liftedStyle, []) { Version = study.Version }, unlimited));
+            text += $" At {NumberText.Plain(own[worst].At)}, the round limit stops replays that are converging: "
+                + $"it strands {Share(own[worst])}, and the progress check alone {Share(unlimited[worst])}.";
+        }
+
+        if (lines.Count == 0)
+        {
+            return row;
+        }
+
+        var chart = BoundaryChart.Of(stranded, lines) with { Heading = "Not recovered, if changed" };
+        return row with { Text = text, Plotted = [.. row.Plotted, chart], Charts = [.. row.Charts, chart.Over(BoundaryKind.ReplayRate)] };
     }
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>

@@ -9,24 +9,27 @@ internal static class ValueRow
 {
     private const double _headroom = 0.35;
 
+    /// <summary>A mean time is not drawn for a value that strands this many more replicas than the advised one.</summary>
+    private const double _misleadingShare = 0.05;
+
     internal static BoundaryRow Of(LimitStudy study, LimitFinding found, ValueCurve curve)
     {
-        var (gain, price) = (curve.FlawOf(curve.TooLow), curve.FlawOf(curve.TooHigh) ?? Measure.WalKept);
-        var isRetention = found.Limit == V2Limit.Retention;
-        var measures = new[] { isRetention ? Measure.CaughtUp : null, gain ?? Measure.Mean, price }.OfType<Measure>().Distinct().ToList();
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
         { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
-        var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, (look, curve.Points)));
-        var finite = curve.Others.FindAll(move => double.IsFinite(move.Value));
-        return new(
-            found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, plotted.ConvertAll(one => Draw(one, curve)))
+        var measures = MeasuresOf(curve);
+        List<(Series Look, List<StudyPoint> Points)> lines =
+            [(look, curve.Points), .. BoundaryChart.WithChoices(study.Version, curve.Points, curve.WithChoices, measures)];
+        var comparable = lines.ConvertAll(line => (line.Look, line.Points.FindAll(point => !HasMisleadingMean(curve, point))));
+        var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, measure == Measure.Mean ? comparable : lines));
+        var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
+        var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
+        return new(found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
-                + (finite.Count == 0 ? "" : $", after setting {LimitText.Moves(finite)}")
-                + (finite.Count == curve.Others.Count ? "" : ", without the limits that would hide this one")
+                + (others.Count == 0 ? "" : ", with the other limits as advised")
                 + (curve.Own.Min < curve.Own.Max ? ". Dots: the config's range" : ""),
-            Setup = string.Join(' ', curve.Others),
+            Setup = string.Join(' ', others),
         };
     }
 
@@ -35,36 +38,42 @@ internal static class ValueRow
     /// </summary>
     internal static BoundaryRow? OfBudgets(LimitStudy study)
     {
-        var shown = study.Limits.Where(found => found.Limit != V2Limit.Retention && found.Curve is { } curve
-            && (curve.Move is not null || BoundaryRow.KindOf(found.Limit) is not null)).OrderBy(found => found.Curve!.Keeps).Take(3)
-            .ToList();
+        var shown = study.Limits
+            .Where(found => found.Limit != V2Limit.Retention && (found.Curve?.TooLow ?? found.Curve?.TooHigh) is not null)
+            .Where(found => found.Move is not null || BoundaryRow.KindOf(found.Limit) is not null)
+            .OrderBy(found => found.Move is null).Take(3).ToList();
         var rows = shown.ConvertAll(found => Of(study, found, found.Curve!));
-        if (rows.Count < 2 || shown.TrueForAll(found => found.Curve is { TooLow: null, TooHigh: null }))
+        if (rows.Count < 2)
         {
-            return rows.Where((_, at) => shown[at].Curve is not { TooLow: null, TooHigh: null }).FirstOrDefault();
+            return rows.FirstOrDefault();
         }
 
-        var title = shown[0].Curve is { TooLow: not null, TooHigh: null } ? "Limits that are too tight do harm" : rows[0].Title;
-        var caption = shown.Select(found => $"{Instruction(found).TrimEnd('.')} ({LimitText.Reason(found)}).");
-        var joint = shown.Where(found => found.Curve!.Others.Count > 0).Select(found => $"the {found.Limit.Label}").ToList();
-        var charts = rows.Zip(
-            shown, (row, found) => found.Curve!.TooLow is null && found.Curve.TooHigh is not null ? row.Charts[^1] : row.Charts[0]);
-        return new("budgets", title, string.Join(' ', caption), [], [.. charts])
-        {
-            Origin = (shown.Exists(found => found.Limit == V2Limit.Rounds)
-                    ? "A round replays what was written during the one before"
-                    : "The first scenarios")
-                + (joint.Count == 0 ? "" : $". For {DisplayText.Listed(joint)}, other limits are changed too"),
-        };
+        var title = shown[0].Curve is { TooLow: not null } ? "Limits that are too tight do harm" : rows[0].Title;
+        var caption = shown.Select(found => $"{Instruction(found)} {DisplayText.Capital(LimitText.Reason(found))}.");
+        var charts = rows.Zip(shown, (row, found) => found.Curve!.TooLow is null ? row.Charts[^1] : row.Charts[0]);
+        var round = shown.Exists(found => found.Limit == V2Limit.Rounds) ? ". A round replays what was written during the one before" : "";
+        return new("budgets", title, string.Join(' ', caption), [], [.. charts]) { Origin = $"The other limits are as advised{round}" };
     }
 
     /// <summary>Such as "Raise the round limit to 128."</summary>
     internal static string Instruction(LimitFinding found) => LimitText.Advice(found).Split(' ', 2) switch
     {
-        _ when found.Curve!.IsInDoubt => $"There are too few scenarios to choose the {found.Limit.Label}.",
-        [var verb, var value] => $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.Curve.Keeps ? "at " : "")}{value}.",
-        _ => $"Any {found.Limit.Label} in the config will do.",
+        [var verb, var value] => $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.Move is null ? "at " : "")}{value}.",
+        _ => found.Move is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
     };
+
+    private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
+        point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;
+
+    /// <summary>What a higher value buys, and last what it costs. A time never comes without the replicas that it leaves out.</summary>
+    private static List<Measure> MeasuresOf(ValueCurve curve)
+    {
+        var (gain, price) = (curve.FlawOf(curve.TooLow) ?? Measure.Mean, curve.FlawOf(curve.TooHigh) ?? Measure.WalKept);
+        var omitsReplicas = (gain.IsRecoveryTime || price.IsRecoveryTime) && curve.Points.Exists(point => point.Strands);
+        var isRetention = curve.Setting == V2Limit.Retention.Setting;
+        Measure?[] measures = [isRetention ? Measure.CaughtUp : null, gain, omitsReplicas ? Measure.NotRecovered : null, price];
+        return [.. measures.OfType<Measure>().Distinct()];
+    }
 
     /// <summary>The numbers that rule out less and more, as sentences.</summary>
     private static IEnumerable<string> Reasons(ValueCurve curve)
@@ -85,7 +94,7 @@ internal static class ValueRow
     private static string Caption(LimitFinding found, ValueCurve curve) => string.Join(' ', Reasons(curve).Prepend(Instruction(found)));
 
     /// <summary>The values are equally spaced. A dot marks the config's own, and a line the advised one.</summary>
-    private static Chart Draw(BoundaryChart plotted, ValueCurve curve)
+    private static Chart Draw(BoundaryChart plotted, ValueCurve curve, bool isKept)
     {
         string Text(double value) => LimitText.ValueOf(new(curve.Setting, value));
         double PlaceOf(double value) => curve.Points.FindIndex(point => point.At == value) + 0.5;
@@ -96,11 +105,11 @@ internal static class ValueRow
         string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
             : least == most ? $"now {Text(least)}"
             : Text(point.X == PlaceOf(least) ? least : most);
-        List<Series> series =
-            [.. chart.Series.Select(one => one with { Points = [.. one.Points.Select(at => at with { Tooltip = NameOf(at) })] })];
+        Series Dotted(Series line) => line with { Points = [.. line.Points.Select(point => point with { Tooltip = NameOf(point) })] };
+        List<Series> series = [.. chart.Series.Take(1).Select(Dotted), .. chart.Series.Skip(1)];
 
         // A label stands to the right of its dot, on the side that the curve leaves free.
-        List<ChartPoint> points = [.. series.SelectMany(one => one.Points)];
+        List<ChartPoint> points = [.. series.Take(1).SelectMany(one => one.Points)];
         ChartLabel Label(ChartPoint point)
         {
             var (rises, hasRoomBelow) = (points[^1].Y > point.Y, chart.Y.Axis.DrawnAt(point.Y) > 0.12);
@@ -114,12 +123,18 @@ internal static class ValueRow
             return new(point.X, point.Y, point.Tooltip!, anchor) { IsBelow = rises && hasRoomBelow };
         }
 
-        var own = points.Where(point => point.Tooltip is not null && (point.X != advised || curve.IsInDoubt)).Select(Label);
+        var own = points.Where(point => point.Tooltip is not null && point.X != advised).Select(Label);
+        if (plotted.Measure == Measure.Mean.Name && curve.Points.Find(point => HasMisleadingMean(curve, point)) is { } omitted)
+        {
+            var text = $"{Text(omitted.At)} strands {NumberText.Percent(omitted[Measure.NotRecovered])}";
+            own = own.Append(new(0, chart.Y.Axis.Min, text, Anchor.Start));
+        }
+
         var mark = new ChartLabel(
-            advised, chart.Y.Axis.Max, $"{(curve.Keeps ? "keep" : "use")} {Text(curve.Advised.At)}",
+            advised, chart.Y.Axis.Max, $"{(isKept ? "keep" : "use")} {Text(curve.Advised.At)}",
             advised > 0.5 * curve.Points.Count ? Anchor.End : Anchor.Start)
         { IsBelow = true };
-        return curve.IsInDoubt || (curve.Keeps && least < most)
+        return isKept && least < most
             ? chart with { Series = series, Labels = [.. own] }
             : chart with { Series = series, Labels = [.. own, mark], VerticalLines = [(advised, Theme.BandStyle)] };
     }

@@ -53,7 +53,8 @@ internal sealed class CliffFigure : Figure
         static string Solid(string style, string colour) => $".ws path.{style}{{stroke:{colour};stroke-dasharray:none}}\n";
         var retentions = _retentionColours.Select((colour, index) =>
             Solid(RetentionStyle(index), isDark ? Theme.Blend(colour, 65, Palette.Black(isDark)) : colour));
-        return Series.StyleRules(isDark) + string.Concat(retentions) + Solid("stranded-curve", OutcomeColours.NotRecovered(isDark));
+        return Series.StyleRules(isDark) + string.Concat(retentions) + Solid("stranded-curve", OutcomeColours.NotRecovered(isDark))
+            + $".ws path.untimed-curve{{stroke:{Palette.PurpleLine(isDark: true)};stroke-dasharray:4 4}}\n";
     }
 
     private static string RetentionStyle(int index) => FormattableString.Invariant($"retention{index}");
@@ -91,6 +92,12 @@ internal sealed class CliffFigure : Figure
 
     private Series VersionSeries(CliffCurve curve, bool isMain)
     {
+        if (curve.Source.Version.Name == RegionSample.WithoutTimerName)
+        {
+            // It usually lies on V2's curve, so it needs a light colour.
+            return new(LabelOf(curve), 0, CaughtUp(curve)) { Version = ProtocolVersion.V15, Emphasis = "untimed-curve" };
+        }
+
         var style = VersionTheme.IndexOf(curve.Source.Version, _byVersion.Select(other => other.Source.Version));
         return new(LabelOf(curve), style, CaughtUp(curve)) { Version = curve.Source.Version, Emphasis = isMain ? Series.Main : null };
     }

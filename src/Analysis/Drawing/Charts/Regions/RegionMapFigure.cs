@@ -12,7 +12,7 @@ internal sealed class RegionMapFigure : Figure
     /// <summary>The colour goes from rebuilt to caught up in this many steps.</summary>
     private const int _steps = 8;
 
-    private const double _headingPx = 26, _axisPx = 46;
+    private const double _headingPx = 26, _ticksPx = 18, _axisPx = 46;
 
     private readonly RegionMap _map;
     private readonly string _folder;
@@ -26,17 +26,22 @@ internal sealed class RegionMapFigure : Figure
         var rows = (map.Panels.Count + columns - 1) / columns;
         List<LegendItem> legend = [.. LegendItems()];
         var roomPx = frame.HeightPx - TopPx - _axisPx - new Legend([legend], InnerPx).HeightPx;
+
+        // On the page, the reader can hide the last row, so each row needs its own ticks.
+        var isOnPage = frame.HeightPx is null;
         var place = new PanelRows(map.Panels.Count, columns, TopPx - 10, WidthPx)
         {
             LeftPx = 92,
-            GapPx = 18,
+            GapPx = 26,
             AbovePx = _headingPx,
-            BelowPx = frame.IsNarrow ? _axisPx : 0,
-            PlotHeightPx = (roomPx / rows) - _headingPx ?? (rows == 1 ? 220 : 136),
+            BelowPx = isOnPage ? _ticksPx : 0,
+            PlotHeightPx = (roomPx / rows) - _headingPx ?? Math.Clamp(300 / rows, 110, 200),
         };
+        var lastRow = map.Panels.Count - columns;
         var panels = map.Panels.Select((panel, index) => PanelIn(place[index], panel) with
         {
-            HasXLabels = frame.IsNarrow || index + columns >= map.Panels.Count,
+            HasXLabels = isOnPage || index >= lastRow,
+            XTitle = index >= lastRow ? "outage" : "",
             HasYLabels = place.BeginsRow(index),
         });
         Show(panels, place.BottomPx + _axisPx - place.BelowPx, [legend], text.Footer);
@@ -154,7 +159,6 @@ internal sealed class RegionMapFigure : Figure
         {
             Layers = [Draw],
             Versions = panel.Version.Name,
-            XTitle = "outage",
             YTitle = "write rate",
             YTitlePx = 68,
             YTicks = new ChartAxis(_map.Y) { LabelOf = tick => $"{tick.Label}/s" }.TicksAlong(box.Height, isVertical: true),

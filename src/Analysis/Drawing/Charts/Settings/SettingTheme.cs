@@ -13,6 +13,7 @@ internal static class SettingTheme
     internal const string Beaten = "knob-beaten";
     internal const string Edge = "knob-edge";
     internal const string Gap = "knob-gap";
+    internal const string Halo = "knob-halo";
     internal const string Today = "knob-today";
     internal const string Dot = "knob-dot";
     internal const string Nearest = "knob-nearest";
@@ -29,6 +30,7 @@ internal static class SettingTheme
             .ws .{{Beaten}}{fill:{{Theme.OnGround(Palette.Grey, 45, isDark)}}}
             .ws .{{Dot}}{fill:{{ground}};stroke:{{ink}};stroke-width:1.2px}
             .ws .{{Gap}}{fill:none;stroke:{{ground}};stroke-width:1.4px}
+            .ws .{{Halo}}{fill:none;stroke:{{ground}};stroke-width:6px;stroke-linecap:square;pointer-events:none}
             .ws .{{Edge}}{fill:none;stroke:{{efficient}};stroke-width:1.6px}
             .ws .{{Today}},.ws .{{Nearest}}{fill:none;stroke:{{ink}};stroke-width:2.4px}
             .ws .{{Nearest}}{stroke-width:2px;stroke-dasharray:3 2}

@@ -55,7 +55,14 @@ internal static class SettingsMap
 
     internal static void OutlineDefaults(ICanvas canvas, KnobPair pair, PlotArea area, bool hasInstead)
     {
-        void Outline((int X, int Y) setting, string style) => canvas.Outline(area.CellBox(setting.X, setting.Y).Grown(-_insetPx), style);
+        void Outline((int X, int Y) setting, string style)
+        {
+            // Without its halo, the frame would vanish in a black cell.
+            var frame = area.CellBox(setting.X, setting.Y).Grown(-_insetPx);
+            canvas.Outline(frame, SettingTheme.Halo);
+            canvas.Outline(frame, style);
+        }
+
         if (pair.Defaults is { } defaults)
         {
             Outline(defaults.Setting, SettingTheme.Today);

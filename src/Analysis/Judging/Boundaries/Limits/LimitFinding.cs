@@ -33,11 +33,13 @@ internal sealed record LimitFinding(
     /// <summary>Null for a rule, and for a number that is not reached.</summary>
     public ValueCurve? Curve { get; init; }
 
-    public LimitAdvice Advice => Curve switch
+    /// <summary>Its part of the advice; null if it stays.</summary>
+    public Move? Move { get; init; }
+
+    public LimitAdvice Advice => this switch
     {
-        { IsInDoubt: true } => LimitAdvice.TradeOff,
-        { Move: { } move } => move.Value > Curve.Worst!.At ? LimitAdvice.Raise : LimitAdvice.Lower,
-        not null => LimitAdvice.Keep,
+        { Move: not null } => Move.Value < (Curve?.Worst?.At ?? Curve?.Own.Min) ? LimitAdvice.Lower : LimitAdvice.Raise,
+        { Curve: not null } => LimitAdvice.Keep,
         _ when Limit.Setting is not null || With.Scenarios < _leastDecided => LimitAdvice.NotReached,
         _ => Costs.Count == 0 || IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff,
     };
@@ -72,6 +74,7 @@ internal sealed record LimitFinding(
         return new(limit, reader.ReadInt32(), sides[0], sides[1], Measures(), Measures())
         {
             Pairs = reader.ReadAll<TrialPairs>()[0],
+            Move = Move.ReadAll(reader).FirstOrDefault(),
             Curve = reader.ReadBoolean() ? ValueCurve.Read(reader, limit.Setting!) : null,
         };
     }
@@ -83,6 +86,7 @@ internal sealed record LimitFinding(
         writer.WriteEach(Buys, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
         writer.WriteEach(Costs, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
         writer.WriteAll([Pairs]);
+        Move.WriteAll(writer, Move is null ? [] : [Move]);
         writer.Write(Curve is not null);
         Curve?.Write(writer);
     }

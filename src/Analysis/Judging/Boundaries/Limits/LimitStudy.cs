@@ -16,31 +16,37 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 {
     private const string _name = "V2's limits";
     private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000, _sweptPerStudied = 200;
+    private const int _scenariosForDefaults = 500, _scenariosForCure = 2_000, _leastScenariosForCurves = 5_000;
 
     /// <summary>About how many trials the study and its charts take for each of the <see cref="Scenarios"/>.</summary>
-    private const int _trialsPerScenario = 20;
+    private const int _trialsPerScenario = 30;
 
     /// <summary>A number gets a curve if it decides this many scenarios.</summary>
     internal const int LeastDecided = 5;
 
-    /// <summary>Other hardware is advised if this share of the replicas cannot recover with any limits.</summary>
-    private const double _hopelessShare = 0.1;
-
     /// <summary>Empty unless the version has V2's rules.</summary>
     public List<LimitFinding> Limits { get; private init; } = [];
 
-    /// <summary>All the advice. A setting has at most one value in it.</summary>
+    /// <summary>The advice: one set of changes.</summary>
     public List<Move> Moves { get; private init; } = [];
 
-    /// <summary>
-    /// The config as it is, and then with all the advice, on scenarios that had no part in choosing it. Empty without advice.
-    /// </summary>
+    /// <summary>Now, as advised and without limits, on scenarios that had no part in the search. Empty if there was no search.</summary>
     public List<StudyPoint> Confirmed { get; private init; } = [];
+
+    /// <summary>What the search's changes made clearly worse on those scenarios. Unless it is null, no change is advised.</summary>
+    public Measure? Objection { get; private init; }
+
+    /// <summary>The best of the retentions that the config compares; null unless the advice is none of them.</summary>
+    public Move? Pick { get; private init; }
+
+    /// <summary>Null unless even the best case strands replicas.</summary>
+    public StrandingCure? Cure { get; private init; }
 
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
     public List<Move> DecisiveDefaults { get; private init; } = [];
 
-    public bool RecoversMore => Confirmed is [var before, var after] && before.IsWorseThan(after, Measure.NotRecovered);
+    public bool RecoversMore =>
+        Cure?.Moves.Count > 0 || (Confirmed is [var now, var advised, _] && now.IsWorseThan(advised, Measure.NotRecovered));
 
     public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * WantedOf(sweep);
 
@@ -62,135 +68,104 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             : saved.Of(_name, sweep, $"{wanted} {Begin(wanted).Config.Count}", Simulate, reader => Begin(reader.ReadInt32()).Read(reader));
     }
 
-    /// <summary>The advice on a limit's setting, and then the rest of the advice if it needs that.</summary>
-    public List<Move> MovesOf(LimitFinding found) => Moves.Find(move => move.Setting == found.Limit.MovedBy) is not { } own ? []
-        : found.Curve is { Others: [] } ? [own]
-        : [own, .. Moves.Except([own])];
+    /// <summary>The change of a limit's setting, and then the other changes that go with it.</summary>
+    public List<Move> MovesOf(LimitFinding found)
+    {
+        List<Move> moves = found.Limit == V2Limit.Grant && Cure is not null ? [.. Cure.Moves.UnionBy(Moves, move => move.Setting)] : Moves;
+        return moves.Find(move => move.Setting == found.Limit.MovedBy) is { } own ? [own, .. moves.Except([own])] : [];
+    }
 
     private static int WantedOf(SweepConfig sweep) =>
         (int)Math.Clamp(sweep.Count, _fewestScenarios, Math.Clamp(sweep.Count / _sweptPerStudied, _usualScenarios, _mostScenarios));
 
-    /// <summary>A faster replay or a larger device, each only as far as it is needed.</summary>
-    private static List<Move> Hardware(LimitTrials trials, List<Move> lifted)
-    {
-        double Stranded(IEnumerable<Move> moves) =>
-            trials.Run([.. lifted, .. moves], Math.Min(trials.FirstCount, 1_000))[Measure.NotRecovered];
-        IEnumerable<Move> Raises(ParameterDefinition setting) => V2Limit.ValuesOf(setting, trials.Specs)
-            .Where(value => value > trials.Specs.Support(setting).Max).Select(value => new Move(setting, value))
-            .Where(move => trials.Suits([.. lifted, move]));
-        if (Stranded([]) < _hopelessShare)
-        {
-            return [];
-        }
-
-        List<Move> moves = [.. Raises(CatchupRate).TakeLast(1), .. Raises(WalCapacityBytes).TakeLast(1)];
-        var enough = Stranded(moves) + (_hopelessShare / 10);
-        foreach (var setting in moves.ConvertAll(move => move.Setting))
-        {
-            var others = moves.FindAll(move => move.Setting != setting);
-            moves = Raises(setting).Select(List<Move> (move) => [.. others, move]).Prepend(others).First(some => Stranded(some) <= enough);
-        }
-
-        return moves;
-    }
-
-    /// <summary>The limits that are still to be judged can hide this one's gain, so it is also tried with those lifted.</summary>
-    private static ValueCurve? Judge(LimitTrials trials, LimitFinding found, List<Move> advised, List<Move> lifted)
-    {
-        var (limit, isReached) = (found.Limit, found.With.Scenarios >= LeastDecided);
-        if (!isReached && limit != V2Limit.Retention && trials.CountDecided(limit, [.. advised, .. lifted]) < LeastDecided)
-        {
-            return null;
-        }
-
-        var (plain, open) = (trials.CurveOf(limit, [.. advised]), trials.CurveOf(limit, [.. advised, .. lifted]));
-        var curve = open.Move != plain.Move && open.Advised.Beats(plain.Advised) ? open : plain;
-
-        // People may not follow the other advice. So a raise that helps today, and does no harm later, is still advised.
-        if (curve.Keeps && trials.CurveOf(limit, []) is { Move: { } raise } alone && raise.Value > curve.Own.Max && curve.TooHigh is null)
-        {
-            return alone;
-        }
-
-        return isReached || curve.Move is not null || limit != V2Limit.Retention ? curve : null;
-    }
-
-    /// <summary>The curve that gives the same advice with the fewest other changes.</summary>
-    private static ValueCurve Simplest(LimitTrials trials, V2Limit limit, ValueCurve curve, List<Move> advice) =>
-        new List<Move>[] { [], advice.FindAll(move => move.Setting != limit.Setting) }.Select(others => trials.CurveOf(limit, others))
-            .FirstOrDefault(other => other.AgreesWith(curve), curve);
+    private static ParameterSpec Scaled(ParameterSpec spec, double factor) => spec is RelativeSpec multiple
+        ? new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor))
+        : new ConstantSpec(((ConstantSpec)spec).Value * factor);
 
     private LimitStudy Run(Action<double> progress, CancellationToken stop)
     {
-        var (trials, isV2) = (new LimitTrials(Config, Design.Of(Version), Scenarios, stop), Version.Base == ProtocolVersion.V2);
-        var numbers = V2Limit.All.Where(limit => limit.Setting is { } setting && trials.Specs[setting] is not AutoSpec
-            && !IsComparedByVariants(setting)
-            && trials.Specs.Support(setting) is var (least, most) && double.IsFinite(least)
-            && trials.Suits([new(setting, least)]) && trials.Suits([new(setting, most)])).ToList();
-
-        // Endless attempts would hide nothing, and take long.
-        List<Move> lifted =
-            [.. numbers.Except([V2Limit.Attempts]).Select(one => Move.Lifting(one.Setting!)).Where(one => trials.Suits([one]))];
-        if (!isV2 && trials.Run([], trials.FirstCount)[Measure.NotRecovered] < _hopelessShare / 10)
+        var all = new LimitTrials(Config, Design.Of(Version), Scenarios, stop);
+        List<ParameterDefinition> settings =
+            [.. V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]).Select(limit => limit.MovedBy!).Where(CanAdvise)];
+        var trials = all.AffordableWith([.. settings.Select(Move.InBestCase).Where(all.IsRaise)]);
+        if (Version.Base != ProtocolVersion.V2)
         {
-            return this;
+            // Another version gets advice only to save its stranded replicas.
+            var stranded = trials.OnFirst(_leastScenariosForCurves).Simulate([])[Measure.NotRecovered].Value;
+            var rescue = stranded > StrandingCure.AcceptedShare ? Advise(trials, settings) : this;
+            return rescue.RecoversMore ? rescue : this;
         }
 
-        var (moves, limits) = (Hardware(trials, lifted), new List<LimitFinding>());
-        foreach (var limit in isV2 ? V2Limit.All : numbers)
+        var study = Advise(trials, settings);
+        var forCurves = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / 4));
+        List<LimitFinding> limits = [];
+        foreach (var limit in V2Limit.All)
         {
-            progress(limits.Count / (V2Limit.All.Count + 2.0));
-            lifted.RemoveAll(move => move.Setting == limit.Setting);
-            var found = trials.Lift(limit);
-            limits.Add(numbers.Contains(limit) ? found with { Curve = Judge(trials, found, moves, lifted) } : found);
-            moves.AddRange(limits[^1].Curve?.Move is { } move ? [move] : []);
+            progress(0.5 + (0.5 * limits.Count / V2Limit.All.Count));
+            var found = all.Lift(limit) with { Move = study.Moves.Find(move => move.Setting == limit.MovedBy) };
+            var isReached = found.Move is not null || found.With.Scenarios >= LeastDecided;
+            var hasCurve = isReached && limit.Setting is not null && settings.Contains(limit.Setting);
+            limits.Add(hasCurve ? found with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) } : found);
         }
 
-        var study = this with
+        return study with { Limits = limits, DecisiveDefaults = limits[0].Curve is null ? [] : [.. FindDecisiveDefaults(settings, stop)] };
+    }
+
+    private LimitStudy Advise(LimitTrials trials, List<ParameterDefinition> settings)
+    {
+        var search = new LimitSearch(trials, settings);
+        var bestCase = search.FindBestCase();
+        var moves = search.Tighten(bestCase);
+
+        var others = trials.OnOtherScenarios();
+        var objection = LimitCost.Find(others.Simulate(moves), others.Simulate([]), LimitSearch.RetentionAllowance);
+        moves = objection is null ? moves : [];
+        List<StudyPoint> confirmed = [.. new[] { [], moves, bestCase }.Select(row => StudyPoint.Of(others.Simulate(row)))];
+
+        var strands = confirmed[^1][Measure.NotRecovered] > StrandingCure.AcceptedShare;
+        var sizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
+        var needsPick = sizes.Count > 1 && !sizes.Any(size => moves.Contains(new(RetentionBytes, size)));
+        return this with
         {
             Moves = moves,
-            Confirmed = moves.Count == 0
-                ? []
-                : [trials.Run([], trials.FirstCount, Config.Count), trials.Run(moves, trials.FirstCount, Config.Count)],
-        };
-        List<Measure> harms = [Measure.NotRecovered, .. Config.Durability.Modes.Contains(Durability.BestEffort) ? [] : StudyPoint.OfSafety];
-        if (isV2 && study.Confirmed is [var before, var after]
-            && harms.Exists(harm => before.Estimate(harm).Interval.IsBelow(after.Estimate(harm).Interval)))
-        {
-            // Advice that does harm on other scenarios is withdrawn.
-            return this with { Limits = limits.ConvertAll(one => one with { Curve = one.Curve?.Doubted() }) };
-        }
-
-        return !isV2 ? (study.RecoversMore ? study : this) : study with
-        {
-            Limits = limits.ConvertAll(one => one.Curve is null ? one : one with { Curve = Simplest(trials, one.Limit, one.Curve, moves) }),
-            DecisiveDefaults = limits[0].Curve is { } retention ? FindDecisiveDefaults(retention, stop) : [],
+            Confirmed = confirmed,
+            Objection = objection,
+            Pick = needsPick ? search.PickRetention(sizes) : null,
+            Cure = strands ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) : null,
         };
     }
 
-    /// <summary>Then the verdict on the versions already chooses a value.</summary>
-    private bool IsComparedByVariants(ParameterDefinition setting) =>
-        Config.Protocols.OfType<Variant>().Count(one => one.Base == Version.Base && one.Settings.ContainsKey(setting)) > 1;
+    /// <summary>If the config's variants differ in a setting, the verdict on the versions chooses its value.</summary>
+    private bool CanAdvise(ParameterDefinition setting)
+    {
+        var specs = Config.Specs.For(Version);
+        var (least, most) = specs.Support(setting);
+        bool Suits(double value) => Design.Of(Version).With(new Move(setting, value).Change).Suits(Config.Specs);
+        var variants = Config.Protocols.OfType<Variant>().Count(one => one.Base == Version.Base && one.Settings.ContainsKey(setting));
+        return variants <= 1 && specs[setting] is not AutoSpec && double.IsFinite(least) && Suits(least) && Suits(most);
+    }
 
     /// <summary>These three decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.</summary>
-    private List<Move> FindDecisiveDefaults(ValueCurve retention, CancellationToken stop)
+    private IEnumerable<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, CancellationToken stop)
     {
-        var (few, own) = (Config.EndingAt(Math.Min(Scenarios, 1_000)), Design.Of(Version));
-        double Advised(Design design) =>
-            new LimitTrials(few, design, (int)few.Count, stop).CurveOf(V2Limit.Retention, retention.Others).Advised.At;
-        static ParameterSpec Scaled(ParameterSpec spec, double factor) => spec is RelativeSpec multiple
-            ? new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor))
-            : new ConstantSpec(((ConstantSpec)spec).Value * factor);
-        var usual = new Lazy<double>(() => Advised(own));
-        return
-        [
-            .. from factor in new Move[] { new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1) }
-               let setting = factor.Setting
-               where ConfigLock.Write(Config.Specs.For(Version)[setting], setting.Unit) == ConfigLock.Write(setting.Default, setting.Unit)
-               let design = own.With(Change.Tuning("", (setting, Scaled(setting.Default, factor.Value))))
-               where design.Suits(Config.Specs) && Advised(design) != usual.Value
-               select factor,
-        ];
+        Move? AdviseRetention(Design design)
+        {
+            var search = new LimitSearch(new(Config, design, Math.Min(Scenarios, _scenariosForDefaults), stop), settings);
+            return search.Tighten(search.FindBestCase()).Find(move => move.Setting == RetentionBytes);
+        }
+
+        var usual = AdviseRetention(Design.Of(Version));
+        foreach (var (setting, factor) in new Move[] { new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1) })
+        {
+            var own = ConfigLock.Write(Config.Specs.For(Version)[setting], setting.Unit);
+            var design = Design.Of(Version).With(Change.Tuning("", (setting, Scaled(setting.Default, factor))));
+            var isDefault = own == ConfigLock.Write(setting.Default, setting.Unit);
+            var advised = isDefault && design.Suits(Config.Specs) ? AdviseRetention(design) : usual;
+            if (advised != usual)
+            {
+                yield return new(setting, factor);
+            }
+        }
     }
 
     private LimitStudy Read(BinaryReader reader) => this with
@@ -198,7 +173,10 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         Limits = reader.ReadEach(at => LimitFinding.Read(reader, V2Limit.All[at])),
         Moves = Move.ReadAll(reader),
         Confirmed = StudyPoint.ReadAll(reader),
+        Objection = LimitCost.Measures.ElementAtOrDefault(reader.ReadInt32()),
+        Pick = Move.ReadAll(reader).FirstOrDefault(),
         DecisiveDefaults = Move.ReadAll(reader),
+        Cure = reader.ReadBoolean() ? new(Move.ReadAll(reader), reader.ReadDouble(), reader.ReadDouble()) : null,
     };
 
     private void Write(BinaryWriter writer)
@@ -207,6 +185,15 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         writer.WriteEach(Limits, found => found.Write(writer));
         Move.WriteAll(writer, Moves);
         StudyPoint.WriteAll(writer, Confirmed);
+        writer.Write(LimitCost.Measures.IndexOf(Objection!));
+        Move.WriteAll(writer, Pick is null ? [] : [Pick]);
         Move.WriteAll(writer, DecisiveDefaults);
+        writer.Write(Cure is not null);
+        if (Cure is not null)
+        {
+            Move.WriteAll(writer, Cure.Moves);
+            writer.Write(Cure.WithMoves);
+            writer.Write(Cure.WithStreaming);
+        }
     }
 }

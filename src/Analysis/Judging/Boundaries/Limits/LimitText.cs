@@ -12,6 +12,7 @@ internal static class LimitText
     public static string Title(LimitStudy study, LimitFinding found) => found switch
     {
         { Curve: { } curve } => Title(study.Version, curve),
+        { Move: not null, Costs: [] } => $"{Subject(found.Limit)} does harm once the other limits are as advised",
         { Limit.Setting: { } setting } when study.Config.Specs.For(study.Version)[setting] is AutoSpec =>
             $"{Subject(found.Limit)} follows from the WAL device",
         { Limit.Setting: not null, With.Scenarios: >= LimitStudy.LeastDecided } =>
@@ -30,8 +31,8 @@ internal static class LimitText
     /// <summary>Such as "raise to 512".</summary>
     public static string Advice(LimitFinding found) => found switch
     {
-        { Curve.IsInDoubt: true } => "unclear",
-        { Curve: { Move: { } move, Own: var (least, most) } } => $"{(least < most ? "set" : Spelling.Of(found.Advice))} to {ValueOf(move)}",
+        { Move.Value: double.PositiveInfinity } => "remove",
+        { Move: { } move } => $"{(found.Curve?.Own.Min < found.Curve?.Own.Max ? "set" : Spelling.Of(found.Advice))} to {ValueOf(move)}",
         { Curve: { Own: var (least, most) } curve } when least == most => $"keep {ValueOf(new(curve.Setting, least))}",
         { Advice: LimitAdvice.TradeOff } => found.Buys is [] || found.Costs[0].Topic == Topic.Safety ? "does harm" : "trade-off",
         _ => found.Advice == LimitAdvice.Keep ? "keep" : "not reached",
@@ -43,21 +44,31 @@ internal static class LimitText
         if (found.Curve is not { } curve)
         {
             var share = $"{NumberText.Percent((double)found.With.Scenarios / Math.Max(1, found.Studied))} of scenarios";
-            var changes = found.Buys.Take(1).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety).Take(1)
+            var changes = found.Buys.Take(found.Move is null ? 1 : 0).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety)
                 .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without ({share})");
-            return changes.FirstOrDefault("it makes no clear difference");
+            return changes.FirstOrDefault(found.Move is null ? "it makes no clear difference" : "it blocks the gain of the other changes");
         }
 
-        return curve.IsInDoubt ? "too few scenarios to choose a value"
-            : curve.Worst is { } own ? Values(curve, curve.FlawOf(own)!, own, curve.Advised)
-            : curve.FlawOf(curve.TooHigh) is { } price ? Values(curve, price, curve.Advised, curve.TooHigh!)
-            : curve.TooLow is null ? "its value hardly matters" : "a higher value hardly helps";
+        if (found.Move is not null)
+        {
+            return Values(curve, curve.FlawOf(curve.Worst) ?? Measure.Mean, curve.Worst ?? curve.OwnPoints[0], curve.Advised);
+        }
+
+        var flawed = curve.TooHigh ?? curve.TooLow;
+        return flawed is null ? "its value hardly matters" : Values(curve, curve.FlawOf(flawed)!, curve.Advised, flawed);
     }
 
-    /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128".</summary>
-    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points) => $"{Noun(measure)}: "
-        + string.Join(
-            ", ", points.Distinct().Select(point => $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}"));
+    /// <summary>Such as "not recovered: 5.0 % at 32, 4.1 % at 128". A time comes with the share that it leaves out.</summary>
+    public static string Values(ValueCurve curve, Measure measure, params IEnumerable<StudyPoint> points)
+    {
+        string Text(StudyPoint point)
+        {
+            var text = $"{measure.Text(point[measure])} at {ValueOf(new(curve.Setting, point.At))}";
+            return measure == Measure.Mean && point.Strands ? $"{text} ({NumberText.Percent(point[Measure.NotRecovered])} stranded)" : text;
+        }
+
+        return $"{Noun(measure)}: {string.Join(", ", points.Distinct().Select(Text))}";
+    }
 
     /// <summary>What a rule does in the scenarios that it decides.</summary>
     public static string Evidence(LimitFinding found)
@@ -69,30 +80,16 @@ internal static class LimitText
             + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them; {byBursts} would recover without bursts." : "");
     }
 
-    /// <summary>A line for the answer, if the advice saves one replica in twenty.</summary>
-    public static IEnumerable<string> Urgent(LimitStudy study)
+    /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
+    public static string Instruction(List<Move> moves)
     {
-        if (study.Confirmed is [var before, var after] && before[Measure.NotRecovered] - after[Measure.NotRecovered] >= 0.05)
-        {
-            var recovered = NumberText.Percent(1 - after[Measure.NotRecovered]);
-            yield return $"Set {Moves(study.Moves)}: {study.Version.Label} then recovers {recovered}.";
-        }
+        static string Name(Move move) => move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
+        var byEnd = moves.ToLookup(move => double.IsFinite(move.Value));
+        var parts = byEnd.OrderBy(same => !same.Key).Select(same => same.Key
+            ? $"set {DisplayText.Listed(same.Select(move => $"the {Name(move)} to {ValueOf(move)}"))}"
+            : $"remove {DisplayText.Listed(same.Select(move => $"the {Name(move)}"))}");
+        return string.Join(", and ", parts);
     }
-
-    /// <summary>All the advice, and its simulated result; nothing if there is none.</summary>
-    public static IEnumerable<string> Summary(LimitStudy? study)
-    {
-        if (study?.Confirmed is [var before, var after])
-        {
-            var differing = StudyPoint.Criteria
-                .Where(one => before.IsWorseThan(after, one) || after.IsWorseThan(before, one)).DefaultIfEmpty(Measure.Mean);
-            yield return $"For {study.Version.Label}, set {Moves(study.Moves)}. "
-                + $"The effect on {NumberText.Counted(after.Scenarios, "other scenario")}: {Changes(before, after, differing)}.";
-        }
-    }
-
-    public static string Moves(IEnumerable<Move> moves) =>
-        DisplayText.Listed(moves.Select(move => $"the {SettingNames.Of(move.Setting)} to {ValueOf(move)}"));
 
     public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
         : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)
@@ -107,6 +104,7 @@ internal static class LimitText
 
     /// <summary>The same after a verb.</summary>
     public static string Amount(Measure measure) => measure == Measure.Blocked ? "the time that writes are blocked"
+        : measure == Measure.HeldBack ? "the writes held back"
         : measure == Measure.WalKept ? "the WAL"
         : measure == Measure.NotRecovered ? "the share not recovered"
         : measure.Statistic is null ? $"the share with \"{measure.Heading}\"" : $"the {Noun(measure)}";
@@ -120,12 +118,14 @@ internal static class LimitText
         var (first, last) = (curve.Points[0], curve.Points[^1]);
         var isPlain = curve.Setting == VolumeParameters.RetentionBytes && (above ?? Measure.WalKept) == Measure.WalKept
             && first[Measure.CaughtUp] > last[Measure.CaughtUp] + 0.05 && last.IsWorseThan(curve.Advised, Measure.WalKept);
-        return curve.IsInDoubt ? $"It is unclear which {name} is best"
-            : isPlain ? "More retention buys catch-ups, and costs disk space"
-            : above is not null && (below is null || curve.OwnPoints.Contains(curve.TooHigh!))
-                ? $"If the {name} is too high, {version.Label} {above.More}"
-            : below is not null ? $"If the {name} is too low, {version.Label} {below.More}"
-            : $"The exact {name} hardly matters";
+        var isTooHigh = above is not null && (below is null || (curve.Worst?.At > curve.Value));
+        return (isPlain, isTooHigh, below) switch
+        {
+            (true, _, _) => "More retention buys catch-ups, and costs disk space",
+            (_, true, _) => $"If the {name} is too high, {version.Label} {above!.More}",
+            (_, _, not null) => $"If the {name} is too low, {version.Label} {below.More}",
+            _ => $"The exact {name} hardly matters",
+        };
     }
 
     private static bool IsHarmedByBursts(LimitFinding found) =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -7,62 +8,81 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
 
-/// <summary>Runs the experiments of a <see cref="LimitStudy"/> on a config's first scenarios. One thread at a time may use it.</summary>
-/// <param name="config">Its count is the most scenarios that a curve in doubt may use.</param>
-/// <param name="own">The design as the config has it.</param>
-/// <param name="scenarios">How many a limit is lifted in.</param>
-/// <param name="stop">Cancels the trials.</param>
+/// <summary>Runs the experiments of a <see cref="LimitStudy"/>: a config's own design with changes, on consecutive scenarios.</summary>
 internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios, CancellationToken stop)
 {
     /// <summary>Without a limit, a trial can take a hundred times the events. An experiment stops growing at this many.</summary>
     private readonly long _mostEvents = Math.Max(WorkBudget.Events / 10, 500L * scenarios);
 
-    private readonly Dictionary<(ParameterDefinition, Design), ValueCurve> _curves = [];
+    private readonly ConcurrentDictionary<Design, TrialSample> _samples = [];
     private readonly Dictionary<Design, List<ulong>> _causesSeen = [];
 
     public SpaceSpecs Specs { get; } = config.Specs.With(own.Settings);
 
-    /// <summary>How many scenarios a curve starts with.</summary>
-    public int FirstCount { get; } = Math.Min(scenarios, Math.Max(5_000, scenarios / 4));
+    private long First { get; init; }
 
-    public bool Suits(IEnumerable<Move> moves) => With(moves).Suits(config.Specs);
+    public LimitTrials OnFirst(int count) => new(config, own, Math.Min(count, scenarios), stop);
 
-    public StudyPoint Run(IEnumerable<Move> moves, int count, long first = 0) =>
-        StudyPoint.Of(StudyPoint.NewSample(count).Fill(TrialsOf(With(moves)), first));
+    public LimitTrials OnOtherScenarios() => new(config, own, scenarios, stop) { First = config.Count };
+
+    /// <summary>Fewer scenarios, if these moves make trials very long. A twentieth of the scenarios shows that.</summary>
+    public LimitTrials AffordableWith(List<Move> moves)
+    {
+        const int ScenariosPerProbe = 20;
+        var (trials, probes) = (TrialsOf(With(moves)), 0);
+        for (var events = 0L; ScenariosPerProbe * probes < scenarios && ScenariosPerProbe * events < _mostEvents; probes++)
+        {
+            events += trials.Run(probes).Result.Events;
+        }
+
+        return OnFirst(ScenariosPerProbe * probes);
+    }
+
+    public bool Suits(List<Move> moves) => With(moves).Suits(config.Specs);
+
+    public bool IsRaise(Move move) => move.Value > Specs.Support(move.Setting).Min && Suits([move]);
+
+    public List<double> ValuesOf(ParameterDefinition setting) =>
+        V2Limit.ValuesOf(setting, Specs).FindAll(value => Suits([new(setting, value)]));
+
+    /// <summary>Each design is simulated only once. Several threads may call this.</summary>
+    public TrialSample Simulate(List<Move> moves) =>
+        _samples.GetOrAdd(With(moves), design => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(TrialsOf(design), First));
 
     /// <summary>The design with a limit and without it, in the scenarios that it decides.</summary>
     public LimitFinding Lift(V2Limit limit)
     {
         var design = own.With(limit.Setup);
-        var (cases, studied) = Decided(limit, design, scenarios);
+        var (cases, studied) = Decided(limit, design);
         TrialSample SampleOf(Design side) =>
             cases.Count == 0 ? StudyPoint.NewSample(0) : StudyPoint.NewSample(cases.Count).Fill(TrialsOf(side), cases);
         var (with, without) = (SampleOf(design), SampleOf(design.With(limit.Lift)));
         return LimitFinding.Of(limit, studied, with, without) with { Pairs = cases.Count == 0 ? default : Pair(limit, design, cases) };
     }
 
-    public int CountDecided(V2Limit limit, IEnumerable<Move> others) => Decided(limit, With(others), FirstCount).Cases.Count;
-
-    /// <summary>While the advice is in doubt, it starts again with four times the scenarios.</summary>
-    public ValueCurve CurveOf(V2Limit limit, List<Move> others)
+    public List<TrialSample> SimulateValues(V2Limit limit, List<double> values, IEnumerable<Change> others)
     {
-        var (setting, design) = (limit.Setting!, With(others));
-        if (!_curves.TryGetValue((setting, design), out var curve))
+        var trials = values.ConvertAll(value => TrialsOf(own.With([.. others, new Move(limit.Setting!, value).Change])));
+        var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, skipsBestEffort: true));
+
+        // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
+        var canReuse = limit != V2Limit.Retention
+            && !ParameterSpace.All.Any(one => (Specs[one] as RelativeSpec)?.BaseParameter == limit.Setting);
+        for (var scenario = 0; scenario < scenarios; scenario++)
         {
-            var specs = config.Specs.With(design.Settings);
-            var (least, most) = specs.Support(setting);
-            var values = V2Limit.ValuesOf(setting, specs)
-                .FindAll(value => value == least || value == most || Suits([.. others, new(setting, value)]));
-            for (var count = FirstCount; curve is null; count = (int)Math.Min(config.Count, 4L * count))
+            ref readonly var trial = ref trials[0].Run(scenario);
+            for (var at = 0; at < values.Count; at++)
             {
-                var (samples, events) = SamplesOf(limit, design, values, count);
-                var found = ValueCurve.Of(setting, (least, most), others, values, samples);
-                curve = found.IsInDoubt && count < config.Count && events < _mostEvents ? null : found;
+                if (at > 0 && (!canReuse || limit.IsAmong(trial.CausesSeen)))
+                {
+                    trial = ref trials[at].Run(scenario);
+                }
+
+                samples[at].Add(in trial);
             }
         }
 
-        _curves[(setting, design)] = curve;
-        return curve;
+        return samples;
     }
 
     /// <summary>The decisions in a trial.</summary>
@@ -72,39 +92,13 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
 
     private VersionTrials TrialsOf(Design design) => new(config, design.AsVariant(), stop);
 
-    private (List<TrialSample> Samples, long Events) SamplesOf(V2Limit limit, Design design, List<double> values, int count)
-    {
-        var trials = values.ConvertAll(value => TrialsOf(design.With(new Move(limit.Setting!, value).Change)));
-        var (samples, events) = (values.ConvertAll(_ => StudyPoint.NewSample(count, skipsBestEffort: true)), 0L);
-
-        // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
-        var canReuse = limit != V2Limit.Retention
-            && !ParameterSpace.All.Any(one => (Specs[one] as RelativeSpec)?.BaseParameter == limit.Setting);
-        for (var scenario = 0; scenario < count; scenario++)
-        {
-            ref readonly var trial = ref trials[0].Run(scenario);
-            for (var at = 0; at < values.Count; at++)
-            {
-                if (at > 0 && (!canReuse || limit.IsAmong(trial.CausesSeen)))
-                {
-                    trial = ref trials[at].Run(scenario);
-                    events += trial.Result.Events;
-                }
-
-                samples[at].Add(in trial);
-            }
-        }
-
-        return (samples, events);
-    }
-
-    private (List<long> Cases, int Studied) Decided(V2Limit limit, Design design, int most)
+    private (List<long> Cases, int Studied) Decided(V2Limit limit, Design design)
     {
         var lifted = design.With(limit.Lift);
         var isUnset = limit.Setting is { } setting && (Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min));
         if (isUnset || !design.Suits(config.Specs) || !lifted.Suits(config.Specs))
         {
-            return ([], most);
+            return ([], scenarios);
         }
 
         // Only the side that blocks writes notes a full device.
@@ -112,7 +106,7 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
         var (watched, watcher) = limit == V2Limit.FullDevice ? (lifted, without) : (design, with);
         _causesSeen.TryAdd(watched, []);
         var (seen, cases, scenario) = (_causesSeen[watched], new List<long>(), 0);
-        for (var events = 0L; scenario < most && events < _mostEvents * (cases.Count < Sample.Least ? 10 : 1); scenario++)
+        for (var events = 0L; scenario < scenarios && events < _mostEvents * (cases.Count < Sample.Least ? 10 : 1); scenario++)
         {
             if (scenario == seen.Count)
             {
@@ -123,7 +117,8 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
             {
                 ref readonly var free = ref without.Run(scenario).Result;
                 events += 3L * free.Events;
-                if (CourseOf(in free) != CourseOf(in with.Run(scenario).Result))
+                ref readonly var limited = ref with.Run(scenario).Result;
+                if (CourseOf(in free) != CourseOf(in limited))
                 {
                     cases.Add(scenario);
                 }
@@ -144,7 +139,8 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
             if (free.Ended == Ending.Completed && limited.Ended != Ending.Completed)
             {
                 stranded++;
-                byBursts += calm.Run(scenario).Result.Ended == Ending.Completed ? 1 : 0;
+                var withoutBursts = calm.Run(scenario).Result;
+                byBursts += withoutBursts.Ended == Ending.Completed ? 1 : 0;
             }
             else if (free is { Ended: Ending.Completed, WorstRecoveryS: > 0 } && limited.WorstRecoveryS > 0)
             {

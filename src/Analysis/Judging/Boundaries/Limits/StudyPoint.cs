@@ -7,25 +7,28 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>The results of a <see cref="TrialSample"/>, small enough to save. <c>At</c> is a setting's value, or a ratio.</summary>
 internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 {
-    /// <summary>A measure is about as good as another up to this share more, plus its <see cref="LeastGap"/>.</summary>
+    /// <summary>A measure is about as good as another up to this share more, plus its <see cref="FloorOf"/>.</summary>
     private const double _margin = 0.15;
 
     public static List<Measure> OfSafety { get; } = [.. Measure.OfTrials.Where(one => one.Topic == Topic.Safety)];
 
-    /// <summary>What advice goes by, the most important first.</summary>
-    public static List<Measure> Criteria { get; } =
-        [.. OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail, Measure.WalKept, Measure.CaughtUp];
+    /// <summary>The most important first.</summary>
+    public static List<Measure> Measures { get; } =
+    [
+        .. OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail, Measure.WalKept, Measure.CaughtUp, Measure.Sent,
+        Measure.WithoutWrites, Measure.HeldBack,
+    ];
 
-    public static List<Measure> Measures { get; } = [.. Criteria, Measure.Sent, Measure.WithoutWrites];
+    /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
+    public bool Strands => this[Measure.NotRecovered] > FloorOf(Measure.NotRecovered);
 
     public double this[Measure measure] => Estimate(measure).Value;
 
-    public static TrialSample NewSample(int scenarios, bool skipsBestEffort = false) => new(scenarios, skipsBestEffort, Measure.Sent);
+    public static TrialSample NewSample(int scenarios, bool skipsBestEffort = false) =>
+        new(scenarios, skipsBestEffort, Measure.Sent, Measure.HeldBack);
 
     public static StudyPoint Of(TrialSample sample, double at = 0) =>
         new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);
-
-    public static double MarginOf(Measure measure, double best) => (_margin * best) + LeastGap(measure);
 
     public static List<StudyPoint> ReadAll(BinaryReader reader) =>
         reader.ReadEach(_ => new StudyPoint(reader.ReadDouble(), reader.ReadInt32(), reader.ReadAll<Measured>()));
@@ -41,13 +44,10 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 
     /// <summary>A time of "never" is left to the share that does not recover.</summary>
     public bool IsWorseThan(StudyPoint other, Measure measure) =>
-        double.IsFinite(this[measure]) && this[measure] - other[measure] > MarginOf(measure, other[measure]);
+        double.IsFinite(this[measure]) && this[measure] - other[measure] > (_margin * other[measure]) + FloorOf(measure);
 
-    /// <summary>Whether it is better in the first of the criteria in which they differ.</summary>
-    public bool Beats(StudyPoint other) =>
-        Criteria.Find(one => IsWorseThan(other, one) || other.IsWorseThan(this, one)) is { } first && this[first] < other[first];
-
-    private static double LeastGap(Measure measure) => measure.Topic switch
+    /// <summary>A smaller difference never matters: 1 GiB, 0.1 percentage points, or 2 s.</summary>
+    public static double FloorOf(Measure measure) => measure.Topic switch
     {
         Topic.Safety => 0,
         Topic.Wal => 1 << 30,

@@ -14,6 +14,9 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Causes">A trial that saw none of these has not met it.</param>
 internal sealed record V2Limit(string Name, string Label, Change Lift, params Cause[] Causes)
 {
+    /// <summary>A retention leaves the rest of the device to the writes during a recovery.</summary>
+    private const double _mostOfDevice = 7.0 / 8;
+
     private static readonly ConstantSpec _none = new(double.PositiveInfinity);
 
     private readonly ulong _causes = Causes.Aggregate(0UL, (set, cause) => set | (1UL << (int)cause));
@@ -24,8 +27,6 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     public static V2Limit Rounds { get; } = Of(MaxRounds, Cause.BudgetRounds);
 
     public static V2Limit Expiry { get; } = Of(ReservationTtl, Cause.ReservationExpired);
-
-    public static V2Limit Attempts { get; } = Of(RebuildAttempts, Cause.RebuildAttempts);
 
     /// <summary>The round limit would take over at once, so neither side has one.</summary>
     public static V2Limit Progress { get; } =
@@ -50,7 +51,7 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
         Retention, Rounds, Progress, Expiry, Grant, FullDevice, Of(ReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked),
         Of(MaxCatchupTime, Cause.BudgetTime), Of(MaxCatchupEntries, Cause.BudgetEntries), Of(MaxSessions, Cause.BudgetSessions),
         Of(RebuildReservationTtl, Cause.ReservationExpired),
-        Of(RebuildReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked), Attempts,
+        Of(RebuildReservationBytes, Cause.ReservationRefused, Cause.ReservationRevoked), Of(RebuildAttempts, Cause.RebuildAttempts),
     ];
 
     /// <summary>Null for a rule.</summary>
@@ -59,29 +60,35 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>What both sides of the comparison get, so that they differ only in this limit.</summary>
     public Change Setup { get; private init; } = Change.Tuning("");
 
-    public ParameterDefinition? MovedBy => this == Grant ? WalCapacityBytes : Setting;
+    public ParameterDefinition? MovedBy => this == Grant ? WalCapacityBytes : ParameterSpace.Find(Name);
 
     public bool IsAmong(ulong causesSeen) => (causesSeen & _causes) != 0;
 
-    /// <summary>The values on a setting's curve, in ascending order: round ones, and the config's own.</summary>
+    /// <summary>The few values that a config lists for a setting; none if it has one value, a range or a long list.</summary>
+    public static IReadOnlyList<double> ChoicesOf(ParameterDefinition setting, SpaceSpecs specs) =>
+        specs[setting] is ChoiceSpec { Values.Count: <= 8 } choice ? choice.Values : [];
+
+    /// <summary>The values to try for a setting, in ascending order: round ones, and the config's own.</summary>
     public static List<double> ValuesOf(ParameterDefinition setting, SpaceSpecs specs)
     {
         var ((least, most), deviceBytes) = (specs.Support(setting), specs.Support(WalCapacityBytes).Max);
         var sizes = Enumerable.Range(0, 16).Select(step => Math.ScaleB(64 * KiB, 2 * step));
+        var unit = deviceBytes >= 16 * GiB ? GiB : MiB;
+        var largest = unit * Math.Floor(_mostOfDevice * deviceBytes / unit);
         IEnumerable<double> round = setting.Unit switch
         {
-            UnitKind.Size when setting == WalCapacityBytes => sizes.Where(size => size > most),
-            UnitKind.Size => sizes.Where(size => size <= deviceBytes && size >= Math.Min(64 * MiB, deviceBytes / 4096)),
+            UnitKind.Size when setting == WalCapacityBytes => sizes.SelectMany(size => new[] { size, 1.5 * size, 2 * size, 3 * size }),
+            UnitKind.Size => sizes.Where(size => size < largest && size >= Math.Min(64 * MiB, deviceBytes / 4096)).Append(largest),
             UnitKind.EntryRate =>
-                new[] { 1.5, 2, 4 }.Select(times => OneCluster.Rounded(times * specs.Support(WriteRate).Max, setting.Unit))
-                .Where(rate => rate > most),
+                new[] { 1.5, 2, 4, 10, 30 }.Select(times => OneCluster.Rounded(times * specs.Support(WriteRate).Max, setting.Unit)),
             UnitKind.Duration => [15, 60, 300, 900, Hour, 4 * Hour, Day, 7 * Day],
             _ when setting == MaxRounds => [4, 10, 32, 128, 512, 2048, 8192],
             _ when setting == MaxCatchupEntries => [1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10],
+            _ when setting == NoProgressRounds => [],
             _ => [1, 2, 4, 10, 32, 100],
         };
-        double[] own = specs[setting] is ChoiceSpec { Values.Count: <= 8 } choice ? [least, most, .. choice.Values] : [least, most];
-        return [.. round.Where(value => own.All(one => value >= 1.4 * one || one >= 1.4 * value)).Union(own).Order()];
+        var valid = round.Where(value => value >= setting.Min && value <= setting.Max);
+        return [.. valid.Union([least, most, .. ChoicesOf(setting, specs)]).Order()];
     }
 
     private static V2Limit Of(ParameterDefinition setting, params Cause[] causes) =>
@@ -92,6 +99,10 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
 internal sealed record Move(ParameterDefinition Setting, double Value)
 {
     public Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
+
+    /// <summary>Endless rebuild attempts would take long and rarely help, so the best case has only the usual number.</summary>
+    public static Move InBestCase(ParameterDefinition setting) =>
+        setting == RebuildAttempts ? new(setting, ((ConstantSpec)setting.Default).Value) : Lifting(setting);
 
     public static Move Lifting(ParameterDefinition setting) => new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
 

@@ -9,6 +9,7 @@ namespace WalSweep.Tests.Analysis.Boundaries;
 public sealed class ChartPointTests
 {
     private const int _count = 10_000;
+    private const string _choices = "rebuild_tail=streamed rebuild_target=beside promotion=established";
 
     private static readonly string[] _inputs =
     [
@@ -33,7 +34,7 @@ public sealed class ChartPointTests
         var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
         string[] numbers = ["retention_bytes", "max_rounds", "reservation_ttl"], overRatios = ["chase", .. _lifts.Keys];
         Assert.All([.. numbers, .. overRatios, "replay_or_copy"], name => Assert.NotEmpty(charts[name]));
-        Assert.All(numbers, name => CheckValues([.. charts[name]]));
+        Assert.All(numbers.SelectMany(name => charts[name].GroupBy(point => point["line"])), line => CheckValues([.. line]));
         Assert.All(overRatios, name => CheckRanges([.. charts[name]]));
         CheckChoices([.. charts["replay_or_copy"]]);
     }
@@ -44,6 +45,7 @@ public sealed class ChartPointTests
         "losses" => Math.Sign(row.Number("lost_entries")),
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
+        "held_back_share" => row.Number("blocked_s") / row.Number("end_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
     };
 
@@ -52,7 +54,7 @@ public sealed class ChartPointTests
         using var folder = new TemporaryFolder();
         TestCli.Expect(
             ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
-        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
+        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes", "end_s"];
         return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
     }
 
@@ -67,7 +69,8 @@ public sealed class ChartPointTests
     private static void CheckValues(List<Row> points)
     {
         var setting = ParameterSpace.Find(points[0]["chart"])!;
-        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}";
+        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}"
+            + (point["line"] == ThreeChoices.Label ? $" {_choices}" : "");
         var rows = Run(points.Select(DesignOf));
         foreach (var point in points)
         {
@@ -82,6 +85,9 @@ public sealed class ChartPointTests
         {
             "without it" or "block writes" => $"{point["changes"]} {_lifts[point["chart"]]}",
             "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
+            ThreeChoices.Label => $"{point["changes"]} {_choices}",
+            "on a shared link" => $"{_choices} rebuild_tail=shared",
+            "no round limit" => "max_rounds=none",
             var version => version,
         };
         double RatioOf(Row row)

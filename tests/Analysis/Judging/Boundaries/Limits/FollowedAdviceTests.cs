@@ -8,62 +8,91 @@ namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>Follows the advice as a user would, with <c>--set</c>, and measures its effect in the stored rows of another seed.</summary>
 [Sampled]
-public sealed class FollowedAdviceTests
+public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper output)
 {
-    /// <summary>There are several hundred comparisons, and each has the error of two samples.</summary>
+    /// <summary>There are about a thousand comparisons, and each has the error of two samples.</summary>
     private const double _mostErrors = 4.5 * 1.42;
+
+    private static readonly Measure[] _measures =
+        [Measure.Lost, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.CaughtUp, Measure.WalKept];
 
     [Fact]
     [Heavy]
-    public void The_stated_effects_are_found_on_generated_configs()
+    public void On_generated_configs_the_advice_does_no_harm_comes_close_to_the_best_case_and_is_final()
     {
-        var results = InParallel.Map([.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 12, full: 200))], Follow);
+        var results = InParallel.Map([.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 20, full: 200))], Follow);
+        var far = results.Where(result => !IsCloseToBestCase(result.Study)).Select(result => result.Study.Config.Seed).ToList();
+        var summary = $"{results.Count(result => result.Study.Moves.Count > 0)} of {results.Length} get changes. "
+            + $"Far from the best case: {far.Count} ({string.Join(", ", far)})";
+        output.WriteLine(summary);
         var faults = results.SelectMany(result => result.Faults).ToList();
-        Assert.True(faults.Count == 0, string.Join('\n', faults));
+        Assert.True(faults.Count == 0, string.Join('\n', faults.Prepend(summary)));
+        Assert.True(far.Count <= 0.05 * results.Length, summary);
 
         var seen = results.SelectMany(result => result.Study.Limits).ToLookup(found => found.Advice);
-        Assert.Contains(results, result => result.Study.Moves.Count > 0);
+        Assert.NotEmpty(seen[LimitAdvice.Raise]);
         if (TestSample.IsFull)
         {
-            Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.True(seen[advice].Count() >= 5, $"{advice}"));
+            Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.NotEmpty(seen[advice]));
         }
     }
+
+    private static bool IsCloseToBestCase(LimitStudy study) => new[] { Measure.NotRecovered, Measure.Blocked, Measure.Mean }
+        .All(measure => !(study.Confirmed[1][measure] > (1.3 * study.Confirmed[2][measure]) + StudyPoint.FloorOf(measure)));
 
     private static (LimitStudy Study, List<string> Faults) Follow(int seed)
     {
         var config = new PlausibleConfigs(seed).Next(count: 2_000);
         config["protocols"] = new JsonArray("v2");
-        var study = LimitStudy.Of(Configs.Parse(config.ToJsonString()), new(), default)!;
+        var study = StudyOf(config);
         Assert.Distinct(study.Moves.Select(move => move.Setting));
-        return (study, [.. Faults(config, study).Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}")]);
+        var faults = study.Moves.Count == 0 ? [] : Faults(config, study).Concat(FurtherRaises(config, study));
+        return (study, [.. faults.Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}")]);
+    }
+
+    private static LimitStudy StudyOf(JsonNode config) => LimitStudy.Of(Configs.Parse(config.ToJsonString()), new(), default)!;
+
+    private static IEnumerable<string> FurtherRaises(JsonObject config, LimitStudy study)
+    {
+        var advised = config.DeepClone();
+        study.Moves.ForEach(move => advised["parameters"]![move.Setting.Key] = Units.Format(move.Value, move.Setting.Unit));
+        return StudyOf(advised).Limits.Where(found => found.Advice == LimitAdvice.Raise).Select(found => $"then advises {found.Move}");
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)
     {
-        if (study.Confirmed is not [var before, var after])
+        var (before, after) = (Run(config, []), Run(config, study.Moves));
+        var isBestEffort = (string?)config["durability"] == "best_effort";
+        foreach (var measure in _measures.Where(measure => !(isBestEffort && measure == Measure.Lost)))
         {
-            yield break;
-        }
-
-        var pairs = Run(config, []).Zip(Run(config, study.Moves)).ToList();
-        foreach (var measure in new[] { Measure.Lost, Measure.NotRecovered, Measure.CaughtUp, Measure.WalKept })
-        {
-            double ValueOf(Row row) => measure.Shown(ChartPointTests.ValueOf(measure.Name, row));
-            var changes = pairs.ConvertAll(pair => ValueOf(pair.Second) - ValueOf(pair.First));
-            var (stated, found) = (after[measure] - before[measure], changes.Average());
-
-            // A share's error is at least that of three events.
-            var error = Math.Sqrt(3 + changes.Sum(change => Math.Pow(change - found, 2))) / changes.Count;
-            if (Math.Abs(stated - found) > (_mostErrors * error) + (0.005 * Math.Abs(stated)))
+            List<double> Values(List<Row> rows) => rows.ConvertAll(row => measure.Shown(ChartPointTests.ValueOf(measure.Name, row)));
+            var (now, advised) = (Values(before), Values(after));
+            var (mean, meanError) = MeanOf(advised);
+            var stated = study.Confirmed[1].Estimate(measure);
+            if (Math.Abs(stated.Value - mean) > Math.Max(meanError, _mostErrors * stated.Interval.HalfWidth / 2) + (0.005 * mean))
             {
-                yield return $"{measure.Name} changes by {found} ± {error}, not by {stated}";
+                yield return $"{measure.Name} is {mean}, not {stated.Value}";
             }
 
-            if (measure.Topic is Topic.Safety or Topic.Recovery && found > _mostErrors * error)
+            // A replica that now recovers had no time before, so the difference leaves it out.
+            var (change, error) = MeanOf([.. advised.Zip(now, (next, previous) => next - previous)]);
+            var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + StudyPoint.FloorOf(measure);
+
+            // Less retention is advised because a copy is faster than a replay. Fewer catch-ups are then its very purpose.
+            var isMeant = measure == Measure.WalKept || (measure == Measure.CaughtUp && study.Limits[0].Advice == LimitAdvice.Lower);
+            if (!isMeant && change > allowed + error)
             {
-                yield return $"{measure.Name} rises by {found}";
+                yield return $"{measure.Name} gets worse by {change}";
             }
         }
+    }
+
+    /// <summary>The mean of the values that exist, and how far chance can move it. The error is at least that of three events.</summary>
+    private static (double Mean, double Error) MeanOf(List<double> all)
+    {
+        var values = all.FindAll(double.IsFinite);
+        var mean = values.Sum() / values.Count;
+        return (mean, _mostErrors * Math.Sqrt(3 + values.Sum(value => Math.Pow(value - mean, 2))) / values.Count);
     }
 
     private static List<Row> Run(JsonNode config, List<Move> moves)

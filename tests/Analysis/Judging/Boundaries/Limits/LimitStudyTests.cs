@@ -3,7 +3,7 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
-public sealed class LimitStudyTests
+public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     public static TheoryData<string> Limits => [.. V2Limit.All.Select(limit => limit.Name)];
 
@@ -99,7 +99,7 @@ public sealed class LimitStudyTests
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
         var findings = new Reports.SimulatedFindings(ConfigOf(""" "replicas": 2 """, Range), 100).Findings;
-        MessageAssert.Names(LimitTable.Brief(findings)!.Rows[1].Cells[^1].Text, "catchup_rate");
+        MessageAssert.Names(LimitAnswer.For(findings.Limits)!.Sentences().Last(), "catchup_rate");
         Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
@@ -108,24 +108,52 @@ public sealed class LimitStudyTests
     public void A_device_that_hides_a_limit_grows_with_it()
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
-        Assert.Equal("wal_capacity_bytes=64GiB max_rounds=128", Advice(study));
-        Assert.Equal([1, 0], study.Confirmed.Select(side => side[Measure.NotRecovered]));
+        Assert.Equal("wal_capacity_bytes=48GiB max_rounds=128", string.Join(' ', study.Cure!.Moves));
+        Assert.Equal((1, 0, 0), (study.Confirmed[2][Measure.NotRecovered], study.Cure.WithMoves, study.Cure.WithStreaming));
     }
 
-    /// <summary>One outage in 600 needs a replay of 2.5 h, so 2,000 scenarios have about three of them.</summary>
+    /// <summary>A burst outruns the replay for 20 min. Each of three limits would end that replay, and a copy takes hours.</summary>
     [Fact]
-    public void A_limit_in_doubt_gets_more_scenarios_or_no_advice()
+    [Heavy]
+    public void Limits_that_hide_each_other_are_all_raised()
     {
-        static ValueCurve CurveWith(int most)
-        {
-            var config = ConfigOf(
-                """ "retention_bytes": "256GiB", "wal_capacity_bytes": "1TiB", "volume_bytes": "4TiB" """,
-                """{ "choice": { "values": ["10h", "1s"], "weights": [1, 600] } }""");
-            return new LimitTrials(config.EndingAt(most), Design.Of(ProtocolVersion.V2), 2_000, default).CurveOf(V2Limit.Expiry, []);
-        }
+        var study = LimitStudy.Of(
+            Configs.With("""
+                "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
+                "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
+                """),
+            new(), default)!;
+        Assert.Equal("retention_bytes=16GiB no_progress_rounds=none reservation_ttl=1h", Advice(study));
+        Assert.Equal([0, 1, 1], study.Confirmed.Select(row => Measure.CaughtUp.Shown(row[Measure.CaughtUp])));
+    }
 
-        Assert.True(CurveWith(2_000) is { IsInDoubt: true, Move: null });
-        Assert.True(CurveWith(1_000_000) is { Move.Value: 4 * 3600, Points: [{ Scenarios: > 2_000 and < 100_000 }, ..] });
+    /// <summary>The outage misses 68.7 GiB, which is more than the last round size that fits the device.</summary>
+    [Fact]
+    public void The_retention_can_grow_to_seven_eighths_of_the_device() => Assert.Equal(
+        "retention_bytes=84GiB",
+        Advice(StudyOf(""" "wal_capacity_bytes": "96GiB", "volume_bytes": "1TiB", "catchup_rate": "100k/s" """, "\"5h\"")));
+
+    /// <summary>The outages miss 0.23 or 6.9 GiB.</summary>
+    [Fact]
+    public void A_config_with_three_retentions_is_first_told_which_of_those_to_take()
+    {
+        var study = StudyOf(
+            """ "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }, "volume_bytes": "300GiB", "catchup_rate": "100k/s" """,
+            """{ "choice": ["1min", "30min"] }""");
+        MessageAssert.InOrder(LimitAnswer.For(study)!.Sentences().First(), "take 1 GiB", "set the retention to 8 GiB");
+    }
+
+    /// <summary>Half of the replays are slower than the writes, so no retention saves those replicas.</summary>
+    [Fact]
+    public void A_mean_time_never_stands_alone_where_replicas_do_not_recover()
+    {
+        var study = StudyOf(""" "catchup_rate": { "choice": ["500/s", "100k/s"] }, "volume_bytes": "300GiB" """, "\"1min\"");
+        var found = Of(study, V2Limit.Retention);
+        var row = ValueRow.Of(study, found, found.Curve!);
+        Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
+        Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "mean recovery time", "% stranded"));
+        Assert.Contains(row.Named, line => line.Label == ThreeChoices.Label);
+        Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!.Moves));
     }
 
     [Fact]
@@ -136,7 +164,7 @@ public sealed class LimitStudyTests
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """);
-        Assert.Equal("raise to 32", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
+        Assert.Equal("raise to 10", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
     }
 
     [Fact]
@@ -148,9 +176,11 @@ public sealed class LimitStudyTests
             .Where(found => found.Advice != LimitAdvice.NotReached);
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
         {
-            var places = same.Select(found => found.Curve?.Points.IndexOf(found.Curve.Advised) ?? 0).ToList();
-            Assert.True(
-                same.DistinctBy(found => found.Advice).Count() == 1, $"{same.Key}: {string.Join(", ", same.Select(LimitText.Advice))}");
+            var steps = same.SelectMany(found => found.Curve?.Points ?? []).Select(point => point.At).Distinct().Order().ToList();
+            var places = same.Select(found => steps.IndexOf(found.Curve?.Value ?? 0)).ToList();
+            var advice = $"{same.Key}: {string.Join(", ", same.Select(LimitText.Advice))}";
+            output.WriteLine(advice);
+            Assert.True(same.DistinctBy(found => found.Advice).Count() == 1, advice);
             Assert.InRange(places.Max() - places.Min(), 0, 1);
         });
     }

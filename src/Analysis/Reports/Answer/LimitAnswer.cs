@@ -1,0 +1,83 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The advice on V2's limits: one set of changes, one table of its effect, and one command that runs it.</summary>
+internal sealed class LimitAnswer(LimitStudy study)
+{
+    private static readonly string[] _rows = ["now", "as advised", "without limits"];
+
+    /// <summary>Null if the sweep reaches no limit.</summary>
+    internal static LimitAnswer? For(LimitStudy? study)
+    {
+        var isReached = study is not null && study.Limits.Exists(found => found.Advice != LimitAdvice.NotReached);
+        return isReached || study is { RecoversMore: true } ? new(study!) : null;
+    }
+
+    internal ReportTable Table()
+    {
+        ReportCell Cell(int row, Measure measure)
+        {
+            var value = study.Confirmed[row][measure];
+            return TableCells.Number(measure.Shown(value), double.IsNaN(value) ? "–" : measure.Text(value));
+        }
+
+        var time = study.Confirmed.Exists(row => row.Strands) ? "mean time, if recovered" : "recovery time, mean";
+        var columns = new TableColumns<int>
+        {
+            { new ReportColumn("limits", $"{study.Version.Label}'s limits", IsNumber: false), row => ReportCell.Of(_rows[row]) },
+            { Measure.NotRecovered.Name, "not recovered", row => Cell(row, Measure.NotRecovered) },
+            { Measure.CaughtUp.Name, "caught up", row => Cell(row, Measure.CaughtUp) },
+            { Measure.Mean.Name, time, row => Cell(row, Measure.Mean) },
+            { Measure.WalKept.Name, "peak WAL, mean", row => Cell(row, Measure.WalKept) },
+        };
+        return columns.Of("advice", "The effect of the advice", study.Moves.Count == 0 ? [0, 2] : [0, 1, 2]) with { IsOfPageOnly = true };
+    }
+
+    /// <summary>What to change, and then what no limit can do.</summary>
+    internal IEnumerable<string> Sentences()
+    {
+        var pick = study.Pick is null ? "" : $"Of the config's retentions, take {LimitText.ValueOf(study.Pick)}. ";
+        var limits = study.Pick is null ? "limits" : "other limits";
+        yield return pick + study switch
+        {
+            { Objection: { } harm } => $"No change is advised: with the best values that we found, {study.Version.Label} {harm.More}.",
+            { Moves: [] } => $"Keep {study.Version.Label}'s {limits}.",
+            { Pick: null } => $"Advice: {LimitText.Instruction(study.Moves)}.",
+            _ => $"Our advice goes further: {LimitText.Instruction(study.Moves)}.",
+        };
+
+        if (study.Cure is { } cure)
+        {
+            yield return Hardware(cure);
+            yield return Streaming(cure);
+        }
+
+        if (study.DecisiveDefaults.Count > 0)
+        {
+            yield return $"This depends on the default {DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key))}.";
+        }
+    }
+
+    /// <summary>The command's words. None without changes, and none for a variant, whose own settings would override them.</summary>
+    internal string[] Command(string folder)
+    {
+        var changes = study.Moves.SelectMany(move => new[] { "--set", $"{move.Setting.SectionKey}.{move}" });
+        return study.Moves.Count == 0 || study.Version.IsVariant
+            ? []
+            : ["walsweep", "run", $"{folder}/config.lock.json", .. changes, "--out", $"{folder}-advised"];
+    }
+
+    private static string Result(double stranded) => stranded == 0 ? "all recover" : $"{NumberText.Percent(1 - stranded)} recover";
+
+    private string Hardware(StrandingCure cure) => cure.Moves.Count == 0
+        ? "A larger WAL device or a faster replay would not save most of the stranded replicas."
+        : $"If you {(study.Moves.Count == 0 ? "" : "also ")}{LimitText.Instruction(cure.Moves)}, {Result(cure.WithMoves)}.";
+
+    private string Streaming(StrandingCure cure) => StrandingCure.Helps(study.Confirmed[1][Measure.NotRecovered], cure.WithStreaming)
+        ? $"If you stream WAL during a copy instead ({ThreeChoices.Streaming}), {Result(cure.WithStreaming)}."
+        : "Streaming WAL during a copy is no cure.";
+}
