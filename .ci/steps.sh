@@ -12,21 +12,24 @@ if in_ci; then export CI=true; fi
 out=$(mktemp -d)
 export WALSWEEP_SKIPPED=$out/skipped
 touch "$WALSWEEP_SKIPPED"
-rows=()
+rows=() running=''
 
 add_row() { rows+=("$(printf '| %s | %d:%02d |' "$1" $(($2 / 60)) $(($2 % 60)))"); }
 
-# Usage: step NAME COMMAND... Returns the command's exit code.
+# Usage: step NAME COMMAND... Returns the command's exit code. "set -e" is off inside it, so a function must chain with &&.
 step() {
   local name=$1 started=$SECONDS status=0
   printf '\n== %s\n' "$name"
+  running=$name
   "${@:2}" || status=$?
+  running=''
   [ $status = 0 ] || name+=': FAILED'
   add_row "$name" $((SECONDS - started))
   return $status
 }
 
 summarise() {
+  [ -z "$running" ] || rows+=("| $running: INTERRUPTED | |")
   add_row total "$SECONDS"
   {
     printf '%s\n' '' '| step | min:s |' '|---|--:|' "${rows[@]}" ''

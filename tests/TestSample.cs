@@ -13,6 +13,9 @@ internal static class TestSample
     /// <summary>Tests add this to their own seeds. So 0 gives the full size on the fixed seeds.</summary>
     public static int Seed { get; } = string.IsNullOrEmpty(_seed) ? 0 : int.Parse(_seed, CultureInfo.InvariantCulture);
 
+    /// <summary>Only then may a test expect a share or a rare event. On new seeds, that would sometimes fail by chance.</summary>
+    public static bool HasFixedSeeds => Seed == 0;
+
     public static int Size(int small, int full) => IsFull ? full : small;
 
     public static int Size(int small, int full, int longest) => IsLong ? longest : Size(small, full);

@@ -48,13 +48,23 @@ public class TidyTests
     [Fact]
     public void Tests_whose_sample_changes_at_night_are_marked()
     {
-        string[] uses = [nameof(TestSample.Size), nameof(TestSample.Seed), nameof(TestSample.IsFull)];
+        string[] uses = ["TestSample.Size", "TestSample.Seed", "TestSample.IsFull", "Seeds.Fixed"];
         AssertNone(
             from file in SourceFiles()
             let text = File.ReadAllText(file)
-            where uses.Any(use => text.Contains($"{nameof(TestSample)}.{use}", StringComparison.Ordinal))
+            where Path.GetFileName(file) != "Seeds.cs" && uses.Any(text.Contains)
             where !text.Contains("[Sampled]", StringComparison.Ordinal)
             select file);
+    }
+
+    /// <summary>The three exceptions are built only against packages, or for other systems and libraries.</summary>
+    [Fact]
+    public void The_analyzers_see_every_project()
+    {
+        var projects = _folders.SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.csproj", SearchOption.AllDirectories))
+            .Where(path => !path.Split(Path.DirectorySeparatorChar).Contains("bin")).Select(path => Path.GetFileName(path));
+        AssertNone(projects.Except(["OldProgram.csproj", "Desktop.csproj", "WalSweep.Peers.csproj"])
+            .Where(name => !Golden.Read(".ci/All.slnx").Contains($"/{name}", StringComparison.Ordinal)));
     }
 
     private static bool IsProduct(string file) =>

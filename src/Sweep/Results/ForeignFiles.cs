@@ -1,5 +1,7 @@
 using System.IO.Enumeration;
 using WalSweep.Readers.Files;
+using WalSweep.Sweep.Parquet;
+using WalSweep.Sweep.Rows;
 
 namespace WalSweep.Sweep.Results;
 
@@ -12,7 +14,8 @@ internal static class ForeignFiles
     private const string _lostAndFound = "lost+found";
 
     /// <summary>Whether a sweep has stored parts here. If so, the subfolders are ours even if the config is lost.</summary>
-    public static bool HasParts(ResultsLayout layout) => layout.FindRowFiles().Any() || FolderAudit.FindIdentity(layout) is not null;
+    public static bool HasParts(ResultsLayout layout) =>
+        FolderAudit.FindIdentity(layout) is not null || layout.FindRowFiles().Any(HasOurRows);
 
     /// <summary>The relative path of the first foreign entry in a folder without a config; null if there is none.</summary>
     public static string? Find(ResultsLayout layout)
@@ -57,6 +60,22 @@ internal static class ForeignFiles
             Path.GetFileName(layout.ConfigLockPath), Path.GetFileName(layout.ManifestPath), Path.GetFileName(layout.TimeLimitPath),
             "part-*.parquet", "part-*.json", "progress.*_*_*", _runRecordPattern,
         ];
-        return targets.Any(target => FileSystemName.MatchesSimpleExpression($"{AtomicFile.TemporaryPrefix}{target}.*", name));
+        bool Matches(string pattern) =>
+            FileSystemName.MatchesSimpleExpression($"{AtomicFile.TemporaryPrefix}{pattern}{AtomicFile.TemporarySuffix}", name);
+        return targets.Any(target => Matches(target) || Matches($"{target}.*_*_*"));
+    }
+
+    /// <summary>Other tools name their files part-00000.parquet too.</summary>
+    private static bool HasOurRows(string path)
+    {
+        try
+        {
+            using var reader = RowReader.Open(path);
+            return true;
+        }
+        catch (ParquetFormatException)
+        {
+            return false;
+        }
     }
 }

@@ -4,6 +4,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Text;
 
+[Sampled]
 public sealed class DisplayTextTests
 {
     [Theory]

@@ -78,7 +78,7 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     [Heavy]
     public void Halving_the_time_step_does_not_change_the_naive_outcome()
     {
-        for (var seed = 0UL; seed < (ulong)TestSample.Size(small: 50, full: 500); seed++)
+        foreach (ulong seed in Enumerable.Range(TestSample.Seed, TestSample.Size(small: 50, full: 500)).Select(seed => (ulong)seed))
         {
             foreach (var version in ProtocolVersion.All)
             {

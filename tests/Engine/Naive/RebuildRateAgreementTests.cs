@@ -43,7 +43,10 @@ public sealed class RebuildRateAgreementTests
             "v2_1" or "v2_2" or "v2_3" => [.. ofAll, .. ofRefusals, "rebuild rate changes during a replay"],
             _ => ofAll,
         };
-        Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= _leastCount, $"too few compared scenarios: {word}"));
+        if (TestSample.HasFixedSeeds)
+        {
+            Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= _leastCount, $"too few compared scenarios: {word}"));
+        }
     }
 
     /// <summary>The scenario of a seed, with up to four changes, each some time after another fault.</summary>

@@ -71,7 +71,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
         for (var index = 0; index < Trials; index++)
         {
             var scenario = next();
-            RandomProtocol.Seed = (ulong)index;
+            RandomProtocol.Seed = (ulong)(TestSample.Seed + index);
             try
             {
                 compared += CheckTrial(scenario, ref state, transitions) ? 1 : 0;
@@ -85,7 +85,10 @@ public class RandomProtocolTests(ITestOutputHelper output)
 
         output.WriteLine($"seed {_seed}, {Trials} trials, {compared} recoveries compared with best_recovery_s");
         Assert.True(compared > Trials / 20, $"only {compared} recoveries compared");
-        Assert.Empty(OnlyOfOtherProtocols.Except(transitions));
+        if (TestSample.HasFixedSeeds)
+        {
+            Assert.Empty(OnlyOfOtherProtocols.Except(transitions));
+        }
     }
 
     /// <returns>Whether it has a recovery to compare with its best_recovery_s.</returns>

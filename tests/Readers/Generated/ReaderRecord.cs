@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Readers.Generated;
 internal static class ReaderRecord
 {
     private const string _file = "readers.txt", _heading = "Release ";
-    private const int _seedCount = 400, _seedsPerLine = 24;
+    private const int _seedCount = 400, _seedsPerLine = 12;
 
     /// <summary>The seeds that at least one release answered.</summary>
     public static List<int> Seeds() => [.. Read().Select(entry => entry.Seed).Distinct()];
@@ -26,7 +26,7 @@ internal static class ReaderRecord
     /// <summary>Checks or rewrites the entries of the release that <c>.ci/earlier</c> is running.</summary>
     public static void CheckRelease() => EarlierRelease.CheckRecord(_file, release =>
     {
-        var answered = AnsweredBy(EarlierRelease.Named, Enumerable.Range(0, _seedCount));
+        var answered = AnsweredBy(EarlierRelease.Named, Enumerable.Range(Export.FirstTrickySeed, _seedCount));
         Assert.NotEmpty(answered);
         var others = Read().Where(entry => entry.Release != release);
         return Format(others.Concat(answered.Select(seed => (release, seed))));

@@ -22,6 +22,8 @@ public sealed class ForeignFilesTests : IDisposable
     [InlineData("rows/mine.csv")]
     [InlineData("receipts/shard=00000/part-00000.json")]
     [InlineData("manifest.json")]
+    [InlineData("rows/shard=00000/part-00000.parquet")]
+    [InlineData(".manifest.json.backup.tmp")]
     public void Run_shard_and_merge_refuse_a_folder_with_a_foreign_file_and_change_nothing(params string[] files)
     {
         Array.ForEach(files, Write);

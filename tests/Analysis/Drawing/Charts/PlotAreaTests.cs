@@ -4,6 +4,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
+[Sampled]
 public sealed class PlotAreaTests
 {
     private static readonly PlotArea _area = new(

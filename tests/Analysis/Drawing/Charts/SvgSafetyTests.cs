@@ -6,6 +6,7 @@ using WalSweep.Tests.Analysis.Counting;
 namespace WalSweep.Tests.Analysis.Charts;
 
 /// <summary>User text never becomes markup, and never makes a file unreadable.</summary>
+[Sampled]
 public sealed class SvgSafetyTests
 {
     private static readonly string[] _elements = ["svg", "title", "desc", "style", "pattern", "path", "rect", "g", "text"];

@@ -4,6 +4,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Charts;
 
+[Sampled]
 public sealed class TicksTests
 {
     private static readonly Gen<Axis> _axes =

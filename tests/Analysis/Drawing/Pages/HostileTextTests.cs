@@ -7,6 +7,7 @@ using WalSweep.Tests.Analysis.Counting;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>Text from a config or a file never becomes markup, style or script, anywhere in a page.</summary>
+[Sampled]
 public sealed class HostileTextTests
 {
     /// <summary>Not theory data, because its serialisation cannot hold unpaired surrogates.</summary>

@@ -31,7 +31,10 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
         }
 
         Assert.True(faults.Count == 0, string.Join('\n', faults));
-        Assert.InRange(judged, asked[0] * 9 / 10, asked[0]);
+        if (TestSample.HasFixedSeeds)
+        {
+            Assert.InRange(judged, asked[0] * 9 / 10, asked[0]);
+        }
     }
 
     [Theory]

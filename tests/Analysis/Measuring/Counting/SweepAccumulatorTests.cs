@@ -4,6 +4,7 @@ using Outcome = WalSweep.Engine.Outcome;
 
 namespace WalSweep.Tests.Analysis.Counting;
 
+[Sampled]
 public sealed class SweepAccumulatorTests
 {
     private const int _protocolCount = 3;

@@ -4,6 +4,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Maps;
 
+[Sampled]
 public sealed class AxisTests
 {
     private static readonly Gen<Axis> _axes =

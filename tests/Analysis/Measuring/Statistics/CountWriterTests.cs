@@ -4,6 +4,7 @@ using WalSweep.Tests.Analysis.Counting;
 
 namespace WalSweep.Tests.Analysis.Statistics;
 
+[Sampled]
 public sealed class CountWriterTests
 {
     private static readonly Gen<long> _count = Gen.OneOf(

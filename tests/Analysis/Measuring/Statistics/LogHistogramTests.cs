@@ -5,6 +5,7 @@ using Interval = WalSweep.Analysis.Statistics.Interval;
 
 namespace WalSweep.Tests.Analysis.Statistics;
 
+[Sampled]
 public sealed class LogHistogramTests
 {
     /// <summary>Values from the whole range where the relative error is guaranteed, including powers of two and their neighbours.</summary>

@@ -11,6 +11,7 @@ namespace WalSweep.Tests.Analysis.Statistics;
 /// Sums are whole numbers, so they are compared exactly; coverage is simulated with a printed seed, and fails by chance once in a million
 /// runs at each end.
 /// </summary>
+[Sampled]
 public sealed class PairedDifferencesTests(ITestOutputHelper output)
 {
     private const int Seed = 20_261_127;

@@ -8,6 +8,7 @@ using Interval = WalSweep.Analysis.Statistics.Interval;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>The catch-up limit of one row. Its miss rate is summed over all possible outcomes, for many falling shares.</summary>
+[Sampled]
 public sealed class BoundaryTests(ITestOutputHelper output)
 {
     private static readonly Gen<(long Trials, long Hits)[]> _rows =
