@@ -18,11 +18,15 @@ internal static class BoundarySection
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
-        "The advice starts from the best case: all limits lifted, and the best retention up to 7/8 of the device. It then tightens one "
-            + "limit at a time, the retention first. Your value stays if it passes, and otherwise the smallest that passes is advised.",
-        $"The retention may cost {NumberText.ExactPercent(LimitSearch.RetentionAllowance)}, and each other limit "
-            + $"{NumberText.ExactPercent(LimitSearch.OtherAllowance)}, in replicas not recovered, blocked writes, and the mean and p99 "
-            + "of the recovery time. None may cost safety. The table at the top confirms the whole set on other scenarios.",
+        "The advice starts from the best case, \"without limits\". It lifts each numeric limit and the progress check unless that does "
+            + "harm, and takes the best retention up to 7/8 of the largest device.",
+        "It then tightens one limit at a time, the retention first. Your value stays if it passes. Otherwise the advice is the smallest "
+            + "that does. The table at the top confirms the whole set on other scenarios.",
+        $"A retention passes if no measure gets over {NumberText.ExactPercent(LimitSearch.RetentionAllowance)} worse than in the step "
+            + $"before. Other limits get {NumberText.ExactPercent(LimitSearch.OtherAllowance)}. No value may cost safety, or do over "
+            + $"{NumberText.ExactPercent(LimitCost.ClearHarm)} worse than your config.",
+        "The measures are replicas not recovered, blocked writes, and the mean and p99 of the recovery time. Another 0.1 percentage "
+            + "points or 2 s are allowed on top.",
         "The three choices are to stream new WAL during a copy, to keep the old data until it ends, and to let a new primary wait for "
             + "replicas to join its epoch.",
     ];
@@ -113,7 +117,7 @@ internal static class BoundarySection
         {
             if (found.Curve is null || !rows.Exists(row => row.Name == found.Limit.Name))
             {
-                yield return $"{LimitText.Title(study, found)}. {LimitText.Evidence(found)}";
+                yield return $"{LimitText.Title(study, found)}. {(found.With.Scenarios == 0 ? "" : LimitText.Evidence(found))}";
             }
         }
 

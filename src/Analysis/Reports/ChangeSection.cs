@@ -58,7 +58,8 @@ internal static class ChangeSection
 
     private static string[] Stream(OpenChoices choices)
     {
-        var (own, shared, stranded) = (choices.Run(ThreeChoices.Stream), choices.Run(ThreeChoices.StreamOnSharedLink), Measure.NotRecovered);
+        var (own, shared) = (choices.Run(ThreeChoices.Stream), choices.Run(ThreeChoices.StreamOnSharedLink));
+        var stranded = Measure.NotRecovered;
         var price = shared.IsWorseThan(own, stranded) ? $" If it shares the copy's link, {stranded.Text(shared[stranded])} do not recover."
             : shared.IsWorseThan(own, Measure.Mean) ? $" If it shares the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
             : "";

@@ -49,8 +49,7 @@ internal static class LimitTable
         }
 
         static ReportCell Geometric(MeanSums logs) => Number(logs.Count == 0 ? null : DeterministicMath.Exp(logs.Mean.Value));
-        static Measure? Deciding(LimitFinding found) =>
-            found.Move is null ? null : found.Curve?.FlawOf(found.Curve.Worst) ?? Measure.Mean;
+        Measure? Deciding(LimitFinding found) => found.Move is null ? null : DecidingMeasure(study, found);
         ReportCell Confirmed(LimitFinding found, int side) =>
             Number(Deciding(found) is { } measure ? measure.Shown(study.Confirmed[side][measure]) : null);
 
@@ -89,6 +88,14 @@ internal static class LimitTable
             { Words("changes", null), one => ReportCell.Of(one.Row.Setup) },
         }.Of(PointsName, "Every point of these charts", points) with
         { IsFileOnly = true, IsFolded = true };
+    }
+
+    /// <summary>Times before and after cannot be compared if the advice saves replicas that had no time before.</summary>
+    private static Measure DecidingMeasure(LimitStudy study, LimitFinding found)
+    {
+        var measure = found.Curve?.FlawOf(found.Curve.Worst) ?? found.Costs.FirstOrDefault(Measure.Mean);
+        var savesReplicas = study.Confirmed[0].IsWorseThan(study.Confirmed[1], Measure.NotRecovered);
+        return measure.IsRecoveryTime && savesReplicas ? Measure.NotRecovered : measure;
     }
 
     private static string NameOf(Measure measure) =>

@@ -88,7 +88,7 @@ internal static class AnswerWarnings
         if (study.Confirmed is [var now, var advised, _] && now[Measure.NotRecovered] - advised[Measure.NotRecovered] >= ManySaved)
         {
             var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
-            yield return $"With the advised limits, {study.Version.Label} recovers {recovered}.";
+            yield return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers {recovered}.";
         }
     }
 

@@ -10,6 +10,14 @@ internal sealed class LimitAnswer(LimitStudy study)
 {
     private static readonly string[] _rows = ["now", "as advised", "without limits"];
 
+    private string Verdict => study switch
+    {
+        { Objection: { } harm } => $"No change is advised: with the best values that we found, {study.Version.Label} {harm.More}.",
+        { Moves: [] } => $"Other values of {study.Version.Label}'s limits would hardly help.",
+        { Version.IsVariant: true } => $"Advice: in the parameters of {study.Version.Label}, {LimitText.Instruction(study.Moves)}.",
+        _ => $"Advice: {LimitText.Instruction(study.Moves)}.",
+    };
+
     /// <summary>Null if the sweep reaches no limit.</summary>
     internal static LimitAnswer? For(LimitStudy? study)
     {
@@ -40,25 +48,22 @@ internal sealed class LimitAnswer(LimitStudy study)
     /// <summary>What to change, and then what no limit can do.</summary>
     internal IEnumerable<string> Sentences()
     {
-        var pick = study.Pick is null ? "" : $"Of the config's retentions, take {LimitText.ValueOf(study.Pick)}. ";
-        var limits = study.Pick is null ? "limits" : "other limits";
-        yield return pick + study switch
+        if (study.Pick is not null)
         {
-            { Objection: { } harm } => $"No change is advised: with the best values that we found, {study.Version.Label} {harm.More}.",
-            { Moves: [] } => $"Keep {study.Version.Label}'s {limits}.",
-            { Pick: null } => $"Advice: {LimitText.Instruction(study.Moves)}.",
-            _ => $"Our advice goes further: {LimitText.Instruction(study.Moves)}.",
-        };
+            yield return $"Of the config's retentions, take {LimitText.ValueOf(study.Pick)} if you change nothing else.";
+        }
 
+        yield return Verdict;
         if (study.Cure is { } cure)
         {
-            yield return Hardware(cure);
+            yield return LimitText.Cure(cure);
             yield return Streaming(cure);
         }
 
         if (study.DecisiveDefaults.Count > 0)
         {
-            yield return $"This depends on the default {DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key))}.";
+            var keys = DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key));
+            yield return $"The advised retention depends on the default {keys}.";
         }
     }
 
@@ -71,13 +76,7 @@ internal sealed class LimitAnswer(LimitStudy study)
             : ["walsweep", "run", $"{folder}/config.lock.json", .. changes, "--out", $"{folder}-advised"];
     }
 
-    private static string Result(double stranded) => stranded == 0 ? "all recover" : $"{NumberText.Percent(1 - stranded)} recover";
-
-    private string Hardware(StrandingCure cure) => cure.Moves.Count == 0
-        ? "A larger WAL device or a faster replay would not save most of the stranded replicas."
-        : $"If you {(study.Moves.Count == 0 ? "" : "also ")}{LimitText.Instruction(cure.Moves)}, {Result(cure.WithMoves)}.";
-
     private string Streaming(StrandingCure cure) => StrandingCure.Helps(study.Confirmed[1][Measure.NotRecovered], cure.WithStreaming)
-        ? $"If you stream WAL during a copy instead ({ThreeChoices.Streaming}), {Result(cure.WithStreaming)}."
-        : "Streaming WAL during a copy is no cure.";
+        ? $"If you stream WAL during a copy instead ({ThreeChoices.Streaming}), {LimitText.Recovered(cure.WithStreaming)}."
+        : "Streaming WAL during a copy would not save most of them.";
 }

@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 [Heavy]
 public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
-    private const string MapOfV2 = "svg:visible .grid >> nth=2";
+    private const string MapOfV2 = "#regions-detail-figure .grid >> nth=2";
 
     private static readonly string[] _versions = ["v1", "v1_5", "v2"];
 
@@ -241,7 +241,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
 
     /// <summary>The left edge, width and height of each visible map.</summary>
     private static async Task<string[]> Places(OpenPage opened) => await opened.Page.EvaluateAsync<string[]>(
-        "() => [...document.querySelectorAll('.grid')].filter(map => map.getClientRects().length > 0).map(map => "
+        "() => [...document.querySelectorAll('#regions .grid')].filter(map => map.getClientRects().length > 0).map(map => "
             + "map.getBoundingClientRect()).map(box => [box.left, box.width, box.height].map(Math.round).join())");
 
     private static async Task<(string Page, string Figure)> Grounds(OpenPage opened)

@@ -58,6 +58,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         [
             isKept ? "Keep this rule." : null, cut is [] ? null : Effect("cuts", cut, quoted),
             .. harmed.Select(at => Effect("raises", [price], at)),
+            limit == V2Limit.Grant && study.Cure?.Moves is [_] && study.MovesOf(found).Count > 0 ? LimitText.Cure(study.Cure) : null,
         ];
         var title = isKept ? LimitText.Benefit(found) : LimitText.Title(study, found);
         List<Measure> measures = [.. gains.Union([price])];
@@ -140,7 +141,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         {
             lines.Add((new("no round limit", _liftedStyle, []) { Version = study.Version }, unlimited));
             text += $" At {NumberText.Plain(own[worst].At)}, the round limit stops replays that are converging: "
-                + $"it strands {Share(own[worst])}, and the progress check alone {Share(unlimited[worst])}.";
+                + $"{name} strands {Share(own[worst])} with it, and {Share(unlimited[worst])} without.";
         }
 
         if (lines.Count == 0)
@@ -148,7 +149,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             return row;
         }
 
-        var chart = BoundaryChart.Of(stranded, lines) with { Heading = "Not recovered, if changed" };
+        var chart = BoundaryChart.Of(stranded, lines) with { Heading = "Not recovered, with changes" };
         return row with { Text = text, Plotted = [.. row.Plotted, chart], Charts = [.. row.Charts, chart.Over(BoundaryKind.ReplayRate)] };
     }
 
@@ -170,6 +171,12 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         }
 
         var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, lines));
+        if (measures.Contains(Measure.HeldBack))
+        {
+            // It is not drawn, but scripts find it in the file of points.
+            plotted.Add(BoundaryChart.Of(Measure.Blocked, lines));
+        }
+
         return new("", "", "", plotted, [.. plotted.Zip(measures, Draw)]) { Kind = kind };
     }
 }

@@ -23,7 +23,7 @@ internal static class ValueRow
         var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, measure == Measure.Mean ? comparable : lines));
         var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
         var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
-        return new(found.Limit.Name, LimitText.Title(study, found), Caption(found, curve), plotted, charts)
+        return new(found.Limit.Name, LimitText.Title(study, found), Caption(study, found, curve), plotted, charts)
         {
             Kind = BoundaryRow.KindOf(found.Limit),
             Origin = $"{study.Version.Label} in the first {NumberText.Counted(curve.Points[0].Scenarios, "scenario")}"
@@ -91,7 +91,13 @@ internal static class ValueRow
         }
     }
 
-    private static string Caption(LimitFinding found, ValueCurve curve) => string.Join(' ', Reasons(curve).Prepend(Instruction(found)));
+    /// <summary>The retention's chart comes first, so it names all changes.</summary>
+    private static string Caption(LimitStudy study, LimitFinding found, ValueCurve curve)
+    {
+        var others = study.Moves.FindAll(move => found.Limit == V2Limit.Retention && move != found.Move);
+        var rest = others.Count == 0 ? "" : $" Also {LimitText.Instruction(others)}.";
+        return $"{Instruction(found)} {string.Join(' ', Reasons(curve))}{rest}";
+    }
 
     /// <summary>The values are equally spaced. A dot marks the config's own, and a line the advised one.</summary>
     private static Chart Draw(BoundaryChart plotted, ValueCurve curve, bool isKept)
@@ -100,7 +106,7 @@ internal static class ValueRow
         double PlaceOf(double value) => curve.Points.FindIndex(point => point.At == value) + 0.5;
         var owner = plotted.Curves[0].Label is { Length: <= 12 } label ? $"{label}'s " : "";
         var axis = ChartAxis.OfNames(owner + SettingNames.Of(curve.Setting), curve.Points.Select(point => Text(point.At)));
-        var chart = plotted.On(axis, PlaceOf, _headroom);
+        var chart = plotted.On(axis, PlaceOf, _headroom) with { NamesCurves = false };
         var ((least, most), advised) = (curve.Own, PlaceOf(curve.Advised.At));
         string? NameOf(ChartPoint point) => point.X != PlaceOf(least) && point.X != PlaceOf(most) ? null
             : least == most ? $"now {Text(least)}"

@@ -12,6 +12,9 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
 
     internal IReadOnlyList<ChartLabel> Labels { get; init; } = [];
 
+    /// <summary>False leaves the names to the legend, so that they cannot cover the chart's own labels.</summary>
+    internal bool NamesCurves { get; init; } = true;
+
     internal bool HasGrid { get; init; } = true;
 
     /// <summary>What the page draws behind the series. Slides have no layers.</summary>
@@ -25,6 +28,11 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     /// <summary>Where each series has room for its name; null if it has none.</summary>
     internal List<PointPx?> PlaceNames(BoxPx box)
     {
+        if (!NamesCurves)
+        {
+            return [.. Series.Select(PointPx? (_) => null)];
+        }
+
         var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(new(box, X.Axis, Y.Axis)))]);
         return [.. Series.Select((series, index) => labels.Place(index, series.Label))];
     }

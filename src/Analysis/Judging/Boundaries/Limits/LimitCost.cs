@@ -5,6 +5,9 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>Decides whether one set of limits does worse than another on the same scenarios.</summary>
 internal static class LimitCost
 {
+    /// <summary>No advice may do this much worse than the config as it is.</summary>
+    internal const double ClearHarm = 0.15;
+
     /// <summary>The most important first. WAL is not among them, because the advice already takes the smallest value that passes.</summary>
     public static List<Measure> Measures { get; } =
         [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail];

@@ -26,7 +26,7 @@ internal sealed record LimitFinding(
     V2Limit Limit, int Studied, StudyPoint With, StudyPoint Without, List<Measure> Buys, List<Measure> Costs)
 {
     /// <summary>A rule that decides fewer scenarios counts as not reached.</summary>
-    private const int _leastDecided = 30;
+    private const int _leastDecidedByRule = 30;
 
     public TrialPairs Pairs { get; init; }
 
@@ -40,7 +40,7 @@ internal sealed record LimitFinding(
     {
         { Move: not null } => Move.Value < (Curve?.Worst?.At ?? Curve?.Own.Min) ? LimitAdvice.Lower : LimitAdvice.Raise,
         { Curve: not null } => LimitAdvice.Keep,
-        _ when Limit.Setting is not null || With.Scenarios < _leastDecided => LimitAdvice.NotReached,
+        _ when Limit.Setting is not null || With.Scenarios < _leastDecidedByRule => LimitAdvice.NotReached,
         _ => Costs.Count == 0 || IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff,
     };
 

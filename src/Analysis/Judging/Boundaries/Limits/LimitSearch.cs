@@ -67,15 +67,17 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
             return FirstThatPasses([own, .. raises.Select(With)], moves, OtherAllowance);
         }
 
-        var chosen = FirstThatPasses([own, .. values.Select(With)], moves, RetentionAllowance);
-        if (chosen == own)
+        // Less than the default saves next to no space, so it comes last.
+        var usual = ((ConstantSpec)RetentionBytes.Default).Value;
+        var chosen = FirstThatPasses([own, .. values.OrderBy(value => value < usual).Select(With)], moves, RetentionAllowance);
+        if (chosen.Find(move => move.Setting == RetentionBytes) is not { } retention || retention.Value <= usual)
         {
-            return own;
+            return chosen;
         }
 
         // Round sizes are four times apart, so the power of two below the chosen one may do as well.
-        var between = Math.ScaleB(1, Math.ILogB(Math.BitDecrement(chosen[0].Value)));
-        return between < values[0] ? chosen : FirstThatPasses([With(between), chosen], moves, RetentionAllowance);
+        var between = Math.ScaleB(1, Math.ILogB(Math.BitDecrement(retention.Value)));
+        return FirstThatPasses([With(between), chosen], moves, RetentionAllowance);
     }
 
     /// <summary>A choice must also do no clear harm compared with today. If none passes, the reference stays.</summary>
@@ -85,7 +87,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         foreach (var choice in choices.Where(trials.Suits))
         {
             var sample = trials.Simulate(choice);
-            if (LimitCost.Find(sample, wanted, allowance) is null && LimitCost.Find(sample, now, RetentionAllowance) is null)
+            if (LimitCost.Find(sample, wanted, allowance) is null && LimitCost.Find(sample, now, LimitCost.ClearHarm) is null)
             {
                 return choice;
             }
@@ -96,15 +98,15 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
 
     private List<Move> WithBestRetention(List<Move> lifts)
     {
-        var sizes = settings.Contains(RetentionBytes) ? trials.ValuesOf(RetentionBytes) : [];
-        return sizes.Count == 0 ? lifts : Best(sizes.ConvertAll(List<Move> (size) => [new(RetentionBytes, size), .. lifts]));
+        var choices = trials.ValuesOf(RetentionBytes).ConvertAll(List<Move> (size) => [new(RetentionBytes, size), .. lifts]);
+        return Best(settings.Contains(RetentionBytes) ? choices : [lifts]);
     }
 
     /// <summary>Choices that do no clear harm come first. Each measure in turn then keeps those that are close to its best.</summary>
     private List<Move> Best(List<List<Move>> choices)
     {
         var (now, samples) = (trials.Simulate([]), InParallel.Map(choices, trials.Simulate));
-        var harmless = Array.FindAll(samples, sample => LimitCost.Find(sample, now, RetentionAllowance) is null);
+        var harmless = Array.FindAll(samples, sample => LimitCost.Find(sample, now, LimitCost.ClearHarm) is null);
         var left = harmless.Length > 0 ? harmless : samples;
         foreach (var measure in LimitCost.Measures)
         {

@@ -90,10 +90,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var trials = all.AffordableWith([.. settings.Select(Move.InBestCase).Where(all.IsRaise)]);
         if (Version.Base != ProtocolVersion.V2)
         {
-            // Another version gets advice only to save its stranded replicas.
-            var stranded = trials.OnFirst(_leastScenariosForCurves).Simulate([])[Measure.NotRecovered].Value;
-            var rescue = stranded > StrandingCure.AcceptedShare ? Advise(trials, settings) : this;
-            return rescue.RecoversMore ? rescue : this;
+            return AdviseIfStranding(trials, settings);
         }
 
         var study = Advise(trials, settings);
@@ -104,11 +101,28 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             progress(0.5 + (0.5 * limits.Count / V2Limit.All.Count));
             var found = all.Lift(limit) with { Move = study.Moves.Find(move => move.Setting == limit.MovedBy) };
             var isReached = found.Move is not null || found.With.Scenarios >= LeastDecided;
-            var hasCurve = isReached && limit.Setting is not null && settings.Contains(limit.Setting);
-            limits.Add(hasCurve ? found with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) } : found);
+            if (isReached && limit.Setting is not null && settings.Contains(limit.Setting))
+            {
+                found = found with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) };
+            }
+
+            limits.Add(found);
         }
 
-        return study with { Limits = limits, DecisiveDefaults = limits[0].Curve is null ? [] : [.. FindDecisiveDefaults(settings, stop)] };
+        return study with { Limits = limits, DecisiveDefaults = [.. FindDecisiveDefaults(settings, stop)] };
+    }
+
+    /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>
+    private LimitStudy AdviseIfStranding(LimitTrials trials, List<ParameterDefinition> settings)
+    {
+        var now = trials.OnFirst(_leastScenariosForCurves).Simulate([]);
+        if (now[Measure.NotRecovered].Value <= StrandingCure.AcceptedShare)
+        {
+            return this;
+        }
+
+        var study = Advise(trials, settings);
+        return study.RecoversMore ? study : this;
     }
 
     private LimitStudy Advise(LimitTrials trials, List<ParameterDefinition> settings)
@@ -118,21 +132,24 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var moves = search.Tighten(bestCase);
 
         var others = trials.OnOtherScenarios();
-        var objection = LimitCost.Find(others.Simulate(moves), others.Simulate([]), LimitSearch.RetentionAllowance);
+        var objection = LimitCost.Find(others.Simulate(moves), others.Simulate([]), LimitCost.ClearHarm);
         moves = objection is null ? moves : [];
-        List<StudyPoint> confirmed = [.. new[] { [], moves, bestCase }.Select(row => StudyPoint.Of(others.Simulate(row)))];
-
-        var strands = confirmed[^1][Measure.NotRecovered] > StrandingCure.AcceptedShare;
-        var sizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
-        var needsPick = sizes.Count > 1 && !sizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        return this with
+        StudyPoint Confirm(List<Move> changes) => StudyPoint.Of(others.Simulate(changes));
+        var (now, advised, best) = (Confirm([]), Confirm(moves), Confirm(bestCase));
+        var study = this with { Moves = moves, Confirmed = [now, advised, best], Objection = objection };
+        if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
         {
-            Moves = moves,
-            Confirmed = confirmed,
-            Objection = objection,
-            Pick = needsPick ? search.PickRetention(sizes) : null,
-            Cure = strands ? StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) : null,
-        };
+            study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
+        }
+
+        var sizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
+        var isOneAdvised = sizes.Any(size => moves.Contains(new(RetentionBytes, size)));
+        if (sizes.Count > 1 && !isOneAdvised && now[Measure.NotRecovered] < 1)
+        {
+            study = study with { Pick = search.PickRetention(sizes) };
+        }
+
+        return study;
     }
 
     /// <summary>If the config's variants differ in a setting, the verdict on the versions chooses its value.</summary>
@@ -142,7 +159,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var (least, most) = specs.Support(setting);
         bool Suits(double value) => Design.Of(Version).With(new Move(setting, value).Change).Suits(Config.Specs);
         var variants = Config.Protocols.OfType<Variant>().Count(one => one.Base == Version.Base && one.Settings.ContainsKey(setting));
-        return variants <= 1 && specs[setting] is not AutoSpec && double.IsFinite(least) && Suits(least) && Suits(most);
+        var movesDevice = (specs[WalCapacityBytes] as RelativeSpec)?.BaseParameter == setting;
+        return variants <= 1 && !movesDevice && specs[setting] is not AutoSpec && double.IsFinite(least) && Suits(least) && Suits(most);
     }
 
     /// <summary>These three decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.</summary>
@@ -159,8 +177,12 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         {
             var own = ConfigLock.Write(Config.Specs.For(Version)[setting], setting.Unit);
             var design = Design.Of(Version).With(Change.Tuning("", (setting, Scaled(setting.Default, factor))));
-            var isDefault = own == ConfigLock.Write(setting.Default, setting.Unit);
-            var advised = isDefault && design.Suits(Config.Specs) ? AdviseRetention(design) : usual;
+            if (own != ConfigLock.Write(setting.Default, setting.Unit) || !design.Suits(Config.Specs))
+            {
+                continue;
+            }
+
+            var advised = AdviseRetention(design);
             if (advised != usual)
             {
                 yield return new(setting, factor);

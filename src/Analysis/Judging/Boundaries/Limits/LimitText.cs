@@ -16,7 +16,7 @@ internal static class LimitText
         { Limit.Setting: { } setting } when study.Config.Specs.For(study.Version)[setting] is AutoSpec =>
             $"{Subject(found.Limit)} follows from the WAL device",
         { Limit.Setting: not null, With.Scenarios: >= LimitStudy.LeastDecided } =>
-            $"{Subject(found.Limit)} is left to the config's variants",
+            $"{Subject(found.Limit)} is left to the config",
         { Advice: LimitAdvice.NotReached } =>
             $"{Subject(found.Limit)} decides {(found.With.Scenarios == 0 ? "no scenario" : "too few scenarios to judge")}",
         { Buys: [], Costs: [] } => $"{Subject(found.Limit)} makes no clear difference",
@@ -46,7 +46,7 @@ internal static class LimitText
             var share = $"{NumberText.Percent((double)found.With.Scenarios / Math.Max(1, found.Studied))} of scenarios";
             var changes = found.Buys.Take(found.Move is null ? 1 : 0).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety)
                 .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without ({share})");
-            return changes.FirstOrDefault(found.Move is null ? "it makes no clear difference" : "it blocks the gain of the other changes");
+            return changes.FirstOrDefault(found.Move is null ? "it makes no clear difference" : "it stops replays that could now finish");
         }
 
         if (found.Move is not null)
@@ -90,6 +90,12 @@ internal static class LimitText
             : $"remove {DisplayText.Listed(same.Select(move => $"the {Name(move)}"))}");
         return string.Join(", and ", parts);
     }
+
+    public static string Cure(StrandingCure cure) => cure.Moves.Count == 0
+        ? "A larger WAL device or a faster replay would not save most of the stranded replicas."
+        : $"To save the stranded replicas, {Instruction(cure.Moves)}. Then {Recovered(cure.WithMoves)}.";
+
+    public static string Recovered(double stranded) => stranded == 0 ? "all recover" : $"{NumberText.Percent(1 - stranded)} recover";
 
     public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
         : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)

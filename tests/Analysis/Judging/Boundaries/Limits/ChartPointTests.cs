@@ -45,7 +45,7 @@ public sealed class ChartPointTests
         "losses" => Math.Sign(row.Number("lost_entries")),
         "not_recovered" => row["ended"] == "completed" ? 0 : 1,
         "caught_up" => row["ended"] == "completed" && row["path"] is "catchup" or "no_gap" ? 1 : 0,
-        "held_back_share" => row.Number("blocked_s") / row.Number("end_s"),
+        "held_back_share" => row["blocked_s"] == "0" ? 0 : row.Number("blocked_s") / row.Number("end_s"),
         _ => Optional(row, measure[..^"_mean".Length]),
     };
 
@@ -54,7 +54,7 @@ public sealed class ChartPointTests
         using var folder = new TemporaryFolder();
         TestCli.Expect(
             ExitCode.Done, ["run", config, "--out", folder.Path, "--no-report", .. changes.SelectMany(one => new[] { "--set", one })]);
-        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes", "end_s"];
+        string[] results = ["ended", "path", "lost_entries", "blocked_s", "recovery_s", "transferred_bytes", "wal_peak_bytes"];
         return StoredRows.Of(folder.Path, ["scenario", "protocol", .. results, .. inputs]);
     }
 
@@ -147,6 +147,16 @@ public sealed class ChartPointTests
 
         JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
         var rows = RowsOf("boundaries", [$"count={_count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
+
+        // Rows do not say when a trial ended.
+        var config =
+            ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "protocols", protocols.ToJsonString())]);
+        var trials = config.Protocols.ToDictionary(version => version.Name, version => new VersionTrials(config, version, default));
+        foreach (var row in rows.Where(row => row["blocked_s"] != "0"))
+        {
+            row["end_s"] = trials[row["protocol"]].Run((long)row.Number("scenario")).Result.EndS.ToString(CultureInfo.InvariantCulture);
+        }
+
         return names.ToDictionary(one => one.Key, one => rows.FindAll(row => row["protocol"] == one.Value));
     }
 }

@@ -20,7 +20,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     [Heavy]
     public void On_generated_configs_the_advice_does_no_harm_comes_close_to_the_best_case_and_is_final()
     {
-        var results = InParallel.Map([.. Enumerable.Range(TestSample.Seed, TestSample.Size(small: 20, full: 200))], Follow);
+        var results = InParallel.Map([.. Enumerable.Range(0, TestSample.Size(small: 20, full: 200))], Follow);
         var far = results.Where(result => !IsCloseToBestCase(result.Study)).Select(result => result.Study.Config.Seed).ToList();
         var summary = $"{results.Count(result => result.Study.Moves.Count > 0)} of {results.Length} get changes. "
             + $"Far from the best case: {far.Count} ({string.Join(", ", far)})";
@@ -33,7 +33,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         Assert.NotEmpty(seen[LimitAdvice.Raise]);
         if (TestSample.IsFull)
         {
-            Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.NotEmpty(seen[advice]));
+            Assert.All(Enum.GetValues<LimitAdvice>(), advice => Assert.True(seen[advice].Count() >= 5, $"{advice}"));
         }
     }
 
@@ -79,7 +79,8 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
             var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + StudyPoint.FloorOf(measure);
 
             // Less retention is advised because a copy is faster than a replay. Fewer catch-ups are then its very purpose.
-            var isMeant = measure == Measure.WalKept || (measure == Measure.CaughtUp && study.Limits[0].Advice == LimitAdvice.Lower);
+            var isLowered = study.Limits[0].Move?.Value < study.Limits[0].Curve?.Own.Max;
+            var isMeant = measure == Measure.WalKept || (measure == Measure.CaughtUp && isLowered);
             if (!isMeant && change > allowed + error)
             {
                 yield return $"{measure.Name} gets worse by {change}";

@@ -3,6 +3,7 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
+[Sampled]
 public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     public static TheoryData<string> Limits => [.. V2Limit.All.Select(limit => limit.Name)];
@@ -49,7 +50,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void No_saving_outweighs_lost_writes()
     {
         var found = Of(LimitStudy.Of(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
-        Assert.Equal((Measure.Lost, 0, "does harm"), (found.Costs[0], found.Without[Measure.Lost], LimitText.Advice(found)));
+        Assert.Equal((Measure.Lost, 0, "remove"), (found.Costs[0], found.Without[Measure.Lost], LimitText.Advice(found)));
     }
 
     /// <summary>Each round leaves nine tenths of the backlog of 6,500 entries, and 64 may remain. That takes 44 rounds.</summary>
@@ -127,6 +128,21 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         Assert.Equal([0, 1, 1], study.Confirmed.Select(row => Measure.CaughtUp.Shown(row[Measure.CaughtUp])));
     }
 
+    /// <summary>A replay would take 15 min. The time limit ends it early, and a copy takes one minute.</summary>
+    [Fact]
+    public void A_limit_stays_in_the_best_case_if_lifting_it_does_harm()
+    {
+        var config = ConfigOf(""" "retention_bytes": "15GiB", "reservation_ttl": "15s" """, "\"1h\"");
+        var trials = new LimitTrials(config, Design.Of(ProtocolVersion.V2), 10, default);
+        var best = new LimitSearch(trials, [RecoveryParameters.MaxRounds, RecoveryParameters.ReservationTtl]).FindBestCase();
+        Assert.Equal("max_rounds=none", string.Join(' ', best));
+    }
+
+    [Fact]
+    public void A_retention_on_which_the_device_depends_gets_no_advice() => Assert.Empty(
+        StudyOf(""" "retention_bytes": "1GiB", "wal_capacity_bytes": { "of": "retention_bytes", "times": 4 }, "catchup_rate": "1M/s" """,
+            "\"10min\"").Moves);
+
     /// <summary>The outage misses 68.7 GiB, which is more than the last round size that fits the device.</summary>
     [Fact]
     public void The_retention_can_grow_to_seven_eighths_of_the_device() => Assert.Equal(
@@ -140,7 +156,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var study = StudyOf(
             """ "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }, "volume_bytes": "300GiB", "catchup_rate": "100k/s" """,
             """{ "choice": ["1min", "30min"] }""");
-        MessageAssert.InOrder(LimitAnswer.For(study)!.Sentences().First(), "take 1 GiB", "set the retention to 8 GiB");
+        MessageAssert.InOrder(string.Join(' ', LimitAnswer.For(study)!.Sentences()), "take 1 GiB", "set the retention to 8 GiB");
     }
 
     /// <summary>Half of the replays are slower than the writes, so no retention saves those replicas.</summary>
@@ -151,7 +167,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var found = Of(study, V2Limit.Retention);
         var row = ValueRow.Of(study, found, found.Curve!);
         Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
-        Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "mean recovery time", "% stranded"));
+        Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "recovery time", "% stranded"));
         Assert.Contains(row.Named, line => line.Label == ThreeChoices.Label);
         Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!.Moves));
     }
@@ -169,9 +185,9 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     [Fact]
     [Heavy]
-    public void Ten_seeds_agree_to_within_one_step()
+    public void Other_seeds_agree_to_within_one_step()
     {
-        var reached = Enumerable.Range(101, 10)
+        var reached = Enumerable.Range(101, TestSample.Size(small: 2, full: 10))
             .SelectMany(seed => LimitStudy.Of(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
             .Where(found => found.Advice != LimitAdvice.NotReached);
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
