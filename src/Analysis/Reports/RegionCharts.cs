@@ -32,7 +32,7 @@ internal sealed class RegionCharts
         _map = RegionMap.Count(sample, _drawn);
         _byRetention = CliffCurve.ByRetention(sample);
         _byVersion = _drawn.ConvertAll(CliffCurve.OverAllRetentions);
-        if (sample.WithoutTimer is { } untimed && _drawn.Exists(version => version.HasTimer))
+        if (sample.WithoutTimer is { } untimed)
         {
             _byVersion.Add(CliffCurve.OverAllRetentions(untimed));
         }
@@ -57,7 +57,8 @@ internal sealed class RegionCharts
         }
 
         var most = _map.RetentionCount == 1 ? _mostPanelsOnSlide : _mostRowsOnSlide;
-        var chosen = _drawn.OrderBy(version => version != _sample.Main).ThenBy(version => version.Version == ProtocolVersion.V1).Take(most);
+        ProtocolVersion[] wanted = [_sample.Main.Version, ProtocolVersion.V15, OverviewMaps.NewestOf(_drawn.Select(one => one.Version))];
+        var chosen = Enumerable.Reverse(_drawn).OrderBy(version => !wanted.Contains(version.Version)).Take(most);
         return MapOf([.. _drawn.Intersect(chosen)]);
     }
 

@@ -52,7 +52,7 @@ internal sealed class HeatPanels
 
     private Swatch Square => new(
         PlotColours.NotRecovered,
-        $"not recovered{(_plan.Baseline is null ? "" : " under the first version")} (the square's area is the share)",
+        $"not recovered{(_plan.Baseline is null ? "" : " under the plotted version")} (the square's area is the share)",
         Size: 0.6f);
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;

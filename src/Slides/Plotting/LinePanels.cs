@@ -46,7 +46,7 @@ internal sealed class LinePanels
 
         if (_hasUpperStrip && _plan.Baseline is not null)
         {
-            _panels.Note("Upper strip: under the first version, or both.");
+            _panels.Note("Upper strip: never under the plotted version.");
         }
 
         if (_hasLowerStrip)

@@ -12,13 +12,18 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
 
     /// <summary>They are close together around 1, so that a cliff looks like one.</summary>
     private static readonly double[] _edges =
-        [1e-4, 1e-3, 0.003, 0.01, 0.03, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 2, 4, 10, 30, 100, 1e3, 1e4];
+        [0, 1e-4, 1e-3, 0.003, 0.01, 0.03, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 2, 4, 10, 30, 100, 1e3, 1e4, double.PositiveInfinity];
 
     internal static CliffCurve OverAllRetentions(VersionRegions version) => Count(version, 0, double.PositiveInfinity);
 
     /// <summary>The main version's curve for each retention, or for each third of their range.</summary>
     internal static List<CliffCurve> ByRetention(RegionSample sample)
     {
+        if (sample.Main.HasOwnRetention)
+        {
+            return [OverAllRetentions(sample.Main)];
+        }
+
         if (sample.Retentions.Count is > 0 and <= _mostCurves)
         {
             return sample.Retentions.ConvertAll(retention => Count(sample.Main, retention, retention));

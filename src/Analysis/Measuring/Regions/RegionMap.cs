@@ -29,8 +29,10 @@ internal sealed record RegionMap(Axis X, Axis Y, int RetentionCount, List<Region
         }
 
         var retentions = all.Count <= _mostRetentions ? all : [all[0], all[(all.Count - 1) / 2], all[^1]];
-        var panels = versions.SelectMany(version => retentions.Select(retention => new RegionPanel(version, retention, x, y)));
-        return new(x, y, retentions.Count, [.. panels]);
+        var hasOwn = versions.ToLookup(version => version.HasOwnRetention && retentions.Count > 1);
+        var inRows = hasOwn[false].SelectMany(version => retentions.Select(retention => new RegionPanel(version, retention, x, y)));
+        var single = hasOwn[true].Select(version => new RegionPanel(version, sweptRetentionBytes: null, x, y));
+        return new(x, y, hasOwn.Contains(false) ? retentions.Count : 1, [.. inRows, .. single]);
     }
 
     /// <summary>Null if the values differ only by rounding.</summary>
@@ -63,18 +65,20 @@ internal sealed record RegionMap(Axis X, Axis Y, int RetentionCount, List<Region
 /// <summary>A cell's outcomes. <c>Example</c> is its first scenario with the commonest outcome.</summary>
 internal sealed record RegionCell(OutcomeCounts Outcomes, int Example);
 
-/// <summary>One version at one of the sweep's retentions.</summary>
+/// <summary>One version at one of the sweep's retentions, or in all scenarios if it has a retention of its own.</summary>
 internal sealed class RegionPanel
 {
     private readonly RegionCell?[,] _cells;
 
-    internal RegionPanel(VersionRegions version, double sweptRetentionBytes, Axis x, Axis y)
+    internal RegionPanel(VersionRegions version, double? sweptRetentionBytes, Axis x, Axis y)
     {
-        var trials = version.Trials.FindAll(trial => trial.SweptRetentionBytes == sweptRetentionBytes);
-        (Version, SweptRetentionBytes, Outcomes) = (version.Version, sweptRetentionBytes, OutcomeCounts.Count(trials));
+        var trials = version.Trials.FindAll(trial => sweptRetentionBytes is null || trial.SweptRetentionBytes == sweptRetentionBytes);
+        (Version, Outcomes) = (version.Version, OutcomeCounts.Count(trials));
         RetentionBytes = RegionSample.Median(trials.Select(trial => trial.RetentionBytes));
+        SweptRetentionBytes = version.HasOwnRetention ? RetentionBytes : sweptRetentionBytes!.Value;
         HasOneRetention = trials.Count(trial => trial.RetentionBytes == RetentionBytes) > trials.Count / 2;
-        TimerS = version.HasTimer ? RegionSample.Median(version.Trials.Select(trial => trial.TimerS)) : double.PositiveInfinity;
+        var timersS = version.Trials.Select(trial => trial.TimerS).Where(double.IsFinite);
+        TimerS = version.HasTimer ? RegionSample.Median(timersS) : double.PositiveInfinity;
         HasOneTimer = trials.TrueForAll(trial => trial.TimerS == TimerS);
 
         _cells = new RegionCell[x.CellCount, y.CellCount];
@@ -90,6 +94,7 @@ internal sealed class RegionPanel
 
     internal ProtocolVersion Version { get; }
 
+    /// <summary>The retention as the config gives it, before the device caps it.</summary>
     internal double SweptRetentionBytes { get; }
 
     /// <summary>The median of what the version really keeps.</summary>

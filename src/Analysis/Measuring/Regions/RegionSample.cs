@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="Scenarios">How many ran. Those without an outage have no trials here.</param>
 /// <param name="Versions">The trials of each version.</param>
 /// <param name="Main">The version that titles are about.</param>
-/// <param name="WithoutTimer">V1.5 with <c>retention_time: none</c>; null if the sweep has no V1.5 with a timer.</param>
+/// <param name="WithoutTimer">V1.5 with <c>retention_time: none</c>; null unless the timer costs it catch-ups.</param>
 internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions, VersionRegions Main, VersionRegions? WithoutTimer)
 {
     internal const string WithoutTimerName = "v1_5_without_timer";
@@ -20,6 +20,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
     /// <summary>A sweep with more values than this has a range of retentions.</summary>
     private const int _mostRetentions = 12;
 
+    private const double _leastCostOfTimer = 0.01;
     private const int _usualScenarios = 40_000, _mostScenarios = 200_000;
 
     /// <summary>A long sweep can afford more scenarios: one in this many.</summary>
@@ -53,8 +54,12 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
 
         var results = InParallel.Map(designs, design => VersionRegions.Simulate(config, design, count, saved, stop), stop);
         List<VersionRegions> shown = [.. results.Take(versions.Count)];
-        var main = shown.Find(result => result.Version == ProtocolVersion.V2) ?? shown[^1];
-        return main.Trials.Count < LeastScenarios ? null : new(count, shown, main, results.ElementAtOrDefault(versions.Count));
+        var main = shown.Find(result => result.Version == ProtocolVersion.V2) ?? shown.FindLast(result => !result.HasOwnRetention)
+            ?? shown[^1];
+        var withoutTimer = results.ElementAtOrDefault(versions.Count);
+        var withTimer = shown.Find(result => result.Version == ProtocolVersion.V15);
+        var timerMatters = withoutTimer?.Outcomes.CaughtUpShare - withTimer?.Outcomes.CaughtUpShare >= _leastCostOfTimer;
+        return main.Trials.Count < LeastScenarios ? null : new(count, shown, main, timerMatters ? withoutTimer : null);
     }
 
     /// <summary>The distinct values in ascending order, or none if there are too many.</summary>

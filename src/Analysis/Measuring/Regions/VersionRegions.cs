@@ -54,6 +54,10 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     internal double RightShare => ShareThat(trial => trial.FormulaIsRight);
 
+    /// <summary>V1 and some variants do not use the sweep's retention.</summary>
+    internal bool HasOwnRetention => Version.Retention == RetentionRule.CheckpointOnly
+        || (Version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
+
     internal bool HasTimer => Trials.Exists(trial => trial.OutageS >= trial.TimerS);
 
     /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
@@ -90,6 +94,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         var swept = new ScenarioBuffer(config.CreateSource());
         var ofVariant = version is Variant ? new ScenarioBuffer(config.CreateSource(version)) : null;
         var hasTimer = version.Retention == RetentionRule.Holds;
+        var keepsNoWal = version.Retention == RetentionRule.CheckpointOnly;
         var trials = new List<RegionTrial>(count);
         for (var scenario = 0; scenario < count; scenario++)
         {
@@ -100,7 +105,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
             }
 
             ref var own = ref (ofVariant?.Draw(scenario) ?? swept).Parameters;
-            var retentionBytes = Math.Min(own.RetentionBytes, own.WalCapacityBytes);
+            var retentionBytes = Math.Min(keepsNoWal ? own.CheckpointWindowBytes : own.RetentionBytes, own.WalCapacityBytes);
             var timerS = hasTimer ? own.RetentionTimeS : double.PositiveInfinity;
             trials.Add(new(
                 scenario, swept.Weather.FirstOutageS, own.WriteRatePerS * own.EntryBytes, swept.Parameters.RetentionBytes, retentionBytes,

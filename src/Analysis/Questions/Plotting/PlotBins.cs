@@ -52,6 +52,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
 
     internal static PlotBins OfPanels(RowField field, FieldExtent extent) =>
         field.Names is not null || extent.Values is { Count: <= _mostPanelValues }
+            || (field.Derived?.Divisor is not null && extent is { Values: null, Min: < 1, Max: > 1 })
             ? OfAxis(field, extent, _panelRanges)
             : OfRanges(field, extent, RoundEdges.OfMap(EvenAxis(field, extent, _panelRanges)));
 

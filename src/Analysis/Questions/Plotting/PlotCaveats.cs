@@ -17,7 +17,13 @@ internal static class PlotCaveats
 
         if (plan.Baseline is { } baseline && used.Exists(field => !field.Column.IsOncePerScenario))
         {
-            yield return $"Axes and filters do not use the rows of {baseline.Version.Label}.";
+            yield return $"Axes and filters use the plotted version's values, not those of {baseline.Version.Label}.";
+        }
+
+        if (used.Exists(field => field.Derived?.Factors.Contains(WeatherParameters.Outage) == true))
+        {
+            var canLackOutage = plan.Config.Specs.Support(WeatherParameters.Outages).Min == 0;
+            yield return $"Missed WAL assumes that writes continue{(canLackOutage ? ", and is 0 without an outage" : "")}.";
         }
 
         if (plan.Config.Durability.IsDrawn && !IsUsed(DurabilitySpec.Column))

@@ -42,7 +42,7 @@ public sealed class RegionChartTests
         var caughtUp = rows["v2"].Where(row => row.Number("retention_bytes") == 1 << 30)
             .Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0);
         string[] expected =
-            [_rule, $"{NumberText.Percent(right)} for V2 and", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
+            [_rule, $"{NumberText.Percent(right)} of the outcomes", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
         var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[1];
         MessageAssert.Names(slide, [.. expected.Select(Slides.ReviewTests.Packed)]);
     }
@@ -91,6 +91,16 @@ public sealed class RegionChartTests
         MessageAssert.Names(TextOf(figures[1]), "not recovered under V");
     }
 
+    [Fact]
+    public void A_variant_with_its_own_retention_gets_one_panel() => Assert.Equal(
+        2,
+        FiguresOf(_fiveRetentions, """ "v2", { "name": "big", "of": "v2", "parameters": { "retention_bytes": "8GiB" } } """)[0]
+            .Description.Split("big, retention 8").Length);
+
+    [Fact]
+    public void A_title_about_V1_5_names_its_timer() =>
+        MessageAssert.InOrder(FiguresOf(_fiveRetentions, "\"v1_5\"")[0].Title, _rule, "until its timer ends");
+
     private static bool IsIn(Row cell, string range, double value) =>
         value >= cell.Number($"{range}_from") && (cell[$"{range}_to"] == "inf" || value <= cell.Number($"{range}_to"));
 
@@ -113,11 +123,11 @@ public sealed class RegionChartTests
     private static string TextOf(IFigure figure) => string.Join(
         ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
 
-    private static List<IFigure> FiguresOf(string parameters)
+    private static List<IFigure> FiguresOf(string parameters, string versions = """ "v1", "v1_5", "v2" """)
     {
         var config = Configs.Parse($$"""
             {
-              "name": "calm", "count": 1500, "weather": { "outage": { "log_uniform": ["5s", "1h"] } },
+              "name": "calm", "count": 1500, "protocols": [{{versions}}], "weather": { "outage": { "log_uniform": ["5s", "1h"] } },
               "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
             }
             """);

@@ -64,7 +64,7 @@ internal sealed class CliffFigure : Figure
     {
         List<double> ratios = [0.5, 2, .. curves.SelectMany(curve => curve.Points).Select(point => point.Ratio)];
         var axis = new Axis("ratio", "ratio", AxisUnit.None, AxisScale.Logarithmic, ratios.Min(), ratios.Max(), 1);
-        return new(axis) { Title = "outage × write rate ÷ retention", OwnTicks = [(1, "1")] };
+        return new(axis) { Title = "missed WAL (outage × write rate) ÷ retention", OwnTicks = [(1, "1")] };
     }
 
     private static Chart ChartOf(string heading, ChartAxis ratios, List<Series> curves) =>
@@ -78,7 +78,7 @@ internal sealed class CliffFigure : Figure
         LegendItem.OfLine(curve.Label, curve.LineStyle) with { Version = curve.Version?.Name };
 
     private static string LabelOf(CliffCurve curve) =>
-        $"{curve.Source.Version.Label}: {NumberText.Percent(curve.Source.Outcomes.CaughtUpShare)}";
+        $"{curve.Source.Version.Label} ({NumberText.Percent(curve.Source.Outcomes.CaughtUpShare)} in all)";
 
     private static List<ChartPoint> CaughtUp(CliffCurve curve) =>
         curve.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.CaughtUpShare));
@@ -102,7 +102,7 @@ internal sealed class CliffFigure : Figure
         return new(LabelOf(curve), style, CaughtUp(curve)) { Version = curve.Source.Version, Emphasis = isMain ? Series.Main : null };
     }
 
-    /// <summary>Without this curve, a reader would take all that do not catch up for rebuilt. It is of the worst version.</summary>
+    /// <summary>Without this curve, a reader would take all that do not catch up for rebuilt. It shows the worst version.</summary>
     private IEnumerable<Series> Stranded()
     {
         var worst = _byVersion.MaxBy(curve => curve.Source.Outcomes.NotRecovered)!;

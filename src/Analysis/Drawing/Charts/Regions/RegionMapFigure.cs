@@ -83,7 +83,8 @@ internal sealed class RegionMapFigure : Figure
         var (caughtUp, rebuilt, _) => BlendStyle((int)Math.Round((double)_steps * caughtUp / (caughtUp + rebuilt))),
     };
 
-    private static string Retention(RegionPanel panel) => (panel.HasOneRetention ? "" : "about ") + NumberText.Bytes(panel.RetentionBytes);
+    private static string Retention(RegionPanel panel) => (panel.HasOneRetention ? "" : "about ") + NumberText.Bytes(panel.RetentionBytes)
+        + (panel.RetentionBytes < panel.SweptRetentionBytes ? " (device)" : "");
 
     private static string Heading(RegionPanel panel) => $"{panel.Version.Label}, retention {Retention(panel)}";
 
@@ -92,17 +93,14 @@ internal sealed class RegionMapFigure : Figure
     private static void DrawHeading(ICanvas canvas, BoxPx box, RegionPanel panel)
     {
         const double BoldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
-        var roomPx = box.Width - DisplayText.WidthPx(Share(panel), Theme.NoteSizePx);
-        var heading = Heading(panel);
-        if (DisplayText.WidthPx(heading, BoldPx) > roomPx)
-        {
-            var end = $", {Retention(panel)}";
-            var labelPx = roomPx - DisplayText.WidthPx(end, BoldPx);
-            heading = string.Concat(DisplayText.Wrap(DisplayText.Clean(panel.Version.Label), labelPx, BoldPx, maxLines: 1)) + end;
-        }
+        double RoomPx(string beside) => box.Width - DisplayText.WidthPx(beside, Theme.NoteSizePx);
+        bool Fits(string text, string beside) => DisplayText.WidthPx(text, BoldPx) <= RoomPx(beside);
 
-        canvas.Text(new(box.X, box.Y - 6), heading, "strong");
-        canvas.Text(new(box.Right, box.Y - 6), Share(panel), "note", Anchor.End);
+        // Without room, the word "retention" goes first, then "catch up", and last the end of the heading.
+        var heading = Fits(Heading(panel), Share(panel)) ? Heading(panel) : $"{panel.Version.Label}, {Retention(panel)}";
+        var share = Fits(heading, Share(panel)) ? Share(panel) : NumberText.Percent(panel.Outcomes.CaughtUpShare);
+        canvas.Text(new(box.X, box.Y - 6), DisplayText.Wrap(DisplayText.Clean(heading), RoomPx(share), BoldPx, maxLines: 1)[0], "strong");
+        canvas.Text(new(box.Right, box.Y - 6), share, "note", Anchor.End);
     }
 
     private static void DrawCells(ICanvas canvas, PlotArea area, RegionPanel panel)
@@ -133,18 +131,15 @@ internal sealed class RegionMapFigure : Figure
     private static LegendItem LineItem(string text, string style) => new(
         text, 22, (canvas, sample) => DrawLine(canvas, [new(sample.X, sample.Middle.Y), new(sample.Right, sample.Middle.Y)], style));
 
-    private void DrawFormula(ICanvas canvas, PlotArea area, RegionPanel panel)
+    private static List<List<PointPx>> FormulaLine(PlotArea area, RegionPanel panel)
     {
         const int Segments = 48;
-        var formula = _map.Y.CurveValues(Segments).Select(rate => (panel.RetentionBytes / rate.Value, rate.DrawnAt));
-        area.Clip([.. formula]).ForEach(part => DrawLine(canvas, part, _formula));
-        if (double.IsFinite(panel.TimerS))
-        {
-            // Above the formula's line, the WAL is gone before the timer ends.
-            area.Clip([(panel.TimerS, 0), (panel.TimerS, panel.RetentionBytes / panel.TimerS)])
-                .ForEach(part => DrawLine(canvas, part, _timer));
-        }
+        return area.Clip([.. area.Y.CurveValues(Segments).Select(rate => (panel.RetentionBytes / rate.Value, rate.DrawnAt))]);
     }
+
+    /// <summary>It ends at the formula's line. Above that, the WAL is gone before the timer ends.</summary>
+    private static List<List<PointPx>> TimerLine(PlotArea area, RegionPanel panel) =>
+        double.IsFinite(panel.TimerS) ? area.Clip([(panel.TimerS, 0), (panel.TimerS, panel.RetentionBytes / panel.TimerS)]) : [];
 
     private Panel PanelIn(BoxPx box, RegionPanel panel)
     {
@@ -152,7 +147,8 @@ internal sealed class RegionMapFigure : Figure
         {
             DrawHeading(canvas, box, panel);
             DrawCells(canvas, area, panel);
-            DrawFormula(canvas, area, panel);
+            FormulaLine(area, panel).ForEach(part => DrawLine(canvas, part, _formula));
+            TimerLine(area, panel).ForEach(part => DrawLine(canvas, part, _timer));
         }
 
         return new(new PlotArea(box, _map.X, _map.Y))
@@ -193,11 +189,19 @@ internal sealed class RegionMapFigure : Figure
         yield return LegendItem.OfArea("rebuilt", BlendStyle(0));
         if (_map.Panels.Exists(panel => panel.Outcomes.NotRecovered > 0))
         {
-            yield return LegendItem.OfArea("not recovered, by area", _stranded);
+            yield return LegendItem.OfArea("not recovered (area = share)", _stranded);
         }
 
-        yield return LineItem("outage × write rate = retention", _formula);
-        foreach (var panel in _map.Panels.Where(panel => double.IsFinite(panel.TimerS)).DistinctBy(panel => panel.TimerS))
+        var area = new PlotArea(new(0, 0, 1, 1), _map.X, _map.Y);
+        if (_map.Panels.Exists(panel => area.Cells.Any(at => panel[at.X, at.Y] is null)))
+        {
+            yield return LegendItem.OfArea(RegionWords.NoScenarios, "ground");
+        }
+
+        yield return _map.Panels.Exists(panel => FormulaLine(area, panel).Count > 0)
+            ? LineItem("outage × write rate = retention", _formula)
+            : LegendItem.Note("The line \"outage × write rate = retention\" lies outside this map.");
+        foreach (var panel in _map.Panels.Where(panel => TimerLine(area, panel).Count > 0).DistinctBy(panel => panel.TimerS))
         {
             var median = panel.HasOneTimer ? "" : "median ";
             yield return LineItem($"{panel.Version.Label}'s timer: {median}{NumberText.Duration(panel.TimerS)}", _timer);

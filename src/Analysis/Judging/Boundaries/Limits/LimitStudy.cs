@@ -144,7 +144,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         var sizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
         var isOneAdvised = sizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        if (sizes.Count > 1 && !isOneAdvised && now[Measure.NotRecovered] < 1)
+        if (sizes.Count > 1 && Version.Retention != RetentionRule.CheckpointOnly && !isOneAdvised && now[Measure.NotRecovered] < 1)
         {
             study = study with { Pick = search.PickRetention(sizes) };
         }
