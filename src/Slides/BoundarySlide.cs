@@ -20,14 +20,23 @@ internal static class BoundarySlide
         let isMain = row.Kind is not null && row == findings.BoundaryRows.FindLast(other => other.Kind == row.Kind)
         select (isMain ? FileOf(row.Kind!.Value) : FileOf(row.Name), Of(findings, row));
 
-    /// <summary>Scripts expect a file for each ratio that a sweep reaches. Without enough scenarios for a chart, it has a table.</summary>
-    internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings) =>
-        from found in findings.Limits?.Limits ?? []
-        let kind = BoundaryRow.KindOf(found.Limit)
-        where kind is not null && !findings.BoundaryRows.Exists(row => row.Kind == kind)
-        where found.Advice != LimitAdvice.NotReached || kind == BoundaryKind.Retention || findings.Config.BoundaryCharts is not null
-        group found by FileOf(kind!.Value) into same
-        select (same.Key, AsTable(findings, same.First()));
+    /// <summary>Scripts expect a file for each ratio and limit that a sweep reaches. Without a chart, it has a table.</summary>
+    internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings)
+    {
+        var (limits, rows) = (findings.Limits?.Limits ?? [], findings.BoundaryRows);
+        var isEachRatioInPlay = findings.Config.BoundaryCharts is not null || findings.Limits?.Confirmed.FirstOrDefault()?.Strands == true;
+        var ofRatios = from found in limits
+                       let kind = BoundaryRow.KindOf(found.Limit)
+                       where kind is not null && !rows.Exists(row => row.Kind == kind)
+                       where found.Advice != LimitAdvice.NotReached || kind == BoundaryKind.Retention || isEachRatioInPlay
+                       select (File: FileOf(kind!.Value), Found: found);
+        var ofOthers = from found in limits
+                       where found.Limit == V2Limit.Progress || BoundaryRow.KindOf(found.Limit) is null
+                       where found.Advice != LimitAdvice.NotReached && !rows.Exists(row => row.Name == found.Limit.Name)
+                       where found.Limit != V2Limit.FullDevice || isEachRatioInPlay
+                       select (File: FileOf(found.Limit.Name), Found: found);
+        return ofRatios.Concat(ofOthers).DistinctBy(one => one.File).Select(one => (one.File, AsTable(findings, one.Found)));
+    }
 
     internal static Slide Of(SweepFindings findings, BoundaryRow row)
     {

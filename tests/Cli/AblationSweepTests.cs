@@ -35,10 +35,10 @@ public sealed class AblationSweepTests
         Assert.Equal(1 + ProtocolVersion.All.Count, File.ReadAllLines(folder["out/report/summary.csv"]).Length);
         foreach (string map in (string[])["regions.svg", "regions-narrow.svg"])
         {
-            string svg = File.ReadAllText(folder[$"out/report/{map}"]);
+            string svg = Regex.Replace(File.ReadAllText(folder[$"out/report/{map}"]), @"</text>\s*<text[^>]*>", " ");
             Assert.All(ProtocolVersion.All, version => Assert.Equal(
                 version.ComparedWith is null || version == ProtocolVersion.V23,
-                Regex.IsMatch(svg, $"(>|, ){Regex.Escape(version.Label)}[:,]")));
+                Regex.IsMatch(svg, $"[> ]{Regex.Escape(version.Label)}(, retention| always| never)")));
         }
 
         foreach (var version in ProtocolVersion.All)

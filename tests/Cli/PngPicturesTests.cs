@@ -32,11 +32,11 @@ public sealed class PngPicturesTests : IDisposable
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 8 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 7 PNG");
         string[] all =
         [
-            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions-ratio.png",
-            "regions.png", .. slides, "v2-boundaries.png",
+            "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png", .. slides,
+            "v2-boundaries.png",
         ];
         Assert.Equal(all, Pictures);
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
@@ -89,7 +89,7 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 7 of 8 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 6 of 7 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
                 "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",

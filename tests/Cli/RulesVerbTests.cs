@@ -35,7 +35,7 @@ public sealed class RulesVerbTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void On_overnight_the_manual_has_the_plan_and_a_sweep_of_its_designs_agrees()
     {
         var answer = JsonNode.Parse(Run("rules", "overnight", "--json", "--out", _folder["plan"]))!;

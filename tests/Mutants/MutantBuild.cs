@@ -55,6 +55,7 @@ internal sealed class MutantBuild(string tree, string folder)
         new XElement("AdditionalProperties", string.Join(';',
             "Configuration=Release",
             "RunAnalyzers=false",
+            "DebugType=none",
             "TreatWarningsAsErrors=false",
             "UseSharedCompilation=true",
             $"CustomAfterMicrosoftCSharpTargets={replacing}",

@@ -53,11 +53,11 @@ internal sealed class MutantRun : IDisposable
         _git.Extract(_git.Resolve(null), Tree);
         Require(
             ChildProcess.Run(Tree, "dotnet", ["build", "tests", "-c", "Release", "--nologo", "-v", "q"], _stop), "the tree does not build");
-        _build.Run(mutants, _stop);
         var tests = mutants.SelectMany(mutant => mutant.Tests).Distinct().ToArray();
         var result = RunTests(Path.Combine(Path.GetDirectoryName(TestAssembly)!, MutantBuild.EngineFile), tests, _stop);
         Require(result, "a test fails without a mutant");
         _limit = TimeSpan.FromSeconds(Math.Max(LeastLimitS, LimitPerTime * result.Elapsed.TotalSeconds));
+        _build.Run(mutants, _stop);
     }
 
     /// <summary>Runs a mutant's tests. Several may be tried at the same time.</summary>

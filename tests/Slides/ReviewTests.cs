@@ -13,7 +13,7 @@ public sealed class ReviewTests
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         MessageAssert.Fits(
-            "V2 amended recovers…\n…V2 catches up\n…hopeless replay…\n…replay would be faster\n…retention…\n…writes outrun…\n"
+            "V2 amended recovers…\nV2 catches up while…\n…hopeless replay…\n…replay would be faster\n…retention…\n…writes outrun…\n"
                 + "Limits…\n…copy…\nV1.5 loses…\nV2 is sound…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 17));

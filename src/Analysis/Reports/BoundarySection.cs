@@ -21,7 +21,7 @@ internal static class BoundarySection
         "The advice starts from the best case, \"without limits\". It lifts each numeric limit and the progress check unless that does "
             + "harm, and takes the best retention up to 7/8 of the largest device.",
         "It then tightens one limit at a time, the retention first. Your value stays if it passes. Otherwise the advice is the smallest "
-            + "that does. The table at the top confirms the whole set on other scenarios.",
+            + "that does, but below the default only if need be. The table at the top confirms the whole set on other scenarios.",
         $"A retention passes if no measure gets over {NumberText.ExactPercent(LimitSearch.RetentionAllowance)} worse than in the step "
             + $"before. Other limits get {NumberText.ExactPercent(LimitSearch.OtherAllowance)}. No value may cost safety, or do over "
             + $"{NumberText.ExactPercent(LimitCost.ClearHarm)} worse than your config.",
@@ -65,9 +65,10 @@ internal static class BoundarySection
             Commands = [.. FollowingAdvice(findings), .. section.Commands],
             Tables =
             [
-                .. study is null ? [] : LimitTable.Reasons(study).Append(LimitTable.Of(study)),
+                .. study is null ? [] : new[] { LimitTable.Of(study) },
                 .. verdicts.Count == 0 ? [] : new[] { Positions(findings), Ranges(findings) },
                 .. all.Count == 0 ? [] : new[] { LimitTable.Points(all) },
+                .. study is null ? [] : LimitTable.Reasons(study),
             ],
             Figures = rows.Count > 0 ? file : [],
             OffPage = file,

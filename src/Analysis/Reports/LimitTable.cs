@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>The tables of V2's limits: the verdicts, their reasons, and the points of the charts.</summary>
 internal static class LimitTable
 {
-    internal const string PointsName = "v2-chart-points";
+    internal const string PointsName = "v2-chart-points", ReasonsName = "limits";
 
     internal static string Question(LimitStudy study) => $"Where do {study.Version.Label}'s limits belong?";
 
@@ -25,7 +25,7 @@ internal static class LimitTable
             { Words("advice", "advice"), found => ReportCell.Of(LimitText.Advice(found)) },
             { Words("reason", "why"), found => ReportCell.Of(LimitText.Reason(found)) },
         };
-        var table = columns.Of("limits", "Each limit, and why", reached.OrderBy(found => found.Curve is null));
+        var table = columns.Of(ReasonsName, "Each limit, and why", reached.OrderBy(found => found.Curve is null));
         return reached.Count == 0 ? [] : [table with { IsOfPageOnly = true, IsFolded = true }];
     }
 

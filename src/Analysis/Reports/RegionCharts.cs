@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -45,8 +46,12 @@ internal sealed class RegionCharts
     internal RegionChart? Cliff => _byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints
         ? null
         : new(
-            RegionText.ForCliff(_findings.Config.Name, _sample, _drawn),
+            RegionText.ForCliff(SweepName, _sample, _drawn),
             (text, frame) => new CliffFigure(_byRetention, _byVersion, text, frame));
+
+    private string SweepName => _findings.IsComplete
+        ? _findings.Config.Name
+        : $"{_findings.Config.Name} ({NumberText.Count(_findings.Scenarios)} of {NumberText.Count(_findings.Config.Count)} scenarios done)";
 
     /// <summary>The page's first picture, with no more versions than fit on a slide.</summary>
     internal RegionChart? ForSlide()
@@ -116,7 +121,7 @@ internal sealed class RegionCharts
     private RegionChart MapOf(List<VersionRegions> versions)
     {
         var map = _map! with { Panels = _map.Panels.FindAll(panel => versions.Exists(version => version.Version == panel.Version)) };
-        var words = RegionText.ForMap(_findings.Config.Name, _sample, versions);
+        var words = RegionText.ForMap(SweepName, _sample, versions);
         return new(words, (text, frame) => new RegionMapFigure(map, text, _findings.UsualFolder, frame));
     }
 }

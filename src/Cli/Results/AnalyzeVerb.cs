@@ -136,7 +136,8 @@ internal sealed class AnalyzeVerb : Verb
 
             var report = new SweepReport(config, scenarios, counts) { Stop = stop, Start = HeadStart.In(Layout) };
             var sections = ReportSections.ForTables(report.Findings(), hasMap, wanted);
-            var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables);
+            var tables = sections.OrderBy(one => Array.IndexOf(_sections, one.Id)).SelectMany(one => one.Tables)
+                .Where(table => table.Name != LimitTable.ReasonsName);
             return (sweep, [.. tables.OrderBy(table => table.Name == LimitTable.PointsName)], isEqual);
         }
 

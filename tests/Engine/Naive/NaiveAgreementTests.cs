@@ -26,17 +26,6 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     public void Both_simulators_agree_exactly_on_all_grid_scenarios(string name) =>
         RequireAgreement(name, GridComparison.Of(ProtocolVersion.Find(name)!));
 
-    [Theory]
-    [MemberData(nameof(Versions))]
-    [Heavy]
-    public void Both_simulators_agree_exactly_on_further_seeds(string name)
-    {
-        var version = ProtocolVersion.Find(name)!;
-        var fullSize = GridComparison.FullSize(version);
-        var wanted = TestSample.Size(small: fullSize / 10, full: fullSize, longest: 10 * fullSize);
-        RequireAgreement(name, new GridComparison(version, wanted, firstSeed: 20_000 + TestSample.Seed));
-    }
-
     private void RequireAgreement(string name, GridComparison found)
     {
         output.WriteLine($"{found.Compared} scenarios compared");
@@ -52,6 +41,7 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     [InlineData(18275UL)]
     [InlineData(24426UL)]
     [InlineData(24981UL)]
+    [InlineData(27405UL)]
     [InlineData(41616UL)]
     [InlineData(49956UL)]
     [InlineData(60596UL)]

@@ -158,6 +158,13 @@ internal sealed partial class NaiveTrial
                 break;
             case Happening.TooSlow:
                 FallBehind(replica!);
+
+                // The rate that it could not follow counts, even if its leaving lifts the limit on writes in flight.
+                if (IsReachable(replica!) && replica!.NextRecovery is { ReachableAgain: null } next)
+                {
+                    NoteReachableAgain(next);
+                }
+
                 break;
             case Happening.HoldOver:
                 EnterInSync(replica!);

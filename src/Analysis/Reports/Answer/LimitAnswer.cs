@@ -40,7 +40,7 @@ internal sealed class LimitAnswer(LimitStudy study)
             { Measure.NotRecovered.Name, "not recovered", row => Cell(row, Measure.NotRecovered) },
             { Measure.CaughtUp.Name, "caught up", row => Cell(row, Measure.CaughtUp) },
             { Measure.Mean.Name, time, row => Cell(row, Measure.Mean) },
-            { Measure.WalKept.Name, "peak WAL, mean", row => Cell(row, Measure.WalKept) },
+            { Measure.WalKept.Name, "peak WAL", row => Cell(row, Measure.WalKept) },
         };
         return columns.Of("advice", "The effect of the advice", study.Moves.Count == 0 ? [0, 2] : [0, 1, 2]) with { IsOfPageOnly = true };
     }
@@ -63,7 +63,7 @@ internal sealed class LimitAnswer(LimitStudy study)
         if (study.DecisiveDefaults.Count > 0)
         {
             var keys = DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key));
-            yield return $"The advised retention depends on the default {keys}.";
+            yield return $"The advised retention depends on {keys}: check that the default fits your cluster.";
         }
     }
 

@@ -78,7 +78,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
+    /// <summary>The form for a terminal. If it is too long, it loses its blank lines, or else the lesser of two small tables.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
         IEnumerable<string> Wrapped(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
@@ -97,8 +97,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
         }
 
         var (whole, shorter) = (With(SmallTables), With(OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1)));
-        return new[] { whole, shorter, shorter.FindAll(line => line.Length > 0) }
-            .FirstOrDefault(lines => lines.Count <= _mostLines, shorter);
+        static List<string> Dense(List<string> lines) => lines.FindAll(line => line.Length > 0);
+        return new[] { whole, Dense(whole), shorter }.FirstOrDefault(lines => lines.Count <= _mostLines, Dense(shorter));
     }
 
     /// <summary>The content of verdict.json.</summary>

@@ -51,7 +51,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
             await using var opened = await report.OpenMapsAsync(browser);
             async Task<bool> IsFound() => (await PageLayout.FaultsAsync(opened)).Concat(await PageLayout.CardFaultsAsync(opened))
                 .Any(found => found.StartsWith(fault, StringComparison.Ordinal));
-            Assert.False(await IsFound(), $"{fault} before the damage");
+            Assert.False(await IsFound(), $"{fault} before the damage: {string.Join('\n', await PageLayout.FaultsAsync(opened))}");
             await opened.Page.EvaluateAsync($"() => {{ {damage}; }}");
             Assert.True(await IsFound(), damage);
         }

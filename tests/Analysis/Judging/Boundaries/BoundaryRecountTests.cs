@@ -83,7 +83,7 @@ public sealed class BoundaryRecountTests(ITestOutputHelper output)
 
         // The boundaries come before the section on safety, as in the slides.
         Assert.Contains(
-            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[1], StringComparison.Ordinal);
+            "\"v2-boundaries\"", File.ReadAllText(folder["main/report/index.html"]).Split("<section ")[2], StringComparison.Ordinal);
 
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Ranges, FailureCauses }));
         Node.Install(output);

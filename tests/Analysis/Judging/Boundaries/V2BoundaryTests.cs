@@ -158,7 +158,7 @@ public sealed class V2BoundaryTests
         var findings = Sweep(parameters, weather);
         Assert.False(Assert.Single(findings.Verdicts).Boundary.IsStrict);
         var section = BoundarySection.Build(findings);
-        Assert.DoesNotContain("one outage", section.Paragraphs[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("one outage", string.Concat(section.Paragraphs), StringComparison.Ordinal);
         Assert.Contains(section.Guide, sentence => sentence.StartsWith("Too few scenarios have one outage", StringComparison.Ordinal));
     }
 

@@ -45,6 +45,7 @@ public sealed class FindingsTests
         Assert.True(Run(_usual with { Faults = 3, Random = 0, LostDisks = 0, Versions = [ProtocolVersion.V23] }).Versions[0].KeepsAll);
 
     [Fact]
+    [Nightly]
     public void Any_two_of_the_three_safety_rules_lose_writes_or_bring_them_back() => Assert.All(_safetyRules, without =>
         Assert.Contains(SafetyCheck.Run(V15With(_safetyRules.Except([without]))), one => one.IsBroken && one.Promise <= Promise.CameBack));
 
@@ -135,6 +136,7 @@ public sealed class FindingsTests
     }
 
     [Fact]
+    [Nightly]
     public void The_manual_has_the_findings_and_the_second_simulator_agrees_on_every_sequence()
     {
         var result = Run(_usual with { Modes = Enum.GetValues<Durability>() });

@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "retention set to")]
+    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "set the retention to")]
     [InlineData("retention", "V2.2 by retention", "64 MiB – 128 MiB", "best", "128 MiB – 256 MiB")]
     [InlineData("bigvol_rare", "V2.2 recovers", "and V2.1 only")]
     [InlineData("blips", "V2.2", "p99", "56.8 min", "7.41 s")]

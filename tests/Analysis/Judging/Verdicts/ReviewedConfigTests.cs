@@ -35,7 +35,7 @@ public sealed class ReviewedConfigTests
     public void Lost_writes_come_before_the_retention_whose_reason_speaks_against_the_next_smaller_one()
     {
         using var sweep = new JudgedSweep(_restarts);
-        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "retention set to");
+        MessageAssert.InOrder(sweep.Text, "V2 is safer than V1.5", "V2 by retention", "16 GiB 100 % 100 %", "set the retention to");
         Assert.Equal(("v2", "v2"), ((string)sweep.Json["versions"]!["choice"]!, (string)sweep.Json["verdict"]!["version"]!));
         Assert.Empty(sweep.Faults());
 

@@ -107,7 +107,7 @@ public sealed class ChoiceAxisTests
     public void A_limit_is_compared_with_none()
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;
-        MessageAssert.InOrder(SweepAnswer.Of(findings).Headline, "set the catch-up time limit to none");
+        MessageAssert.InOrder(SweepAnswer.Of(findings).Headline, "remove the catch-up time limit");
         var rows = SettingSection.Build(findings).Tables.Single(table => table.Name == "knobs").Rows;
         Assert.Equal(
             [("1\u00a0s", "1", ""), ("none", "inf", "◀")], rows.Select(row => (row.Cells[2].Text, row.Cells[2].Value, row.Cells[4].Text)));

@@ -17,7 +17,7 @@ public sealed class RulesStudyTests
         .With(Only("promotion", "epoch_on_restart", "truncation", "fencing")).AsVariant("safe", "Safe");
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_smallest_safe_change_is_the_one_that_trying_every_subset_finds()
     {
         var question = _usual with { Faults = 3, Changes = Only("promotion", "epoch_on_restart", "truncation", "fencing", "retention") };
@@ -178,7 +178,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_answer_does_not_depend_on_the_threads()
     {
         string Json(int threads) => RulesFiles.Json(new RulesStudy(_usual, new() { MaxDegreeOfParallelism = threads }).Run());
@@ -208,7 +208,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_step_that_later_ones_make_needless_is_taken_back()
     {
         var answer = Answer(_usual with { Scenarios = 4000 });

@@ -49,7 +49,8 @@ internal static class ValueRow
         }
 
         var title = shown[0].Curve is { TooLow: not null } ? "Limits that are too tight do harm" : rows[0].Title;
-        var caption = shown.Select(found => $"{Instruction(found)} {DisplayText.Capital(LimitText.Reason(found))}.");
+        var caption =
+            shown.Select(found => $"{Instruction(found)} {DisplayText.Capital(LimitText.Reason(found))}.{Omitted(found.Curve!)}");
         var charts = rows.Zip(shown, (row, found) => found.Curve!.TooLow is null ? row.Charts[^1] : row.Charts[0]);
         var round = shown.Exists(found => found.Limit == V2Limit.Rounds) ? ". A round replays what was written during the one before" : "";
         return new("budgets", title, string.Join(' ', caption), [], [.. charts]) { Origin = $"The other limits are as advised{round}" };
@@ -64,6 +65,12 @@ internal static class ValueRow
 
     private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
         point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;
+
+    /// <summary>Says why a curve of times starts late, where no chart beside it shows that.</summary>
+    private static string Omitted(ValueCurve curve) =>
+        curve.FlawOf(curve.TooLow) == Measure.Mean && curve.Points.Find(point => HasMisleadingMean(curve, point)) is { } omitted
+            ? $" {LimitText.ValueOf(new(curve.Setting, omitted.At))} strands {NumberText.Percent(omitted[Measure.NotRecovered])}."
+            : "";
 
     /// <summary>What a higher value buys, and last what it costs. A time never comes without the replicas that it leaves out.</summary>
     private static List<Measure> MeasuresOf(ValueCurve curve)
@@ -119,7 +126,7 @@ internal static class ValueRow
         ChartLabel Label(ChartPoint point)
         {
             var (rises, hasRoomBelow) = (points[^1].Y > point.Y, chart.Y.Axis.DrawnAt(point.Y) > 0.12);
-            if (least == most && advised == point.X + 1 && point.X > 2 && (rises || hasRoomBelow))
+            if (least == most && advised == point.X + 1 && point.X > 0.5 * curve.Points.Count && (rises || hasRoomBelow))
             {
                 // On the right, it would cross the advised value's line.
                 return new(point.X, point.Y, point.Tooltip!, Anchor.End) { IsBelow = !rises };
@@ -130,12 +137,6 @@ internal static class ValueRow
         }
 
         var own = points.Where(point => point.Tooltip is not null && point.X != advised).Select(Label);
-        if (plotted.Measure == Measure.Mean.Name && curve.Points.Find(point => HasMisleadingMean(curve, point)) is { } omitted)
-        {
-            var text = $"{Text(omitted.At)} strands {NumberText.Percent(omitted[Measure.NotRecovered])}";
-            own = own.Append(new(0, chart.Y.Axis.Min, text, Anchor.Start));
-        }
-
         var mark = new ChartLabel(
             advised, chart.Y.Axis.Max, $"{(isKept ? "keep" : "use")} {Text(curve.Advised.At)}",
             advised > 0.5 * curve.Points.Count ? Anchor.End : Anchor.Start)

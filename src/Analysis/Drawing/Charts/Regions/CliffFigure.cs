@@ -9,9 +9,6 @@ internal sealed class CliffFigure : Figure
 {
     private const double _headingPx = 18, _axisPx = 46;
 
-    /// <summary>Retentions are ordered, so their colours run from light to dark, or the other way on a dark page.</summary>
-    private static readonly string[] _retentionColours = ["#a6d96a", "#5ab769", "#24988b", "#3d6fa8", "#5b4397", "#4a1259"];
-
     private static readonly Axis _shares = new("share", "caught up", AxisUnit.None, AxisScale.Linear, -0.02, 1.02, 1);
 
     private readonly List<CliffCurve> _byVersion;
@@ -51,7 +48,7 @@ internal sealed class CliffFigure : Figure
     public override string StyleRules(bool isDark)
     {
         static string Solid(string style, string colour) => $".ws path.{style}{{stroke:{colour};stroke-dasharray:none}}\n";
-        var retentions = _retentionColours.Select((colour, index) =>
+        var retentions = Palette.Ordered.Select((colour, index) =>
             Solid(RetentionStyle(index), isDark ? Theme.Blend(colour, 65, Palette.Black(isDark)) : colour));
         return Series.StyleRules(isDark) + string.Concat(retentions) + Solid("stranded-curve", OutcomeColours.NotRecovered(isDark))
             + $".ws path.untimed-curve{{stroke:{Palette.PurpleLine(isDark: true)};stroke-dasharray:4 4}}\n";
@@ -86,7 +83,7 @@ internal sealed class CliffFigure : Figure
     private static Series RetentionSeries(CliffCurve curve, int index, int count)
     {
         var (from, to) = (NumberText.Bytes(curve.FromBytes), NumberText.Bytes(curve.ToBytes));
-        var style = RetentionStyle(index * (_retentionColours.Length - 1) / (count - 1));
+        var style = RetentionStyle(index * (Palette.Ordered.Length - 1) / (count - 1));
         return new(from == to ? from : $"{from} to {to}", 0, CaughtUp(curve)) { Emphasis = style, Version = curve.Source.Version };
     }
 

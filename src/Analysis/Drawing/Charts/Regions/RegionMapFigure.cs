@@ -92,8 +92,8 @@ internal sealed class RegionMapFigure : Figure
 
     private static void DrawHeading(ICanvas canvas, BoxPx box, RegionPanel panel)
     {
-        const double BoldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
-        double RoomPx(string beside) => box.Width - DisplayText.WidthPx(beside, Theme.NoteSizePx);
+        const double BoldPx = Theme.DetailSizePx * DisplayText.BoldFactor, GapPx = 14;
+        double RoomPx(string beside) => box.Width - GapPx - DisplayText.WidthPx(beside, Theme.NoteSizePx);
         bool Fits(string text, string beside) => DisplayText.WidthPx(text, BoldPx) <= RoomPx(beside);
 
         // Without room, the word "retention" goes first, then "catch up", and last the end of the heading.

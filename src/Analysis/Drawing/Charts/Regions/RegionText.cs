@@ -20,7 +20,8 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         if (sample.Main.FollowsFormula)
         {
             var subject = sample.Versions.TrueForAll(IsNoException) ? "A replica" : sample.Main.Version.Label;
-            title = $"{subject} catches up while outage × write rate fits the retention{(sample.Main.HasTimer ? ", until its timer ends" : "")}";
+            title = $"{subject} catches up while outage × write rate fits the retention";
+            title += sample.Main.HasTimer ? ", until its timer ends" : "";
         }
 
         var scores = MainFirst(sample, drawn).Select(version => version == sample.Main

@@ -60,16 +60,17 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
     {
         List<Move> With(double value) => moves.ConvertAll(move => move.Setting == setting ? new(setting, value) : move);
         var own = moves.FindAll(move => move.Setting != setting);
-        var values = trials.ValuesOf(setting);
+
+        // Less than the default gains next to nothing, so it comes last. A default of "none" counts only if the config has it.
+        var (least, most) = trials.Specs.Support(setting);
+        var usual = setting.Default is ConstantSpec { Value: var given } && (double.IsFinite(given) || given == most) ? given : 0;
+        var values = trials.ValuesOf(setting).OrderBy(value => value < usual);
         if (setting != RetentionBytes)
         {
-            var raises = values.Where(value => value > trials.Specs.Support(setting).Min);
-            return FirstThatPasses([own, .. raises.Select(With)], moves, OtherAllowance);
+            return FirstThatPasses([own, .. values.Where(value => value > least).Select(With)], moves, OtherAllowance);
         }
 
-        // Less than the default saves next to no space, so it comes last.
-        var usual = ((ConstantSpec)RetentionBytes.Default).Value;
-        var chosen = FirstThatPasses([own, .. values.OrderBy(value => value < usual).Select(With)], moves, RetentionAllowance);
+        var chosen = FirstThatPasses([own, .. values.Select(With)], moves, RetentionAllowance);
         if (chosen.Find(move => move.Setting == RetentionBytes) is not { } retention || retention.Value <= usual)
         {
             return chosen;

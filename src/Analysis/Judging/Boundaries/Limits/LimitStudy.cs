@@ -87,7 +87,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var all = new LimitTrials(Config, Design.Of(Version), Scenarios, stop);
         List<ParameterDefinition> settings =
             [.. V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]).Select(limit => limit.MovedBy!).Where(CanAdvise)];
-        var trials = all.AffordableWith([.. settings.Select(Move.InBestCase).Where(all.IsRaise)]);
+        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(all.IsRaise)];
+        var trials = all.AffordableWith(lifts);
         if (Version.Base != ProtocolVersion.V2)
         {
             return AdviseIfStranding(trials, settings);
@@ -100,16 +101,27 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         {
             progress(0.5 + (0.5 * limits.Count / V2Limit.All.Count));
             var found = all.Lift(limit) with { Move = study.Moves.Find(move => move.Setting == limit.MovedBy) };
-            var isReached = found.Move is not null || found.With.Scenarios >= LeastDecided;
-            if (isReached && limit.Setting is not null && settings.Contains(limit.Setting))
+            if (limit.Setting is not null && settings.Contains(limit.Setting))
             {
-                found = found with { Curve = ValueCurve.Simulate(forCurves, limit, study.Moves) };
+                found = study.WithCurve(found, forCurves, lifts);
             }
 
             limits.Add(found);
         }
 
         return study with { Limits = limits, DecisiveDefaults = [.. FindDecisiveDefaults(settings, stop)] };
+    }
+
+    /// <summary>A limit that other limits hide today gets a curve too.</summary>
+    private LimitFinding WithCurve(LimitFinding found, LimitTrials trials, List<Move> lifts)
+    {
+        var onceUncovered = trials.CountDecided(found.Limit, [.. lifts.Where(lift => lift.Setting != RetentionBytes), .. Moves]);
+        if (found.Move is null && Math.Max(found.With.Scenarios, onceUncovered) < LeastDecided)
+        {
+            return found;
+        }
+
+        return found with { Curve = ValueCurve.Simulate(trials, found.Limit, Moves) };
     }
 
     /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>

@@ -60,6 +60,10 @@ internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios,
         return LimitFinding.Of(limit, studied, with, without) with { Pairs = cases.Count == 0 ? default : Pair(limit, design, cases) };
     }
 
+    /// <summary>How many scenarios a limit decides once the other settings have these values.</summary>
+    public int CountDecided(V2Limit limit, IEnumerable<Move> moves) =>
+        Decided(limit, With(moves.Where(move => move.Setting != limit.Setting))).Cases.Count;
+
     public List<TrialSample> SimulateValues(V2Limit limit, List<double> values, IEnumerable<Change> others)
     {
         var trials = values.ConvertAll(value => TrialsOf(own.With([.. others, new Move(limit.Setting!, value).Change])));
