@@ -90,7 +90,7 @@ internal sealed class ClusterSection
 
     internal static ReportSection Build(SweepFindings findings)
     {
-        var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "Where does catch-up end?"));
+        var (maps, section) = (findings.Extra.ClusterMaps.Value, new ReportSection(Id, "The map of one cluster"));
         if (maps.First is not { } first)
         {
             return section with { Paragraphs = maps._obstacle is { } why ? [$"There is no map: {why}."] : [.. maps.Shortfalls()] };

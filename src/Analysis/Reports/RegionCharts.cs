@@ -46,7 +46,7 @@ internal sealed class RegionCharts
     internal RegionChart? Cliff => _byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints
         ? null
         : new(
-            RegionText.ForCliff(SweepName, _sample, _drawn),
+            RegionText.ForCliff(SweepName, _sample, _drawn, followsMap: _map is not null),
             (text, frame) => new CliffFigure(_byRetention, _byVersion, text, frame));
 
     private string SweepName => _findings.IsComplete

@@ -53,17 +53,12 @@ internal sealed class LimitAnswer(LimitStudy study)
             yield return $"Of the config's retentions, take {LimitText.ValueOf(study.Pick)} if you change nothing else.";
         }
 
-        yield return Verdict;
+        var defaults = DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key));
+        yield return defaults.Length == 0 ? Verdict : $"{Verdict} This depends on the default {defaults}.";
         if (study.Cure is { } cure)
         {
             yield return LimitText.Cure(cure);
             yield return Streaming(cure);
-        }
-
-        if (study.DecisiveDefaults.Count > 0)
-        {
-            var keys = DisplayText.Listed(study.DecisiveDefaults.Select(move => move.Setting.Key));
-            yield return $"The advised retention depends on {keys}: check that the default fits your cluster.";
         }
     }
 

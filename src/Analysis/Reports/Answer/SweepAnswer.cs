@@ -13,8 +13,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
 {
     internal const int MostWarnings = 2;
 
-    /// <summary>With up to four versions. It leaves room for a command and two paths on a screen of 30 lines.</summary>
-    private const int _mostLines = 27;
+    /// <summary>With up to four versions. It leaves room for the paths of the report and the slides on a screen of 30 lines.</summary>
+    private const int _mostLines = 28, _mostVersionsOnScreen = 4;
 
     /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
@@ -78,7 +78,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    /// <summary>The form for a terminal. If it is too long, it loses its blank lines, or else the lesser of two small tables.</summary>
+    /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
         IEnumerable<string> Wrapped(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
@@ -97,8 +97,12 @@ internal sealed record SweepAnswer(string Question, string Headline)
         }
 
         var (whole, shorter) = (With(SmallTables), With(OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1)));
-        static List<string> Dense(List<string> lines) => lines.FindAll(line => line.Length > 0);
-        return new[] { whole, Dense(whole), shorter }.FirstOrDefault(lines => lines.Count <= _mostLines, Dense(shorter));
+        if (whole.Count <= _mostLines || Table?.Rows.Count > _mostVersionsOnScreen)
+        {
+            return whole;
+        }
+
+        return shorter.Count <= _mostLines ? shorter : shorter.FindAll(line => line.Length > 0);
     }
 
     /// <summary>The content of verdict.json.</summary>

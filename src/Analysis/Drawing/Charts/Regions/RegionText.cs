@@ -30,7 +30,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         return new(title, Summarise(sample, drawn), $"{Origin(sweep, sample)} The formula predicts {DisplayText.Listed(scores)}.");
     }
 
-    internal static RegionText ForCliff(string sweep, RegionSample sample, List<VersionRegions> drawn)
+    internal static RegionText ForCliff(string sweep, RegionSample sample, List<VersionRegions> drawn, bool followsMap)
     {
         var main = sample.Main;
         var title = main.FollowsFormula && !main.HasTimer
@@ -39,7 +39,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         var timer = main.HasTimer ? ", and the outage is shorter than the timer" : "";
         var score = $"{NumberText.Percent(main.RightShare)} of the outcomes under {main.Version.Label}";
         var footer = $"{Origin(sweep, sample)} \"Catch up if the ratio is at most 1{timer}\" predicts {score}.";
-        return new(title, Summarise(sample, drawn), footer);
+        return new(title, followsMap ? string.Concat(StoppedWrites(sample)) : Summarise(sample, drawn), footer);
     }
 
     private static bool IsNoException(VersionRegions version) => version.Version == ProtocolVersion.V1 || version.FollowsFormula;

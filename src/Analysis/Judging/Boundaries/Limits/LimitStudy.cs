@@ -112,10 +112,12 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return study with { Limits = limits, DecisiveDefaults = [.. FindDecisiveDefaults(settings, stop)] };
     }
 
-    /// <summary>A limit that other limits hide today gets a curve too.</summary>
+    /// <summary>A limit that other limits or the hardware hide today gets a curve too.</summary>
     private LimitFinding WithCurve(LimitFinding found, LimitTrials trials, List<Move> lifts)
     {
-        var onceUncovered = trials.CountDecided(found.Limit, [.. lifts.Where(lift => lift.Setting != RetentionBytes), .. Moves]);
+        List<Move> uncovering =
+            Cure is null ? [.. lifts.Where(lift => lift.Setting != RetentionBytes), .. Moves] : [.. Cure.Moves, .. lifts];
+        var onceUncovered = trials.CountDecided(found.Limit, uncovering);
         if (found.Move is null && Math.Max(found.With.Scenarios, onceUncovered) < LeastDecided)
         {
             return found;
