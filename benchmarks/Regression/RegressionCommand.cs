@@ -13,7 +13,7 @@ internal static class RegressionCommand
         Checks whether a revision of WalSweep is slower than another, or allocates memory in a trial.
 
         Builds the core of both in a temporary folder. They take turns at drawing scenarios, trials under each version and a short
-        sweep. Prints the ratios of their times after a few minutes. Exits with 4 if the newer revision is slower, or allocates.
+        sweep. Prints the ratios of their times in about six minutes. Exits with 4 if the newer revision is slower, or allocates.
 
         Examples, each after "dotnet run -c Release --project benchmarks/Regression --":
           main                    is what I just wrote slower than main?
