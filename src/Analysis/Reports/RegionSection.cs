@@ -37,7 +37,7 @@ internal static class RegionSection
         // Below the map, the cliff is a second figure. In the map's place, it still gets its own file.
         var lead = first.OnPage(Id);
         ReportFigure[] ratio = cliff is null ? [] : [cliff.OnPage("regions-ratio")];
-        var details = counted.Figures.Where(figure => figure.Wide is RegionFigure).Select(figure => figure with { NotesFrom = null });
+        var details = counted.Figures.Where(figure => figure.Wide.Name != Id).Select(Demoted);
         var onlyOutcome = MapFigures.OnlyOutcome(findings);
         return counted with
         {
@@ -108,6 +108,10 @@ internal static class RegionSection
     /// <summary>The first map; null if the sweep has none with enough scenarios.</summary>
     internal static MapCounts? FirstMap(SweepFindings findings) =>
         Maps(findings).Select(map => map.Counts).FirstOrDefault(map => MapFigures.HasTrials(map, findings.Summary));
+
+    /// <summary>A smoothed map of shares would contradict the sharp one, so the page only links to it.</summary>
+    private static ReportFigure Demoted(ReportFigure figure) =>
+        figure with { NotesFrom = null, IsFolded = true, IsFileOnly = figure.IsFileOnly || figure.Wide is not RegionFigure };
 
     private static IEnumerable<(MapCounts Counts, string Name)> Maps(SweepFindings findings) =>
         _figures.SelectMany(figure => findings.MapOf(figure.Map) is { } map ? new[] { (map, figure.Name) } : []);

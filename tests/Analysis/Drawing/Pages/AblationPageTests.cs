@@ -118,8 +118,11 @@ public sealed class AblationPageTests
             ExitCode.Done,
             CommandLine.Run(["run", "--no-slides", Golden.PathOf(config), "--out", folder["out"]],
                 new Streams(output, TextWriter.Null, false, false, Width: 1000, true)));
+
+        // The last line names the temporary folder.
+        var answer = output.ToString().Split("To try the advice")[0];
         text.Append(CultureInfo.InvariantCulture,
-            $"\n## {title}\n\n`walsweep run {config}` runs the scenarios of `{shipped}` and prints:\n\n```text\n{output}```\n");
+            $"\n## {title}\n\n`walsweep run {config}` runs the scenarios of `{shipped}` and prints:\n\n```text\n{answer}```\n");
     }
 
     private static void AppendMeasures(StringBuilder text, MeasuredTrials sweep)
