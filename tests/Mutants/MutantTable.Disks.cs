@@ -7,6 +7,7 @@ internal static partial class MutantTable
     [
         OfDisks("lost-disks-stay-valid", "Simulator.Disks.cs", "InvalidateDisk(node, ref replica);", ""),
         OfDisks("empty-disks-need-changed-blocks-only", "Simulator.Disks.cs", "replica.MissesFromLsn = double.NegativeInfinity;", ""),
+        OfDisks("lost-disks-keep-their-position", "Simulator.Disks.cs", "replica.PossiblyCommittedLsn = double.NegativeInfinity;", ""),
         OfDisks("lost-disks-count-as-copies", "Simulator.Disks.cs", "? 0 : 1;", "? 1 : 1;"),
         OfDisks("blank-nodes-report", "Simulator.Failover.cs", "ReplicaState.Failed && !replica.Blank", "ReplicaState.Failed"),
         OfDisks("blank-nodes-stay-in-step", "Simulator.Failover.cs", ".Known && !replica.Blank", ".Known"),

@@ -50,6 +50,19 @@ public sealed class DiskLossAgreementTests
         Assert.True(NaiveAgreementTests.AreEqual(naive, NaiveAgreementTests.RunEngine(scenario, ProtocolVersion.V22)));
     }
 
+    /// <summary>A replica loses its disk while it waits for a rebuild. Its old position lies beyond the new primary's head.</summary>
+    [Fact]
+    public void A_position_from_a_lost_disk_does_not_block_a_later_promotion()
+    {
+        var scenario = Draw(352028861, ProtocolVersion.V23)!;
+        var engine = NaiveAgreementTests.RunEngine(scenario, ProtocolVersion.V23);
+        Assert.Equal(2, engine.Promotions);
+        Assert.True(NaiveAgreementTests.AreEqual(scenario.RunNaively(ProtocolVersion.V23).Outcome!.Value, engine));
+
+        var asReleased = scenario with { Parameters = scenario.Parameters with { IsUncorrected = true } };
+        Assert.Equal(Ending.Unavailable, NaiveAgreementTests.RunEngine(asReleased, ProtocolVersion.V23).Ended);
+    }
+
     /// <summary>The scenario of a seed; null if it loses no disk.</summary>
     internal static GridScenario? Draw(ulong seed, ProtocolVersion version)
     {

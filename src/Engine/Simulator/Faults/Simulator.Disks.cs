@@ -22,6 +22,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         ApplyNodeFault(new Fault(_s.NowS, FaultKind.Crash, node), ref replica);
         replica.Blank = true;
         replica.MissesFromLsn = double.NegativeInfinity;
+        if (!_s.Parameters.IsUncorrected)
+        {
+            // A handshake would reset this too, but a replica that already needs a rebuild has none.
+            replica.PossiblyCommittedLsn = double.NegativeInfinity;
+        }
+
         InvalidateDisk(node, ref replica);
     }
 
