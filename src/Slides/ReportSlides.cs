@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Sweep.Running;
 
@@ -9,19 +10,19 @@ internal static class ReportSlides
     internal const string ReviewFile = "review.pdf";
 
     private const string _loss = "slide-lost-writes.png", _cluster = "slide-cluster-map.png", _regions = "slide-regions.png";
-    private const string _knobs = "slide-knobs.png";
+    private const string _knobs = "slide-knobs.png", _steps = "slide-steps.png";
 
     /// <summary>These are tables, which only the PDF has.</summary>
-    private const string _answer = "answer", _changes = "changes";
+    private const string _answer = "answer", _changes = "changes", _rare = "rare";
 
     private static readonly (string Name, Func<SweepReport, Slide?> Of)[] _all =
     [
-        (_answer, StorySlides.Answer), (_loss, StorySlides.Loss),
+        (_answer, StorySlides.Answer), (_steps, StorySlides.Steps), (_loss, StorySlides.Loss),
         (_cluster, report => MapSlide.OfCluster(report.Findings())),
         (_regions, report => MapSlide.OfSweep(report.Findings())),
         ("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
         (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
-        (_changes, StorySlides.Changes),
+        (_changes, StorySlides.Changes), (_rare, StorySlides.Rare),
     ];
 
     /// <summary>The slides that this sweep has, each with a name.</summary>
@@ -45,16 +46,21 @@ internal static class ReportSlides
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
-    /// <summary>At most ten slides, in the order of the story. What the sweep does not reach is left out.</summary>
+    /// <summary>At most eleven slides, in the order of the story. What the sweep does not reach is left out.</summary>
     internal static List<Slide> InReview(SweepReport report, List<(string Name, Slide Slide)> slides)
     {
         var (findings, named) = (report.Findings(), slides.ToDictionary());
         Slide? First(params string[] names) =>
             names.Select(name => named.GetValueOrDefault(name)).FirstOrDefault(one => one is { IsBlank: false });
-        var limits = BoundarySection.RowsInReview(findings).Select(row => BoundarySlide.Of(findings, row));
+        var limits = BoundarySection.RowsInReview(findings)
+            .ToLookup(row => row.Name == ExampleRow.Name, row => BoundarySlide.Of(findings, row));
+        var (examples, otherLimits) = (limits[true], limits[false]);
         var ofSettings = report.Answer().OwnSection == SettingSection.Id ? First(_knobs) : null;
-        Slide?[] story = [First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), .. limits, First(_loss),
-            First(_changes), ofSettings];
+        Slide?[] story =
+        [
+            First(_answer), First(named.ContainsKey(_regions) ? _regions : _cluster), First(_steps), .. examples, First(_loss),
+            .. otherLimits, First(_changes), First(_rare), ofSettings,
+        ];
         return [.. story.OfType<Slide>()];
     }
 }

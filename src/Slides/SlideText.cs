@@ -98,11 +98,17 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
         return lines;
     }
 
-    /// <summary>Wraps into lines of similar length, so that no word stands alone.</summary>
+    /// <summary>Wraps between two clauses, or else into lines of similar length, so that no word stands alone.</summary>
     internal List<string> WrapEvenly(string text, float widthPx, int mostLines)
     {
         var lines = Wrap(text, widthPx, mostLines);
         var isCut = lines[^1].EndsWith(_ellipsis, StringComparison.Ordinal);
+        var clauses = lines.Count == 2 && !isCut ? AtClause(DisplayText.Clean(text), widthPx) : null;
+        if (clauses is not null)
+        {
+            return clauses;
+        }
+
         while (lines.Count > 1 && !isCut && Wrap(text, 0.95f * widthPx, mostLines + 1) is var narrower && narrower.Count == lines.Count)
         {
             lines = narrower;
@@ -110,6 +116,21 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
         }
 
         return lines;
+    }
+
+    /// <summary>Two lines that break at the first comma or stop at which both fit; null if there is none.</summary>
+    private List<string>? AtClause(string text, float widthPx)
+    {
+        for (var space = 1; space < text.Length; space++)
+        {
+            var endsClause = text[space] == ' ' && text[space - 1] is ',' or ';' or ':' or '.';
+            if (endsClause && WidthPx(text[..space]) <= widthPx && WidthPx(text[(space + 1)..]) <= widthPx)
+            {
+                return [text[..space], text[(space + 1)..]];
+            }
+        }
+
+        return null;
     }
 
     /// <summary>The same type, made smaller if the text would not fit otherwise.</summary>

@@ -1,46 +1,80 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Slides;
 
-/// <summary>The slides with the answer, the lost writes and what to change. Each is null if the report lacks what it shows.</summary>
+/// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
     private const int _lettersInTwoLines = 260;
 
-    internal static Slide? Loss(SweepReport report) =>
-        report.Safety()?.Loss is { } loss ? new(loss.Title, loss.Setting, (canvas, box) => Draw(loss, canvas, box)) : null;
-
-    /// <summary>It is the first slide, so it says what the variants are, if there is room.</summary>
+    /// <summary>The decision is its title, if there is one. As the first slide, it says what the variants are, if there is room.</summary>
     internal static Slide? Answer(SweepReport report)
     {
         var (findings, answer) = (report.Findings(), report.Answer());
+        if (answer.Table is not { } table)
+        {
+            return null;
+        }
+
+        var title = answer.IsDecision ? answer.Headline : answer.Sentences[0];
         var definitions = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
         var caption = "";
-        foreach (var sentence in answer.Sentences.Skip(1).Concat(answer.Warnings).Concat(definitions.Count > 2 ? [] : definitions))
+        foreach (var sentence in answer.Sentences.Except([title]).Concat(answer.Warnings).Concat(definitions.Count > 2 ? [] : definitions))
         {
             caption += caption.Length + sentence.Length <= _lettersInTwoLines ? $"{sentence} " : "";
         }
 
-        var origin = $"{MapFigures.Subtitle(findings)}. {ControlPlaneShare.Assumption(findings)}";
-        return answer.Table is null ? null : TableSlide.Of(answer.Sentences[0], origin, answer.Table) with { Caption = caption.TrimEnd() };
+        var choices = ChoicesColumn.For(findings, table);
+        string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, ControlPlaneShare.Assumption(findings)];
+        return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
+        { Caption = caption.TrimEnd() };
     }
+
+    internal static Slide? Steps(SweepReport report)
+    {
+        if (StepSection.ChartOf(report.Findings(), report.Answer()) is not { } chart)
+        {
+            return null;
+        }
+
+        var draw = Fitting(widthPx => new StepFigure(chart, new(StepFigure.FileName, widthPx, HeightPx: double.PositiveInfinity)));
+        return new(chart.Title, chart.Origin, draw) { Caption = $"{StepChart.Guide} {chart.PriceOfWaiting}" };
+    }
+
+    internal static Slide? Loss(SweepReport report) => report.Safety()?.Loss is { } loss
+        ? new(loss.Title, loss.Setting, Fitting(widthPx => new LossFigure(loss, (LossFigure.FileName, widthPx), "", "")))
+        { Caption = loss.Remedy }
+        : null;
 
     internal static Slide? Changes(SweepReport report) => ChangeSection.Of(report.Findings()) is { } section
         ? TableSlide.Of(section.Paragraphs[0], string.Concat(section.Remarks.Skip(1)), section.Tables[0]) with
         { Caption = section.Remarks[0] }
         : null;
 
-    private static void Draw(LossStory loss, SKCanvas canvas, SKRect box)
+    internal static Slide? Rare(SweepReport report)
+    {
+        var findings = report.Findings();
+        if (findings.Scenarios == 0 || new RareFailures(findings).Featured is null)
+        {
+            return null;
+        }
+
+        var section = RareSection.Build(findings);
+        return TableSlide.Of(section.Paragraphs[0], RareSection.Origin(findings), section.Tables[0]) with
+        { Caption = string.Join(' ', section.Remarks.Concat(section.Paragraphs.Skip(1))) };
+    }
+
+    /// <summary>Draws one of the page's figures, laid out for a width, at the largest scale that fits.</summary>
+    private static Action<SKCanvas, SKRect> Fitting(Func<double, IFigure> layOut) => (canvas, box) =>
     {
         // The figure's own margins may overlap the slide's.
         const float MarginPx = (float)Figure.MarginPx;
         var scale = 2.4f;
-        LossFigure LaidOut() => new(loss, (LossFigure.FileName, (box.Width / scale) + (2 * MarginPx)), "", "");
+        IFigure LaidOut() => layOut((box.Width / scale) + (2 * MarginPx));
         while (scale > 1 && scale * (LaidOut().HeightPx - (3 * MarginPx)) > box.Height)
         {
             scale -= 0.1f;
@@ -48,5 +82,5 @@ internal static class StorySlides
 
         var origin = new SKPoint(box.Left - (scale * MarginPx), box.Top - (1.7f * scale * MarginPx));
         DiagramPlot.Draw(LaidOut(), canvas, origin, scale);
-    }
+    };
 }

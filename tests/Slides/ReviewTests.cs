@@ -8,17 +8,19 @@ public sealed class ReviewTests
 {
     [Fact]
     [Heavy]
-    public void The_ten_slides_have_short_titles_and_no_config_keys()
+    public void The_eleven_slides_have_short_titles_and_no_config_keys()
     {
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         MessageAssert.Fits(
-            "V2 amended recovers…\nV2 catches up while…\n…hopeless replay…\n…replay would be faster\n…retention…\n…writes outrun…\n"
-                + "Limits…\n…copy…\nV1.5 loses…\nV2 is sound…",
+            "Build V2…\nV2 catches up while…\nLineage stops…\n…hopeless replay\n…V1.5 promotes…\nA replay would be faster…\n…retention…\n"
+                + "…writes outrun…\nV2 needs a round limit…\nV2 is sound…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
-        Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 17));
+        Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(PagesOf(pdf)), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(PagesOf(pdf), page => Assert.DoesNotMatch("(?<!sync)_", page));
+        MessageAssert.Names(PagesOf(pdf)[0], Packed("V2 with choices"));
+        MessageAssert.Names(PagesOf(pdf)[5], Packed("had no WAL left to replay, so the remedy is retention"));
         Assert.Equal(pdf, ReviewOf(report));
     }
 
@@ -38,7 +40,7 @@ public sealed class ReviewTests
     public void Boundaries_that_the_sweep_does_not_reach_are_left_out()
     {
         var text = string.Concat(PagesOf(ReviewOf(ReportOf("regions", 3000))));
-        MessageAssert.Names(text, Packed("More retention"));
+        MessageAssert.Names(text, Packed("with a retention of"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
     }
 

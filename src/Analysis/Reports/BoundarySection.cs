@@ -15,6 +15,9 @@ internal static class BoundarySection
 {
     internal const string Id = "v2-boundaries";
 
+    /// <summary>A review has at most eleven slides, and six are about other things.</summary>
+    private const int _mostInReview = 5;
+
     private static readonly string[] _guideToLimits =
     [
         "A limit decides a scenario if V2 meets it, and lifting it changes the ending, the rebuilds or the aborts.",
@@ -96,7 +99,7 @@ internal static class BoundarySection
             Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(V2Limit.Retention.Name),
             Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), ValueRow.OfBudgets(study), Row(V2Limit.Grant.Name),
         ];
-        return [.. rows.OfType<BoundaryRow>()];
+        return [.. rows.OfType<BoundaryRow>().Take(_mostInReview)];
     }
 
     private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings) =>

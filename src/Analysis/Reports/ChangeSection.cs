@@ -7,7 +7,7 @@ using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>What the proposal leaves open, and what to choose. The page and the last slide both show it.</summary>
+/// <summary>What V2's design leaves open, and what to choose. The page and a slide both show it.</summary>
 internal static class ChangeSection
 {
     internal const string Id = "build";
@@ -22,7 +22,7 @@ internal static class ChangeSection
             return null;
         }
 
-        var (name, chosen) = (choices.Version.Label, choices.VariantWith([.. choices.Needed]));
+        var (name, chosen) = (choices.Version.Label, choices.Chosen);
         var rows = choices.Needed.Select(
             one => one == ThreeChoices.Stream ? Stream(choices) : one == ThreeChoices.Beside ? Beside(choices) : Establish(choices))
             .Concat(findings.Versions.Where(VariantText.IsAmended).SelectMany(amended => Amendments(choices, amended)));
@@ -30,7 +30,7 @@ internal static class ChangeSection
         var file =
             new ReportConfig("v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.Limits!.Scenarios, versions));
         string[] headings = ["Choice", $"Effect on {name}", "Price"];
-        return new(Id, "What does the proposal leave open?")
+        return new(Id, "What does V2's design leave open?")
         {
             Paragraphs = [choices.IsSound ? $"{name} is sound with {choices.HowMany}." : $"{name} does better with {choices.HowMany}."],
             Tables =

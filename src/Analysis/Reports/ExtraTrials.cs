@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -19,7 +20,8 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal SavedTrials Saved => start.Saved;
 
-    internal Lazy<SafetyTest?> SafetyTest { get; } = new(() => Counting.SafetyTest.Of(config, stop, start.Saved));
+    internal Lazy<SafetyTest?> SafetyTest { get; } =
+        new(() => Counting.SafetyTest.Of(config, stop, start.Saved, swept: counts.TotalsOf(0).TrialCount));
 
     internal Lazy<ClusterSection> ClusterMaps { get; } = new(() => new(config, stop, start.Saved));
 
@@ -30,11 +32,14 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
     /// <summary>
     /// Roughly how long a report takes, given the speed of one thread. Long trials get smaller samples, so a very low speed does not count.
     /// </summary>
-    internal static double EstimateS(SweepConfig sweep, double trialsPerS)
+    internal static double EstimateS(SweepConfig sweep, double trialsPerS, int threads)
     {
-        const double DrawingS = 3, OtherTrials = 500_000, LeastTrialsPerS = 50_000;
+        // A trial with a failing primary takes about three times as long as one without.
+        const double DrawingS = 3, OtherTrials = 700_000, LeastTrialsPerS = 50_000, FailoverCost = 3;
         var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
-        return DrawingS + ((OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts) / Math.Max(trialsPerS, LeastTrialsPerS));
+        var tested = SweepTally.CanLosePrimary(sweep) ? 0 : Counting.SafetyTest.SizeFor(sweep, sweep.Count);
+        var ofSafetyTest = FailoverCost * tested * sweep.Protocols.Count / threads;
+        return DrawingS + ((OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + ofSafetyTest) / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 
     internal CutOffTrials CutOffOf(ProtocolVersion version, long scenarios) =>
@@ -51,7 +56,7 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
             return new(0, skipsBestEffort: false);
         }
 
-        var count = WorkBudget.ScenariosOf(config, (int)Math.Min(scenarios, Counting.SafetyTest.MostScenarios), stop: stop);
+        var count = WorkBudget.ScenariosOf(config, (int)Math.Min(scenarios, WorkBudget.Scenarios), stop: stop);
         return new TrialSample(count, skipsBestEffort: config.Durability.Modes.Count > 1).Fill(new(config, version, stop));
     }
 }
@@ -85,10 +90,12 @@ internal sealed class HeadStart
     /// </summary>
     internal Task Begin(SweepConfig config, CancellationToken stop)
     {
+        var hasV15AndV2 = config.Protocols.Contains(ProtocolVersion.V15) && config.Protocols.Contains(ProtocolVersion.V2);
         Func<object?>[] simulations =
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
-            () => SafetyTest.Of(config, stop, Saved), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
+            () => SafetyTest.Of(config, stop, Saved, swept: config.Count), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
+            () => hasV15AndV2 ? StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, Saved, stop)?.Simulated() : null,
         ];
 
         // The study uses one thread, and much of the report waits for it.

@@ -42,7 +42,7 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
         void Simulate(BinaryWriter writer)
         {
             var (trials, removed) = (new VersionTrials(config, version, findings.Extra.Stop), new List<bool>());
-            var scenarios = WorkBudget.ScenariosOf(config, SafetyTest.MostScenarios, stop: findings.Extra.Stop);
+            var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
             for (var scenario = 0; scenario < scenarios && removed.Count < _mostTried; scenario++)
             {
                 trials.Drawn.Draw(scenario);
@@ -57,7 +57,7 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
         }
 
         return !SweepTally.CanLoseDisk(config) ? [] : findings.Extra.Saved.Of(
-            "rebuilds that keep the old data", config, $"{version.Name} {Math.Min(config.Count, SafetyTest.MostScenarios)}", Simulate,
+            "rebuilds that keep the old data", config, $"{version.Name} {Math.Min(config.Count, WorkBudget.Scenarios)}", Simulate,
             reader => reader.ReadAll<bool>());
     }
 }

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -7,7 +8,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Simulates three choices that the proposal leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
+/// <summary>Simulates three choices that V2's design leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
 internal sealed class OpenChoices
 {
     private readonly SweepFindings _findings;
@@ -31,12 +32,13 @@ internal sealed class OpenChoices
         if (Needed.Count > 0)
         {
             // The search varies the defaults, but not a variant's own settings. V2's counterexamples run again too.
-            var chosen = VariantWith([.. Needed]);
+            var chosen = Chosen;
             var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
             Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
             IsSound = Search.KeepsAll && own.Shortest.OfType<Counterexample>().All(example => BrokenBy(example, chosen) == 0)
                 && (Losses is null || Losses.Removed == Losses.Tried)
-                && Run([.. Needed]) is var sample && StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0);
+                && Run([.. Needed]) is var sample && StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0)
+                && !IsHarmedInFailovers(chosen);
         }
     }
 
@@ -53,11 +55,17 @@ internal sealed class OpenChoices
     /// <summary>What the report's search finds with all those choices.</summary>
     internal VersionResult? Search { get; }
 
-    /// <summary>Whether V2 then keeps all five promises, both in the search and in the sweep's first scenarios.</summary>
+    /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and their failovers.</summary>
     internal bool IsSound { get; }
 
+    /// <summary>V2 with the choices that it needs.</summary>
+    internal Variant Chosen => VariantWith([.. Needed]);
+
     /// <summary>Such as "three more choices".</summary>
-    internal string HowMany => Needed.Count switch { 1 => "one more choice", 2 => "two more choices", _ => "three more choices" };
+    internal string HowMany => Counted("more");
+
+    internal string Counted(string adjective) =>
+        Needed.Count switch { 1 => $"one {adjective} choice", 2 => $"two {adjective} choices", _ => $"three {adjective} choices" };
 
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal static OpenChoices? Of(SweepFindings findings) =>
@@ -78,6 +86,12 @@ internal sealed class OpenChoices
         : Run(_findings.SafetyTest?.Config ?? _study.Config, Design.Of(Version).With(changes),
             Math.Min(_study.Scenarios, 2_000))[Measure.WithoutWrites];
 
+    private bool IsHarmedInFailovers(Variant version)
+    {
+        var result = _findings.FirstTrials.WithFailingPrimary(version);
+        return result[StepMeasures.Lost] > 0 || result[Measure.Leaked] > 0 || result[StepMeasures.LeftWithoutPrimary] > 0;
+    }
+
     private static int BrokenBy(Counterexample example, Variant changed)
     {
         var (parameters, end) = (example.Space.Parameters, new TrialState());
@@ -91,7 +105,7 @@ internal sealed class OpenChoices
     }
 
     private StudyPoint Run(SweepConfig config, Design design, int count) => _findings.Extra.Saved.Of(
-        "the choices that the proposal leaves open", config, $"{design.Rules} {design.SettingsKey} {count}",
+        "the choices that V2's design leaves open", config, $"{design.Rules} {design.SettingsKey} {count}",
         writer => StudyPoint.WriteAll(
             writer, [StudyPoint.Of(StudyPoint.NewSample(count).Fill(new(config, design.AsVariant(), _findings.Extra.Stop)))]),
         reader => StudyPoint.ReadAll(reader)[0]);

@@ -16,7 +16,7 @@ internal static class ReportSections
     internal static IReadOnlyList<Func<SweepFindings, ReportSection?>> All { get; } =
     [
         ClusterSection.Build, RegionSection.Build, BoundarySection.Build, RecoverySection.Build, SafetySection.Build,
-        SafetyTestSection.Build, SettingSection.Build, AblationSection.Build,
+        SafetyTestSection.Build, RareSection.Build, SettingSection.Build, AblationSection.Build,
         PairSection.Build, PlaneSection.Build, CauseSection.Build, SummarySection.Build, CostSection.Build,
     ];
 
@@ -48,7 +48,11 @@ internal static class ReportSections
     /// </summary>
     internal static List<ReportSection> ForTables(SweepFindings findings, bool hasMap, string? wanted)
     {
-        Func<SweepFindings, ReportSection?>[] slow = [SafetyTestSection.Build, BoundarySection.Build, ClusterSection.Build];
+        Func<SweepFindings, ReportSection?>[] slow =
+        [
+            SafetyTestSection.Build, BoundarySection.Build, RareSection.Build, all => StepSection.Of(all, SweepAnswer.Of(all)),
+            ClusterSection.Build,
+        ];
         var builds = findings.Scenarios == 0 ? [] : All.Except(slow).Reverse().Concat(hasMap ? slow : slow[..^1]).ToList();
         List<ReportSection> sections = [Reproduce(findings)];
         foreach (var group in builds.Chunk(wanted is null ? All.Count : 1))
@@ -65,15 +69,19 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Follows the order of the slides: the regions, V2's limits, lost writes and what to choose. A sweep about settings or rules has its
-    /// <paramref name="own"/> section instead. The first picture is lifted to the first screen. Other sections are folded, and come last.
+    /// Follows the order of the slides: the regions, the steps, lost writes, V2's limits, what to choose and rare failures. A sweep about
+    /// settings or rules has its <paramref name="own"/> section instead. The first picture is lifted to the first screen. Other sections
+    /// are folded, and come last.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, string? own)
     {
         ReportSection? Drawn(string? id) => sections.FirstOrDefault(section => section.Id == id && section.Figures.Count > 0);
         var map = Drawn(RegionSection.Id) ?? Drawn(ClusterSection.Id);
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
-        List<string?> story = own is null ? [map?.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id] : [own, map?.Id];
+        var rare = sections.FirstOrDefault(section => section.Id == RareSection.Id && section.Remarks.Count > 0);
+        List<string?> story = own is null
+            ? [map?.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
+            : [own, map?.Id];
 
         // A map that is on the first screen may leave only its guide behind.
         if (map is not null && map.Figures.All(figure => ReferenceEquals(figure, lead) || figure.IsFolded))

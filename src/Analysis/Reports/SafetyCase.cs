@@ -67,12 +67,8 @@ internal sealed record SafetyCase
     private static SafetyCase WithSample(SweepFindings findings, CheckResult check)
     {
         check = check with { Versions = [.. check.Versions.Select(one => one with { BrokenInSample = BrokenIn(findings, one) })] };
-        var loss = LossStory.Of(check);
-        if (LongerPlan(check, loss) is { } longer)
-        {
-            loss = LossStory.Of(check, Ask(findings.Config, longer, findings.Extra.Saved, findings.Extra.Stop));
-        }
-
+        var shortest = LossStory.Of(check);
+        var loss = CommonestLoss(findings, check, shortest?.Loser.Version) ?? shortest;
         var inPlace = check.Versions.Select(one => InPlaceLoss.Of(findings, one)).OfType<InPlaceLoss>().ToList();
         findings.Extra.Stop.ThrowIfCancellationRequested();
         return new() { Check = check, Loss = loss, InPlaceLosses = inPlace };
@@ -98,23 +94,19 @@ internal sealed record SafetyCase
             reader => CheckResult.Read(reader, plan));
     }
 
-    /// <summary>
-    /// For a picture of a loss that only the sample found: four steps that cut or repair links, which is how a stale replica gets promoted.
-    /// Null if there is no such loss, or a picture already. Only V1.5's loss replaces that of another version.
-    /// </summary>
-    private static CheckPlan? LongerPlan(CheckResult check, LossStory? loss)
+    /// <summary>It is V1.5's, or else that of the version with the shortest loss. Null if that loses nothing in the sample.</summary>
+    private static LossStory? CommonestLoss(SweepFindings findings, CheckResult check, ProtocolVersion? withShortest)
     {
-        var v15 = ProtocolVersion.V15;
         var losers = check.Versions.Where(one => one.BrokenInSample.ContainsKey(Promise.Lost)).Select(one => one.Version).ToList();
-        var loser = losers.Contains(v15) ? v15 : losers.FirstOrDefault();
-        var isWanted = loss is null || (loser == v15 && loss.Loser.Version != v15);
-        if (loser is null || !isWanted || check.Faults < 3)
+        var loser = losers.Contains(ProtocolVersion.V15) ? ProtocolVersion.V15 : withShortest ?? losers.LastOrDefault();
+        if (loser is null || !losers.Contains(loser))
         {
             return null;
         }
 
-        var plan = check.Plan with { Versions = [loser], Faults = 4, FaultsOnAnyNode = 4, Kinds = StepKinds.Link, Random = 0 };
-        return plan with { EndsAt = Promises.Only(Promise.Lost), EndsIfUndecided = true };
+        var (config, stop) = (findings.SafetyTest?.Config ?? findings.Config, findings.Extra.Stop);
+        var sample = config.EndingAt(WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: stop));
+        return new CommonLoss(sample, loser, check.Plan.Versions, stop).Find(VersionMeasure.ModesOf(findings), findings.Extra.Saved);
     }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>
@@ -130,7 +122,30 @@ internal sealed record SafetyCase
             }
         }
 
+        var withoutPrimary = NoPrimaryInTest(findings, found.Version);
+        if (withoutPrimary > Kept.Yes && withoutPrimary > found.Keeps(Promise.NoPrimary))
+        {
+            broken[Promise.NoPrimary] = withoutPrimary;
+        }
+
         return broken;
+    }
+
+    /// <summary>Ending without a primary breaks the promise only if a node could take over, so the known examples run again.</summary>
+    private static Kept NoPrimaryInTest(SweepFindings findings, ProtocolVersion version)
+    {
+        var worst = Kept.Yes;
+        foreach (var scenario in VersionMeasure.Tested(findings, version).Failures[RareFailure.NoPrimary].Examples)
+        {
+            var trials = new VersionTrials(findings.SafetyTest!.Config, version, findings.Extra.Stop);
+            var broken = Promises.BrokenIn(in trials.Run(scenario));
+            if (Promises.Has(broken, Promise.NoPrimary) && worst != Kept.No)
+            {
+                worst = trials.LosesDisk ? Kept.UnlessDiskDies : Kept.No;
+            }
+        }
+
+        return worst;
     }
 
     /// <summary>Whether only scenarios that lose a disk break a promise. Counts do not tell, so the first scenarios run again.</summary>
@@ -145,7 +160,8 @@ internal sealed record SafetyCase
             return entries > 0 && modes.Contains(trials.Parameters.Durability) && !trials.LosesDisk;
         }
 
-        var scenarios = WorkBudget.ScenariosOf(config, SafetyTest.MostScenarios, stop: findings.Extra.Stop);
-        return SweepTally.CanLoseDisk(config) && !Enumerable.Range(0, scenarios).Any(BreaksWithAllDisks);
+        var scenarios = findings.SafetyTest?.Config.Count
+            ?? WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
+        return SweepTally.CanLoseDisk(config) && !Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks);
     }
 }

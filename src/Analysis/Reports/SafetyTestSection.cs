@@ -37,12 +37,12 @@ internal static class SafetyTestSection
                 .. SafetyTest.Staggers(findings.Config)
                     ? ["Here, correlated outages start up to a minute apart. A correlated_delay of 0 would hide losses."]
                     : Array.Empty<string>(),
-                .. test.Config.Count < Math.Min(findings.Config.Count, SafetyTest.MostScenarios)
+                .. test.Config.Count < SafetyTest.SizeFor(findings.Config, findings.Scenarios)
                     ? ["Its trials take many events, so further scenarios are left out. To run more, repeat the test with --count."]
                     : Array.Empty<string>(),
                 "These trials count in no other figure. The shares say nothing about losses per year, which depend on how often the two "
                     + "failures come together.",
-                .. findings.Config.Protocols.Select(version => (version.Label, CutShort: test.CountsOf(version, modes).CutShort.Count))
+                .. findings.Config.Protocols.Select(version => (version.Label, CutShort: test.CountsOf(version, modes).CutShort))
                     .Where(one => one.CutShort > 0).Select(one =>
                         $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),
                 .. findings.Config.Protocols.Where(version => !test.Covers(version)).Select(version =>
@@ -65,12 +65,12 @@ internal static class SafetyTestSection
 
     private static ReportTable Table(SafetyTest test)
     {
-        static ReportCell Example(Occurrences found) => found.First is { } first ? TableCells.Count(first) : new("", "");
+        static ReportCell Example(FailureCases found) => found.First is [var first, ..] ? TableCells.Count(first) : new("", "");
         static (double, Interval) Mean(SafetyCounts counts) => (counts.MeanWithoutWritesS, counts.WithoutWritesS.Measured.Interval);
         static ReportCell Share((long Count, long Trials) harm) => SafetySection.Share(harm.Count, harm.Trials);
 
         // Every trial that was cut short might have done the harm.
-        static ReportCell UpperLimit(SafetyCounts counts, Occurrences harm) =>
+        static ReportCell UpperLimit(SafetyCounts counts, FailureCases harm) =>
             SafetySection.UpperLimit(harm.Count + counts.Hiding(harm), counts.Scenarios);
         static string Time(Line line, double timeS) => NumberText.Duration(timeS);
         var columns = new TableColumns<Line>
@@ -99,13 +99,13 @@ internal static class SafetyTestSection
     private static IEnumerable<ReportCommand> Commands(SafetyTest test, ReportConfig file, string path)
     {
         yield return new("Repeat the test as a sweep of its own", $"walsweep run {path}");
-        (string Harm, Func<SafetyCounts, Occurrences> Of)[] harms =
+        (string Harm, Func<SafetyCounts, FailureCases> Of)[] harms =
             [("loses acknowledged writes", counts => counts.Losses), ("brings discarded writes back", counts => counts.Leaks)];
         foreach (var (version, (harm, of)) in file.Sweep.Shown.SelectMany(version => harms.Select(harm => (version, harm))))
         {
             var examples = test.Config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)
-                .Select(mode => of(test.CountsOf(version, mode)).First);
-            if (examples.FirstOrDefault(example => example is not null) is { } scenario)
+                .SelectMany(mode => of(test.CountsOf(version, mode)).First);
+            foreach (var scenario in examples.Take(1))
             {
                 yield return new(
                     $"See how {version.Label} {harm}",

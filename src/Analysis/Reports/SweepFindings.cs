@@ -7,6 +7,7 @@ using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -20,7 +21,6 @@ namespace WalSweep.Analysis.Reports;
 internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSummary Summary, SweepAccumulator Counts)
 {
     private readonly ConcurrentDictionary<string, Lazy<MapBoundary?>> _catchupLimits = [];
-    private readonly ConcurrentDictionary<ProtocolVersion, RecoverySample> _recoveries = [];
 
     // Lazy, so that a null result is cached too.
     private readonly Lazy<SettingFindings?> _settings = new(() => SettingFindings.Of(Config.Protocols, Counts.Maps));
@@ -70,8 +70,15 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <inheritdoc cref="RegionSample.Simulate"/>
     internal RegionCharts? Regions => LazyInitializer.EnsureInitialized(ref _regions, ref _hasRegions, ref _regionsLock, SimulateRegions);
 
-    internal RecoverySample RecoveriesOf(ProtocolVersion version) =>
-        _recoveries.GetOrAdd(version, _ => RecoverySample.Of(Config.EndingAt(Scenarios), version, Extra.Saved, Extra.Stop));
+    /// <summary>What the answer needs and stored counts lack.</summary>
+    internal DesignTrials FirstTrials => field ??= DesignTrials.For(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
+
+    /// <summary>The steps from the older of two versions to the newer.</summary>
+    internal StepWalk? WalkBetween(ProtocolVersion one, ProtocolVersion other)
+    {
+        var pair = Versions.Intersect([one, other]).ToList();
+        return StepWalk.Between(Config.EndingAt(Scenarios), pair[0], pair[1], Extra.Saved, Extra.Stop);
+    }
 
     internal bool HasCureFor(ProtocolVersion version) => Limits is { RecoversMore: true } study && study.Version.Equals(version);
 

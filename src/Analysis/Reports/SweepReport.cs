@@ -54,7 +54,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var answering = InParallel.Begin(Answer);
         var others = Sections();
         var answer = answering.GetAwaiter().GetResult();
-        ReportSection?[] story = [PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings)];
+        ReportSection?[] story = [StepSection.Of(findings, answer), PromiseSection.Of(findings, Safety()), ChangeSection.Of(findings)];
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));

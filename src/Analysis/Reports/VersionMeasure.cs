@@ -103,7 +103,7 @@ internal static class VersionMeasure
             var both = measure switch
             {
                 _ when IsSampled(measure) => 0,
-                { IsOfSafetyTest: true } => HarmOf(measure, Tested(findings, one)).SharedWith(HarmOf(measure, Tested(findings, rival))),
+                { IsOfSafetyTest: true } => findings.SafetyTest?.BothHarm(measure.IsLostWrites, one, rival, ModesOf(findings)) ?? 0,
                 { Topic: Topic.Safety } => BothHarm(findings, measure, findings.IndexOf(one), findings.IndexOf(rival)),
                 { Topic: Topic.Recovery } when pair is not null => pair.Counts.FatesOf(Fate.NotRecovered, Fate.NotRecovered),
                 _ => 0,
@@ -134,7 +134,7 @@ internal static class VersionMeasure
         }
 
         if (measure.IsOfSafetyTest && Tested(findings, version) is var test
-            && (measure.Topic == Topic.Safety || test.CutShort.Count == test.Scenarios))
+            && (measure.Topic == Topic.Safety || test.CutShort == test.Scenarios))
         {
             return TableCells.Harm(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
         }
@@ -188,13 +188,11 @@ internal static class VersionMeasure
             _ => double.NaN,
         };
 
-    private static Occurrences HarmOf(Measure measure, SafetyCounts test) => measure == Measure.LostInTest ? test.Losses : test.Leaks;
+    private static FailureCases HarmOf(Measure measure, SafetyCounts test) => measure == Measure.LostInTest ? test.Losses : test.Leaks;
 
     /// <summary>The scenarios in which two versions both do a harm; 0, the cautious choice, if an earlier release counted them.</summary>
     private static long BothHarm(SweepFindings findings, Measure measure, int one, int rival) =>
-        findings.Counts.Find<FailoverCounts>() is { } counts
-            ? ModesOf(findings).Sum(mode => measure == Measure.Lost ? counts.BothLose(mode, one, rival) : counts.BothLeak(mode, one, rival))
-            : 0;
+        findings.Counts.Find<FailoverCounts>()?.BothHarm(measure.IsLostWrites, one, rival, ModesOf(findings)) ?? 0;
 
     /// <summary>Whether the trials of the safety test that were cut short under the safer version could make up its lead.</summary>
     private static bool MayBeHidden(SweepFindings findings, Measure measure, ProtocolVersion safer, long lead) =>

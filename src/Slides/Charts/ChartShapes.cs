@@ -101,7 +101,7 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
             Position = start.Y,
             Size = size,
             ValueBase = start.X,
-            Value = Math.Max(start.X + _shortestBar, Math.Min(chart.X.Axis.DrawnAt(bar.To), 1)),
+            Value = Math.Max(start.X + (bar.IsToScale ? 0 : _shortestBar), Math.Min(chart.X.Axis.DrawnAt(bar.To), 1)),
             FillColor = styles.Fill(bar.Style),
             LineWidth = 0,
         });

@@ -10,22 +10,23 @@ public sealed class LeadTests
     [Heavy]
     [InlineData(
         """ "rebuild_tail": "rolling" """, """ "outage": "1min" """,
-        "V2 recovers every replica, and V1.5 none: its WAL is dropped during the copy.", "holds the WAL during a copy, or keeps 256 MiB")]
+        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's reservations, and streaming WAL")]
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
-        "V2 recovers every replica, and V1.5 none: V1.5 keeps trying the old address.")]
+        "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's handling of restarts")]
     [InlineData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
-        "V2 never blocks writes for over a minute, but V1.5 does in every scenario: its WAL device fills up.")]
+        "V2 blocks writes for over a minute in no scenario, and V1.5 in all. The gap comes from V2's reservations.")]
     [InlineData(
         """ "retention_bytes": "4GiB" """, """ "outage": "10min" """,
-        "V2 avoids a rebuild in every scenario, and V1.5 in none: V1.5 has dropped the missed WAL.")]
+        "V2 catches up in every scenario, and V1.5 in none. The gap comes from V1.5's 5 min limit on keeping WAL.")]
     [InlineData(
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
-        "V1.5 recovers every replica, and V2 none: V2 refuses copies that cannot fit.", "Is the outcome explicit? 0 % 100 %")]
+        "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations, and streaming WAL",
+        "Is the outcome explicit? 0 % 100 %")]
     [InlineData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
-        "V1.5 avoids a rebuild in every scenario, and V2 in none: V2 notices that payloads are lost.")]
+        "V1.5 catches up in every scenario, and V2 in none. The gap comes from V2's reservations.")]
     [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V1.5 and V2 hardly differ", "V2 is safer")]
     public void The_first_sentence_has_both_numbers_and_the_cause(string parameters, string weather, params string[] facts)
     {
@@ -33,6 +34,28 @@ public sealed class LeadTests
         Assert.StartsWith(facts[0], sweep.Text, StringComparison.Ordinal);
         MessageAssert.InOrder(sweep.Text, facts);
         Assert.Empty(sweep.Faults());
+    }
+
+    [Fact]
+    [Heavy]
+    public void V1_5_and_V2_come_before_a_version_that_beats_both()
+    {
+        using var sweep = Sweep(""" "retention_bytes": "4GiB" """, """ "outage": "10min" """, """ "v1_5", "v2", "v2_amended" """);
+        MessageAssert.InOrder(sweep.Text, "V2 catches up in every scenario, and V1.5 in none.", "V2 amended");
+    }
+
+    /// <summary>A catch-up needs enough retention, and a time limit above the minute that it takes.</summary>
+    [Theory]
+    [Heavy]
+    [InlineData("1h", "The gap comes from x's retention (4GiB).")]
+    [InlineData("5s", "")]
+    public void A_cause_is_named_only_if_one_step_makes_the_gap_by_itself(string timeLimit, string explanation)
+    {
+        using var sweep = Sweep(
+            $""" "max_catchup_time": "{timeLimit}", "rebuild_tail": "streamed" """, """ "outage": "10min" """,
+            """ "v2", { "name": "x", "of": "v2", "parameters": { "retention_bytes": "4GiB", "max_catchup_time": "2h" } } """);
+        Assert.Equal("x catches up in every scenario, and V2 in none.", sweep.Opening.Lead!.Numbers);
+        Assert.Equal(explanation, sweep.Opening.Lead.Explanation);
     }
 
     [Fact]

@@ -174,7 +174,7 @@ public sealed class PairSectionTests
     [Fact]
     public void Counts_in_format_10_are_mapped_by_outcome_and_never_called_clearly_different()
     {
-        var findings = Sweep(_all.CountedAs(SweepTally.FormatOf(_all).Replace("counts 12", "counts 10", StringComparison.Ordinal)), []);
+        var findings = Sweep(_all.CountedAs(SweepTally.FormatOf(_all).Replace("counts 13", "counts 10", StringComparison.Ordinal)), []);
         var section = PairSection.Build(findings);
         var sentence = TimeDifference.Of(findings, ProtocolVersion.V2, ProtocolVersion.V15)!.HowOften("V2", ProtocolVersion.V15);
 

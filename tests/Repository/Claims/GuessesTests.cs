@@ -11,7 +11,7 @@ public sealed class GuessesTests
     [Fact]
     public void Most_losses_of_V1_5_need_an_outage_of_both_replicas()
     {
-        var trials = Run(SafetyTest.ConfigOf(_sweep), ProtocolVersion.V15, SafetyTest.MostScenarios);
+        var trials = Run(SafetyTest.ConfigOf(_sweep), ProtocolVersion.V15, WorkBudget.Scenarios);
         int Losses(bool hitsBoth) => trials[hitsBoth].Count(trial => trial.LostEntries > 0);
         AssertSays($"Of V1.5's {Losses(true) + Losses(false)} losses, {Losses(true)} come from");
         AssertSays($"In the others it loses writes in {100.0 * Losses(false) / trials[false].Count():0.0} %");
@@ -53,7 +53,7 @@ public sealed class GuessesTests
             Run(config, ProtocolVersion.Find(name, _sweep.Protocols)!, scenarios)
                 .SelectMany(some => some).Average(one => counts(one) ? 100 : 0);
         double Ending(Fate fate) => Percent(_sweep, "rival", 100_000, one => Fates.Of(one.Ended, one.Path, one.Explicit) == fate);
-        var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", SafetyTest.MostScenarios, one => one.LostEntries > 0);
+        var lost = Percent(SafetyTest.ConfigOf(_sweep), "v1_5_built", WorkBudget.Scenarios, one => one.LostEntries > 0);
         AssertSays($"catches up in {Ending(Fate.CaughtUp):0} % of the scenarios");
         AssertSays($"leaves {Ending(Fate.NotRecovered):0.0} % unrecovered");
         AssertSays($"in {lost:0.0} % of the failovers");

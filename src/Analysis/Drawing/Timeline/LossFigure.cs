@@ -30,7 +30,9 @@ internal sealed class LossFigure : Figure
     private readonly double _columnPx;
 
     public LossFigure(LossStory story, FigureShape shape)
-        : this(story, shape == FigureShape.Wide ? (FileName, 740) : ($"{FileName}-narrow", 420), story.Title, story.Setting)
+        : this(
+            story, shape == FigureShape.Wide ? (FileName, 740) : ($"{FileName}-narrow", 420), story.Title,
+            $"{story.Setting} {story.Remedy}")
     {
     }
 

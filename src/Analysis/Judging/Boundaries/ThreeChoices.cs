@@ -18,4 +18,14 @@ internal static class ThreeChoices
     internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
 
     internal static IReadOnlyList<Change> All { get; } = [Stream, Beside, Establish];
+
+    /// <summary>One choice or all three, as the subject of a sentence; null for none.</summary>
+    internal static string? ActionOf(IReadOnlyList<Change> choices) => choices switch
+    {
+        [] => null,
+        [var only] when only == Stream => "streaming WAL during a copy",
+        [var only] when only == Beside => "keeping the old data during a copy",
+        [_] => "letting a new primary wait for replicas",
+        _ => "making V2's three open choices",
+    };
 }

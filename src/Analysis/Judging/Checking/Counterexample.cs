@@ -18,8 +18,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     /// <summary>The same flaw on the same cluster, with fewer steps and rounder times.</summary>
     public Counterexample Shrunk()
     {
-        var start = Cluster.Scenario with { Episodes = Episode.Of(Timeline, Space.Parameters.WriteRatePerS) };
-        var steps = new Shrinker(start, example => IsBrokenBy(example.Timeline)).Shrink(keepsParameters: true).Timeline;
+        var steps = NewShrinker().Shrink(keepsParameters: true).Timeline;
 
         // The final repairs end a fault anyway, so its own end may not be needed.
         for (var index = steps.Length - 1; index > 0; index--)
@@ -30,6 +29,9 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
 
         return steps.Length <= Steps.Length && IsBrokenBy(steps) ? this with { Steps = steps } : this;
     }
+
+    /// <summary>Only the faults that the flaw needs. This is far quicker than <see cref="Shrunk"/>.</summary>
+    public Example WithFewestFaults() => NewShrinker().DropFaults();
 
     /// <summary>The same steps at the same times, under another version; null if they do no such harm there.</summary>
     public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space)
@@ -107,6 +109,12 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         // Faults after the horizon never happen, and a scenario file may not have any.
         var timeline = Array.FindAll(Timeline, fault => fault.TimeS < Space.Parameters.HorizonS);
         return scenario.ToJson(title, new() { [Version.Name] = expected }, timeline, note);
+    }
+
+    private Shrinker NewShrinker()
+    {
+        var start = Cluster.Scenario with { Episodes = Episode.Of(Timeline, Space.Parameters.WriteRatePerS) };
+        return new(start, example => IsBrokenBy(example.Timeline));
     }
 
     /// <summary>The steps must also be valid, end every fault, and keep to the kinds that were asked for.</summary>

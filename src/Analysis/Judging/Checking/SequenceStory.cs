@@ -117,6 +117,8 @@ internal sealed class SequenceStory
             (true, true, false) => $"Node {last.Primary} is promoted with every acknowledged write.",
             (false, _, true) => "No node is left with a valid copy.",
             (false, _, false) => "No node is promoted, so writes stop.",
+            (true, false, false) when _moments.Exists(moment => moment.Roles[moment.Primary] != NodeRole.Primary) =>
+                $"No replica is promoted, so writes wait for node {last.Primary}.",
             _ => "",
         });
         var isCopyLeft = Enumerable.Range(0, Nodes).Any(node => AtEnd(node).HoldsLost);

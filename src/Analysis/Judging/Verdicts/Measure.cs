@@ -106,10 +106,10 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
         new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often")
-        { Gaps = (0.01, 1), InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
+        { Gaps = (0.01, 1), ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
 
     internal static Measure WalKept { get; } =
-        new("wal_peak_bytes_mean", "most WAL kept, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
+        new("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
         { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30), InTrial = trial => trial.Outcome.WalPeakBytes, IsInEveryTable = true };
 
     /// <summary>Only the studies of V2's limits and choices use it.</summary>
@@ -145,6 +145,9 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>What to write before a time or a size; null for a share.</summary>
     internal string? Statistic { get; init; }
 
+    /// <summary>Whether people see the share of the other scenarios.</summary>
+    internal bool ShowsComplement { get; private init; }
+
     /// <summary>When it applies, if not in the sweep's own scenarios.</summary>
     internal string Condition { get; private init; } = "";
 
@@ -171,7 +174,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     };
 
     /// <summary>A value as people see it.</summary>
-    internal double Shown(double value) => this == CaughtUp ? 1 - value : value;
+    internal double Shown(double value) => ShowsComplement ? 1 - value : value;
 
     internal string Text(double value)
     {

@@ -8,6 +8,8 @@ namespace WalSweep.Analysis.Verdicts;
 /// <summary>What a <see cref="Measure"/> can see of a trial.</summary>
 internal readonly ref struct FinishedTrial(in TrialState state)
 {
+    public readonly ref readonly TrialState State = ref state;
+
     public readonly ref readonly Outcome Outcome = ref state.Result;
 
     public Fate Fate { get; } = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);

@@ -50,7 +50,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         version.Record is not null || config.ModelVersion != Simulation.ModelVersion
             ? default
             : (saved ?? new()).Of(
-                "the replicas that never recover", config, $"{version.Name} {Math.Min(scenarios, SafetyTest.MostScenarios)}",
+                "the replicas that never recover", config, $"{version.Name} {Math.Min(scenarios, WorkBudget.Scenarios)}",
                 writer => writer.WriteAll([Of(config.CreateSource(version), version, scenarios, stop)]),
                 reader => reader.ReadAll<CutOffTrials>()[0]);
 
@@ -58,7 +58,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
     {
         var trials = new VersionTrials(source, version, stop);
         var (failures, byEvents, byHorizon, events) = (new List<Stranding>(), 0.0, 0.0, 0L);
-        var most = Math.Min(scenarios, SafetyTest.MostScenarios);
+        var most = Math.Min(scenarios, WorkBudget.Scenarios);
         for (var index = 0; index < most && failures.Count < _mostFailures && events < WorkBudget.Events; index++)
         {
             ref readonly var trial = ref trials.Run(index);

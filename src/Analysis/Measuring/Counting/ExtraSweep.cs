@@ -7,8 +7,8 @@ namespace WalSweep.Analysis.Counting;
 /// <summary>Runs a small sweep in memory, for a question of the report that the sweep's own scenarios cannot answer.</summary>
 internal static class ExtraSweep
 {
-    /// <summary>Each thread needs a few megabytes, and the work usually takes a few seconds at most.</summary>
-    private const int _mostThreads = 8;
+    /// <summary>Each thread needs a few megabytes, so more than the usual threads start only if each gets many batches.</summary>
+    private const int _usualThreads = 8, _manyBatches = 100;
 
     /// <summary>Counts all scenarios. <paramref name="add"/> gets the counts of one thread.</summary>
     /// <returns>The counts of each thread. Which scenarios a thread counted differs from run to run.</returns>
@@ -20,7 +20,8 @@ internal static class ExtraSweep
         var failures = new TrialFailedException?[(config.Count + BatchSimulator.Capacity - 1) / BatchSimulator.Capacity];
         var (next, options) = (-1, new ParallelOptions { CancellationToken = stop });
         int TakeBatch() => Interlocked.Increment(ref next);
-        InParallel.For(Math.Min(Math.Min(InParallel.Threads, _mostThreads), failures.Length), options, _ =>
+        var mostThreads = Math.Min(InParallel.Threads, Math.Max(_usualThreads, failures.Length / _manyBatches));
+        InParallel.For(Math.Min(mostThreads, failures.Length), options, _ =>
         {
             var (simulator, counts) = (new BatchSimulator(config, source), create());
             for (int index = TakeBatch(); index < failures.Length; index = TakeBatch())

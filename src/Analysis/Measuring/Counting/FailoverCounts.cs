@@ -36,9 +36,9 @@ internal sealed class FailoverCounts(int protocolCount) : CountGroup, IAddedCoun
         return sum.Measured;
     }
 
-    internal long BothLose(Durability mode, int version, int rival) => _bothLose[IndexOf(mode, version, rival)];
-
-    internal long BothLeak(Durability mode, int version, int rival) => _bothLeak[IndexOf(mode, version, rival)];
+    /// <summary>The scenarios in which two versions both lose writes, or both bring discarded ones back.</summary>
+    internal long BothHarm(bool isLoss, int version, int rival, IEnumerable<Durability> modes) =>
+        modes.Sum(mode => (isLoss ? _bothLose : _bothLeak)[IndexOf(mode, version, rival)]);
 
     public bool Reads(int variedIndex) => false;
 

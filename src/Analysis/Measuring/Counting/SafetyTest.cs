@@ -1,5 +1,3 @@
-using System.Numerics;
-using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -13,11 +11,13 @@ namespace WalSweep.Analysis.Counting;
 /// </summary>
 internal sealed class SafetyTest
 {
-    /// <summary>Enough to know a share of 3 % to within a tenth of itself.</summary>
-    internal const int MostScenarios = 20_000;
-
     /// <summary>The failure, as the end of a sentence.</summary>
     internal const string Failure = "fails within 2\u00a0min of the outage's start and stays down for 10\u00a0min";
+
+    /// <summary>A long sweep tests one scenario in this many, so that it finds rarer failures than a short one.</summary>
+    private const int _sweptPerTested = 1_000;
+
+    private const string _name = "the safety test";
 
     /// <summary>Half of the failures are isolations, and half of those partitions. Half of the crashes destroy the disk.</summary>
     internal static readonly Dictionary<ParameterDefinition, ParameterSpec> Weather = new()
@@ -30,8 +30,6 @@ internal sealed class SafetyTest
         [WeatherParameters.DiskLossProbability] = new ConstantSpec(0.5),
     };
 
-    private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
-
     private SafetyTest(SweepConfig config) => Config = config;
 
     /// <summary>The test as a sweep of its own. It lacks the versions that only another program can simulate.</summary>
@@ -40,23 +38,31 @@ internal sealed class SafetyTest
     /// <summary>Why the test could not run, as the end of a sentence; null if it ran.</summary>
     internal string? Obstacle { get; private init; }
 
-    /// <summary>By version and then by durability mode.</summary>
-    private List<SafetyCounts> Counts { get; init; } = [];
+    /// <summary>Null if there is an <see cref="Obstacle"/>.</summary>
+    private SafetyTally? Tally { get; init; }
+
+    /// <summary>How many scenarios the test should have, once <paramref name="swept"/> of the sweep's are done.</summary>
+    internal static int SizeFor(SweepConfig sweep, long swept) =>
+        (int)Math.Min(sweep.Count, Math.Max(WorkBudget.Scenarios, swept / _sweptPerTested));
 
     /// <summary>Runs the test, on fewer scenarios if its trials are long. Null if primaries fail in the sweep itself.</summary>
-    internal static SafetyTest? Of(SweepConfig sweep, CancellationToken stop, SavedTrials? saved = null)
+    internal static SafetyTest? Of(SweepConfig sweep, CancellationToken stop, SavedTrials? saved = null, long swept = 0)
     {
         if (SweepTally.CanLosePrimary(sweep))
         {
             return null;
         }
 
-        var (config, obstacle) = (ConfigOf(sweep), ObstacleOf(sweep));
+        var config = ConfigOf(sweep).EndingAt(SizeFor(sweep, swept));
+        if (ObstacleOf(sweep) is { } obstacle)
+        {
+            return new(config) { Obstacle = obstacle };
+        }
+
+        saved ??= new();
         try
         {
-            return obstacle is not null ? new(config) { Obstacle = obstacle } : (saved ?? new()).Of(
-                "the safety test", config, $"{config.Count}", writer => Run(config, writer, stop),
-                reader => new SafetyTest(config.EndingAt(reader.ReadInt32())) { Counts = reader.ReadEach(_ => SafetyCounts.Read(reader)) });
+            return saved.Of(_name, config, $"{config.Count}", writer => Run(config, writer, saved, stop), reader => Read(config, reader));
         }
         catch (TrialFailedException failure)
         {
@@ -110,14 +116,20 @@ internal sealed class SafetyTest
     /// <summary>A version's results under some durability modes. They are empty unless the test <see cref="Covers"/> it.</summary>
     internal SafetyCounts CountsOf(ProtocolVersion version, params IEnumerable<Durability> modes)
     {
-        var (sum, first) = (new SafetyCounts(), Config.Protocols.ToList().IndexOf(version) * _modeCount);
+        var sum = new SafetyCounts();
         foreach (var mode in Covers(version) ? modes : [])
         {
-            sum.Add(Counts[first + (int)mode]);
+            sum.AddSaved(Tally!.CountsOf(IndexOf(version), mode).Save());
         }
 
         return sum;
     }
+
+    /// <summary>The scenarios in which two versions both lose writes, or both bring discarded ones back.</summary>
+    internal long BothHarm(bool isLoss, ProtocolVersion one, ProtocolVersion rival, IEnumerable<Durability> modes) =>
+        Covers(one) && Covers(rival) ? Tally!.Pairs.BothHarm(isLoss, IndexOf(one), IndexOf(rival), modes) : 0;
+
+    private int IndexOf(ProtocolVersion version) => Config.Protocols.ToList().IndexOf(version);
 
     /// <summary>The changes also replace a variant's own settings.</summary>
     private static SweepConfig ConfigOf(SweepConfig sweep, Dictionary<ParameterDefinition, ParameterSpec> changes)
@@ -126,7 +138,7 @@ internal sealed class SafetyTest
             ? own.WithSettings(own.Settings.ExceptBy(changes.Keys, setting => setting.Key).ToDictionary())
             : version;
         return sweep.With([.. sweep.Protocols.Select(Changed)])
-            .Sample("-safety", "What is lost if the primary fails too?", MostScenarios, changes);
+            .Sample("-safety", "What is lost if the primary fails too?", WorkBudget.Scenarios, changes);
     }
 
     private static FamilySpec UpTo(double most) =>
@@ -136,132 +148,30 @@ internal sealed class SafetyTest
         config.Protocols.Select(config.Specs.For).Prepend(config.Specs).Distinct()
             .SelectMany(specs => SpaceRules.Check(specs)).FirstOrDefault();
 
-    private static void Run(SweepConfig config, BinaryWriter writer, CancellationToken stop)
+    private static void Run(SweepConfig config, BinaryWriter writer, SavedTrials saved, CancellationToken stop)
     {
-        SafetyCounts[] Create() => [.. Enumerable.Range(0, config.Protocols.Count * _modeCount).Select(_ => new SafetyCounts())];
-        static void Add(SafetyCounts[] counts, TrialBatch batch)
+        var events = WorkBudget.Events / WorkBudget.Scenarios * Math.Max(config.Count, WorkBudget.Scenarios);
+        var scenarios = WorkBudget.ScenariosOf(config, (int)config.Count, events, stop);
+        void Add(SafetyTally tally, TrialBatch batch)
         {
-            for (var row = 0; row < batch.TrialCount; row++)
-            {
-                var (scenario, version) = Math.DivRem(row, batch.ProtocolCount);
-                counts[(version * _modeCount) + (int)batch.Modes[scenario]].Add(batch, row, batch.Ordinals[scenario] - 1);
-            }
+            tally.Add(batch);
+            saved.NoteProgress(_name, (double)batch.Ordinals[0] / scenarios);
         }
 
-        var scenarios = WorkBudget.ScenariosOf(config, MostScenarios, stop: stop);
-        var threads = ExtraSweep.Count(config.EndingAt(scenarios), Create, Add, stop);
-        for (var index = 0; index < threads[0].Length; index++)
+        var sum = new SafetyTally(config.Protocols.Count);
+        foreach (var tally in ExtraSweep.Count(config.EndingAt(scenarios), () => new SafetyTally(config.Protocols.Count), Add, stop))
         {
-            threads[1..].ForEach(other => threads[0][index].Add(other[index]));
+            sum.AddSaved(tally.Save());
         }
 
         writer.Write(scenarios);
-        writer.WriteEach(threads[0], counts => counts.Write(writer));
-    }
-}
-
-/// <summary>One version's results in some scenarios of a <see cref="SafetyTest"/>. They do not depend on the order of the trials.</summary>
-internal sealed class SafetyCounts
-{
-    private readonly ExactMean _withoutPrimaryS = ExactMean.OfSeconds();
-
-    internal long Scenarios => WithoutWritesS.Count;
-
-    /// <summary>Scenarios whose trial used up its events. It might still have done harm, so it is no evidence of safety.</summary>
-    internal Occurrences CutShort { get; } = new();
-
-    /// <summary>Scenarios that lose acknowledged writes.</summary>
-    internal Occurrences Losses { get; } = new();
-
-    /// <summary>Scenarios in which discarded writes come back.</summary>
-    internal Occurrences Leaks { get; } = new();
-
-    /// <summary>The time without a primary, plus the time in which a primary blocks writes.</summary>
-    internal ExactMean WithoutWritesS { get; } = ExactMean.OfSeconds();
-
-    internal double MeanWithoutWritesS => WithoutWritesS.Value;
-
-    internal double MeanWithoutPrimaryS => _withoutPrimaryS.Value;
-
-    /// <summary>How many trials were cut short before they did a harm, and so may hide it.</summary>
-    internal long Hiding(Occurrences harm) => CutShort.Count - CutShort.SharedWith(harm);
-
-    /// <summary>How many trials show whether they do a harm.</summary>
-    internal long EvidenceOf(Occurrences harm) => Scenarios - Hiding(harm);
-
-    /// <summary>The trials that do a harm, of all. If there is none, that is said only of those that ran to their end.</summary>
-    internal (long Count, long Trials) ShareOf(Occurrences harm) => (harm.Count, harm.Count > 0 ? Scenarios : EvidenceOf(harm));
-
-    internal void Add(TrialBatch batch, int row, long scenario)
-    {
-        Losses.Add(scenario, batch.LostEntries[row] > 0);
-        Leaks.Add(scenario, batch.LeakedEntries[row] > 0);
-        CutShort.Add(scenario, batch.IsCutShort[row]);
-        WithoutWritesS.Add(batch.UnavailableS[row] + batch.BlockedS[row]);
-        _withoutPrimaryS.Add(batch.UnavailableS[row]);
+        writer.WriteAll<byte>(sum.Save());
     }
 
-    internal void Add(SafetyCounts other)
+    private static SafetyTest Read(SweepConfig config, BinaryReader reader)
     {
-        CutShort.Add(other.CutShort);
-        Losses.Add(other.Losses);
-        Leaks.Add(other.Leaks);
-        WithoutWritesS.Merge(other.WithoutWritesS);
-        _withoutPrimaryS.Merge(other._withoutPrimaryS);
-    }
-
-    internal void Write(BinaryWriter writer)
-    {
-        var means = new CountWriter();
-        WithoutWritesS.Save(means);
-        _withoutPrimaryS.Save(means);
-        writer.WriteAll<byte>(means.ToArray());
-        Array.ForEach([CutShort, Losses, Leaks], found => writer.WriteAll<ulong>(found.Words));
-    }
-
-    internal static SafetyCounts Read(BinaryReader reader)
-    {
-        var counts = new SafetyCounts();
-        var means = new CountReader(reader.ReadAll<byte>());
-        counts.WithoutWritesS.AddSaved(ref means);
-        counts._withoutPrimaryS.AddSaved(ref means);
-        Array.ForEach([counts.CutShort, counts.Losses, counts.Leaks], found => reader.ReadAll<ulong>().CopyTo(found.Words));
-        return counts;
-    }
-}
-
-/// <summary>The scenarios of a safety test in which something happens, as a bit for each.</summary>
-internal sealed class Occurrences
-{
-    private readonly ulong[] _words = new ulong[(SafetyTest.MostScenarios + 63) / 64];
-
-    internal long Count => SharedWith(this);
-
-    internal Span<ulong> Words => _words;
-
-    /// <summary>Null if there is none.</summary>
-    internal long? First => Array.FindIndex(_words, word => word != 0) is >= 0 and var at
-        ? (64 * at) + BitOperations.TrailingZeroCount(_words[at])
-        : null;
-
-    internal long SharedWith(Occurrences other)
-    {
-        long count = 0;
-        for (var at = 0; at < _words.Length; at++)
-        {
-            count += BitOperations.PopCount(_words[at] & other._words[at]);
-        }
-
-        return count;
-    }
-
-    internal void Add(long scenario, bool happens) => _words[scenario / 64] |= (happens ? 1UL : 0) << (int)(scenario % 64);
-
-    internal void Add(Occurrences other)
-    {
-        for (var at = 0; at < _words.Length; at++)
-        {
-            _words[at] |= other._words[at];
-        }
+        var test = new SafetyTest(config.EndingAt(reader.ReadInt32())) { Tally = new(config.Protocols.Count) };
+        test.Tally.AddSaved(reader.ReadAll<byte>());
+        return test;
     }
 }

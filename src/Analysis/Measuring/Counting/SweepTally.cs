@@ -18,7 +18,7 @@ namespace WalSweep.Analysis.Counting;
 public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
 {
     /// <summary>Increase when released counts change in content, order or meaning.</summary>
-    private const int _version = 12;
+    private const int _version = 13;
 
     private readonly SweepConfig _config;
     private readonly ModeOfScenario _mode;
@@ -145,6 +145,7 @@ public sealed class SweepTally : ITally, IBulkTally, IVersionedTally
             new VerdictCounts(config.Protocols.Count),
             .. CanLosePrimary(config) ? [new FailoverCounts(config.Protocols.Count)] : Array.Empty<IAddedCounts>(),
         ],
+        13 => [new RareCounts(config.Protocols.Count)],
         _ => [],
     };
 

@@ -66,6 +66,5 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         ref var outcome = ref _scenarios.OutcomeAt(drawn.Place, index);
         outcome = shortcut.OutcomeOf(_scenarios, in drawn, index, ref _state);
         Events += outcome.Events;
-        _trials.IsCutShort[(drawn.Place * _trials.ProtocolCount) + index] = outcome.Ended == Ending.EventBudget;
     }
 }

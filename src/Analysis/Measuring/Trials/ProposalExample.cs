@@ -27,7 +27,7 @@ internal sealed record Course(ProtocolVersion Version, Outcome Outcome, List<Seg
     public double EndS => Segments is [.., var last] ? last.ToS : 0;
 }
 
-/// <summary>One of a sweep's scenarios that matches one of the proposal's three examples, under each version.</summary>
+/// <summary>One of a sweep's scenarios that matches one of the three examples in V2's design, under each version.</summary>
 internal sealed record ProposalExample(ExampleKind Kind, long Scenario, double OutageS, List<Course> Courses)
 {
     private const int _mostCandidates = 31;

@@ -37,7 +37,7 @@ public sealed class TrialBatch
         double[] Numbers() => new double[protocolCount * capacity];
         Own = [.. Enumerable.Range(0, ownCount).Select(_ => Numbers())];
         (Kinds, Causes) = (new byte[protocolCount * capacity], new byte[protocolCount * capacity]);
-        (Paths, IsCutShort) = (new byte[protocolCount * capacity], new bool[protocolCount * capacity]);
+        (Paths, Endings) = (new byte[protocolCount * capacity], new Ending[protocolCount * capacity]);
         (RecoveryWithoutHoldS, RegretS) = (Numbers(), Numbers());
         Columns = new()
         {
@@ -127,8 +127,8 @@ public sealed class TrialBatch
     /// <summary><see cref="Outcome.Path"/>.</summary>
     internal byte[] Paths { get; }
 
-    /// <summary>Whether a trial used up its events. Only <see cref="BatchSimulator"/> fills it.</summary>
-    internal bool[] IsCutShort { get; }
+    /// <summary><see cref="Outcome.Ended"/>.</summary>
+    internal Ending[] Endings { get; }
 
     /// <summary>By scenario: whether the only outage is that of one replica.</summary>
     internal bool[] HasOneOutage { get; }
@@ -250,6 +250,7 @@ public sealed class TrialBatch
         var count = outcomes.Length;
         Span<byte> kinds = Kinds.AsSpan(row, count), causes = Causes.AsSpan(row, count), paths = Paths.AsSpan(row, count);
         Span<double> withoutHoldS = RecoveryWithoutHoldS.AsSpan(row, count), regretS = RegretS.AsSpan(row, count);
+        var endings = Endings.AsSpan(row, count);
         Prefetch.NextBlock<double>(withoutHoldS);
         Prefetch.NextBlock<double>(regretS);
         for (var index = 0; index < count; index++)
@@ -264,6 +265,7 @@ public sealed class TrialBatch
             var fate = (Fate)_fates[PlaceOf((byte)outcome.Ended, (byte)outcome.Path, outcome.Explicit)];
             kinds[index] = TrialKind.Of(fate, outcome.Explicit, outcome.NeedlessRebuild, outcome.Aborts > 0, isUnsafe);
             (causes[index], paths[index]) = ((byte)Engine.Causes.NumberOf(outcome.Reason), (byte)outcome.Path);
+            endings[index] = outcome.Ended;
             (withoutHoldS[index], regretS[index]) = (outcome.RecoveryS - outcome.HoldS, RegretOf(outcome.RecoveryS, outcome.BestRecoveryS));
         }
     }
@@ -274,7 +276,7 @@ public sealed class TrialBatch
     {
         var fate = (Fate)_fates[PlaceOf(ended, path, isExplicit)];
         Kinds[row] = TrialKind.Of(fate, isExplicit, isNeedlessRebuild, isAborted, LostEntries[row] > 0 || LeakedEntries[row] > 0);
-        Paths[row] = path;
+        (Paths[row], Endings[row]) = (path, (Ending)ended);
         RecoveryWithoutHoldS[row] = RecoveryS[row] - HoldS[row];
         RegretS[row] = RegretOf(RecoveryS[row], BestRecoveryS[row]);
     }
@@ -285,6 +287,7 @@ public sealed class TrialBatch
     internal void CopyTrial(int row, TrialBatch other, int otherRow)
     {
         (Kinds[row], Causes[row], Paths[row]) = (other.Kinds[otherRow], other.Causes[otherRow], other.Paths[otherRow]);
+        Endings[row] = other.Endings[otherRow];
         (RecoveryWithoutHoldS[row], RegretS[row]) = (other.RecoveryWithoutHoldS[otherRow], other.RegretS[otherRow]);
         foreach (var (column, values) in Columns)
         {

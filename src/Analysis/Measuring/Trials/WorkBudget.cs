@@ -11,6 +11,9 @@ internal static class WorkBudget
     /// <summary>For a sample whose size the config sets: about two minutes. That is enough for ten million usual scenarios.</summary>
     internal const long EventsOnRequest = 25 * Events;
 
+    /// <summary>The usual size of a sample: enough to know a share of 3 % to within a tenth of itself.</summary>
+    internal const int Scenarios = 20_000;
+
     private const int _probes = 16;
 
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>

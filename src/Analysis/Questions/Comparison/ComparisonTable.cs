@@ -102,7 +102,7 @@ public sealed record ComparisonGroup(string Question, IReadOnlyList<RowColumn> C
         [RowColumns.BlockedS] = "writes blocked",
         [RowColumns.UnavailableS] = "no primary serves",
         [RowColumns.ExposedS] = "fewer copies than promised",
-        [RowColumns.WalPeakBytes] = "most WAL kept",
+        [RowColumns.WalPeakBytes] = "peak WAL",
         [RowColumns.WalPinnedByteS] = "WAL pinned × time",
         [RowColumns.TransferredBytes] = "replayed and copied",
         [RowColumns.Reconnects] = "handshakes",

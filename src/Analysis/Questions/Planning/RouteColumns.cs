@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Planning;
 /// <param name="Text">Its value for people.</param>
 internal sealed record RouteColumn(string Name, string Heading, string Brief, Func<DesignSample, double> Of, Func<double, string> Text)
 {
-    /// <summary>The proposal's five measures, and then the times and the WAL.</summary>
+    /// <summary>The five measures of V2's design, and then the times and the WAL.</summary>
     public static IReadOnlyList<RouteColumn> All { get; } =
     [
         new("loss_share", "loses writes", "lost", sample => sample[Measure.Lost], Rare),

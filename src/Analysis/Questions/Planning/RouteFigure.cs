@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Planning;
 /// </summary>
 internal sealed class RouteFigure : Figure
 {
-    private const double _labelPx = 216, _columnPx = 96, _barPx = 80, _headingPx = 52, _linePx = 15, _leastRowPx = 50;
+    private const double _labelPx = 216, _columnPx = 96, _rowPx = 50;
 
     /// <summary>A bar that moves by less is drawn as unchanged.</summary>
     private const double _clearly = 1.1;
@@ -22,16 +22,13 @@ internal sealed class RouteFigure : Figure
         : base("rules", TitleOf(answer), SubtitleOf(answer), (2 * MarginPx) + _labelPx + (RouteColumn.All.Count * _columnPx))
     {
         _answer = answer;
-        List<Action<ICanvas>> parts = [DrawHeadings];
-        var y = TopPx + _headingPx;
-        foreach (var row in Enumerable.Range(0, answer.Rows.Count))
+        var rows = Enumerable.Range(0, answer.Rows.Count).Select(RowOf);
+        var table = new BarTable([.. RouteColumn.All.Select(column => column.Heading)], [.. rows])
         {
-            var lines = LabelOf(row);
-            var box = new BoxPx(MarginPx, y, InnerPx, Math.Max(_leastRowPx, (_linePx * lines.Count) + 18));
-            parts.Add(canvas => DrawRow(canvas, row, box, lines));
-            y = box.Bottom;
-        }
-
+            LabelPx = _labelPx,
+            ColumnPx = _columnPx,
+            RowPx = _rowPx,
+        };
         Description = string.Join("; ", answer.Rows.Select((row, index) => $"{RulesText.NameOf(answer, index)}: "
             + string.Join(", ", RouteColumn.All.Select(column => $"{column.Heading} {column.CellOf(row).Text}"))));
         LegendItem[] legend =
@@ -40,7 +37,8 @@ internal sealed class RouteFigure : Figure
             LegendItem.OfArea("within 10 %", "route-same"),
         ];
         var evidence = answer.Question.CanBeSafe ? $" {RulesText.Evidence(answer)}" : "";
-        Show(parts, y + 10, [legend], RulesText.SafetyColumns(answer.Question) + evidence);
+        var note = RulesText.SafetyColumns(answer.Question) + evidence;
+        Show([canvas => table.Draw(canvas, TopPx)], TopPx + table.HeightPx + 10, [legend], note);
     }
 
     public override string Description { get; }
@@ -62,8 +60,6 @@ internal sealed class RouteFigure : Figure
         $"Each row adds one step to the row above, on the same {NumberText.Counted(answer.Question.Scenarios, "scenario")} of "
         + $"{answer.Question.Config.Name}. Shorter bars are better.";
 
-    private static double LeftOf(int column) => MarginPx + _labelPx + (column * _columnPx);
-
     private List<(string Text, string Style)> LabelOf(int index)
     {
         var row = _answer.Rows[index];
@@ -84,42 +80,27 @@ internal sealed class RouteFigure : Figure
         return lines;
     }
 
-    private void DrawHeadings(ICanvas canvas)
+    private BarRow RowOf(int index)
     {
-        foreach (var (index, column) in RouteColumn.All.Index())
-        {
-            var lines = DisplayText.Wrap(column.Heading, _barPx + 6, Theme.DetailSizePx, 3);
-            var y = TopPx + _headingPx - 8 - (_linePx * (lines.Count - 1));
-            DrawLines(canvas, lines, "detail", LeftOf(index), _linePx, ref y);
-        }
-    }
-
-    private void DrawRow(ICanvas canvas, int index, BoxPx box, List<(string Text, string Style)> label)
-    {
-        var (row, middle) = (_answer.Rows[index], box.Y + (box.Height / 2));
-        if (row.IsSafe)
+        void MarkAsSafe(ICanvas canvas, BoxPx box)
         {
             canvas.Rectangle(index == _answer.Rows.FindIndex(one => one.IsSafe) ? box : box with { Width = 4 }, "route-safe");
             canvas.Rectangle(box with { Width = 4 }, "route-mark");
         }
 
-        canvas.Line([new(box.X, box.Y), new(box.Right, box.Y)], Theme.GridStyle);
-        foreach (var (line, (text, style)) in label.Index())
+        return new(LabelOf(index), [.. RouteColumn.All.Select(column => CellOf(index, column))])
         {
-            canvas.Text(new(box.X + 12, middle + 4 + (_linePx * (line - ((label.Count - 1) / 2.0)))), text, style);
-        }
+            DrawBehind = _answer.Rows[index].IsSafe ? MarkAsSafe : null,
+        };
+    }
 
-        foreach (var (at, column) in RouteColumn.All.Index())
-        {
-            var (value, before) = (column.Of(row.Sample), column.Of(_answer.Rows[Math.Max(0, index - 1)].Sample));
-            var most = _answer.Rows.Select(one => column.Of(one.Sample)).Where(double.IsFinite).Append(0).Max();
-            var isSame = column.Text(value) == column.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
-            var style = isSame ? "route-same" : value < before ? "route-better" : "route-worse";
-            canvas.Text(new(LeftOf(at), middle - 3), column.CellOf(row).Text, isSame ? "detail" : "strong");
-
-            // A value of 0 keeps a stub, whose colour shows where it fell.
-            var widthPx = value > 0 ? Math.Clamp(_barPx * value / most, 2, _barPx) : 2;
-            canvas.Rectangle(new(LeftOf(at), middle + 3, widthPx, 10), style);
-        }
+    private BarCell CellOf(int index, RouteColumn column)
+    {
+        var row = _answer.Rows[index];
+        var (value, before) = (column.Of(row.Sample), column.Of(_answer.Rows[Math.Max(0, index - 1)].Sample));
+        var most = _answer.Rows.Select(one => column.Of(one.Sample)).Where(double.IsFinite).Append(0).Max();
+        var isSame = column.Text(value) == column.Text(before) || Math.Max(value, before) <= _clearly * Math.Min(value, before);
+        var style = isSame ? "route-same" : value < before ? "route-better" : "route-worse";
+        return new(column.CellOf(row).Text, isSame ? "detail" : "strong", value / most, style);
     }
 }

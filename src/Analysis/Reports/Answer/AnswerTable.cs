@@ -1,13 +1,14 @@
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The proposal's five questions and some costs, with a column for each version. Many variants get a row each.</summary>
+/// <summary>The five questions of V2's design and some costs, with a column for each version. Many variants get a row each.</summary>
 internal static class AnswerTable
 {
     /// <summary>A measure that the headline <paramref name="named"/> gets a row if it has none.</summary>
@@ -32,16 +33,14 @@ internal static class AnswerTable
                 "recovered", "Does recovery complete?",
                 version => Share(findings.Scenarios - findings.TotalsOf(version).CountOf(Fate.NotRecovered))
             },
-            { "otherwise", strands ? "· if not, it mostly" : null, version => ReportCell.Of(Otherwise(findings.CutOffOf(version))) },
+            { "otherwise", strands ? "· main failure" : null, version => ReportCell.Of(Otherwise(findings.CutOffOf(version))) },
             { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", one => Share(findings.TotalsOf(one).CountOf(Fate.CaughtUp)) },
             {
                 "no_rebuild", Harms.HasLaterRebuilds(findings) ? "· and no later rebuild" : null,
-                version => Percent(1 - Harm.Rebuild.ShareOf(findings, version))
+                version => Percent(1 - Harms.ShareOf(findings, StepMeasures.NoRebuild, version))
             },
             { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
-            { "catchup_s", "A catch-up takes, median", version => Time(findings.RecoveriesOf(version).CatchupS) },
-            { "rebuild_s", "A rebuild takes, median", version => Time(findings.RecoveriesOf(version).RebuildS) },
-            { "blocked_long", blockedHeading, version => Percent(Harm.BlockedWrites.ShareOf(findings, version)) },
+            { "blocked_long", blockedHeading, version => Percent(Harms.ShareOf(findings, StepMeasures.LongStop, version)) },
         };
 
         var costs = Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []);
@@ -64,6 +63,14 @@ internal static class AnswerTable
             : table with { IsTurned = true };
     }
 
+    internal static ReportCell CellOf(Kept kept) => kept switch
+    {
+        Kept.Yes => new("yes", ""),
+        Kept.UnlessDiskDies => new("unless a disk dies", ""),
+        Kept.No => new("no", "") { IsBroken = true },
+        _ => new("undecided", ""),
+    };
+
     /// <summary>With a row for each version, there is room for only the main columns.</summary>
     private static ReportColumn Narrow(ReportColumn column) => column with
     {
@@ -74,7 +81,7 @@ internal static class AnswerTable
             "recovered" => "recovers",
             "no_rebuild" => "no rebuild",
             "blocked_long" => "blocked 1 min",
-            "wal_peak_bytes_mean" => "most WAL",
+            "wal_peak_bytes_mean" => "peak WAL",
             _ => null,
         },
     };
@@ -82,26 +89,18 @@ internal static class AnswerTable
     /// <summary>Rows do not call a refused copy explicit, although a rule refused it.</summary>
     private static long ExplicitCount(SweepFindings findings, ProtocolVersion version)
     {
-        var (counted, refused) = (findings.TotalsOf(version).ExplicitCount, findings.RecoveriesOf(version).Refused);
-        return counted + (refused > 0 ? (long)Math.Round(refused * (findings.Scenarios - counted)) : 0);
+        var counted = findings.TotalsOf(version).ExplicitCount;
+        var first = findings.FirstTrials.AsSwept(version);
+        var refusedShare = first[StepMeasures.Refused] / first[StepMeasures.NotExplicit];
+        return counted + (refusedShare > 0 ? (long)Math.Round(refusedShare * (findings.Scenarios - counted)) : 0);
     }
 
     private static ReportCell Percent(double share) => double.IsNaN(share) ? new("–", "") : TableCells.Percent(share);
 
-    private static ReportCell Time(double timeS) => double.IsNaN(timeS) ? new("–", "") : TableCells.Time(timeS);
-
     private static ReportCell Cell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
-        var kept = findings.Keeps(version, promise);
-        var text = kept switch
-        {
-            Kept.Yes => "yes",
-            Kept.UnlessDiskDies => "unless a disk dies",
-            Kept.No => "no",
-            _ => "undecided",
-        };
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
-        return new(text, "") { IsBroken = kept == Kept.No, Detail = example is null ? null : CheckText.Finding(example) };
+        return CellOf(findings.Keeps(version, promise)) with { Detail = example is null ? null : CheckText.Finding(example) };
     }
 
     private static string Otherwise(CutOffTrials unrecovered) => unrecovered.Usual switch

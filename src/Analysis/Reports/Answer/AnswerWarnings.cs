@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Reports;
 internal static class AnswerWarnings
 {
     /// <summary>The most important first.</summary>
-    internal static IEnumerable<string> Of(SweepFindings findings, Claim claim, Lead? lead)
+    internal static IEnumerable<string> Of(SweepFindings findings, Claim claim)
     {
         var (cut, hidden) = (CutOff(findings), HiddenInTest(findings));
         var ofCut = cut.Count == 0 ? null : $"{DisplayText.Capital(Words(cut).Fact)}: raise {Words(cut).Keys}.";
@@ -30,7 +30,6 @@ internal static class AnswerWarnings
             isCutUrgent ? ofCut : null,
             hidden.Count == 0 ? null : $"With a failing primary, {Words(hidden).Fact}.",
             findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
-            lead?.Remedy is [_, ..] ? lead.Remedy : null,
             .. study is not null && (claim.Subject ?? study.Version).Equals(study.Version) ? Urgent(study) : [],
             .. claim.OtherFlaws,
             isCutUrgent ? null : ofCut,
@@ -57,11 +56,11 @@ internal static class AnswerWarnings
             yield return $"To count lost writes, {NumberText.Counted(test.Config.Count, "scenario")} ran again with a failing primary.";
         }
 
-        yield return "An outcome is explicit if a rule chose every step, or refused the copy.";
-        if (findings.Versions.Max(version => findings.RecoveriesOf(version).Scenarios) is > 0 and var sampled
-            && sampled < findings.Scenarios)
+        yield return "Shares count scenarios, not replicas. An outcome is explicit if a rule chose every step, or refused the copy.";
+        var sampled = findings.Versions.Max(version => findings.FirstTrials.AsSwept(version).Scenarios);
+        if (sampled > 0 && sampled < findings.Scenarios)
         {
-            yield return $"The medians, later rebuilds and refused copies come from the first {NumberText.Counted(sampled, "scenario")}.";
+            yield return $"Later rebuilds and refused copies come from the first {NumberText.Counted(sampled, "scenario")}.";
         }
 
         if (ControlPlaneShare.Assumption(findings) is { } assumption)
@@ -88,7 +87,7 @@ internal static class AnswerWarnings
         if (study.Confirmed is [var now, var advised, _] && now[Measure.NotRecovered] - advised[Measure.NotRecovered] >= ManySaved)
         {
             var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
-            yield return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers {recovered}.";
+            yield return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers in {recovered}.";
         }
     }
 

@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal sealed record Claim(string Headline)
 {
-    /// <summary>It is also the title of a slide.</summary>
+    /// <summary>A decision is also the title of the first slide.</summary>
     internal const int MostWords = 14;
 
     private const double _notableShare = 0.01;
@@ -29,6 +29,9 @@ internal sealed record Claim(string Headline)
 
     /// <summary>The differences that the headline names, which the table must show.</summary>
     internal IReadOnlyList<(ProtocolVersion Better, Measure Measure)> Named { get; private init; } = [];
+
+    /// <summary>Whether it says what to build.</summary>
+    internal bool IsDecision { get; private init; }
 
     /// <summary>Whether it is known to hold even if the trials that the simulator cut off had recovered.</summary>
     internal bool SurvivesCutOff { get; private init; }
@@ -73,7 +76,7 @@ internal sealed record Claim(string Headline)
 
         var named = new[] { found.Gain, found.Worst?.Price }.OfType<Contrast>()
             .Select(one => (one.IsGain ? found.Choice : found.Rival, one.Measure));
-        return InWords(findings, found) with { SurvivesCutOff = true, Named = [.. named] };
+        return InWords(findings, found) with { SurvivesCutOff = true, IsDecision = found.Stance == Stance.Build, Named = [.. named] };
     }
 
     /// <summary>For a sweep of one version. Lost writes come before the <paramref name="advice"/> on its settings.</summary>
@@ -151,7 +154,7 @@ internal sealed record Claim(string Headline)
             { Rest = $"With other faults, {rival.Label} {harm}." };
         }
 
-        // V2's flaws may come from choices that we made for the proposal.
+        // V2's flaws may come from choices that its design leaves open, and that we made for it.
         if (stance == Stance.Build && findings.Choices is { IsSound: true } choices && choices.Version == rival)
         {
             return Of(choice, $"Build {rival.Label} with {choices.HowMany}, or {choice.Label}: both are safe", null, flaws);

@@ -173,14 +173,14 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             { Measure.CaughtUp.Name, hasLater ? null : "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
             {
                 "no_rebuild", hasLater ? "no rebuild" : null,
-                one => Mean(one, trial => Harm.Rebuild.IsIn(in trial) ? 0 : 1, NumberText.Percent)
+                one => Mean(one, trial => trial is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0, NumberText.Percent)
             },
             {
-                "worst_recovery_s", showsTail ? null : "mean worst time",
+                "worst_recovery_s", showsTail ? null : "slowest replica, mean",
                 one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration)
             },
             { Measure.Tail.Name, showsTail ? "p99" : null, one => new(Measure.Tail.Text(one.Costs.ValueOf(Measure.Tail).Value), "") },
-            { Measure.WalKept.Name, "most WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },
+            { Measure.WalKept.Name, "peak WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), one => ReportCell.Of(Remark(one)) },
         };
         var json = VerdictText.Json(verdict);
@@ -198,7 +198,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         }
 
         var (trials, events) = (new VersionTrials(findings.Config, version, findings.Extra.Stop), 0L);
-        for (var scenario = 0; scenario < Math.Min(findings.Scenarios, SafetyTest.MostScenarios) && events < WorkBudget.Events; scenario++)
+        for (var scenario = 0; scenario < Math.Min(findings.Scenarios, WorkBudget.Scenarios) && events < WorkBudget.Events; scenario++)
         {
             var outcome = trials.Run(scenario).Result;
             events += outcome.Events;

@@ -6,7 +6,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The fixed form that opens every report: two sentences, at most two warnings, the proposal's five questions as a table, and small
+/// The fixed form that opens every report: the finding, the verdict, at most two warnings, a table of five questions, and small
 /// tables for a varied setting and for V2's limits. The terminal, the page and verdict.json all show this one value.
 /// </summary>
 internal sealed record SweepAnswer(string Question, string Headline)
@@ -19,7 +19,10 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
 
-    internal List<string> Sentences => Lead is null ? [Headline] : [Lead.Sentence, Headline];
+    internal List<string> Sentences => Lead is null ? [Headline] : [Lead.Text, Headline];
+
+    /// <inheritdoc cref="Claim.IsDecision"/>
+    internal bool IsDecision { get; private init; }
 
     internal IReadOnlyList<string> Warnings { get; private init; } = [];
 
@@ -124,11 +127,12 @@ internal sealed record SweepAnswer(string Question, string Headline)
     private static SweepAnswer Of(SweepFindings findings, string question, Claim claim, ReportTable? small, VersionVerdict? versions = null)
     {
         var lead = versions is not null && claim.SurvivesCutOff ? Lead.Of(findings, versions) : null;
-        List<string> warnings = [.. AnswerWarnings.Of(findings, claim, lead)];
+        List<string> warnings = [.. AnswerWarnings.Of(findings, claim)];
         var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.Limits);
         return new(question, claim.Headline)
         {
             Lead = lead,
+            IsDecision = claim.IsDecision,
             Limits = limits,
             Warnings = [.. warnings.Take(MostWarnings)],
             Table = AnswerTable.Of(findings, claim.Named),

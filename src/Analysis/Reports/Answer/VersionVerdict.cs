@@ -45,6 +45,8 @@ internal sealed class VersionVerdict
         return versions.Count > 1 ? new(findings, versions, assumesRecovery: false) : null;
     }
 
+    internal bool Covers(ProtocolVersion version) => _versions.Contains(version);
+
     /// <summary>The verdict if the trials that the simulator cut off had recovered.</summary>
     internal VersionVerdict Hopeful() => new(_findings, _versions, assumesRecovery: true);
 
@@ -82,7 +84,7 @@ internal sealed class VersionVerdict
             .Where(found => found.IsGain && found.Measure.IsLostWrites)
             .OrderBy(found => (found != Verdict.Gains.FirstOrDefault(), found.Rival.Name != v15.Name, found.RivalValue)).Take(1));
         json["setting"] = FindSetting()?.Key;
-        json["v2_against_v1_5"] = _versions.Contains(v2) && _versions.Contains(v15) && Between(v2, v15) is var (gains, prices)
+        json["v2_against_v1_5"] = Covers(v2) && Covers(v15) && Between(v2, v15) is var (gains, prices)
             ? new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) }
             : null;
         return json;

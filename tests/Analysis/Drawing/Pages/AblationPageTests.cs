@@ -144,8 +144,8 @@ public sealed class AblationPageTests
         Measure("recovery without PromotionHold, median", all => Median(all, outcome => outcome.RecoveryS - outcome.HoldS));
         Measure("recovery, mean", MeanRecovery);
         Measure("rebuilds per 1,000 trials", all => Number(1000 * all.Average(outcome => outcome.Rebuilds)));
-        Measure("most WAL kept, mean", all => NumberText.Bytes(Math.Round(all.Average(outcome => outcome.WalPeakBytes))));
-        Measure("most WAL kept, largest", all => NumberText.Bytes(Math.Round(all.Max(outcome => outcome.WalPeakBytes))));
+        Measure("peak WAL, mean", all => NumberText.Bytes(Math.Round(all.Average(outcome => outcome.WalPeakBytes))));
+        Measure("peak WAL, largest", all => NumberText.Bytes(Math.Round(all.Max(outcome => outcome.WalPeakBytes))));
 
         void Measure(string name, Func<Outcome[], string> measure) => AppendRow(text, name, sweep.Of(measure));
     }

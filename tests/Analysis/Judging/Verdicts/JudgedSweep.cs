@@ -73,7 +73,7 @@ internal sealed class JudgedSweep : IDisposable
     private IEnumerable<string> WalFaults(ILookup<string, Row> rows) =>
         from best in Opening.SmallTables.SelectMany(table => table.Rows)
         where best.Cells[^1].Text == "best" && Json["versions"] is not null
-        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(SafetyTest.MostScenarios)
+        let bytes = rows[(string)Json["verdict"]!["version"]!].Take(WorkBudget.Scenarios)
             .Where(row => VerdictChecker.IsIn((string)Json["verdict"]!["choice"]!, row)).Average(row => row.Number("wal_peak_bytes"))
         where !VerdictChecker.Reads(Recount.Wal, best.Cells[^2].Text.Replace('\u00a0', ' '), bytes)
         select $"the advised retention keeps {bytes} bytes, not {best.Cells[^2].Text}";

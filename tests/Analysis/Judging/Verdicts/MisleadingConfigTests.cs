@@ -107,7 +107,7 @@ public sealed class MisleadingConfigTests
     public void A_recovery_that_outlasts_the_horizon_is_not_called_never()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("pace_hours"), "--count", "200");
-        Assert.Equal(("–", "is cut off"), (sweep.Cell("v1", "rebuild_s"), sweep.Cell("v1", "otherwise")));
+        Assert.Equal("is cut off", sweep.Cell("v1", "otherwise"));
         MessageAssert.InOrder(sweep.Remarks, "cut off", "under V1", "horizon");
     }
 

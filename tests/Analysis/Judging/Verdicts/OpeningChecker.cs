@@ -17,7 +17,7 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         ("caught_up", "up more often", "up less often"), (Recount.Wal, "less WAL", "more WAL"),
     ];
 
-    private string[] Headline => ((string)file["answer"]!).Split(". ", 2);
+    private string[] Headline => ((string)file["answer"]!).Split(". ");
 
     /// <summary>The sentence on safety.</summary>
     private string Answer => Headline[^1];
@@ -54,14 +54,13 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     /// <summary>Both numbers of the first sentence are those of the rows.</summary>
     private IEnumerable<(bool Holds, string Fault)> LeadRules()
     {
-        if (Headline is not [var lead, _] || lead.Contains("hardly differ", StringComparison.Ordinal))
+        if (Headline is not [var lead, _, ..] || lead.Contains("hardly differ", StringComparison.Ordinal))
         {
             yield break;
         }
 
         const string Share = @"(every|all|none|no|[<>]?[\d.]+ %)";
-        lead = Regex.Replace(lead, $"never (blocks .+?), but (.+?) does in {Share} (of )?scenarios?", "$1 in no scenario, and $2 in $3");
-        var parts = Regex.Match(lead, $"^(.+?) (loses|recovers|blocks|avoids) .*?{Share} .*, and (.+?) (?:in |only )?{Share}(:|$)").Groups;
+        var parts = Regex.Match(lead, $"^(.+?) (loses|recovers|blocks|catches|avoids) .*?in {Share} .*, and (.+?) in {Share}$").Groups;
         foreach (var (label, text) in new[] { (parts[1].Value, parts[3].Value), (parts[4].Value, parts[5].Value) })
         {
             var own = versions.Values.FirstOrDefault(one => one.Label == label);
@@ -69,6 +68,7 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             {
                 "loses" => own?.Measures["losses"].Value,
                 "recovers" => 1 - own?.Measures["not_recovered"].Value,
+                "catches" => own?.Measures["caught_up"].Value,
                 "blocks" => own?.BlockedLong,
                 _ => own?.WithoutRebuild,
             } ?? double.NaN;
@@ -107,9 +107,6 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         }
     }
 
-    private static bool IsTime(string text, double timeS) =>
-        double.IsNaN(timeS) ? text == "–" : VerdictChecker.Reads("recovery_s_median", text, timeS);
-
     private bool IsTrue(Recount recount, string name, string text) => name switch
     {
         "safe" or "stays_out" => recount.Allows(name == "safe" ? "losses" : "leaks", text),
@@ -118,8 +115,6 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
             Enumerable.Range(0, 1001).Any(part => VerdictChecker.Reads(name, text, recount.Explicit + (recount.Stalled * part / 1000))),
         "no_rebuild" => VerdictChecker.Reads(name, text, recount.WithoutRebuild),
         "blocked_long" => VerdictChecker.Reads(name, text, recount.BlockedLong),
-        "catchup_s" => IsTime(text, recount.MedianS("catchup")),
-        "rebuild_s" => IsTime(text, recount.MedianS("rebuild", "catchup_then_rebuild")),
         "otherwise" => text switch
         {
             "–" => recount.Measures["not_recovered"].Value < 0.001,

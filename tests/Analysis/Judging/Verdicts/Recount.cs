@@ -64,12 +64,6 @@ internal sealed class Recount(List<Row> rows, List<Row> testRows)
     /// <summary>The share of scenarios in which it recovers clearly later than another version.</summary>
     public double LaterThan(Recount other) => TimesS.Zip(other.TimesS).Average(pair => pair.First > (1.1 * pair.Second) + 2 ? 1 : 0);
 
-    /// <summary>Of the first recoveries that took one of these paths; NaN if there is none.</summary>
-    public double MedianS(params string[] paths) =>
-        rows.Take(20_000).Where(row => paths.Contains(row["path"])).Select(TimeOf).OfType<double>().Order().ToList() is [_, ..] times
-            ? times[(times.Count - 1) / 2]
-            : double.NaN;
-
     /// <summary>Positive if it is worse than another version.</summary>
     public double Behind(Recount other, string measure) => measure == "clearly_later"
         ? LaterThan(other) - other.LaterThan(this)

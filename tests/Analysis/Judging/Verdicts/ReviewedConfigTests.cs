@@ -65,7 +65,7 @@ public sealed class ReviewedConfigTests
             { "name": "slow", "count": 100, "protocols": ["v1_5", "v2"], "weather": { "outage": "1min" },
               "parameters": { "write_rate": "2k/s", "catchup_rate": "1k/s", "volume_bytes": "{{volume}}" } }
             """);
-        MessageAssert.InOrder(sweep.Text, $"if not, it mostly stalls {ending}");
+        MessageAssert.InOrder(sweep.Text, $"main failure stalls {ending}");
         Assert.Empty(sweep.Faults());
     }
 
@@ -144,7 +144,7 @@ public sealed class ReviewedConfigTests
     public void Counts_without_the_WAL_kept_claim_nothing_about_it()
     {
         var config = Configs.Parse(_tuned);
-        config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 12", "counts 11", StringComparison.Ordinal));
+        config = config.CountedAs(SweepTally.FormatOf(config).Replace("counts 13", "counts 11", StringComparison.Ordinal));
         var opening = SweepAnswer.Of(new Reports.SimulatedFindings(config, 500).Findings);
         MessageAssert.InOrder(opening.Notes[^1], "leaves out the WAL kept", "earlier release");
         Assert.DoesNotContain(opening.Table!.Columns, column => column.Name == Recount.Wal);

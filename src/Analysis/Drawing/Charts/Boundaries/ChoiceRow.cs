@@ -13,7 +13,7 @@ internal static class ChoiceRow
     internal const string Name = "replay_or_copy";
 
     private const int _leastScenarios = 30, _greyStyle = 5;
-    private const double _often = 0.25;
+    private const double _often = 0.25, _most = 0.5;
 
     /// <summary>Null if the missed WAL hardly varies.</summary>
     internal static BoundaryRow? Of(ReplayOrCopy counts, ProtocolVersion main, IReadOnlyList<ProtocolVersion> sweep)
@@ -47,9 +47,22 @@ internal static class ChoiceRow
         var (own, even) = (needless.Curves.FirstOrDefault(curve => curve.Version == main)?.Points[0].Y, BreakEven(faster.Points));
         var share = own is null ? "" : $" A replay would have been faster in {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds.";
         var (title, caption) = own >= _often
-            ? ($"{main.Label} often rebuilds where a replay would be faster", $"{even}.{share}")
+            ? ($"A replay would be faster than {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds",
+                $"{Remedy(counts, main)}{even}.")
             : (even, $"The grey area is the share in which a replay is faster.{share}");
         return new(Name, title, caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);
+    }
+
+    /// <summary>A sentence and a space, if most rebuilds lack the WAL for a replay. Otherwise empty.</summary>
+    private static string Remedy(ReplayOrCopy counts, ProtocolVersion main)
+    {
+        var own = counts.Versions.First(one => one.Version == main);
+        var withoutWalShare = (double)counts.WithoutWal / own.Rebuilds.Sum();
+        var savedShare = (double)counts.SavedByRetention / own.Needless.Sum();
+        var remedy = savedShare > _most ? ", so the remedy is retention" : "";
+        return withoutWalShare > _most
+            ? $"{NumberText.Percent(withoutWalShare)} of {main.Label}'s rebuilds had no WAL left to replay{remedy}. "
+            : "";
     }
 
     private static ChartPoint Share(double at, int count, int scenarios) =>

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>The proposal's examples as short timelines, with a bar for each version.</summary>
+/// <summary>The examples of V2's design as short timelines, with a bar for each version.</summary>
 internal static class ExampleRow
 {
     internal const string Name = "examples";
@@ -26,7 +26,7 @@ internal static class ExampleRow
 
         var numbers = DisplayText.Listed(examples.Select(example => $"{example.Scenario}"));
         var outages = DisplayText.Listed(examples.Select(example => NumberText.Duration(NumberText.TwoDigits(example.OutageS))));
-        var caption = $"Each bar starts when the replica returns. It was away for {outages}. A bar that reaches the edge may go on.";
+        var caption = $"Each bar starts when the replica returns. It was away for {outages}. Phases are to scale.";
         return new(Name, Title(examples), caption, [], examples.ConvertAll(Draw))
         {
             Origin = examples.Count == 1 ? $"Scenario {numbers}, a typical one" : $"Scenarios {numbers}, each a typical one of its kind",
@@ -41,12 +41,13 @@ internal static class ExampleRow
         var isSooner = Has(ExampleKind.NewAddress, (old, own) => own.RecoveryS >= 0 && !(old.RecoveryS <= Clearly.LimitOf(own.RecoveryS)));
         var stops = Has(ExampleKind.Outrun, (old, own) => old is { Ended: Ending.Stalled } && own.Aborts > 0);
         var name = examples[0].Courses[^1].Version.Label;
+        var bothReplay = Has(ExampleKind.Brief, (old, own) => old.Path == RecoveryPath.Catchup && own.Path == RecoveryPath.Catchup);
         return (isSooner, stops) switch
         {
             (true, false) => $"{name} beats V1.5 after an address change",
+            (_, true) when bothReplay => $"V1.5 and {name} both replay after a short outage, but only {name} stops a hopeless replay",
             (_, true) => $"{name} stops a hopeless replay, and V1.5 does not",
-            _ when Has(ExampleKind.Brief, (old, own) => old.Path == RecoveryPath.Catchup && own.Path == RecoveryPath.Catchup) =>
-                $"After a brief disconnect, V1.5 and {name} both replay the WAL",
+            _ when bothReplay => $"After a brief disconnect, V1.5 and {name} both replay the WAL",
             _ => "How each version treats a replica that drops out",
         };
     }
@@ -57,7 +58,7 @@ internal static class ExampleRow
         var rows = example.Courses.Count;
         var endS = example.Kind == ExampleKind.Outrun
             ? 2 * example.Courses[^1].EndS
-            : 8 * example.Courses.TakeLast(2).Max(course => course.EndS);
+            : 3 * example.Courses.TakeLast(2).Max(course => course.EndS);
         endS = Math.Max(1, Math.Min(endS, example.Courses.Max(course => course.EndS)));
         var time = new ChartAxis(new("time", "time", AxisUnit.Seconds, AxisScale.Linear, 0, endS, 1)) { Title = "", LabelSpacing = 1.5 };
         return new(time, ChartAxis.OfRows(rows), [])
@@ -72,14 +73,16 @@ internal static class ExampleRow
             Bars =
             [
                 .. example.Courses.SelectMany((course, row) =>
-                    course.Segments.Where(one => one.FromS < endS).OrderBy(one => one.Phase is Phase.Replaying or Phase.Copying)
-                    .Select(one => new Bar(row, one.FromS, one.ToS, _phases[(int)one.Phase].Style) { Thickness = 0.24 })),
+                    from segment in course.Segments
+                    where segment.FromS < endS
+                    select new Bar(row, segment.FromS, segment.ToS, _phases[(int)segment.Phase].Style)
+                    { Thickness = 0.24, IsToScale = true }),
             ],
-            Labels = [.. example.Courses.SelectMany((course, row) => Labels(course, rows - row))],
+            Labels = [.. example.Courses.SelectMany((course, row) => Labels(course, rows - row, endS))],
         };
     }
 
-    private static IEnumerable<ChartLabel> Labels(Course course, int top)
+    private static IEnumerable<ChartLabel> Labels(Course course, int top, double edgeS)
     {
         var result = course.Outcome switch
         {
@@ -93,7 +96,12 @@ internal static class ExampleRow
         yield return new(0, top - 0.42, $"{course.Version.Label}: {result}", Anchor.Start);
         if (course.Outcome.BlockedS >= 60)
         {
-            yield return new(0, top - 0.58, "and slows writes", Anchor.Start) { IsBelow = true };
+            yield return new(0, top - 0.58, "slows writes", Anchor.Start) { IsBelow = true };
+        }
+
+        if (course.EndS > edgeS)
+        {
+            yield return new(edgeS, top - 0.58, "goes on →", Anchor.End) { IsBelow = true };
         }
     }
 }

@@ -48,7 +48,7 @@ internal static class ValueRow
             return rows.FirstOrDefault();
         }
 
-        var title = shown[0].Curve is { TooLow: not null } ? "Limits that are too tight do harm" : rows[0].Title;
+        var title = BudgetTitle(study.Version, shown);
         var caption =
             shown.Select(found => $"{Instruction(found)} {DisplayText.Capital(LimitText.Reason(found))}.{Omitted(found.Curve!)}");
         var charts = rows.Zip(shown, (row, found) => found.Curve!.TooLow is null ? row.Charts[^1] : row.Charts[0]);
@@ -62,6 +62,19 @@ internal static class ValueRow
         [var verb, var value] => $"{DisplayText.Capital(verb)} the {found.Limit.Label} {(found.Move is null ? "at " : "")}{value}.",
         _ => found.Move is null ? $"The config's {found.Limit.Label} will do." : $"Remove the {found.Limit.Label}.",
     };
+
+    /// <summary>Such as "V2 needs a round limit of 128, but can keep its reservation time".</summary>
+    private static string BudgetTitle(ProtocolVersion version, List<LimitFinding> shown)
+    {
+        var needed = DisplayText.Listed(shown.Select(found => found.Move).OfType<Move>().Select(LimitText.SettingOf));
+        var kept = DisplayText.Listed(shown.Where(found => found.Move is null).Select(found => found.Limit.Label));
+        if (needed.Length == 0)
+        {
+            return $"{version.Label} can keep its {kept}";
+        }
+
+        return $"{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
+    }
 
     private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
         point[Measure.NotRecovered] > curve.Advised[Measure.NotRecovered] + _misleadingShare;

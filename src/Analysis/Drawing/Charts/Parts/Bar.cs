@@ -10,6 +10,9 @@ internal sealed record Bar(int Row, double From, double To, string Style)
     /// <summary>The share of its row that it fills.</summary>
     internal double Thickness { get; init; } = 0.8;
 
+    /// <summary>Whether it may be too short to see. Other bars get a least length.</summary>
+    internal bool IsToScale { get; init; }
+
     /// <summary>The interval of its end.</summary>
     internal Interval? Band { get; init; }
 
@@ -22,7 +25,7 @@ internal sealed record Bar(int Row, double From, double To, string Style)
     {
         var (middle, heightPx) = (area.YOf(area.Y.Max - Row - 0.5), Thickness * area.Box.Height / area.Y.Max);
         var (left, right) = (area.XOf(From), area.XOf(Math.Min(To, area.X.Max)));
-        var box = new BoxPx(left, middle - (heightPx / 2), Math.Max(_narrowestPx, right - left), heightPx);
+        var box = new BoxPx(left, middle - (heightPx / 2), Math.Max(IsToScale ? 0 : _narrowestPx, right - left), heightPx);
         canvas.Rectangle(box, Style, Tooltip);
         if (Band is var (low, high))
         {

@@ -97,6 +97,10 @@ internal static class LimitText
 
     public static string Recovered(double stranded) => stranded == 0 ? "all recover" : $"{NumberText.Percent(1 - stranded)} recover";
 
+    /// <summary>Such as "a round limit of 128", or "no round limit".</summary>
+    public static string SettingOf(Move move) =>
+        double.IsInfinity(move.Value) ? $"no {SettingNames.Of(move.Setting)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
+
     public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
         : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)
         : move.Setting.Unit == UnitKind.Size && SpecText.AsWritten(move.Value, UnitKind.Size) is { Length: < 8 } written ? written
@@ -118,21 +122,35 @@ internal static class LimitText
     public static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures) =>
         string.Join(", ", measures.Select(one => $"{Noun(one)} {one.Text(before[one])} → {one.Text(after[one])}"));
 
+    /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
     private static string Title(ProtocolVersion version, ValueCurve curve)
     {
-        var (name, below, above) = (SettingNames.Of(curve.Setting), curve.FlawOf(curve.TooLow), curve.FlawOf(curve.TooHigh));
-        var (first, last) = (curve.Points[0], curve.Points[^1]);
-        var isPlain = curve.Setting == VolumeParameters.RetentionBytes && (above ?? Measure.WalKept) == Measure.WalKept
-            && first[Measure.CaughtUp] > last[Measure.CaughtUp] + 0.05 && last.IsWorseThan(curve.Advised, Measure.WalKept);
-        var isTooHigh = above is not null && (below is null || (curve.Worst?.At > curve.Value));
-        return (isPlain, isTooHigh, below) switch
+        var isTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
+        if ((isTooHigh ? curve.TooHigh : curve.TooLow) is not { } other)
         {
-            (true, _, _) => "More retention buys catch-ups, and costs disk space",
-            (_, true, _) => $"If the {name} is too high, {version.Label} {above!.More}",
-            (_, _, not null) => $"If the {name} is too low, {version.Label} {below.More}",
-            _ => $"The exact {name} hardly matters",
-        };
+            return $"The exact {SettingNames.Of(curve.Setting)} hardly matters";
+        }
+
+        // Catch-ups are what a retention is for, and its first chart shows them.
+        var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && other.IsWorseThan(curve.Advised, Measure.CaughtUp);
+        var measure = losesCatchups && !isTooHigh ? Measure.CaughtUp : curve.FlawOf(other)!;
+        var (verb, preposition) = Doing(measure);
+        var atOther = double.IsInfinity(other.At) ? "without one" : $"with {ValueOf(new(curve.Setting, other.At))}";
+        var atAdvised = $"with {SettingOf(new(curve.Setting, curve.Value))}";
+        return $"{version.Label} {verb}{preposition} {measure.Text(curve.Advised[measure])} {atAdvised}, "
+            + $"and{preposition} {measure.Text(other[measure])} {atOther}";
     }
+
+    /// <summary>What a version does with a measure's value, as in "catches up in 83 %".</summary>
+    private static (string Verb, string Preposition) Doing(Measure measure) => measure switch
+    {
+        _ when measure == Measure.CaughtUp => ("catches up", " in"),
+        _ when measure == Measure.NotRecovered => ("fails to recover", " in"),
+        _ when measure == Measure.Mean => ("recovers on average", " in"),
+        _ when measure == Measure.Blocked => ("blocks writes on average", " for"),
+        { Statistic: null } => ($"has \"{measure.Heading}\"", " in"),
+        _ => ($"has a {Noun(measure)}", " of"),
+    };
 
     private static bool IsHarmedByBursts(LimitFinding found) =>
         found.Costs.Contains(Measure.NotRecovered) && 5 * found.Pairs.StrandedByBursts >= 4 * found.Pairs.Stranded;

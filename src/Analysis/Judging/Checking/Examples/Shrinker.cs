@@ -33,6 +33,22 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         return _example;
     }
 
+    /// <summary>Drops the faults that are not needed, and moves the first to 1 s.</summary>
+    public Example DropFaults()
+    {
+        for (var index = _example.Episodes.Count - 1; index >= 0; index--)
+        {
+            Try(_example with { Episodes = _example.Episodes.RemoveAt(index) });
+        }
+
+        if (_example.Episodes.Count > 0 && _example.Episodes.Min(episode => episode.StartS) is var firstS and not 1)
+        {
+            Try(With(episode => episode.At(episode.StartS - firstS + 1)));
+        }
+
+        return _example;
+    }
+
     /// <summary>Rounds to significant digits in the value's display unit.</summary>
     public static double Rounded(double value, UnitKind unit, int digits)
     {
@@ -64,19 +80,6 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     private Example With(Func<Episode, Episode> change) => _example with { Episodes = _example.Episodes.ConvertAll(change) };
 
     private Example With(int index, Episode episode) => _example with { Episodes = _example.Episodes.SetItem(index, episode) };
-
-    private void DropFaults()
-    {
-        for (var index = _example.Episodes.Count - 1; index >= 0; index--)
-        {
-            Try(_example with { Episodes = _example.Episodes.RemoveAt(index) });
-        }
-
-        if (_example.Episodes.Count > 0 && _example.Episodes.Min(episode => episode.StartS) is var firstS and not 1)
-        {
-            Try(With(episode => episode.At(episode.StartS - firstS + 1)));
-        }
-    }
 
     private void SimplifyParameters()
     {

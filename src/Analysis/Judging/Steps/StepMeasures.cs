@@ -1,0 +1,72 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Steps;
+
+/// <summary>What the steps and the answer measure in a sweep's first scenarios. No verdict weighs the measures declared here.</summary>
+internal static class StepMeasures
+{
+    /// <summary>Faults often last exactly a minute, so a long stop starts at the next edge of the stored histograms.</summary>
+    public const double LongStopS = 60.5;
+
+    private const double _longerStopS = 70;
+
+    /// <summary>As a row counts it, so that a sweep gives the same number.</summary>
+    public static Measure Lost { get; } = Measure.Lost with { InTrial = trial => OneIf(trial.Outcome.LostEntries > 0) };
+
+    public static Measure WithoutPrimary { get; } =
+        new("unavailable_s_mean", "time without a primary, mean", Topic.Writes, "gets a primary sooner", "gets a primary later")
+        { Statistic = "mean", InTrial = trial => trial.Outcome.UnavailableS };
+
+    /// <summary>Like <see cref="Measure.CaughtUp"/>, but a later rebuild counts against it too.</summary>
+    public static Measure NoRebuild { get; } = Measure.CaughtUp with
+    {
+        Name = "no_rebuild",
+        Heading = "no rebuild",
+        InTrial = trial => OneIf(trial.Outcome.Rebuilds > 0 || trial.Outcome.Ended != Ending.Completed),
+    };
+
+    public static Measure ByAccident { get; } =
+        Share("rebuilt_by_accident", "rebuilt by accident", trial => OneIf(trial.Fate == Fate.RebuiltByAccident));
+
+    public static Measure LongStop { get; } =
+        Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(WithoutWritesS(trial) >= LongStopS));
+
+    /// <summary>If two versions differ only in <see cref="LongStop"/>, they are a few seconds apart.</summary>
+    public static Measure LongerStop { get; } =
+        Share("no_writes_over_70_s", "no writes for over 70 s", trial => OneIf(WithoutWritesS(trial) >= _longerStopS));
+
+    public static Measure NotExplicit { get; } = Share("not_explicit", "not explicit", trial => OneIf(!trial.Outcome.Explicit));
+
+    /// <summary>Rows do not call these trials explicit, although a rule refused their copy.</summary>
+    public static Measure Refused { get; } = Share("refused", "copy refused", trial => OneIf(IsOnlyRefused(in trial.State)));
+
+    /// <summary>The volume ends without a primary, although a node has every acknowledged write.</summary>
+    public static Measure LeftWithoutPrimary { get; } =
+        Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary));
+
+    /// <summary>These take a failing primary. They leave out best effort, which promises nothing, unless it is the only mode.</summary>
+    public static List<Measure> OfFailovers { get; } = [Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, LeftWithoutPrimary];
+
+    /// <summary>Those in steps.csv. Each can be counted from a sweep's rows.</summary>
+    public static List<Measure> InFile { get; } =
+    [
+        Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit, LongStop,
+        Measure.NotRecovered, Measure.WalKept,
+    ];
+
+    public static List<Measure> All { get; } = [.. InFile, LongerStop, Refused, LeftWithoutPrimary];
+
+    private static Measure Share(string name, string heading, Func<FinishedTrial, double> inTrial) =>
+        Measure.NotRecovered with { Name = name, Heading = heading, InTrial = inTrial };
+
+    private static double OneIf(bool happens) => happens ? 1 : 0;
+
+    private static double WithoutWritesS(FinishedTrial trial) => trial.Outcome.BlockedS + trial.Outcome.UnavailableS;
+
+    private static bool IsOnlyRefused(in TrialState trial) =>
+        trial.Result is { Explicit: false, LostEntries: 0, LeakedEntries: 0 }
+        && CutOffTrials.StrandingOf(in trial) == Stranding.Refused
+        && Causes.AllExplicit(trial.CausesSeen & ~(1UL << (int)Cause.Horizon));
+}

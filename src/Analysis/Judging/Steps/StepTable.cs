@@ -1,0 +1,87 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Steps;
+
+/// <summary>One design on the way, and its results.</summary>
+/// <param name="Name">The name of its step, or of its version if it has no step.</param>
+/// <param name="Words">Its step in words.</param>
+/// <param name="Version">The design, as a sweep can run it.</param>
+/// <param name="AsSwept">Its results in the sweep's first scenarios.</param>
+/// <param name="InFailovers">The same with a failing primary.</param>
+internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Version, DesignResult AsSwept, DesignResult InFailovers)
+{
+    /// <summary>False for a version that the table starts from.</summary>
+    public bool IsStep { get; init; }
+
+    public double this[Measure measure] => ResultFor(measure)[measure];
+
+    public DesignResult ResultFor(Measure measure) => StepMeasures.OfFailovers.Contains(measure) ? InFailovers : AsSwept;
+}
+
+/// <summary>The results of a <see cref="StepWalk"/>: a row for each design, and which measures each step clearly moves.</summary>
+internal sealed class StepTable
+{
+    public const string OpenChoices = "open_choices";
+
+    /// <summary>A share that moves this much matters even if it is large. A headline reports such a gap in catch-ups too.</summary>
+    public const double ClearShareGap = 0.02;
+
+    private readonly List<StepRow> _rows = [];
+
+    /// <param name="walk">The steps.</param>
+    /// <param name="earlier">A version for the row above them; null for none.</param>
+    /// <param name="choices">The last version with its open choices, for the row below them; null for none.</param>
+    public StepTable(StepWalk walk, ProtocolVersion? earlier, (ProtocolVersion Version, string Label)? choices)
+    {
+        Walk = walk.Simulated();
+        if (earlier is not null)
+        {
+            Add(earlier.Name, new(earlier.Label, "", ""), earlier, isStep: false);
+        }
+
+        var plan = walk.Plan;
+        Add(plan.From.Name, new(plan.From.Label, "", ""), plan.From, isStep: false);
+        foreach (var (step, version) in plan.Steps.Zip(plan.Versions.Skip(1)))
+        {
+            Add(step.Name, StepWords.Of(plan, step), version, isStep: true);
+        }
+
+        if (choices is var (chosen, label))
+        {
+            Add(OpenChoices, new(label, "making the open choices", ""), chosen, isStep: true);
+        }
+    }
+
+    public StepWalk Walk { get; }
+
+    public IReadOnlyList<StepRow> Rows => _rows;
+
+    /// <summary>Whether its results with a failing primary come from scenarios that the sweep does not have.</summary>
+    public bool HasSafetyTest => !SweepTally.CanLosePrimary(Walk.Trials.Sweep);
+
+    public StepRow RowOf(ProtocolVersion version) => _rows.First(row => row.Version == version);
+
+    /// <summary>A measure after a row's step, less the same before it. It is 0 unless the change is clear.</summary>
+    public double ClearChange(StepRow row, Measure measure)
+    {
+        var index = _rows.IndexOf(row);
+        return index == 0 ? 0 : ClearChange(_rows[index - 1], row, measure);
+    }
+
+    public static double ClearChange(StepRow before, StepRow after, Measure measure)
+    {
+        var change = after[measure] - before[measure];
+        if (double.IsNaN(change))
+        {
+            return 0;
+        }
+
+        var contrast = after.ResultFor(measure).Against(before.ResultFor(measure), measure);
+        var isWideGap = contrast.IsSignificant && measure.Statistic is null && Math.Abs(change) >= ClearShareGap;
+        return isWideGap || contrast.Weight > Weight.None ? change : 0;
+    }
+
+    private void Add(string name, StepWords words, ProtocolVersion version, bool isStep) =>
+        _rows.Add(new(name, words, version, Walk.Trials.AsSwept(version), Walk.Trials.WithFailingPrimary(version)) { IsStep = isStep });
+}

@@ -1,0 +1,78 @@
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Steps;
+
+/// <summary>A step in words.</summary>
+/// <param name="Label">Its row in the chart, such as "reservations".</param>
+/// <param name="Action">The subject of a title, such as "reserving WAL".</param>
+/// <param name="Cause">What a gap comes from, such as "V2's reservations".</param>
+/// <param name="Note">Small print below the label; may be empty.</param>
+internal sealed record StepWords(string Label, string Action, string Cause, string Note = "")
+{
+    private const string _settingNote = "a setting, not a rule";
+
+    public static StepWords Of(StepPlan plan, Change step)
+    {
+        if (step.Name == StepPlan.NoTimeLimit)
+        {
+            var (least, most) = plan.Specs.For(plan.From).Support(VolumeParameters.RetentionTime);
+            var limit = least == most ? NumberText.Duration(least) : "time";
+            return new("no time limit on WAL", "lifting a timer", $"{plan.From.Label}'s {limit} limit on keeping WAL", _settingNote);
+        }
+
+        if (step.Kind == ChangeKind.Tuning)
+        {
+            return OfSettings(plan, step);
+        }
+
+        return LeadsToV2(plan, step) ? OfV2(step.Name, plan.To.Label) : OfOtherRules(step.Name, plan.To.Label);
+    }
+
+    /// <summary>Whether a step takes all rules of its axis from V1's or V1.5's to V2's.</summary>
+    private static bool LeadsToV2(StepPlan plan, Change step)
+    {
+        bool Behaves(ProtocolVersion version, ProtocolVersion like) =>
+            StepPlan.RulesOf(step.Name).All(rule => version.Rules!.Value[rule] == like.Rules!.Value[rule]);
+        return Behaves(plan.To, ProtocolVersion.V2) && (Behaves(plan.From, ProtocolVersion.V1) || Behaves(plan.From, ProtocolVersion.V15));
+    }
+
+    private static StepWords OfV2(string axis, string owner) => axis switch
+    {
+        StepPlan.Lagging => new("probe a late replica", "probing late replicas", $"{owner}'s probes of late replicas"),
+        StepPlan.Reservations => new("reservations", "reserving WAL", $"{owner}'s reservations"),
+        StepPlan.Restarts => new(
+            "restarts register", "registering restarts", $"{owner}'s handling of restarts, whose speed we assume", "assumed to be fast"),
+        StepPlan.TailChasing => new("abort a tail chase", "aborting a tail chase", $"{owner}'s limits on a tail chase"),
+        _ => new("lineage", "lineage", $"{owner}'s rules of lineage"),
+    };
+
+    private static StepWords OfOtherRules(string axis, string owner)
+    {
+        var topic = axis switch
+        {
+            StepPlan.Lagging => "late replicas",
+            StepPlan.Reservations => "keeping WAL",
+            StepPlan.Restarts => "restarts",
+            StepPlan.TailChasing => "tail chasing",
+            _ => "failover",
+        };
+        var note = axis == StepPlan.Restarts ? "their speed is assumed" : $"as in {owner}";
+        return new($"rules for {topic}", $"changing the rules for {topic}", $"their rules for {topic}", note);
+    }
+
+    private static StepWords OfSettings(StepPlan plan, Change step)
+    {
+        if (step.Settings.Count > 1)
+        {
+            return new($"{step.Settings.Count} settings", "changing the settings", "their settings", $"as in {plan.To.Label}");
+        }
+
+        var (setting, spec) = step.Settings.Single();
+        var name = SettingNames.Of(setting);
+        var owner = Design.Of(plan.To).Settings.ContainsKey(setting) ? plan.To : plan.From;
+        var ownValue = plan.Specs.For(owner)[setting].Text(setting.Unit);
+        return new($"{name}: {spec.Text(setting.Unit)}", $"changing the {name}", $"{owner.Label}'s {name} ({ownValue})", _settingNote);
+    }
+}

@@ -1,0 +1,106 @@
+using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Counting;
+
+/// <summary>A sweep keeps the numbers of such scenarios, because it may not store their rows. Receipts depend on this order.</summary>
+internal enum RareFailure
+{
+    /// <summary>Its size is the number of entries.</summary>
+    LostWrites,
+
+    /// <summary>Discarded writes come back. Its size is the number of entries.</summary>
+    ReturnedWrites,
+
+    /// <summary>Acknowledged data is on fewer disks than promised. Its size is for how many seconds.</summary>
+    TooFewCopies,
+
+    /// <summary>The trial ends without a primary. Its size is the seconds without one.</summary>
+    NoPrimary,
+
+    /// <summary>The outcome is <see cref="Fate.NotRecovered"/>. Its size is the seconds without writes.</summary>
+    NoRecovery,
+}
+
+/// <summary>The cases of each <see cref="RareFailure"/> in some trials of one version.</summary>
+internal sealed class VersionFailures : CountGroup
+{
+    private readonly FailureCases[] _cases = Array.ConvertAll(Enum.GetValues<RareFailure>(), _ => new FailureCases());
+
+    protected override IReadOnlyList<ICounts> Parts => _cases;
+
+    internal FailureCases this[RareFailure failure] => _cases[(int)failure];
+
+    /// <summary>A quick test, which most trials fail. Only the others need <see cref="Add"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static bool HasAny(int kind, double exposedS) =>
+        ((kind & TrialKind.Unsafe) != 0) | (TrialKind.FateOf(kind) == Fate.NotRecovered) | (exposedS > 0);
+
+    internal void Add(TrialBatch batch, int row, long ordinal)
+    {
+        AddIfPositive(RareFailure.LostWrites, ordinal, batch.LostEntries[row]);
+        AddIfPositive(RareFailure.ReturnedWrites, ordinal, batch.LeakedEntries[row]);
+        AddIfPositive(RareFailure.TooFewCopies, ordinal, batch.ExposedS[row]);
+        if (batch.Endings[row] == Ending.Unavailable)
+        {
+            this[RareFailure.NoPrimary].Add(ordinal, batch.UnavailableS[row]);
+        }
+
+        if (TrialKind.FateOf(batch.Kinds[row]) == Fate.NotRecovered)
+        {
+            this[RareFailure.NoRecovery].Add(ordinal, batch.BlockedS[row] + batch.UnavailableS[row]);
+        }
+    }
+
+    private void AddIfPositive(RareFailure failure, long ordinal, double size)
+    {
+        if (size > 0)
+        {
+            this[failure].Add(ordinal, size);
+        }
+    }
+}
+
+/// <summary>A sweep's <see cref="VersionFailures"/>. Each durability mode has its own, or best effort would hide the others.</summary>
+internal sealed class RareCounts(int protocolCount) : CountGroup, IAddedCounts
+{
+    private static readonly int _modeCount = Enum.GetValues<Durability>().Length;
+
+    private readonly long[] _scenarios = new long[1];
+    private readonly VersionFailures[] _failures = [.. Enumerable.Range(0, protocolCount * _modeCount).Select(_ => new VersionFailures())];
+
+    public long Scenarios => _scenarios[0];
+
+    protected override IReadOnlyList<ICounts> Parts => [Counters(_scenarios), .. _failures];
+
+    internal VersionFailures FailuresOf(int version, IEnumerable<Durability> modes)
+    {
+        var sum = new VersionFailures();
+        foreach (var mode in modes)
+        {
+            sum.AddSaved(_failures[(version * _modeCount) + (int)mode].Save());
+        }
+
+        return sum;
+    }
+
+    public bool Reads(int variedIndex) => false;
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void Add(TrialBatch batch, BatchPlaces found)
+    {
+        _scenarios[0] += batch.ScenarioCount;
+        var kinds = batch.Kinds.AsSpan(0, batch.TrialCount);
+        var exposedS = batch.ExposedS.AsSpan(0, kinds.Length);
+        for (var row = 0; row < kinds.Length; row++)
+        {
+            if (VersionFailures.HasAny(kinds[row], exposedS[row]))
+            {
+                var (scenario, version) = Math.DivRem(row, protocolCount);
+                _failures[(version * _modeCount) + (int)batch.Modes[scenario]].Add(batch, row, batch.Ordinals[scenario]);
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>V2 with its advised choices, as a column of the first slide. The sweep lacks it, so its first scenarios run again.</summary>
+internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
+{
+    private readonly DesignResult _asSwept = findings.FirstTrials.AsSwept(choices.Chosen);
+    private readonly DesignResult _inFailovers = findings.FirstTrials.WithFailingPrimary(choices.Chosen);
+
+    internal string Origin => $"\"{Label}\" is from the first {NumberText.Count(_asSwept.Scenarios)}.";
+
+    private string Label => $"{choices.Version.Label} with choices";
+
+    /// <summary>Null if no choice is advised, or if the table has a row for each version.</summary>
+    internal static ChoicesColumn? For(SweepFindings findings, ReportTable table) =>
+        findings.Choices is { } choices && table.IsTurned ? new(findings, choices) : null;
+
+    internal ReportTable AddTo(ReportTable table)
+    {
+        var rows = table.Rows.ToList();
+        var cells = table.Columns.Select(column => CellOf(column.Name)).ToList();
+        rows.Insert(rows.FindIndex(row => row.Version == choices.Version.Name) + 1, new(cells));
+        return table with { Rows = rows };
+    }
+
+    /// <summary>A dash stands for a measure that only the sweep's own counts have.</summary>
+    private ReportCell CellOf(string row) => row switch
+    {
+        "protocol" => ReportCell.Of(Label),
+        "safe" => PromiseCell(Promise.Lost, StepMeasures.Lost),
+        "stays_out" => PromiseCell(Promise.CameBack, Measure.Leaked),
+        "losses" or "test_losses" => TableCells.Harm(_inFailovers.CountOf(StepMeasures.Lost)),
+        "recovered" => TableCells.Percent(1 - _asSwept[Measure.NotRecovered]),
+        "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit] + _asSwept[StepMeasures.Refused]),
+        "blocked_long" => TableCells.Percent(_asSwept[StepMeasures.LongStop]),
+        _ => ReportCell.Of(StepMeasures.All.Find(one => one.Name == row) is { } measure ? measure.Text(_asSwept[measure]) : "–"),
+    };
+
+    private ReportCell PromiseCell(Promise promise, Measure harm)
+    {
+        var kept = choices.Search!.Keeps(promise);
+        var isBrokenOnlyInSample = kept is Kept.Yes or Kept.Undecided && _inFailovers[harm] > 0;
+        return isBrokenOnlyInSample ? new("not always", "") { IsBroken = true } : AnswerTable.CellOf(kept);
+    }
+}

@@ -1,0 +1,174 @@
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The failures that only a long sweep finds, and how to replay them. The page and the last slide both show it.</summary>
+internal static class RareSection
+{
+    internal const string Id = "rare", OverviewName = "rare-overview";
+
+    private const string _notCounted =
+        "An earlier release counted this sweep, so it lacks the counts of rare failures. To get them, run it again with another --out.";
+
+    /// <summary>If some failure is rare, the first paragraph is the finding, and the remarks are about it.</summary>
+    internal static ReportSection Build(SweepFindings findings)
+    {
+        var rare = new RareFailures(findings);
+        var found = rare.Lines.FindAll(line => line.Cases.Count > 0);
+        var isCounted = findings.Counts.Find<RareCounts>() is not null;
+        List<ReportTable> tables = found.Count == 0 ? [] : [Overview(findings, rare.Lines)];
+        if (isCounted)
+        {
+            tables.Add(FileOf(findings, rare, isInTest: false));
+        }
+
+        if (findings.SafetyTest is { Obstacle: null })
+        {
+            tables.Add(FileOf(findings, rare, isInTest: true));
+        }
+
+        var finding = rare.Featured is { } featured ? Finding(featured, rare.Lines) : "No failure here is rarer than 1 in 1,000.";
+        var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null);
+        return new(Id, "Rare failures")
+        {
+            Paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted],
+            Tables = tables,
+            Remarks = [.. Remarks(findings, rare)],
+            Commands = [.. replayable.Select(line => Replay(findings, line))],
+        };
+    }
+
+    internal static string Origin(SweepFindings findings)
+    {
+        var test = findings.SafetyTest is { Obstacle: null } ran ? $", and {NumberText.Counted(ran.Config.Count, "failover")}" : "";
+        var modes = findings.Config.Durability.Modes.Count > 1 ? $" Under {VersionMeasure.ModesText(findings)}." : "";
+        return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}{test}.{modes} Orange: below 1 in 1,000.";
+    }
+
+    private static string Finding(FailureLine featured, List<FailureLine> lines)
+    {
+        var spared = lines.FindAll(line => (line.IsInTest, line.Failure, line.Cases.Count) == (featured.IsInTest, featured.Failure, 0));
+        var rival = spared.Find(line => line.Version == ProtocolVersion.V15) ?? spared.LastOrDefault();
+        var scenarios = NumberText.Counted(featured.Scenarios, featured.IsInTest ? "failover" : "scenario");
+        return $"{featured.Version.Label} {WordsOf(featured.Failure).Verb} in {NumberText.Count(featured.Cases.Count)} of {scenarios}"
+            + (rival is null ? "." : $", and {rival.Version.Label} in none.");
+    }
+
+    private static IEnumerable<string> Remarks(SweepFindings findings, RareFailures rare)
+    {
+        if (rare.Featured is not { Cases.Worst: { } worst } featured)
+        {
+            yield break;
+        }
+
+        yield return FormattableString.Invariant($"The worst is scenario {worst}, with {WorstOf(featured)}.");
+        if (findings.Choices is not { } choices)
+        {
+            yield break;
+        }
+
+        var (tried, failed) = rare.RetryWith(choices);
+        if (tried > 0)
+        {
+            yield return $"With its {choices.Counted("open")}, {choices.Version.Label} passes {tried - failed} of the "
+                + $"{NumberText.Counted(tried, "rare case")} that we ran again.";
+        }
+    }
+
+    /// <summary>A row for each failure that some version has, and a column for each version.</summary>
+    private static ReportTable Overview(SweepFindings findings, List<FailureLine> lines)
+    {
+        static ReportCell Name(FailureLine line) => ReportCell.Of(WordsOf(line.Failure).Noun + (line.IsInTest ? ", in a failover" : ""));
+        var columns = new TableColumns<List<FailureLine>>
+        {
+            { new ReportColumn("failure", "Failure", IsNumber: false), row => Name(row[0]) },
+        };
+        foreach (var version in findings.Versions)
+        {
+            columns.Add(
+                new ReportColumn(version.Name, version.Label, Version: version.Name),
+                row => Rate(row.Find(line => line.Version == version)));
+        }
+
+        var rows = lines.GroupBy(line => (line.IsInTest, line.Failure), (_, same) => same.ToList());
+        return columns.Of(OverviewName, "How often each version fails", rows.Where(row => row.Exists(line => line.Cases.Count > 0))) with
+        { IsOfPageOnly = true };
+    }
+
+    private static ReportCell Rate(FailureLine? line)
+    {
+        if (line is not { IsRare: true })
+        {
+            return ReportCell.Of(line is null ? "not tested" : line.Cases.Count == 0 ? "none" : NumberText.Percent(line.Share));
+        }
+
+        var oneIn = NumberText.Count((long)NumberText.TwoDigits(1 / line.Share));
+        return new($"1\u00a0in\u00a0{oneIn}", "")
+        {
+            IsBroken = true,
+            Detail = $"{NumberText.Counted(line.Cases.Count, "scenario")}. The worst has {WorstOf(line)}.",
+        };
+    }
+
+    private static ReportCommand Replay(SweepFindings findings, FailureLine line)
+    {
+        var source = line.IsInTest ? $"{findings.UsualFolder}/report/{SafetyTestSection.Id}.json" : findings.UsualFolder;
+        var scenarios = NumberText.Counted(line.Cases.Count, line.IsInTest ? "failover" : "scenario");
+        var first = DisplayText.Listed(line.Cases.First.Select(scenario => scenario.ToString(CultureInfo.InvariantCulture)));
+        return new(
+            $"{line.Version.Label} {WordsOf(line.Failure).Verb} in {scenarios}, first in {first}. Replay the worst, with {WorstOf(line)}",
+            FormattableString.Invariant($"walsweep replay {source} --scenario {line.Cases.Worst} --protocol {line.Version.Name}"));
+    }
+
+    /// <summary>The sweep and its test have a file each, because their scenario numbers are replayed from different configs.</summary>
+    private static ReportTable FileOf(SweepFindings findings, RareFailures rare, bool isInTest)
+    {
+        static ReportColumn Words(string name) => new(name, name, IsNumber: false);
+        static ReportCell Number(long? scenario) => ReportCell.Of(scenario?.ToString(CultureInfo.InvariantCulture) ?? "");
+        static ReportCell First(FailureLine line, int place) => Number(place < line.Cases.First.Count ? line.Cases.First[place] : null);
+        static ReportCell Size(FailureLine line) =>
+            line.Cases.Worst is null ? new("", "") : TableCells.Number(line.Cases.WorstSize, WorstOf(line));
+        var columns = new TableColumns<(Durability Mode, FailureLine Line)>
+        {
+            { Words("protocol"), row => TableCells.Version(row.Line.Version) },
+            { Words("failure"), row => ReportCell.Of(Spelling.Of(row.Line.Failure)) },
+            { "count", "count", row => TableCells.Count(row.Line.Cases.Count) },
+            { "scenario", "first", row => First(row.Line, 0) },
+            { "second_scenario", "second", row => First(row.Line, 1) },
+            { "third_scenario", "third", row => First(row.Line, 2) },
+            { "worst_scenario", "worst", row => Number(row.Line.Cases.Worst) },
+            { "worst_size", "its size", row => Size(row.Line) },
+            { "trials", "scenarios", row => TableCells.Count(row.Line.Scenarios) },
+            { Words("mode"), row => ReportCell.Of(Spelling.Of(row.Mode)) },
+        };
+        var rows = from mode in findings.Config.Durability.Modes
+                   from line in rare.LinesOf(findings.Config.Protocols, [mode])
+                   where line.IsInTest == isInTest
+                   select (mode, line);
+        var (name, caption) = isInTest ? ($"{Id}-safety-test", "The failures with a failing primary") : (Id, "The sweep's failures");
+        return columns.Of(name, caption, rows) with { IsFileOnly = true, IsFolded = true };
+    }
+
+    private static string WorstOf(FailureLine line)
+    {
+        var size = line.Cases.WorstSize;
+        return line.Failure switch
+        {
+            RareFailure.LostWrites or RareFailure.ReturnedWrites => NumberText.Counted((long)size, "write"),
+            RareFailure.TooFewCopies => $"too few copies for {NumberText.Duration(size)}",
+            RareFailure.NoPrimary => $"no primary for {NumberText.Duration(size)}, until the trial ends",
+            _ => size > 0 ? $"no writes for {NumberText.Duration(size)}" : "no blocked writes",
+        };
+    }
+
+    private static (string Noun, string Verb) WordsOf(RareFailure failure) => failure switch
+    {
+        RareFailure.LostWrites => ("Lost writes", "lost acknowledged writes"),
+        RareFailure.ReturnedWrites => ("Discarded writes return", "brought discarded writes back"),
+        RareFailure.TooFewCopies => ("Too few copies", "had too few durable copies"),
+        RareFailure.NoPrimary => ("No primary at the end", "was left without a primary"),
+        _ => ("No recovery", "left a replica unrecovered"),
+    };
+}

@@ -1,0 +1,75 @@
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Why the two versions of the headline differ: the steps from one to the other.</summary>
+internal static class StepSection
+{
+    internal const string Id = "steps";
+
+    /// <summary>Null if the answer compares no two versions whose rules we know.</summary>
+    internal static StepChart? ChartOf(SweepFindings findings, SweepAnswer answer)
+    {
+        if (answer.Lead is not { Walk: { } walk } lead)
+        {
+            return null;
+        }
+
+        var startsWithV1 = walk.Plan.From == ProtocolVersion.V15 && findings.Versions.Contains(ProtocolVersion.V1);
+        var choices = findings.Choices?.Version == walk.Plan.To ? findings.Choices : null;
+        var table = new StepTable(
+            walk, startsWithV1 ? ProtocolVersion.V1 : null, choices is null ? null : (choices.Chosen, choices.Counted("open")));
+        return new(table, CountsLaterRebuilds: lead.Harm == StepMeasures.NoRebuild);
+    }
+
+    internal static ReportSection? Of(SweepFindings findings, SweepAnswer answer)
+    {
+        if (ChartOf(findings, answer) is not { } chart)
+        {
+            return null;
+        }
+
+        var (plan, sweep) = (chart.Table.Walk.Plan, chart.Table.Walk.Trials.Sweep);
+        var versions = ProtocolList.InOrder([.. chart.Table.Rows.Select(row => row.Version).DistinctBy(version => version.Name)]);
+        var file = new ReportConfig($"{Id}.json", sweep.Sibling("-steps", "What does each step change?", sweep.Count, versions));
+        return new(Id, $"Why does {plan.To.Label} differ from {plan.From.Label}?")
+        {
+            Figures = [ReportFigure.Of(shape => new StepFigure(chart, FigureFrame.OnPage(StepFigure.FileName, shape)))],
+            Remarks = chart.PriceOfWaiting.Length == 0 ? [] : [chart.PriceOfWaiting],
+            Guide =
+            [
+                "The headline names a step as the cause if it makes at least half of the gap here, and also as the first and last step.",
+                .. plan.Steps.Select(step => $"\"{StepWords.Of(plan, step).Label}\" sets {step.Spelled}."),
+            ],
+            Tables = [Table(chart.Table)],
+            Configs = [file],
+            Commands = [new("Run the steps as a sweep", $"walsweep run {findings.UsualPathOf(file)}")],
+        };
+    }
+
+    private static ReportTable Table(StepTable steps)
+    {
+        string NameOf(Measure measure) =>
+            steps.HasSafetyTest && StepMeasures.OfFailovers.Contains(measure) ? $"test_{measure.Name}" : measure.Name;
+        static ReportColumn Words(string name) => new(name, name, IsNumber: false);
+        var columns = new TableColumns<Line>
+        {
+            { Words("step"), line => ReportCell.Of(line.Row.Name) },
+            { Words("measure"), line => ReportCell.Of(NameOf(line.Measure)) },
+            { "value", "value", line => TableCells.Number(line.Measure.Shown(line.Value), line.Measure.Text(line.Value)) },
+            { "scenarios", "scenarios", line => TableCells.Count(line.Row.ResultFor(line.Measure).CountOf(line.Measure).Trials) },
+            { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
+        };
+        var lines = steps.Rows.SelectMany(row => StepMeasures.InFile.Select(measure => new Line(row, measure)));
+        return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true, IsFolded = true };
+    }
+
+    private sealed record Line(StepRow Row, Measure Measure)
+    {
+        internal double Value => Row[Measure];
+    }
+}

@@ -1,0 +1,71 @@
+using WalSweep.Analysis.Steps;
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Analysis.Steps;
+
+public sealed class StepPlanTests
+{
+    [Fact]
+    public void V1_5_becomes_V2_by_one_setting_and_four_axes()
+    {
+        var plan = PlanOf(""" "v1_5", "v2" """);
+        Assert.Equal(
+            [
+                "no_time_limit: retention_time=none",
+                "reservations: recoverability=v2 retention=v2 rebuild_grant=v2",
+                "restarts: rejoin=v2 rebuild_orders=v2",
+                "tail_chasing: convergence=v2 promotion_hold=v2",
+                "lineage: promotion=v2 fencing=v2 epoch_on_restart=v2 truncation=v2",
+            ],
+            plan.Steps.Select(step => $"{step.Name}: {step.Spelled}"));
+
+        // Only a design that has a timer needs the setting.
+        Assert.Equal([0, 1, 0, 0, 0, 0], plan.Versions.Select(version => Design.Of(version).Settings.Count));
+    }
+
+    [Theory]
+    [InlineData(""" "v1", "v2" """, "", "lagging reservations restarts tail_chasing lineage")]
+    [InlineData(""" "v1_5", "v2" """, """ "retention_time": "none" """, "reservations restarts tail_chasing lineage")]
+    [InlineData(""" "v2", "v2_amended" """, "", "reservations tail_chasing lineage")]
+    [InlineData(""" "v1_5", "v1_5_built" """, "", "lineage")]
+    [InlineData(""" "v2", { "name": "x", "of": "v2", "parameters": { "max_rounds": 32 } } """, "", "")]
+    [InlineData(
+        """
+        "v2", { "name": "x", "of": "v2", "rules": { "turns": "v2_3" }, "parameters": { "max_rounds": 9, "retention_bytes": "1GiB" } }
+        """,
+        "", "retention_bytes max_rounds tail_chasing")]
+    [InlineData(
+        """
+        "v2", { "name": "x", "of": "v2",
+          "parameters": { "max_rounds": 9, "retention_bytes": "1GiB", "max_sessions": 7, "plan_delay": "3s" } }
+        """,
+        "", "settings")]
+    public void Other_versions_get_the_settings_and_axes_in_which_they_differ(string versions, string parameters, string steps) =>
+        Assert.Equal(steps, string.Join(' ', PlanOf(versions, parameters).Steps.Select(step => step.Name)));
+
+    [Fact]
+    public void The_steps_between_any_two_named_versions_reach_the_rules_of_the_second()
+    {
+        var specs = Configs.With(""" "protocols": ["v2"] """).Specs;
+        foreach (var (from, to) in Variant.Named.SelectMany(from => Variant.Named.Select(to => (from, to))))
+        {
+            Assert.Equal(to.Rules, Design.Of(from).With(new StepPlan(specs, from, to).Steps).Rules);
+        }
+    }
+
+    [Fact]
+    public void A_setting_that_only_the_first_version_has_is_taken_back_and_named_as_its_own()
+    {
+        var plan = PlanOf("""{ "name": "small", "of": "v1_5", "parameters": { "retention_bytes": "8MiB" } }, "v2" """);
+        var step = plan.Steps.Single(one => one.Name == "retention_bytes");
+        Assert.Equal("small's retention (8MiB)", StepWords.Of(plan, step).Cause);
+        Assert.Same(ProtocolVersion.V15, plan.VersionAfter([step]));
+    }
+
+    private static StepPlan PlanOf(string versions, string parameters = "")
+    {
+        var config = Configs.With($$""" "protocols": [{{versions}}], "parameters": { {{parameters}} } """);
+        var inOrder = config.Protocols.OrderBy(ProtocolList.ReadingPlaceOf).ToList();
+        return new(config.Specs, inOrder[0], inOrder[1]);
+    }
+}

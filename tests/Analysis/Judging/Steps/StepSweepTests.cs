@@ -1,0 +1,66 @@
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Steps;
+
+/// <summary>A sweep with variants gives every number of steps.csv again. The numbers are counted here from its rows.</summary>
+public sealed class StepSweepTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [Heavy]
+    [InlineData("boundaries", "v1,v1_5,v2", "v1 v1_5 no_time_limit reservations restarts tail_chasing lineage open_choices")]
+    [InlineData("failover", "v1_5,v2_3", "v1_5 no_time_limit reservations restarts tail_chasing lineage")]
+    public void The_rows_of_the_steps_own_sweep_give_every_number(string config, string versions, string steps)
+    {
+        TestCli.Expect(ExitCode.Done, "run", config, "--count", "1500", "--protocols", versions, "--out", _folder["out"], "--no-slides");
+        var lines = StoredRows.OfCsv(File.ReadAllText(_folder["out/report/steps.csv"]));
+        Assert.Equal(steps, string.Join(' ', lines.Select(line => line["step"]).Distinct()));
+
+        var asSwept = RowsOf(_folder["out/report/steps.json"], "steps");
+        var test = SafetyTest.ConfigOf(ConfigReader.Load(_folder["out/report/steps.json"]));
+        File.WriteAllBytes(_folder["test.json"], ConfigLock.Write(test));
+        var inTest = config == "failover" ? asSwept : RowsOf(_folder["test.json"], "test");
+        foreach (var line in lines)
+        {
+            var rows = line["measure"].StartsWith("test_", StringComparison.Ordinal) ? inTest : asSwept;
+            var values = ValuesOf(line["measure"].Replace("test_", "", StringComparison.Ordinal), rows[line["protocol"]]).ToList();
+            Assert.Equal(values.Count, line.Number("scenarios"));
+            Assert.Equal(values.Average(), line.Number("value"), tolerance: 1e-9 * Math.Max(1, values.Average()));
+        }
+    }
+
+    private static IEnumerable<double> ValuesOf(string measure, IEnumerable<Row> rows)
+    {
+        var promising = rows.Where(row => row.GetValueOrDefault("durability") != "best_effort");
+        static double StoppedS(Row row) => row.Number("blocked_s") + row.Number("unavailable_s");
+        static bool Recovers(Row row) => row["ended"] == "completed";
+        static bool CatchesUp(Row row) => Recovers(row) && row["path"] is "catchup" or "no_gap";
+        static IEnumerable<double> Share(IEnumerable<Row> some, Func<Row, bool> has) => some.Select(row => has(row) ? 1.0 : 0);
+        return measure switch
+        {
+            "losses" => Share(promising, row => row["lost_entries"] != "0"),
+            "leaks" => Share(promising, row => row["leaked_entries"] != "0"),
+            "without_writes_s_mean" => promising.Select(StoppedS),
+            "unavailable_s_mean" => promising.Select(row => row.Number("unavailable_s")),
+            "caught_up" => Share(rows, CatchesUp),
+            "no_rebuild" => Share(rows, row => Recovers(row) && row["rebuilds"] == "0"),
+            "rebuilt_by_accident" => Share(rows, row => Recovers(row) && !CatchesUp(row) && row["explicit"] == "false"),
+            "not_explicit" => Share(rows, row => row["explicit"] == "false"),
+            "no_writes_over_a_minute" => Share(rows, row => StoppedS(row) >= 60.5),
+            "not_recovered" => Share(rows, row => !Recovers(row)),
+            "wal_peak_bytes_mean" => rows.Select(row => row.Number("wal_peak_bytes")),
+            _ => throw new ArgumentException($"no recount for {measure}", nameof(measure)),
+        };
+    }
+
+    private ILookup<string, Row> RowsOf(string config, string name)
+    {
+        TestCli.Expect(ExitCode.Done, "run", config, "--out", _folder[name], "--no-report");
+        return StoredRows.Of(_folder[name]).ToLookup(row => row["protocol"]);
+    }
+}

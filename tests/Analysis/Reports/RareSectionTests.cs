@@ -1,0 +1,117 @@
+using WalSweep.Tests.Sweep.Results;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using Row = System.Collections.Generic.Dictionary<string, string>;
+
+namespace WalSweep.Tests.Analysis.Reports;
+
+/// <summary>A sweep keeps the numbers of its failed scenarios, even if it does not store their rows.</summary>
+public sealed class RareSectionTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    [Heavy]
+    public void A_sweep_that_stores_few_rows_lists_what_all_its_rows_show()
+    {
+        string[] sweep =
+        [
+            "run", "failover", "--count", "3000", "--protocols", "v1,v1_5,v2", "--set", "weather.disk_loss_probability=0.5", "--no-report",
+        ];
+        TestCli.Expect(ExitCode.Done, [.. sweep, "--set", """rows={"every":100}""", "--out", _folder["few"]]);
+        TestCli.Expect(ExitCode.Done, [.. sweep, "--set", "rows=all", "--out", _folder["all"]]);
+        var lines = StoredRows.OfCsv(TestCli.Expect(ExitCode.Done, "analyze", _folder["few"], "--table", "rare", "--format", "csv").Output);
+        var rows = StoredRows.Of(_folder["all"]).ToLookup(row => (row["protocol"], row["durability"]));
+        Assert.Equal(5, lines.Where(line => line["count"] != "0").DistinctBy(line => line["failure"]).Count());
+        Assert.Equal(5 * rows.Count, lines.Count);
+        foreach (var line in lines)
+        {
+            var trials = rows[(line["protocol"], line["mode"])].ToList();
+            var failed = trials.FindAll(row => SizeOf(line["failure"], row) is not null);
+            Assert.Equal((failed.Count, trials.Count), (line.Number("count"), line.Number("trials")));
+            Assert.Equal(
+                failed.Select(row => row["scenario"]).Concat(["", "", ""]).Take(3),
+                [line["scenario"], line["second_scenario"], line["third_scenario"]]);
+            Assert.Equal(failed.MaxBy(row => SizeOf(line["failure"], row))?["scenario"] ?? "", line["worst_scenario"]);
+        }
+    }
+
+    [Fact]
+    [Heavy]
+    public void The_finding_names_a_rare_failure_and_each_command_replays_one()
+    {
+        TestCli.Expect(
+            ExitCode.Done, "run", "boundaries", "--count", "3000", "--protocols", "v1_5,v2", "--out", _folder["out"], "--no-slides");
+        var findings = FindingsIn(_folder["out"]);
+        var section = RareSection.Build(findings);
+        Assert.Equal("V2 was left without a primary in 1 of 3,000 failovers, and V1.5 in none.", section.Paragraphs[0]);
+        Assert.InRange(section.Commands.Count, 5, 20);
+        foreach (var (purpose, line) in section.Commands)
+        {
+            var words = line.Split(' ').Skip(1)
+                .Select(word => word.Replace(findings.UsualFolder, _folder["out"], StringComparison.Ordinal));
+            var expected = purpose.Split(' ')[1] switch
+            {
+                "lost" => @"\nlost_entries +[1-9]",
+                "brought" => @"\nleaked_entries +[1-9]",
+                "had" => @"\nexposed_s +(?!0\b)\d",
+                "was" => @"\nended +unavailable",
+                _ => @"\nended +(?!completed)\w",
+            };
+            Assert.Matches(expected, TestCli.Expect(ExitCode.Done, [.. words]).Output);
+        }
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_folder_of_Release_8_says_that_it_lacks_these_counts()
+    {
+        StoredFolder.Copy("release-8/boundaries", _folder["out"]);
+        var section = RareSection.Build(FindingsIn(_folder["out"]));
+        MessageAssert.Names(section.Paragraphs[^1], "earlier release", "lacks the counts of rare failures");
+        Assert.Equal(["rare-safety-test"], section.Tables.Where(table => table.IsFileOnly).Select(table => table.Name));
+    }
+
+    [Theory]
+    [InlineData(500, 500, 500)]
+    [InlineData(20_000_000, 20_000_000, 20_000)]
+    [InlineData(250_000_000, 250_000_000, 250_000)]
+    [InlineData(3_000_000_000, 50_000_000, 50_000)]
+    [InlineData(SweepConfig.MaxCount, SweepConfig.MaxCount, 1_000_000_000)]
+    public void The_safety_test_takes_one_in_a_thousand_of_the_finished_scenarios(long count, long finished, int tested) =>
+        Assert.Equal(tested, SafetyTest.SizeFor(SmallSweep.Config(count), finished));
+
+    [Fact]
+    public void A_long_sweep_runs_its_larger_safety_test_and_plans_the_time_for_it()
+    {
+        var night = SmallSweep.Config(30_000_000).With([ProtocolVersion.V2]);
+        var test = SafetyTest.Of(night, default, swept: night.Count)!;
+        Assert.Equal(30_000, test.CountsOf(ProtocolVersion.V2, night.Durability.Modes).Scenarios);
+
+        double PlannedS(long count) => ExtraTrials.EstimateS(night.EndingAt(count), trialsPerS: 100_000, threads: 2);
+        Assert.InRange(PlannedS(101_000_000_000) - PlannedS(1_000_000_000), 500, 2_500);
+    }
+
+    /// <summary>Null if the row does not have the failure.</summary>
+    private static double? SizeOf(string failure, Row row)
+    {
+        double? IfPositive(string column) => row.Number(column) > 0 ? row.Number(column) : null;
+        return failure switch
+        {
+            "lost_writes" => IfPositive("lost_entries"),
+            "returned_writes" => IfPositive("leaked_entries"),
+            "too_few_copies" => IfPositive("exposed_s"),
+            "no_primary" => row["ended"] == "unavailable" ? row.Number("unavailable_s") : null,
+            _ => row["ended"] == "completed" ? null : row.Number("blocked_s") + row.Number("unavailable_s"),
+        };
+    }
+
+    private static SweepFindings FindingsIn(string folder)
+    {
+        var layout = new ResultsLayout(folder);
+        var (sweep, counted) = StoredSweep.Count(layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
+        return new SweepReport(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(layout) }.Findings();
+    }
+}
