@@ -21,8 +21,10 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     /// <summary>Whether its maps have a single colour each. The review then leaves it out.</summary>
     internal bool IsBlank { get; init; }
 
-    /// <summary>At most two lines below the picture. A longer text gets smaller type.</summary>
+    /// <summary>Text below the picture. If it needs more than <see cref="CaptionLines"/>, it gets smaller type.</summary>
     internal string Caption { get; init; } = "";
+
+    internal int CaptionLines { get; init; } = 2;
 
     /// <summary>A page for each slide, with text that one can select and search. It has no date, so that its bytes repeat.</summary>
     internal static byte[] ToPdf(string title, IEnumerable<Slide> slides) =>
@@ -83,13 +85,13 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     /// <summary>Returns where the room for the picture ends.</summary>
     private float DrawCaption(SKCanvas canvas)
     {
-        var (font, text) = (SlideTheme.Text, Analysis.Text.DisplayText.Clean(Caption, 400));
-        while (font.SizePx > SlideTheme.OriginSizePx && font.Wrap(text, WidthPx - (2 * MarginPx), 3).Count > 2)
+        var (font, text) = (SlideTheme.Text, Analysis.Text.DisplayText.Clean(Caption, 200 * CaptionLines));
+        while (font.SizePx > SlideTheme.OriginSizePx && font.Wrap(text, WidthPx - (2 * MarginPx), CaptionLines + 1).Count > CaptionLines)
         {
             font = font with { SizePx = font.SizePx - 2 };
         }
 
-        var (lines, linePx) = (text.Length == 0 ? [] : font.Wrap(text, WidthPx - (2 * MarginPx), 2), 1.35f * font.SizePx);
+        var (lines, linePx) = (text.Length == 0 ? [] : font.Wrap(text, WidthPx - (2 * MarginPx), CaptionLines), 1.35f * font.SizePx);
         var top = HeightPx - MarginPx - (lines.Count * linePx);
         foreach (var (index, line) in lines.Index())
         {

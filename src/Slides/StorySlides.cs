@@ -9,7 +9,7 @@ namespace WalSweep.Slides;
 /// <summary>The slides that tell the story, besides the maps and V2's limits. Each is null if the report lacks what it shows.</summary>
 internal static class StorySlides
 {
-    private const int _lettersInTwoLines = 260;
+    private const int _answerCaptionLines = 3, _lettersInThreeLines = 440;
 
     /// <summary>The decision is its title, if there is one. As the first slide, it says what the variants are, if there is room.</summary>
     internal static Slide? Answer(SweepReport report)
@@ -21,17 +21,19 @@ internal static class StorySlides
         }
 
         var title = answer.IsDecision ? answer.Headline : answer.Sentences[0];
-        var definitions = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
+        var choices = ChoicesColumn.For(findings, table);
+        var variants = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
+        string?[] sentences =
+            [.. answer.Sentences.Except([title]), .. answer.Warnings, choices?.Definition, .. variants.Count > 2 ? [] : variants];
         var caption = "";
-        foreach (var sentence in answer.Sentences.Except([title]).Concat(answer.Warnings).Concat(definitions.Count > 2 ? [] : definitions))
+        foreach (var sentence in sentences.OfType<string>())
         {
-            caption += caption.Length + sentence.Length <= _lettersInTwoLines ? $"{sentence} " : "";
+            caption += caption.Length + sentence.Length < _lettersInThreeLines ? $"{sentence} " : "";
         }
 
-        var choices = ChoicesColumn.For(findings, table);
         string?[] origin = [$"{MapFigures.Subtitle(findings)}.", choices?.Origin, ControlPlaneShare.Assumption(findings)];
         return TableSlide.Of(title, string.Join(' ', origin.OfType<string>()), choices?.AddTo(table) ?? table) with
-        { Caption = caption.TrimEnd() };
+        { Caption = caption.TrimEnd(), CaptionLines = _answerCaptionLines };
     }
 
     internal static Slide? Steps(SweepReport report)

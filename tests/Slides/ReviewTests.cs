@@ -13,8 +13,8 @@ public sealed class ReviewTests
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         MessageAssert.Fits(
-            "Build V2…\nV2 catches up while…\nLineage stops…\n…hopeless replay\n…V1.5 promotes…\nA replay would be faster…\n…retention…\n"
-                + "…writes outrun…\nV2 needs a round limit…\nV2 is sound…\nV2 was left without a primary…",
+            "Build V2…\nV2 catches up while…\nLineage cuts…\n…only V2 gives up\nV1.5 promotes…\n…a replay would beat…\n"
+                + "Use a retention…\n…writes outrun…\n…V2 needs a round limit…\nV2 is sound…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(PagesOf(pdf)), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
@@ -40,7 +40,7 @@ public sealed class ReviewTests
     public void Boundaries_that_the_sweep_does_not_reach_are_left_out()
     {
         var text = string.Concat(PagesOf(ReviewOf(ReportOf("regions", 3000))));
-        MessageAssert.Names(text, Packed("with a retention of"));
+        MessageAssert.Names(text, Packed("a retention of"));
         Assert.DoesNotMatch("outrun|cannotfit", text);
     }
 

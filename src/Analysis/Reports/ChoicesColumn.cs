@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Steps;
@@ -9,10 +10,15 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>V2 with its advised choices, as a column of the first slide. The sweep lacks it, so its first scenarios run again.</summary>
 internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
 {
+    private const string _ofTest = "test_";
+
     private readonly DesignResult _asSwept = findings.FirstTrials.AsSwept(choices.Chosen);
     private readonly DesignResult _inFailovers = findings.FirstTrials.WithFailingPrimary(choices.Chosen);
 
     internal string Origin => $"\"{Label}\" is from the first {NumberText.Count(_asSwept.Scenarios)}.";
+
+    internal string Definition =>
+        $"\"With choices\" means {DisplayText.Listed(choices.Needed.Select(one => ThreeChoices.ActionOf([one])!))}.";
 
     private string Label => $"{choices.Version.Label} with choices";
 
@@ -38,8 +44,11 @@ internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
         "recovered" => TableCells.Percent(1 - _asSwept[Measure.NotRecovered]),
         "explicit" => TableCells.Percent(1 - _asSwept[StepMeasures.NotExplicit] + _asSwept[StepMeasures.Refused]),
         "blocked_long" => TableCells.Percent(_asSwept[StepMeasures.LongStop]),
-        _ => ReportCell.Of(StepMeasures.All.Find(one => one.Name == row) is { } measure ? measure.Text(_asSwept[measure]) : "–"),
+        _ => row.StartsWith(_ofTest, StringComparison.Ordinal) ? CellOf(row[_ofTest.Length..], _inFailovers) : CellOf(row, _asSwept),
     };
+
+    private static ReportCell CellOf(string name, DesignResult result) =>
+        ReportCell.Of(StepMeasures.All.Find(measure => measure.Name == name) is { } found ? found.Text(result[found]) : "–");
 
     private ReportCell PromiseCell(Promise promise, Measure harm)
     {

@@ -38,7 +38,7 @@ internal sealed class OpenChoices
             IsSound = Search.KeepsAll && own.Shortest.OfType<Counterexample>().All(example => BrokenBy(example, chosen) == 0)
                 && (Losses is null || Losses.Removed == Losses.Tried)
                 && Run([.. Needed]) is var sample && StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0)
-                && !IsHarmedInFailovers(chosen);
+                && !IsHarmedInFailovers(chosen) && !RareRetries.BreaksPromise;
         }
     }
 
@@ -55,11 +55,14 @@ internal sealed class OpenChoices
     /// <summary>What the report's search finds with all those choices.</summary>
     internal VersionResult? Search { get; }
 
-    /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and their failovers.</summary>
+    /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and V2's rare cases.</summary>
     internal bool IsSound { get; }
 
     /// <summary>V2 with the choices that it needs.</summary>
     internal Variant Chosen => VariantWith([.. Needed]);
+
+    /// <summary>V2's rare failures, simulated again with those choices.</summary>
+    internal RareRetries RareRetries => new RareFailures(_findings).Retry(Version, Chosen);
 
     /// <summary>Such as "three more choices".</summary>
     internal string HowMany => Counted("more");

@@ -18,12 +18,17 @@ internal sealed record FailureLine(bool IsInTest, ProtocolVersion Version, RareF
 /// <summary>The failures that a sweep and its safety test have counted, with their scenario numbers.</summary>
 internal sealed class RareFailures(SweepFindings findings)
 {
-    /// <summary>Under the modes that promise to keep writes, and for the versions that the report shows.</summary>
-    internal List<FailureLine> Lines => field ??= LinesOf(findings.Versions, VersionMeasure.ModesOf(findings));
+    /// <summary>For the versions that the report shows. Lost and returned writes leave out best effort, as in the answer.</summary>
+    internal List<FailureLine> Lines => field ??=
+    [
+        .. LinesOf(findings.Versions, VersionMeasure.ModesOf(findings)).Zip(
+            LinesOf(findings.Versions, findings.Config.Durability.Modes),
+            (promised, all) => all.Failure is RareFailure.LostWrites or RareFailure.ReturnedWrites ? promised : all),
+    ];
 
     /// <summary>The rare failure for the title; null if there is none. V2's come first, and the sweep's before the test's.</summary>
     internal FailureLine? Featured =>
-        Lines.Where(line => line.IsRare).MinBy(line => (line.Version != findings.Limits?.Version, line.IsInTest));
+        Lines.Where(line => line.IsRare).MinBy(line => (line.Version != ProtocolVersion.V2, line.IsInTest));
 
     /// <summary>The sweep's lines are missing if an earlier release counted it.</summary>
     internal List<FailureLine> LinesOf(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<Durability> modes)
@@ -49,31 +54,30 @@ internal sealed class RareFailures(SweepFindings findings)
         return [.. lines.OrderBy(line => (line.IsInTest, line.Failure))];
     }
 
-    /// <summary>Runs the known examples of V2's rare failures again with its choices, and counts those that fail in the same way.</summary>
-    internal (int Tried, int Failed) RetryWith(OpenChoices choices)
+    /// <summary>Runs the known examples of a version's rare failures again, under a variant of it.</summary>
+    internal RareRetries Retry(ProtocolVersion version, ProtocolVersion variant)
     {
-        var (tried, failed) = (0, 0);
-        foreach (var line in Lines.Where(line => line.IsRare && line.Version == choices.Version))
+        var sweep = findings.Config.With([variant]);
+        var retries = default(RareRetries);
+        foreach (var line in Lines.Where(line => line.IsRare && line.Version == version))
         {
-            var sweep = findings.Config.With([choices.Chosen]);
-            var failures = Simulate(line.IsInTest ? SafetyTest.ConfigOf(sweep) : sweep, line.Cases.Examples);
-            tried += line.Cases.Examples.Count;
-            failed += (int)failures[line.Failure].Count;
+            var config = line.IsInTest ? SafetyTest.ConfigOf(sweep) : sweep;
+            var simulator = new BatchSimulator(config, config.CreateSource());
+            foreach (var scenario in line.Cases.Examples)
+            {
+                var failures = new VersionFailures();
+                failures.Add(simulator.Simulate(scenario, count: 1, findings.Extra.Stop), row: 0, ordinal: scenario + 1);
+
+                // Any lost disk leaves too few copies for a while, so that breaks no promise.
+                var breaksPromise = Enum.GetValues<RareFailure>().Any(one => one != RareFailure.TooFewCopies && failures[one].Count > 0);
+                var hasFailed = breaksPromise || failures[line.Failure].Count > 0;
+                retries = new(retries.Tried + 1, retries.Failed + (hasFailed ? 1 : 0), retries.BreaksPromise || breaksPromise);
+            }
         }
 
-        return (tried, failed);
-    }
-
-    private VersionFailures Simulate(SweepConfig sweep, List<long> scenarios)
-    {
-        var simulator = new BatchSimulator(sweep, sweep.CreateSource());
-        var failures = new VersionFailures();
-        foreach (var scenario in scenarios)
-        {
-            var batch = simulator.Simulate(scenario, count: 1, findings.Extra.Stop);
-            failures.Add(batch, row: 0, batch.Ordinals[0]);
-        }
-
-        return failures;
+        return retries;
     }
 }
+
+/// <summary>How many rare cases ran again, and how many of them failed in the same way or broke a promise.</summary>
+internal readonly record struct RareRetries(int Tried, int Failed, bool BreaksPromise);

@@ -30,12 +30,13 @@ internal static class RareSection
         }
 
         var finding = rare.Featured is { } featured ? Finding(featured, rare.Lines) : "No failure here is rarer than 1 in 1,000.";
-        var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null);
+        var replayable = found.Where(line => line.Version.IsBuiltIn && line.Cases.Worst is not null).OrderBy(line => !line.IsRare);
         return new(Id, "Rare failures")
         {
             Paragraphs = isCounted ? [finding] : rare.Featured is null ? [_notCounted] : [finding, _notCounted],
             Tables = tables,
             Remarks = [.. Remarks(findings, rare)],
+            Guide = [Origin(findings)],
             Commands = [.. replayable.Select(line => Replay(findings, line))],
         };
     }
@@ -43,8 +44,10 @@ internal static class RareSection
     internal static string Origin(SweepFindings findings)
     {
         var test = findings.SafetyTest is { Obstacle: null } ran ? $", and {NumberText.Counted(ran.Config.Count, "failover")}" : "";
-        var modes = findings.Config.Durability.Modes.Count > 1 ? $" Under {VersionMeasure.ModesText(findings)}." : "";
-        return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}{test}.{modes} Orange: below 1 in 1,000.";
+        var modes = VersionMeasure.LeavesOutBestEffort(findings) ? " Lost and returned writes leave out best_effort." : "";
+        var disks = test.Length > 0 ? " A disk dies in a quarter of the failovers." : "";
+        return $"{findings.Config.Name}: {NumberText.Counted(findings.Scenarios, "scenario")}{test}.{disks}{modes} "
+            + "Orange: rarer than 1 in 1,000.";
     }
 
     private static string Finding(FailureLine featured, List<FailureLine> lines)
@@ -63,17 +66,12 @@ internal static class RareSection
             yield break;
         }
 
-        yield return FormattableString.Invariant($"The worst is scenario {worst}, with {WorstOf(featured)}.");
-        if (findings.Choices is not { } choices)
+        var kind = featured.IsInTest ? "failover" : "scenario";
+        yield return FormattableString.Invariant($"In the worst such case, {kind} {worst}, {featured.Version.Label} {WorstOf(featured)}.");
+        if (findings.Choices is { RareRetries: { Tried: > 0 } retries } choices)
         {
-            yield break;
-        }
-
-        var (tried, failed) = rare.RetryWith(choices);
-        if (tried > 0)
-        {
-            yield return $"With its {choices.Counted("open")}, {choices.Version.Label} passes {tried - failed} of the "
-                + $"{NumberText.Counted(tried, "rare case")} that we ran again.";
+            var result = retries.Failed == 0 ? "the failure was gone" : $"{retries.Failed} still failed";
+            yield return $"We ran {retries.Tried} of {choices.Version.Label}'s rare cases again with its choices, and {result}.";
         }
     }
 
@@ -108,7 +106,7 @@ internal static class RareSection
         return new($"1\u00a0in\u00a0{oneIn}", "")
         {
             IsBroken = true,
-            Detail = $"{NumberText.Counted(line.Cases.Count, "scenario")}. The worst has {WorstOf(line)}.",
+            Detail = $"{NumberText.Counted(line.Cases.Count, "scenario")}. In the worst, it {WorstOf(line)}.",
         };
     }
 
@@ -116,9 +114,9 @@ internal static class RareSection
     {
         var source = line.IsInTest ? $"{findings.UsualFolder}/report/{SafetyTestSection.Id}.json" : findings.UsualFolder;
         var scenarios = NumberText.Counted(line.Cases.Count, line.IsInTest ? "failover" : "scenario");
-        var first = DisplayText.Listed(line.Cases.First.Select(scenario => scenario.ToString(CultureInfo.InvariantCulture)));
+        var first = string.Join(", ", line.Cases.First) + (line.Cases.Count > FailureCases.FirstCount ? ", …" : "");
         return new(
-            $"{line.Version.Label} {WordsOf(line.Failure).Verb} in {scenarios}, first in {first}. Replay the worst, with {WorstOf(line)}",
+            $"{line.Version.Label} {WordsOf(line.Failure).Verb} in {scenarios} ({first}). In the worst, it {WorstOf(line)}",
             FormattableString.Invariant($"walsweep replay {source} --scenario {line.Cases.Worst} --protocol {line.Version.Name}"));
     }
 
@@ -151,15 +149,17 @@ internal static class RareSection
         return columns.Of(name, caption, rows) with { IsFileOnly = true, IsFolded = true };
     }
 
+    /// <summary>What the version did in its worst scenario.</summary>
     private static string WorstOf(FailureLine line)
     {
         var size = line.Cases.WorstSize;
         return line.Failure switch
         {
-            RareFailure.LostWrites or RareFailure.ReturnedWrites => NumberText.Counted((long)size, "write"),
-            RareFailure.TooFewCopies => $"too few copies for {NumberText.Duration(size)}",
-            RareFailure.NoPrimary => $"no primary for {NumberText.Duration(size)}, until the trial ends",
-            _ => size > 0 ? $"no writes for {NumberText.Duration(size)}" : "no blocked writes",
+            RareFailure.LostWrites => $"lost {NumberText.Counted((long)size, "write")}",
+            RareFailure.ReturnedWrites => $"brought {NumberText.Counted((long)size, "write")} back",
+            RareFailure.TooFewCopies => $"had too few copies for {NumberText.Duration(size)}",
+            RareFailure.NoPrimary => $"had no primary for {NumberText.Duration(size)}, until the trial ended",
+            _ => size > 0 ? $"stopped writes for {NumberText.Duration(size)}" : "did not stop writes",
         };
     }
 

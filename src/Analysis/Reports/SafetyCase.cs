@@ -155,13 +155,20 @@ internal sealed record SafetyCase
         var trials = new VersionTrials(config, version, findings.Extra.Stop);
         bool BreaksWithAllDisks(int scenario)
         {
-            var outcome = trials.Run(scenario).Result;
-            var entries = promise == Promise.Lost ? outcome.LostEntries : outcome.LeakedEntries;
-            return entries > 0 && modes.Contains(trials.Parameters.Durability) && !trials.LosesDisk;
+            trials.Drawn.Draw(scenario);
+            if (trials.LosesDisk || !modes.Contains(trials.Parameters.Durability))
+            {
+                return false;
+            }
+
+            ref readonly var outcome = ref trials.RunDrawn().Result;
+            return (promise == Promise.Lost ? outcome.LostEntries : outcome.LeakedEntries) > 0;
         }
 
         var scenarios = findings.SafetyTest?.Config.Count
             ?? WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
-        return SweepTally.CanLoseDisk(config) && !Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks);
+        return SweepTally.CanLoseDisk(config) && !findings.Extra.Saved.Of(
+            "losses with every disk intact", config, $"{version.Name} {promise} {scenarios} {string.Join(',', modes)}",
+            writer => writer.Write(Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks)), reader => reader.ReadBoolean());
     }
 }

@@ -40,8 +40,8 @@ internal static class SafetyTestSection
                 .. test.Config.Count < SafetyTest.SizeFor(findings.Config, findings.Scenarios)
                     ? ["Its trials take many events, so further scenarios are left out. To run more, repeat the test with --count."]
                     : Array.Empty<string>(),
-                "These trials count in no other figure. The shares say nothing about losses per year, which depend on how often the two "
-                    + "failures come together.",
+                "These trials are not part of the sweep's totals. The shares say nothing about losses per year, which depend on how often "
+                    + "the two failures come together.",
                 .. findings.Config.Protocols.Select(version => (version.Label, CutShort: test.CountsOf(version, modes).CutShort))
                     .Where(one => one.CutShort > 0).Select(one =>
                         $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),

@@ -42,12 +42,13 @@ internal static class StepSection
             Remarks = chart.PriceOfWaiting.Length == 0 ? [] : [chart.PriceOfWaiting],
             Guide =
             [
-                "The headline names a step as the cause if it makes at least half of the gap here, and also as the first and last step.",
+                "The headline names a step as the cause if it makes at least half of the gap. It must also do so if it comes first, and "
+                    + "if it comes last. A timer cannot come last, because the later rules have none.",
                 .. plan.Steps.Select(step => $"\"{StepWords.Of(plan, step).Label}\" sets {step.Spelled}."),
             ],
             Tables = [Table(chart.Table)],
             Configs = [file],
-            Commands = [new("Run the steps as a sweep", $"walsweep run {findings.UsualPathOf(file)}")],
+            Commands = [new("Run the steps as a sweep, with its own safety test", $"walsweep run {findings.UsualPathOf(file)}")],
         };
     }
 

@@ -71,7 +71,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal RegionCharts? Regions => LazyInitializer.EnsureInitialized(ref _regions, ref _hasRegions, ref _regionsLock, SimulateRegions);
 
     /// <summary>What the answer needs and stored counts lack.</summary>
-    internal DesignTrials FirstTrials => field ??= DesignTrials.For(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
+    internal DesignTrials FirstTrials => field ??= new(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
 
     /// <summary>The steps from the older of two versions to the newer.</summary>
     internal StepWalk? WalkBetween(ProtocolVersion one, ProtocolVersion other)

@@ -64,6 +64,30 @@ public sealed class RareSectionTests : IDisposable
         }
     }
 
+    /// <summary>Both replicas drop out briefly and often, during bursts of writes.</summary>
+    [Fact]
+    [Heavy]
+    public void Too_few_copies_under_V2_become_the_finding_and_its_choices_cure_them()
+    {
+        const int Scenarios = 30_000;
+        string[] changes =
+        [
+            """protocols=["v1_5","v2"]""", """weather.outage={"log_uniform":["100ms","1min"]}""", "weather.outages=16",
+            "weather.correlated_probability=1", "weather.burst_probability=1", $"count={Scenarios}",
+        ];
+        var set = changes.Select(change => change.Split('=')).Select(parts => new ConfigChange("--set", parts[0], parts[1]));
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), [.. set]);
+        var sweep = new SimulatedFindings(config, Scenarios);
+        var rare = new RareFailures(sweep.Findings);
+        var exposed = sweep.Trials.Count(trial => trial.Version == ProtocolVersion.V2 && trial.Outcome.ExposedS > 0);
+        var featured = rare.Featured!;
+        Assert.Equal((RareFailure.TooFewCopies, false, exposed), (featured.Failure, featured.IsInTest, featured.Cases.Count));
+
+        var unchanged = rare.Retry(ProtocolVersion.V2, ProtocolVersion.V2);
+        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(ThreeChoices.All).AsVariant());
+        Assert.Equal((unchanged.Tried, 0), (unchanged.Failed, chosen.Failed));
+    }
+
     [Fact]
     [Heavy]
     public void A_folder_of_Release_8_says_that_it_lacks_these_counts()

@@ -37,7 +37,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
         }
     }
 
-    public DesignResult Run(ProtocolVersion version) => new DesignTrials(Config, new(), default).AsSwept(version);
+    public DesignResult Run(ProtocolVersion version) => new DesignTrials(Config, [version], new(), default).AsSwept(version);
 
     /// <summary>What a report's search for harmful sequences finds.</summary>
     public VersionResult Search(ProtocolVersion version)

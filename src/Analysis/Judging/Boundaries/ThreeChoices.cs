@@ -19,13 +19,13 @@ internal static class ThreeChoices
 
     internal static IReadOnlyList<Change> All { get; } = [Stream, Beside, Establish];
 
-    /// <summary>One choice or all three, as the subject of a sentence; null for none.</summary>
+    /// <summary>One choice or all three, as an action; null for none.</summary>
     internal static string? ActionOf(IReadOnlyList<Change> choices) => choices switch
     {
         [] => null,
         [var only] when only == Stream => "streaming WAL during a copy",
-        [var only] when only == Beside => "keeping the old data during a copy",
+        [var only] when only == Beside => "keeping the old data until a copy ends",
         [_] => "letting a new primary wait for replicas",
-        _ => "making V2's three open choices",
+        _ => "making the three open choices",
     };
 }

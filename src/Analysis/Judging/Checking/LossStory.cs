@@ -16,7 +16,8 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         null => $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {Loser.Version.Label} {Loser.Result()}",
         { LostWrites: > 0 } => $"{Loser.Version.Label} and {Rival.Version.Label} both lose acknowledged writes",
         _ when MainRule == Rule.Promotion && Loser.Failovers.Any() =>
-            $"In {NumberText.Percent(PreventedShare)} of its losses, {Loser.Version.Label} promotes a replica that lacks the writes",
+            $"{Loser.Version.Label} promotes a replica that lacks writes; {Rival.Version.Label}'s promotion rule prevents "
+                + $"{NumberText.Percent(PreventedShare)} of its losses",
         _ => $"{Loser.Version.Label} loses acknowledged writes that {Rival.Version.Label} keeps",
     };
 
@@ -31,7 +32,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
         {
             var parameters = Sequence.Space.Parameters;
             var typical = Counts is { } counts
-                ? $"A simplified scenario. Of {counts.Sorted} sampled losses, {counts.Alike} need these kinds of fault."
+                ? $"A simplified scenario. Of the first {counts.Sorted} losses, {counts.Alike} need these kinds of fault."
                 : "It is the shortest such sequence of faults.";
             var rate = NumberText.Rate(parameters.WriteRatePerS);
             return $"Simulated under {Spelling.Of(parameters.Durability)}, with writes at {rate}. {typical}";

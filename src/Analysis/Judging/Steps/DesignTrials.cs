@@ -7,47 +7,53 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Steps;
 
 /// <summary>Simulates versions on a sweep's first scenarios. Versions with the same design share their trials.</summary>
-/// <param name="sweep">It ends with the last scenario to simulate.</param>
+/// <param name="whole">The sweep.</param>
+/// <param name="versions">The samples are as large as these versions can afford together.</param>
 /// <param name="saved">Keeps the results.</param>
 /// <param name="stop">Cancels the trials.</param>
-internal sealed class DesignTrials(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
 {
-    public SweepConfig Sweep => sweep;
+    private int _failovers;
 
-    /// <summary>Takes as many of the first scenarios as some versions can afford together.</summary>
-    public static DesignTrials For(SweepConfig sweep, IReadOnlyList<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
-    {
-        var scenarios = WorkBudget.ScenariosOf(sweep.With(versions), WorkBudget.Scenarios, stop: stop);
-        return new(sweep.EndingAt(scenarios), saved, stop);
-    }
+    /// <summary>It ends with the last scenario that is simulated.</summary>
+    public SweepConfig Sweep { get; } = whole.EndingAt(WorkBudget.ScenariosOf(whole.With(versions), WorkBudget.Scenarios, stop: stop));
 
     /// <summary>The scenarios as the sweep has them. The result is empty if this program cannot simulate the version.</summary>
     public DesignResult AsSwept(ProtocolVersion version) =>
-        CanSimulate(version) ? Run("the versions, step by step", version, () => sweep.With([version])) : DesignResult.Empty;
+        CanSimulate(version) ? Run("the versions, step by step", version, Sweep.With([version])) : DesignResult.Empty;
 
     /// <summary>The same as a <see cref="SafetyTest"/>, unless primaries fail in the sweep itself. Empty if that test cannot run.</summary>
     public DesignResult WithFailingPrimary(ProtocolVersion version)
     {
-        if (SweepTally.CanLosePrimary(sweep))
+        if (SweepTally.CanLosePrimary(Sweep))
         {
             return AsSwept(version);
         }
 
-        var own = sweep.With([version]);
-        return SafetyTest.ObstacleOf(own) is null
-            ? Run("the versions with a failing primary", version, () => SafetyTest.ConfigOf(own))
-            : DesignResult.Empty;
+        var (own, all) = (Sweep.With([version]), Sweep.With(versions));
+        if (SafetyTest.ObstacleOf(own) is not null || SafetyTest.ObstacleOf(all) is not null)
+        {
+            return DesignResult.Empty;
+        }
+
+        if (_failovers == 0)
+        {
+            // These trials can be far longer, because the test lifts the sweep's limits.
+            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
+        }
+
+        return Run("the versions with a failing primary", version, SafetyTest.ConfigOf(own).EndingAt(_failovers));
     }
 
-    private bool CanSimulate(ProtocolVersion version) => version.Record is null && sweep.ModelVersion == Simulation.ModelVersion;
+    private bool CanSimulate(ProtocolVersion version) => version.Record is null && Sweep.ModelVersion == Simulation.ModelVersion;
 
-    /// <summary><paramref name="createConfig"/> gives a sweep of only this version.</summary>
-    private DesignResult Run(string what, ProtocolVersion version, Func<SweepConfig> createConfig)
+    /// <summary><paramref name="config"/> has only this version.</summary>
+    private DesignResult Run(string what, ProtocolVersion version, SweepConfig config)
     {
         var design = version.Rules is null ? version.Name : $"{version.Rules} {Design.Of(version).SettingsKey}";
         return saved.Of(
-            what, sweep, $"{design} {sweep.Count}",
-            writer => writer.WriteAll<MeanSums>(Simulate(createConfig())), reader => new DesignResult(reader.ReadAll<MeanSums>()));
+            what, Sweep, $"{design} {config.Count}",
+            writer => writer.WriteAll<MeanSums>(Simulate(config)), reader => new DesignResult(reader.ReadAll<MeanSums>()));
     }
 
     private MeanSums[] Simulate(SweepConfig config)

@@ -33,7 +33,7 @@ internal static class StepMeasures
     public static Measure LongStop { get; } =
         Share("no_writes_over_a_minute", "no writes for over a minute", trial => OneIf(WithoutWritesS(trial) >= LongStopS));
 
-    /// <summary>If two versions differ only in <see cref="LongStop"/>, they are a few seconds apart.</summary>
+    /// <summary>Confirms a gap in <see cref="LongStop"/>, which may be only a few seconds on either side of the minute.</summary>
     public static Measure LongerStop { get; } =
         Share("no_writes_over_70_s", "no writes for over 70 s", trial => OneIf(WithoutWritesS(trial) >= _longerStopS));
 
@@ -63,7 +63,7 @@ internal static class StepMeasures
 
     private static double OneIf(bool happens) => happens ? 1 : 0;
 
-    private static double WithoutWritesS(FinishedTrial trial) => trial.Outcome.BlockedS + trial.Outcome.UnavailableS;
+    private static double WithoutWritesS(FinishedTrial trial) => Measure.WithoutWrites.InTrial!(trial);
 
     private static bool IsOnlyRefused(in TrialState trial) =>
         trial.Result is { Explicit: false, LostEntries: 0, LeakedEntries: 0 }

@@ -27,7 +27,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
         }
 
         var plan = new StepPlan(sweep.Specs, from, to);
-        return plan.Steps.Count == 0 ? null : new(plan, DesignTrials.For(sweep, plan.Versions, saved, stop));
+        return plan.Steps.Count == 0 ? null : new(plan, new(sweep, plan.Versions, saved, stop));
     }
 
     /// <summary>Simulates every step now, on all processors, so that later questions find the results.</summary>

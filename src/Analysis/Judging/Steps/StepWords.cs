@@ -30,20 +30,19 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
         return LeadsToV2(plan, step) ? OfV2(step.Name, plan.To.Label) : OfOtherRules(step.Name, plan.To.Label);
     }
 
-    /// <summary>Whether a step takes all rules of its axis from V1's or V1.5's to V2's.</summary>
+    /// <summary>Whether a step takes all rules of its axis from V1.5's to V2's.</summary>
     private static bool LeadsToV2(StepPlan plan, Change step)
     {
         bool Behaves(ProtocolVersion version, ProtocolVersion like) =>
             StepPlan.RulesOf(step.Name).All(rule => version.Rules!.Value[rule] == like.Rules!.Value[rule]);
-        return Behaves(plan.To, ProtocolVersion.V2) && (Behaves(plan.From, ProtocolVersion.V1) || Behaves(plan.From, ProtocolVersion.V15));
+        return Behaves(plan.To, ProtocolVersion.V2) && Behaves(plan.From, ProtocolVersion.V15);
     }
 
     private static StepWords OfV2(string axis, string owner) => axis switch
     {
-        StepPlan.Lagging => new("probe a late replica", "probing late replicas", $"{owner}'s probes of late replicas"),
         StepPlan.Reservations => new("reservations", "reserving WAL", $"{owner}'s reservations"),
         StepPlan.Restarts => new(
-            "restarts register", "registering restarts", $"{owner}'s handling of restarts, whose speed we assume", "assumed to be fast"),
+            "faster restarts", "speeding up restarts", $"{owner}'s faster restarts, whose speed we assume", "their speed is assumed"),
         StepPlan.TailChasing => new("abort a tail chase", "aborting a tail chase", $"{owner}'s limits on a tail chase"),
         _ => new("lineage", "lineage", $"{owner}'s rules of lineage"),
     };

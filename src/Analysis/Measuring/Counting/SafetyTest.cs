@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Counting;
 
 /// <summary>
 /// What each version loses if the primary fails too, for a sweep in which it never does. The sweep's first scenarios run again, each with
-/// one such failure. These trials stay out of all other figures, because a promotion would count as a recovery.
+/// one such failure. These trials stay out of the sweep's totals, because a promotion would count as a recovery.
 /// </summary>
 internal sealed class SafetyTest
 {

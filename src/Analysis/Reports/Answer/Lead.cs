@@ -86,8 +86,10 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         string Percent(double share) => harm == StepMeasures.Lost ? NumberText.RarePercent(share) : NumberText.Percent(share);
         var inFirst = first switch { <= 0 => "no scenario", >= 1 => "every scenario", _ => $"{Percent(first)} of scenarios" };
         var inSecond = second switch { <= 0 => "none", >= 1 => "all", _ => Percent(second) };
+        var isOfSomeModes = harm == StepMeasures.Lost && VersionMeasure.LeavesOutBestEffort(findings);
+        var modes = isOfSomeModes ? $"Under {VersionMeasure.ModesText(findings)}, " : "";
         var walk = findings.WalkBetween(better, worse);
-        return new($"{better.Label} {verb} in {inFirst}, and {worse.Label} in {inSecond}.", walk)
+        return new($"{modes}{better.Label} {verb} in {inFirst}, and {worse.Label} in {inSecond}.", walk)
         {
             Harm = harm,
             Explanation = walk is null ? "" : Explain(walk, harm, worse),
@@ -104,9 +106,9 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         return (cause, cure) switch
         {
             (null, null) => "",
-            (null, _) => $"{DisplayText.Capital(cure)} closes the gap.",
+            (null, _) => $"{worse.Label} can close the gap by {cure}.",
             (_, null) => $"The gap comes from {cause}.",
-            _ => $"The gap comes from {cause}, and {cure} closes it.",
+            _ => $"The gap comes from {cause}, and {worse.Label} can close it by {cure}.",
         };
     }
 }

@@ -15,7 +15,7 @@ public sealed class GeneratedCauseTests(ITestOutputHelper output)
     private static readonly (string Words, string[] Rules)[] _axes =
     [
         ("V2's reservations", ["recoverability", "retention", "rebuild_grant"]),
-        ("V2's handling of restarts", ["rejoin", "rebuild_orders"]),
+        ("V2's faster restarts", ["rejoin", "rebuild_orders"]),
         ("V2's limits on a tail chase", ["convergence", "promotion_hold"]),
         ("V2's rules of lineage", ["promotion", "fencing", "epoch_on_restart", "truncation"]),
     ];

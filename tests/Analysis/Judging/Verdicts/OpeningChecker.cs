@@ -60,7 +60,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
         }
 
         const string Share = @"(every|all|none|no|[<>]?[\d.]+ %)";
-        var parts = Regex.Match(lead, $"^(.+?) (loses|recovers|blocks|catches|avoids) .*?in {Share} .*, and (.+?) in {Share}$").Groups;
+        const string Form = $"^(?:Under .+?, )?(.+?) (loses|recovers|blocks|catches|avoids) .*?in {Share} .*, and (.+?) in {Share}$";
+        var parts = Regex.Match(lead, Form).Groups;
         foreach (var (label, text) in new[] { (parts[1].Value, parts[3].Value), (parts[4].Value, parts[5].Value) })
         {
             var own = versions.Values.FirstOrDefault(one => one.Label == label);

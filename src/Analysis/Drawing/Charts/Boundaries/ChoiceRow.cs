@@ -47,7 +47,7 @@ internal static class ChoiceRow
         var (own, even) = (needless.Curves.FirstOrDefault(curve => curve.Version == main)?.Points[0].Y, BreakEven(faster.Points));
         var share = own is null ? "" : $" A replay would have been faster in {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds.";
         var (title, caption) = own >= _often
-            ? ($"A replay would be faster than {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds",
+            ? ($"Given the WAL, a replay would beat {NumberText.Percent(own.Value)} of {main.Label}'s rebuilds",
                 $"{Remedy(counts, main)}{even}.")
             : (even, $"The grey area is the share in which a replay is faster.{share}");
         return new(Name, title, caption, [replays, needless], needless.Curves.Count == 0 ? [chart] : [chart, Bars(needless)]);

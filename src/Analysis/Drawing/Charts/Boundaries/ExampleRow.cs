@@ -45,7 +45,8 @@ internal static class ExampleRow
         return (isSooner, stops) switch
         {
             (true, false) => $"{name} beats V1.5 after an address change",
-            (_, true) when bothReplay => $"V1.5 and {name} both replay after a short outage, but only {name} stops a hopeless replay",
+            (_, true) when bothReplay =>
+                $"After a short outage, V1.5 and {name} both replay; if writes outrun the replay, only {name} gives up",
             (_, true) => $"{name} stops a hopeless replay, and V1.5 does not",
             _ when bothReplay => $"After a brief disconnect, V1.5 and {name} both replay the WAL",
             _ => "How each version treats a replica that drops out",

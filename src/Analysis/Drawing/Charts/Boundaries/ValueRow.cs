@@ -73,7 +73,16 @@ internal static class ValueRow
             return $"{version.Label} can keep its {kept}";
         }
 
-        return $"{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
+        var start = shown.TrueForAll(found => found.Move is null || IsMootWithChoices(found.Curve!)) ? "Without the three choices, " : "";
+        return $"{start}{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
+    }
+
+    /// <summary>Whether the config's own value is as good as the advised one, once V2 makes its three choices.</summary>
+    private static bool IsMootWithChoices(ValueCurve curve)
+    {
+        StudyPoint WithChoices(StudyPoint point) => curve.WithChoices[curve.Points.IndexOf(point)];
+        return curve.Worst is { } own
+            && !LimitCost.Measures.Any(measure => WithChoices(own).IsWorseThan(WithChoices(curve.Advised), measure));
     }
 
     private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>

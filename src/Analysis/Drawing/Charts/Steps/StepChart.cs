@@ -13,6 +13,9 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
 
     private const int _mostFindingsInTitle = 2;
 
+    /// <summary>A title prefers a step that changes a measure by this factor, or a share by this much.</summary>
+    private const double _largeFactor = 1.5, _largeShare = 0.05;
+
     /// <summary>Each has its heading in the chart, and its noun in a title. A title prefers the earlier ones.</summary>
     internal List<(Measure Measure, string Heading, string Noun)> Columns
     {
@@ -41,8 +44,8 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
         get
         {
             var plan = Table.Walk.Plan;
-            var findings = Columns.Select(column => Finding(column.Measure, column.Noun)).OfType<string>().Take(_mostFindingsInTitle);
-            var title = string.Join("; ", findings);
+            var findings = Columns.SelectMany(column => FindingOn(column.Measure, column.Noun)).OrderBy(finding => !finding.IsLarge);
+            var title = string.Join("; ", findings.Take(_mostFindingsInTitle).Select(finding => finding.Text));
             return title.Length > 0
                 ? DisplayText.Capital(title)
                 : $"No step from {plan.From.Label} to {plan.To.Label} makes a clear difference";
@@ -54,8 +57,9 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
         get
         {
             var sweep = Table.Walk.Trials.Sweep;
-            var hasTest = Table.HasSafetyTest && Table.Rows.Any(row => row.InFailovers.Scenarios > 0);
-            var again = hasTest ? ", and the same again with a failing primary" : "";
+            var tested = Table.HasSafetyTest ? Table.Rows[0].InFailovers.Scenarios : 0;
+            var which = tested == sweep.Count ? "the same" : NumberText.Count(tested);
+            var again = tested > 0 ? $", and {which} again with a failing primary" : "";
             return $"{sweep.Name}: the first {NumberText.Counted(sweep.Count, "scenario")}{again}. Shares count scenarios.";
         }
     }
@@ -72,9 +76,10 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
             }
 
             string Both(Measure measure) => $"{measure.Text(to[measure])} against {measure.Text(from[measure])}";
-            var writes = to[Measure.WithoutWrites] > from[Measure.WithoutWrites] ? "and without writes" : "but not without writes";
-            return $"{to.Version.Label} is without a primary for longer than {from.Version.Label} ({Both(StepMeasures.WithoutPrimary)}), "
-                + $"{writes} ({Both(Measure.WithoutWrites)}).";
+            var isSooner = to[Measure.WithoutWrites] < from[Measure.WithoutWrites];
+            var writes = isSooner ? "but resumes writes sooner" : "and resumes writes no sooner";
+            return $"In a failover, {to.Version.Label} waits longer for a primary than {from.Version.Label} "
+                + $"({Both(StepMeasures.WithoutPrimary)}), {writes} ({Both(Measure.WithoutWrites)}).";
         }
     }
 
@@ -87,23 +92,20 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
         return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(isLast ? $" = {row.Version.Label}" : "")}";
     }
 
-    /// <summary>Null if no step between the two versions clearly moves the measure.</summary>
-    private string? Finding(Measure measure, string noun)
+    /// <summary>None if no step between the two versions clearly moves the measure.</summary>
+    private IEnumerable<(string Text, bool IsLarge)> FindingOn(Measure measure, string noun)
     {
         var steps = Table.Rows.Index().Where(row => row.Item.IsStep && row.Item.Name != StepTable.OpenChoices);
         var (index, largest) = steps.MaxBy(row => Math.Abs(Table.ClearChange(row.Item, measure)));
         if (Table.ClearChange(largest, measure) == 0)
         {
-            return null;
+            yield break;
         }
 
         var (before, after) = (Table.Rows[index - 1][measure], largest[measure]);
-        if (measure == StepMeasures.Lost && after == 0)
-        {
-            return $"{largest.Words.Action} stops the lost writes";
-        }
-
+        var (less, more) = (Math.Min(before, after), Math.Max(before, after));
+        var isLarge = more >= _largeFactor * less || (measure.Statistic is null && more - less >= _largeShare);
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
-        return $"{largest.Words.Action} {verb} {noun} from {TextOf(measure, before)} to {TextOf(measure, after)}";
+        yield return ($"{largest.Words.Action} {verb} {noun} from {TextOf(measure, before)} to {TextOf(measure, after)}", isLarge);
     }
 }

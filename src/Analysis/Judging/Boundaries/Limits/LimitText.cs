@@ -11,7 +11,7 @@ internal static class LimitText
     /// <summary>The verdict on a limit in one line.</summary>
     public static string Title(LimitStudy study, LimitFinding found) => found switch
     {
-        { Curve: { } curve } => Title(study.Version, curve),
+        { Curve: { } curve } => Title(study.Version, curve, isChange: found.Move is not null),
         { Move: not null, Costs: [] } => $"{Subject(found.Limit)} does harm once the other limits are as advised",
         { Limit.Setting: { } setting } when study.Config.Specs.For(study.Version)[setting] is AutoSpec =>
             $"{Subject(found.Limit)} follows from the WAL device",
@@ -123,7 +123,7 @@ internal static class LimitText
         string.Join(", ", measures.Select(one => $"{Noun(one)} {one.Text(before[one])} → {one.Text(after[one])}"));
 
     /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
-    private static string Title(ProtocolVersion version, ValueCurve curve)
+    private static string Title(ProtocolVersion version, ValueCurve curve, bool isChange)
     {
         var isTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
         if ((isTooHigh ? curve.TooHigh : curve.TooLow) is not { } other)
@@ -134,22 +134,21 @@ internal static class LimitText
         // Catch-ups are what a retention is for, and its first chart shows them.
         var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && other.IsWorseThan(curve.Advised, Measure.CaughtUp);
         var measure = losesCatchups && !isTooHigh ? Measure.CaughtUp : curve.FlawOf(other)!;
-        var (verb, preposition) = Doing(measure);
         var atOther = double.IsInfinity(other.At) ? "without one" : $"with {ValueOf(new(curve.Setting, other.At))}";
-        var atAdvised = $"with {SettingOf(new(curve.Setting, curve.Value))}";
-        return $"{version.Label} {verb}{preposition} {measure.Text(curve.Advised[measure])} {atAdvised}, "
-            + $"and{preposition} {measure.Text(other[measure])} {atOther}";
+        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}, against {measure.Text(other[measure])} {atOther}";
+        var setting = SettingOf(new(curve.Setting, curve.Value));
+        return isChange ? $"Use {setting}: {version.Label} then {effect}" : $"With {setting}, {version.Label} {effect}";
     }
 
-    /// <summary>What a version does with a measure's value, as in "catches up in 83 %".</summary>
-    private static (string Verb, string Preposition) Doing(Measure measure) => measure switch
+    /// <summary>The words between a version and a measure's value, as in "V2 catches up in 83 %".</summary>
+    private static string VerbOf(Measure measure) => measure switch
     {
-        _ when measure == Measure.CaughtUp => ("catches up", " in"),
-        _ when measure == Measure.NotRecovered => ("fails to recover", " in"),
-        _ when measure == Measure.Mean => ("recovers on average", " in"),
-        _ when measure == Measure.Blocked => ("blocks writes on average", " for"),
-        { Statistic: null } => ($"has \"{measure.Heading}\"", " in"),
-        _ => ($"has a {Noun(measure)}", " of"),
+        _ when measure == Measure.CaughtUp => "catches up in",
+        _ when measure == Measure.NotRecovered => "fails to recover in",
+        _ when measure == Measure.Mean => "recovers on average in",
+        _ when measure == Measure.Blocked => "blocks writes on average for",
+        { Statistic: null } => $"has \"{measure.Heading}\" in",
+        _ => $"has a {Noun(measure)} of",
     };
 
     private static bool IsHarmedByBursts(LimitFinding found) =>

@@ -87,7 +87,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var study = StudyOf(""" "retention_bytes": "8GiB", "volume_bytes": "200MiB" """, "\"16min\"");
         MessageAssert.InOrder(LimitText.Advice(Of(study, V2Limit.Retention)), "lower to 64 MiB");
         MessageAssert.Fits(
-            "V2 recovers on average in … with a retention of …, and in … with …", LimitText.Title(study, Of(study, V2Limit.Retention)));
+            "Use a retention of …: V2 then recovers on average in …, against …", LimitText.Title(study, Of(study, V2Limit.Retention)));
     }
 
     /// <summary>One outage in 50 needs a replay of 2.5 min, where a copy takes about 1 min. All others need a copy anyway.</summary>
