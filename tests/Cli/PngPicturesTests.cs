@@ -28,15 +28,15 @@ public sealed class PngPicturesTests : IDisposable
         string[] slides =
         [
             "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png", "slide-boundary-retention.png", "slide-cluster-map.png",
-            "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
+            "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png", "slide-steps.png",
         ];
         Assert.Equal(slides, Pictures);
         Assert.All(Pictures, name => Assert.Equal((1920, 1080), SizeOf(name)));
-        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 7 PNG");
+        MessageAssert.Names(Expect(ExitCode.Done, "report", _folder["out"], "--png").Errors, "Wrote 8 PNG");
         string[] all =
         [
             "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png", "regions.png", .. slides,
-            "v2-boundaries.png",
+            "steps.png", "v2-boundaries.png",
         ];
         Assert.Equal(all, Pictures);
         Assert.All(all.Except(slides), name => Assert.InRange(SizeOf(name).Width, 1600, 3200));
@@ -89,12 +89,13 @@ public sealed class PngPicturesTests : IDisposable
         var errors = Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"], "--png").Errors;
         Assert.Contains("\nNot written: slide-regions.png (", errors, StringComparison.Ordinal);
         Assert.Contains("\nNot written: regions.png (", errors, StringComparison.Ordinal);
-        Assert.Contains("; 6 of 7 PNG files written\n", errors, StringComparison.Ordinal);
+        Assert.Contains("; 7 of 8 PNG files written\n", errors, StringComparison.Ordinal);
         Assert.Equal(
             [
                 "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
                 "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
-                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "v2-boundaries.png",
+                "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-steps.png",
+                "steps.png", "v2-boundaries.png",
             ],
             Pictures);
         Assert.True(File.Exists(Path.Combine(Report, "index.html")));

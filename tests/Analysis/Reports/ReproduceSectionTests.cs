@@ -16,7 +16,7 @@ public sealed class ReproduceSectionTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
-        Assert.Equal(18, figures.Length);
+        Assert.Equal(20, figures.Length);
         Assert.All(figures, figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
 
         // It prints the figure and writes no files.

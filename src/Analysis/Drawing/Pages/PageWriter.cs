@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Pages;
 public static class PageWriter
 {
     /// <summary>The size budget of a page, which is published with its slides and tables.</summary>
-    internal const int MostBytes = 1_100_000;
+    internal const int MostBytes = 1_150_000;
 
     private static readonly string _script = Read("page.js") + Read("cluster-map.js");
 

@@ -170,8 +170,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         await opened.Page.ClickAsync("#recovery-times>details>summary");
         string[] figures =
         [
-            "regions", "regions-ratio", "regions-detail", "boundary-examples", "boundary-replay-or-copy", "boundary-retention-bytes",
-            "lost-writes", "cluster-map", "recovery",
+            "regions", "regions-ratio", "regions-detail", "steps", "lost-writes", "boundary-examples", "boundary-replay-or-copy",
+            "boundary-retention-bytes", "cluster-map", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

@@ -12,7 +12,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
-    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 4_999, boundaries: 9);
+    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 5_999, boundaries: 9);
 
     [BrowserFact]
     public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 4_999, boundaries: 3);
@@ -50,22 +50,24 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         MessageAssert.InOrder(await page.InnerTextAsync("header"), sentences);
         var (printed, rows) = (Plain(terminal.ToString()), await page.Locator(".opening .numbers tr").AllInnerTextsAsync());
         var slide = ReviewTests.PagesOf(await File.ReadAllBytesAsync(folder["out/report/review.pdf"]))[0];
-        Assert.All(
-            [ReviewTests.Packed(printed), slide],
-            text => MessageAssert.Names(text, [.. sentences.Concat(rows).Select(ReviewTests.Packed)]));
+        MessageAssert.Names(ReviewTests.Packed(printed), [.. sentences.Concat(rows).Select(ReviewTests.Packed)]);
+        MessageAssert.Names(slide, [.. sentences.Select(ReviewTests.Packed)]);
+
+        // The slide has one more column after V2's.
+        Assert.All(rows, row => MessageAssert.Has(ReviewTests.Packed(row.Replace('\t', '…')), slide));
         Assert.Matches(@"Are acknowledged writes safe\? +no +no +unless a disk dies", printed);
         var lines = printed[printed.IndexOf(sentences[0], StringComparison.Ordinal)..].Split("\nSlides: ")[0].Split('\n');
 
-        // Only a terminal wraps the advice. Its command is never wrapped, so that it can be pasted.
-        var tables = lines[..Array.FindLastIndex(lines, line => line.StartsWith("without limits", StringComparison.Ordinal))];
+        // Only a terminal wraps the headline and the advice. The command is never wrapped, so that it can be pasted.
+        var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("without limits", StringComparison.Ordinal))];
         Assert.True(lines.Length <= 28 && tables.All(line => line.Length <= 100), printed);
         MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
         MessageAssert.InOrder(await page.InnerTextAsync(".small"), "now", "as advised", "without limits", "set the retention to");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        string[] story = [RegionSection.Id, BoundarySection.Id, PromiseSection.Id, ChangeSection.Id];
+        string[] story = [RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
         Assert.Equal(
-            story,
+            name == "boundaries" ? [.. story, RareSection.Id] : story,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
         Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(
@@ -94,8 +96,10 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         Assert.Equal(pictures.Prepend("review.pdf"), links);
         await page.ClickAsync("header summary");
 
-        // The deck also has the answer and the map before them, and the loss and the choices after them.
-        var deck = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf"))).Skip(2).SkipLast(2).ToList();
+        // The deck also has the answer, the map, the steps, the loss, the choices and perhaps rare failures.
+        string[] others = ["Eachrowadds", "Simulatedunder", "EffectonV2", "rarerthan"];
+        var deck = ReviewTests.PagesOf(await File.ReadAllBytesAsync(Path.Combine(report, "review.pdf"))).Skip(2)
+            .Where(slide => !others.Any(slide.Contains)).ToList();
         var captions = await page.Locator("figcaption.verdict:visible").AllInnerTextsAsync();
         Assert.Equal(deck.Count, captions.Count);
         Assert.All(deck.Zip(captions), pair => Assert.Contains(ReviewTests.Packed(pair.Second), pair.First, StringComparison.Ordinal));

@@ -186,8 +186,8 @@ public sealed class ReviewedConfigTests
     {
         using var sweep = new JudgedSweep(_restarts);
         var (table, older) = (sweep.Table, sweep.Table.Rows[0]);
-        sweep.Json["answer"] = "V2 recovers no replica, and V1.5 none. "
-            + "Build V2: it leaves fewer replicas unrecovered than V1.5. It loses writes more often than V1.5.";
+        sweep.Json["answer"] = "V2 recovers its replicas in no scenario, and V1.5 in none. "
+            + "Build V2: it leaves fewer replicas unrecovered than V1.5, but loses writes more often than V1.5.";
         sweep.Table = table with { Rows = [older with { Cells = [.. older.Cells.Select(_ => ReportCell.Of("12.34 %"))] }] };
         var faults = string.Join('\n', sweep.Faults());
         MessageAssert.Names(

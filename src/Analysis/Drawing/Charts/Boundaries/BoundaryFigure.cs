@@ -11,7 +11,7 @@ internal sealed class BoundaryFigure : Figure
     private readonly HashSet<string> _named = [];
 
     internal BoundaryFigure(string name, string title, string subtitle, IReadOnlyList<BoundaryRow> rows, FigureShape shape)
-        : base(name, title, subtitle, shape)
+        : base(name, title, subtitle, shape, mostTitleLines: 6)
     {
         _rows = rows;
         List<Action<ICanvas>> parts = [];
@@ -19,7 +19,7 @@ internal sealed class BoundaryFigure : Figure
         foreach (var row in rows)
         {
             var finding = row.Title == title ? "" : DisplayText.Clean(row.Title);
-            var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 3);
+            var lines = DisplayText.Wrap(finding, InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 5);
             var firstLinePx = topPx + _findingStepPx;
             parts.Add(canvas =>
             {

@@ -31,8 +31,8 @@ public abstract class Figure : IFigure
     }
 
     /// <summary>A page contains both layouts of a figure, so their names must differ.</summary>
-    private protected Figure(string name, string title, string subtitle, FigureShape shape)
-        : this(FigureFrame.OnPage(name, shape).Name, title, subtitle, FigureFrame.OnPage(name, shape).WidthPx) =>
+    private protected Figure(string name, string title, string subtitle, FigureShape shape, int mostTitleLines = 3)
+        : this(FigureFrame.OnPage(name, shape).Name, title, subtitle, FigureFrame.OnPage(name, shape).WidthPx, mostTitleLines) =>
         IsNarrow = shape == FigureShape.Narrow;
 
     /// <inheritdoc/>

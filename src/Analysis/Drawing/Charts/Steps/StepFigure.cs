@@ -9,14 +9,16 @@ internal sealed class StepFigure : Figure
 {
     internal const string FileName = "steps";
 
-    private const double _labelPx = 180, _narrowLabelPx = 148, _rowPx = 35, _gapPx = 12;
+    private const double _labelPx = 184, _narrowLabelPx = 148, _rowPx = 35, _gapPx = 12;
     private const int _narrowColumns = 3, _mostLabelLines = 4;
 
     private readonly StepChart _chart;
 
     /// <summary>A slide writes the words itself, so they are left out if the frame has a height.</summary>
     internal StepFigure(StepChart chart, FigureFrame frame)
-        : base(frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? StepChart.Guide : "", frame.WidthPx)
+        : base(
+            frame.Name, frame.HeightPx is null ? chart.Title : "", frame.HeightPx is null ? StepChart.Guide : "", frame.WidthPx,
+            mostTitleLines: 8)
     {
         _chart = chart;
         var columns = chart.Columns;
@@ -56,7 +58,8 @@ internal sealed class StepFigure : Figure
     private List<(string Text, string Style)> LabelOf(StepRow row, double labelPx)
     {
         var widthPx = labelPx - BarTable.LabelIndentPx - 4;
-        var label = DisplayText.Wrap(DisplayText.Clean(_chart.LabelOf(row)), widthPx, Theme.DetailSizePx, _mostLabelLines);
+        var boldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
+        var label = DisplayText.Wrap(DisplayText.Clean(_chart.LabelOf(row)), widthPx, boldPx, _mostLabelLines);
         var note = DisplayText.Wrap(DisplayText.Clean(row.Words.Note), widthPx, Theme.NoteSizePx, 1);
         return [.. label.Select(line => (line, "strong")), .. note.Select(line => (line, "note"))];
     }
