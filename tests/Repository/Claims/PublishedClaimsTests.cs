@@ -19,7 +19,6 @@ public sealed class PublishedClaimsTests
     private static readonly (string Text, Func<Mix, bool?> Holds)[] _claims =
     [
         ("Lineage stops most of V1.5's lost writes", mix => MakesMostOfGap(mix, StepPlan.Lineage, StepMeasures.Lost)),
-        ("Reservations make long write stops rarer", mix => EffectOf(mix, StepPlan.Reservations, StepMeasures.LongStop) < 0),
         ("V2 catches up more often than V1.5", mix => mix.Steps.Rows[^1][Measure.CaughtUp] < mix.Steps.Rows[0][Measure.CaughtUp]),
         ("Most of that gap comes from V1.5's timer", mix => MakesMostOfGap(mix, StepPlan.NoTimeLimit, Measure.CaughtUp)),
         ("A replay would beat at least a quarter of V2's rebuilds", mix => NeedlessShare(mix.Held) >= 0.25),

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Boundaries;
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;

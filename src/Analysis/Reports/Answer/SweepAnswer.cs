@@ -13,8 +13,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
 {
     internal const int MostWarnings = 2;
 
-    /// <summary>With up to four versions. It leaves room for the paths of the report and the slides on a screen of 30 lines.</summary>
-    private const int _mostLines = 28, _mostVersionsOnScreen = 4;
+    /// <summary>With up to four versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
+    private const int _mostLines = 27, _mostVersionsOnScreen = 4;
 
     /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
