@@ -55,7 +55,7 @@ public sealed class PublishedResultsTests
             Assert.Contains($"| {Fates.Label(fate)} | {string.Join(" | ", Shares(fate))} |", text, StringComparison.Ordinal);
         }
 
-        var advised = Table("v2-limits.csv").Where(row => row["value"].Length > 0);
+        var advised = Table("v2-limits.csv").Where(row => row["advice"] is "raise" or "lower");
         Assert.NotEmpty(advised);
         foreach (var move in advised.Select(row => new Move(ParameterSpace.Find(row["limit"])!, Number(row["value"]))))
         {
