@@ -44,7 +44,7 @@ internal static class TableWriter
     private static XElement[] Upright(ReportTable table, int[] shown)
     {
         XElement Cell(string element, int column, ReportCell cell, string? scope) => Html.Of(
-            element, cell.Text, ("scope", scope), ("class", cell.IsBroken ? "broken" : StyleOf(table.Columns[column])),
+            element, cell.Text, ("scope", scope), ("class", StyleOf(table.Columns[column], cell.IsBroken)),
             ("title", cell.IsBroken ? cell.Detail : null), ("data-versions", table.Columns[column].Version));
         return
         [
@@ -69,9 +69,12 @@ internal static class TableWriter
                 table.Rows.Select(row => Value(line.Column, row, row.Cells[line.Index]))))),
     ];
 
-    private static string? StyleOf(ReportColumn column) =>
-        string.Join(' ', new[] { column.IsNumber ? "number" : "", column.BeginsGroup ? "group" : "" }.Where(style => style.Length > 0))
-            is { Length: > 0 } styles ? styles : null;
+    private static string? StyleOf(ReportColumn column, bool isBroken)
+    {
+        string?[] styles = [column.IsNumber ? "number" : null, column.BeginsGroup ? "group" : null, isBroken ? "broken" : null];
+        var joined = string.Join(' ', styles.OfType<string>());
+        return joined.Length > 0 ? joined : null;
+    }
 
     /// <summary>A value of a turned table, with its bar and hover text.</summary>
     private static XElement Value(ReportColumn column, ReportRow row, ReportCell cell)
