@@ -37,8 +37,13 @@ internal sealed class OpenChoices
             Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
             IsSound = Search.KeepsAll && own.Shortest.OfType<Counterexample>().All(example => BrokenBy(example, chosen) == 0)
                 && (Losses is null || Losses.Removed == Losses.Tried)
-                && Run([.. Needed]) is var sample && StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0)
-                && !IsHarmedInFailovers(chosen) && !RareRetries.BreaksPromise;
+                && IsSampleUnharmed() && !IsHarmedInFailovers(chosen) && !RareRetries.BreaksPromise;
+        }
+
+        bool IsSampleUnharmed()
+        {
+            var sample = Run([.. Needed]);
+            return StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0);
         }
     }
 

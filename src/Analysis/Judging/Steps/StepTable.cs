@@ -47,8 +47,9 @@ internal sealed class StepTable
             Add(step.Name, StepWords.Of(plan, step), version, isStep: true);
         }
 
-        if (choices is var (chosen, label))
+        if (choices is not null)
         {
+            var (chosen, label) = choices.Value;
             Add(OpenChoices, new(label, "making the open choices", ""), chosen, isStep: true);
         }
     }

@@ -84,10 +84,14 @@ internal sealed class VersionVerdict
             .Where(found => found.IsGain && found.Measure.IsLostWrites)
             .OrderBy(found => (found != Verdict.Gains.FirstOrDefault(), found.Rival.Name != v15.Name, found.RivalValue)).Take(1));
         json["setting"] = FindSetting()?.Key;
-        json["v2_against_v1_5"] = Covers(v2) && Covers(v15) && Between(v2, v15) is var (gains, prices)
-            ? new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) }
-            : null;
+        json["v2_against_v1_5"] = Covers(v2) && Covers(v15) ? GainsAndPrices() : null;
         return json;
+
+        JsonObject GainsAndPrices()
+        {
+            var (gains, prices) = Between(v2, v15);
+            return new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
+        }
     }
 
     /// <summary>Such a version only shows what one of V2's rules is worth.</summary>

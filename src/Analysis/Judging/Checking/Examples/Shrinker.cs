@@ -41,7 +41,8 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
             Try(_example with { Episodes = _example.Episodes.RemoveAt(index) });
         }
 
-        if (_example.Episodes.Count > 0 && _example.Episodes.Min(episode => episode.StartS) is var firstS and not 1)
+        var firstS = _example.Episodes.Select(episode => episode.StartS).DefaultIfEmpty(1).Min();
+        if (firstS != 1)
         {
             Try(With(episode => episode.At(episode.StartS - firstS + 1)));
         }
