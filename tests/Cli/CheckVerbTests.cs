@@ -85,7 +85,6 @@ public sealed class CheckVerbTests
     [InlineData("leaves no fault to try", "--kinds", "disk", "--lost-disks", "0")]
     [InlineData("extent_fraction above 0", "--kinds", "payload")]
     [InlineData("such as 200k or 10M", "--random", "1.5")]
-    [InlineData("the weather has no effect", "--set", "weather.outage=1s")]
     [InlineData("is a scripted scenario", "flapping")]
     public void Mistakes_are_named(string expected, params string[] arguments) =>
         Assert.Contains(expected, TestCli.Expect(ExitCode.Usage, ["check", .. arguments]).Errors, StringComparison.Ordinal);

@@ -27,7 +27,7 @@ internal sealed class CheckVerb : Verb
     {
         var path = new Argument<string>("CONFIG")
         {
-            Description = "A config that lists the versions and limits the parameters. [default: V1, V1.5, V2 and V2.3]",
+            Description = "A config with the versions, clusters and scenarios to try. [default: V1, V1.5, V2 and V2.3]",
             Arity = ArgumentArity.ZeroOrOne,
         };
         SweepArguments.RequireWords(path, "a config");
@@ -53,9 +53,13 @@ internal sealed class CheckVerb : Verb
         config.AddTo(command);
         command.SetAction(call =>
         {
-            var plan = CheckPlan.Of(Load(config, call, streams));
+            var sweep = config.ReadWithoutSweep(call, CheckPlan.DefaultConfig);
+            streams.Warn(sweep.Warnings);
+            var hasOwnScenarios = call.GetValue(path) is not null || Array.Exists(config.ChangesIn(call), IsOfScenarios);
+            var plan = CheckPlan.Of(sweep);
             plan = plan with
             {
+                Sweep = hasOwnScenarios ? sweep : null,
                 Faults = call.GetValue(faults) ?? plan.Faults,
                 Random = call.GetValue(random),
                 LostDisks = call.GetValue(disks) ?? plan.LostDisks,
@@ -78,17 +82,7 @@ internal sealed class CheckVerb : Verb
             ? (long)count
             : null;
 
-    private static SweepConfig Load(ConfigArguments arguments, ParseResult call, Streams streams)
-    {
-        if (Array.Find(arguments.ChangesIn(call), change => change.Path.Split('.')[0] == ConfigKeys.Weather) is { } weather)
-        {
-            throw new UsageException($"--set {weather.Path}: check makes its own faults, so the weather has no effect. See --kinds.");
-        }
-
-        var config = arguments.ReadWithoutSweep(call, CheckPlan.DefaultConfig);
-        streams.Warn(config.Warnings);
-        return config;
-    }
+    private static bool IsOfScenarios(ConfigChange change) => change.Path.Split('.')[0] is ConfigKeys.Parameters or ConfigKeys.Weather;
 
     private static void Require(CheckPlan plan, string? folder)
     {

@@ -38,6 +38,9 @@ internal static class Promises
     /// <summary>Added to a set: the other promises are undecided, because the trial ran out of events or terms, or of time.</summary>
     public const int OutOfEvents = 1 << Count, OutOfTime = 2 << Count;
 
+    /// <summary>Ten years, the longest horizon. A copy that gets none of its link is due later still, and so never ends.</summary>
+    private const double _neverS = 3650 * 86_400.0;
+
     /// <summary>The order in which people read them: the gravest first.</summary>
     public static IReadOnlyList<Promise> InOrder { get; } =
         [Promise.Lost, Promise.CameBack, Promise.TwoPrimaries, Promise.NoPrimary, Promise.NotRecovered];
@@ -60,7 +63,8 @@ internal static class Promises
 
         // At the horizon, a trial is stuck for good only if nothing is due after it.
         var isAtHorizon = outcome.Ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable;
-        if (outcome.Ended == Ending.EventBudget || (isAtHorizon && Math.Min(state.NextFaultS, state.NextEventS) < double.PositiveInfinity))
+        var isAnythingDue = state.NextFaultS < double.PositiveInfinity || state.NextEventS < state.Parameters.HorizonS + _neverS;
+        if (outcome.Ended == Ending.EventBudget || (isAtHorizon && isAnythingDue))
         {
             return harms | (isAtHorizon ? OutOfTime : OutOfEvents);
         }

@@ -28,6 +28,7 @@ internal static class CheckJson
         ["text"] = shortest.Text(),
         ["timeline"] = Example.ToJson(shortest.Timeline),
         ["random"] = shortest.IsRandom,
+        ["scenario"] = shortest.Cluster.SweepScenario,
     };
 
     private static JsonObject Of(VersionResult found) => new()
@@ -38,8 +39,10 @@ internal static class CheckJson
         ["undecided"] = found.Counts.Undecided,
         ["random_sequences"] = found.RandomCounts.Sequences,
         ["random_undecided"] = found.RandomCounts.Undecided,
-        ["promises"] = new JsonObject(Enum.GetValues<Promise>().Select(promise =>
-            KeyValuePair.Create(Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.IsUndecided)))),
+        ["scenarios"] = found.SweepCounts.Sequences,
+        ["scenarios_undecided"] = found.SweepCounts.Undecided,
+        ["promises"] = new JsonObject(Enum.GetValues<Promise>().Select(promise => KeyValuePair.Create(
+            Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.Keeps(promise) == Kept.Undecided)))),
     };
 
     private static JsonObject Of(Counterexample? shortest, bool isUndecided) => ConfigLock.WithoutNulls(

@@ -25,6 +25,9 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>The random sequences for each version and mode. If null, their number follows the size of the exhaustive search.</summary>
     public long? Random { get; init; }
 
+    /// <summary>The config whose first scenarios are tried too. It is null for a caller that samples them itself.</summary>
+    public SweepConfig? Sweep { get; init; }
+
     /// <summary>The most sequences of <see cref="LostDiskPlan"/>.</summary>
     public long MostLostDiskSequences { get; init; } = 16_384;
 

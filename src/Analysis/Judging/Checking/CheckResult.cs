@@ -21,14 +21,15 @@ internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<Ver
 
     public bool IsInterrupted { get; init; }
 
-    /// <summary>The plan's clusters, and then the random ones that have an example.</summary>
+    /// <summary>The plan's clusters, and then those that have an example: the random ones, and those of the sweep.</summary>
     public IReadOnlyList<CheckCluster> Clusters =>
-        [.. Plan.Clusters.UnionBy(Counterexamples.Select(one => one.Cluster), one => one.Number)];
+        [.. Plan.Clusters.UnionBy(Counterexamples.Select(one => one.Cluster), one => one.Number).OrderBy(cluster => cluster.Number)];
 
     /// <summary>Gives those random clusters their numbers.</summary>
     public static CheckResult Of(CheckPlan plan, int faults, List<VersionResult> versions)
     {
-        var draws = versions.SelectMany(found => found.Shortest).Select(one => one?.Cluster.Draw).OfType<long>().Distinct().ToList();
+        var draws = versions.SelectMany(found => found.Shortest).Select(one => one?.Cluster.Draw).OfType<long>().Distinct()
+            .OrderBy(draw => draw >= CheckCluster.FirstDrawOfSweep).ToList();
         Counterexample? Numbered(Counterexample? one) => one?.Cluster.Draw is { } draw
             ? one with { Cluster = one.Cluster with { Number = plan.Clusters.Count + 1 + draws.IndexOf(draw) } }
             : one;
@@ -98,6 +99,12 @@ internal sealed record VersionResult(
 
     public SequenceCounts RandomCounts { get; init; }
 
+    /// <summary>Of the <see cref="SweepSearch"/>.</summary>
+    public SequenceCounts SweepCounts { get; init; }
+
+    /// <summary>The kinds of fault that it met.</summary>
+    public StepKinds SweepKinds { get; init; }
+
     /// <summary>What a sweep's scenarios broke. They are longer than these sequences, and so can break more.</summary>
     public Dictionary<Promise, Kept> BrokenInSample { get; init; } = [];
 
@@ -110,7 +117,10 @@ internal sealed record VersionResult(
     /// <summary>The random sequences are a sample, so a tenth of them may be cut short. That only makes the sample smaller.</summary>
     public bool IsUndecided => Counts.Undecided > 0 || Decided == 0 || 10 * RandomCounts.Undecided > RandomCounts.Sequences;
 
-    public bool KeepsAll => Broken == 0 && !IsUndecided;
+    public bool KeepsAll => Promises.InOrder.All(promise => Keeps(promise) == Kept.Yes);
+
+    /// <summary>A sweep counts a scenario that was cut short as not recovered, so then recovery must not pass here.</summary>
+    public bool IsUndecidedInSweep(Promise promise) => promise == Promise.NotRecovered && SweepCounts.Undecided > 0;
 
     /// <summary>Only a plan that wants examples without a lost disk can tell whether a flaw needs one.</summary>
     public Kept Keeps(Promise promise)
@@ -126,7 +136,7 @@ internal sealed record VersionResult(
             return example.LosesDisk && promise != Promise.NotRecovered ? Kept.UnlessDiskDies : Kept.No;
         }
 
-        return IsUndecided ? Kept.Undecided : Kept.Yes;
+        return IsUndecided || IsUndecidedInSweep(promise) ? Kept.Undecided : Kept.Yes;
     }
 
     /// <summary>The shortest sequence that breaks a promise, preferably without a lost disk. Null if none breaks it.</summary>

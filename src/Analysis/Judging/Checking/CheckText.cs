@@ -44,7 +44,13 @@ internal static class CheckText
     {
         if (found.Shortest[(int)promise] is { } example)
         {
-            return $"BROKEN on {(example.IsRandom ? "random " : "")}cluster {example.Cluster.Number}. {Finding(example)}";
+            return $"BROKEN on {NameOf(example.Cluster)}. {Finding(example)}";
+        }
+
+        if (!found.IsUndecided && found.IsUndecidedInSweep(promise))
+        {
+            var scenarios = NumberText.Counted(found.SweepCounts.Sequences, "scenario");
+            return $"undecided in {NumberText.Count(found.SweepCounts.Undecided)} of {scenarios} of the sweep";
         }
 
         var all = found.Counts.Sequences + found.RandomCounts.Sequences;
@@ -98,12 +104,20 @@ internal static class CheckText
         }
 
         lines.AddRange(["What was tried:", .. TerminalLayout.List(Tried(result), Math.Min(width, _widestProse)), ""]);
-        lines.AddRange([.. Clusters(result.Plan with { Clusters = result.Clusters }, width), ""]);
+        var made = result.Clusters.Where(cluster => cluster.SweepScenario is null).ToList();
+        lines.AddRange([.. Clusters(result.Plan with { Clusters = made }, width), ""]);
         lines.AddRange(Prose(
             "\"Holds\" covers only these sequences and clusters. A real store must also meet the model's assumptions: see "
             + "\"What your implementation must also do\" in docs/versions.md."));
         return lines;
     }
+
+    private static string NameOf(CheckCluster cluster) => cluster switch
+    {
+        { SweepScenario: { } scenario } => $"the cluster of scenario {scenario}",
+        { Draw: not null } => $"random cluster {cluster.Number}",
+        _ => $"cluster {cluster.Number}",
+    };
 
     private static IEnumerable<string> EarlierRules(CheckPlan plan) => plan.Versions
         .Where(version => version.Equals(Variant.V2Amended) && version.Rules == Variant.V2Amended.AsInRelease7().Rules)
@@ -112,6 +126,10 @@ internal static class CheckText
     private static IEnumerable<string> Undecided(CheckResult result)
     {
         var undecided = result.Versions.Where(one => one.IsUndecided).SelectMany(one => new[] { one.Counts, one.RandomCounts }).ToList();
+        undecided.AddRange(
+            from found in result.Versions
+            where found.Keeps(Promise.NotRecovered) == Kept.Undecided
+            select found.SweepCounts);
         if (undecided.Sum(counts => counts.OutOfEvents) is > 0 and var outOfEvents)
         {
             yield return $"Undecided trials that ran out of events or of the 64 terms: {NumberText.Count(outOfEvents)}. "
@@ -192,7 +210,15 @@ internal static class CheckText
                 + $"rebuild_attempts or max_sessions.{string.Concat(unreached)}");
         }
 
-        if (_kinds.Concat(_randomKinds).Where(one => !plan.TriedKinds.HasFlag(one.Kind)).ToList() is [_, ..] untried)
+        var scenarios = result.Versions.Max(found => found.SweepCounts.Sequences);
+        if (scenarios > 0)
+        {
+            yield return ("  sweep", $"Up to {NumberText.Count(scenarios)} of the config's first scenarios, with its own weather.");
+        }
+
+        var tried = result.Versions.Aggregate(plan.TriedKinds, (some, found) => some | found.SweepKinds);
+        var untried = _kinds.Concat(_randomKinds).Where(one => !tried.HasFlag(one.Kind)).ToList();
+        if (untried.Count > 0)
         {
             var hint = plan.ClusterSpace.HasPayloadsOutsideWal ? "" : " If you store payloads outside the WAL, set extent_fraction.";
             yield return ("  not tried", $"{DisplayText.Capital(DisplayText.Listed(untried.Select(one => one.Words)))}.{hint}");

@@ -15,6 +15,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     /// <summary>If so, a shorter sequence may break the promise too.</summary>
     public bool IsRandom => Cluster.Draw is not null;
 
+    private bool WritesTakeWholeLink => Space.Parameters.SharedBytesPerS >= Space.Parameters.RebuildRateBytesPerS;
+
     /// <summary>The same flaw on the same cluster, with fewer steps and rounder times.</summary>
     public Counterexample Shrunk()
     {
@@ -153,6 +155,9 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         {
             { State: ReplicaState.Failed } => $"Node {node} is given up after its last rebuild.",
             { State: ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild } => $"The replay to node {node} never catches up.",
+            { State: ReplicaState.Rebuilding } when WritesTakeWholeLink =>
+                $"Node {node} can never be rebuilt, because the writes take all of rebuild_rate.",
+            { State: ReplicaState.Rebuilding } => $"The copy to node {node} takes over ten years.",
             { RefusedAtS: >= 0 } => $"Node {node} needs a rebuild, which is refused.",
             _ => $"Node {node} stays out of sync.",
         };
@@ -183,6 +188,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         FaultKind.SpikeStart => $"{node} gets {NumberText.Duration(step.Value)} more latency",
         FaultKind.SlowEnd or FaultKind.SpikeEnd => $"{node} is fast again",
         FaultKind.PayloadLoss => "old payloads are lost",
+        FaultKind.BaseNewerStart => "the base for rebuilds becomes newer than it claims",
+        FaultKind.BaseNewerEnd => "the base for rebuilds is as it claims again",
         FaultKind.ControlPlaneDown => "the control plane goes down",
         _ => "the control plane comes back",
     };

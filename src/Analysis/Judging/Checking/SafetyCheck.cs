@@ -10,7 +10,7 @@ public static class SafetyCheck
     /// <param name="version">A built-in version, one of your own (<see cref="ProtocolVersion.Create"/>), or a config's variant.</param>
     /// <param name="faults">The most steps in a sequence, 1 to 12. At most one of them is a lost disk.</param>
     /// <param name="durability">The durability mode.</param>
-    /// <param name="config">The clusters keep to its values and ranges. Its weather, versions and mode are not used.</param>
+    /// <param name="config">The clusters keep to its values and ranges, and its first scenarios are tried too.</param>
     /// <param name="stop">Cancels the search.</param>
     /// <returns>One result for each <see cref="Promise"/>, in that order.</returns>
     /// <exception cref="ArgumentException">An argument is out of range, or the search would take more than a day.</exception>
@@ -28,8 +28,8 @@ public static class SafetyCheck
             throw new ArgumentOutOfRangeException(nameof(durability), durability, "no such mode");
         }
 
-        config ??= ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []);
-        var plan = CheckPlan.Of(config, [version]) with { Faults = faults, Modes = [durability] };
+        var limits = config ?? ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []);
+        var plan = CheckPlan.Of(limits, [version]) with { Faults = faults, Modes = [durability], Sweep = config };
         var found = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
         stop.ThrowIfCancellationRequested();
         return [.. Enum.GetValues<Promise>().Select(promise => new PromiseResult(found.Versions[0], promise))];

@@ -7,8 +7,8 @@ namespace WalSweep.Analysis.Checking;
 
 /// <summary>
 /// Finds out which promises versions keep. <c>check</c>, <c>rules</c> and the report all ask it, each with its own budget. It tries one
-/// length after the other, so the first sequence to break a promise is a shortest one. Random sequences follow. Pieces are added up in a
-/// fixed order, so the answer does not depend on the threads.
+/// length after the other, so the first sequence to break a promise is a shortest one. Random sequences and the config's own
+/// scenarios follow. Pieces are added up in a fixed order, so the answer does not depend on the threads.
 /// </summary>
 internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
 {
@@ -63,6 +63,11 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
             {
                 new RandomSearch(setbacks, options, progress: null).Run(subjects);
                 ShareExamples([.. subjects], subjects);
+            }
+
+            if (plan.Sweep is { } sweep)
+            {
+                new SweepSearch(plan, sweep, options).Run(subjects);
             }
         }
         catch (OperationCanceledException) when (length > 1)

@@ -18,7 +18,13 @@ internal sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Dur
         ShortestWithoutLostDisk = _examples[Promises.Count..],
         Undecided = _undecided,
         RandomCounts = _randomCounts,
+        SweepCounts = SweepCounts,
+        SweepKinds = SweepKinds,
     };
+
+    public SequenceCounts SweepCounts { get; set; }
+
+    public StepKinds SweepKinds { get; set; }
 
     public IEnumerable<SequenceSpace> SpacesOf(int length) => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster, length));
 

@@ -1,0 +1,109 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Checking;
+
+/// <summary>
+/// Tries the first scenarios of a config's sweep, with its own weather. The other searches try far fewer clusters, so they can miss a
+/// flaw that needs a rare one.
+/// </summary>
+internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOptions options)
+{
+    /// <summary>For each version and mode: about a second of CPU time.</summary>
+    private const long _mostEvents = WorkBudget.Events / 5;
+
+    /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
+    public void Run(IReadOnlyList<VersionSearch> subjects) => InParallel.For(subjects.Count, options, index => Search(subjects[index]));
+
+    private static StepKinds KindsIn(ReadOnlySpan<Fault> faults)
+    {
+        StepKinds kinds = 0;
+        foreach (var fault in faults)
+        {
+            kinds |= KindOf(fault.Kind);
+        }
+
+        return kinds;
+    }
+
+    /// <summary>The end of a fault has no kind. Nor has a base that is newer than it claims, so --kinds cannot leave that out.</summary>
+    private static StepKinds KindOf(FaultKind fault) => fault switch
+    {
+        FaultKind.LinkDown => StepKinds.Link,
+        FaultKind.Crash => StepKinds.Crash,
+        FaultKind.IsolationStart => StepKinds.Isolation,
+        FaultKind.ControlPlaneDown => StepKinds.Control,
+        FaultKind.DiskLoss => StepKinds.Disk,
+        FaultKind.WriteRate => StepKinds.Burst,
+        FaultKind.SpikeStart => StepKinds.Slow,
+        FaultKind.PayloadLoss => StepKinds.Payload,
+        _ => 0,
+    };
+
+    private void Search(VersionSearch subject)
+    {
+        var (version, mode) = (subject.Result.Version, subject.Result.Mode);
+        var trials = new VersionTrials(sweep, version, options.CancellationToken);
+        var mayLiftHorizon = sweep.Specs.For(version)[RecoveryParameters.Horizon] is AutoSpec;
+        var (counts, wanted, events) = (default(SequenceCounts), subject.Wanted & Promises.All, 0L);
+        int Judge()
+        {
+            ref readonly var trial = ref trials.RunDrawn();
+            events += trial.Result.Events;
+            return Promises.BrokenIn(in trial);
+        }
+
+        for (var scenario = 0; scenario < WorkBudget.Scenarios && events < _mostEvents && wanted != 0; scenario++)
+        {
+            var drawn = trials.Drawn.Draw(scenario);
+            if (!Allows(drawn.Faults))
+            {
+                continue;
+            }
+
+            subject.SweepKinds |= KindsIn(drawn.Faults);
+            drawn.Parameters.Durability = mode;
+            var judged = Judge();
+            var needsMoreTime = (judged & Promises.OutOfTime) != 0 && Promises.Has(wanted, Promise.NotRecovered);
+            if (needsMoreTime && mayLiftHorizon)
+            {
+                drawn.Parameters.HorizonS = RecoveryParameters.Horizon.Max;
+                judged = Judge();
+            }
+
+            counts.Add(judged);
+            foreach (var promise in (judged & wanted) == 0 ? [] : Promises.In(judged & wanted))
+            {
+                var space = new SequenceSpace(version.Base, in drawn.Parameters, plan.Kinds, plan.LostDisks);
+                var cluster = ClusterOf(scenario, version, in drawn.Parameters);
+                var example = new Counterexample(version, promise, cluster, space, [.. drawn.Faults]);
+                subject.Add((int)promise, example.Shrunk());
+            }
+
+            wanted &= ~judged;
+        }
+
+        subject.SweepCounts = counts;
+    }
+
+    /// <summary>Whether a scenario has faults, and only those that the plan asks for.</summary>
+    private bool Allows(ReadOnlySpan<Fault> faults) =>
+        faults.Length > 0 && plan.Kinds.HasFlag(KindsIn(faults)) && OpenFaults.After(faults).LostDisks <= plan.LostDisks;
+
+    /// <summary>A scenario's cluster. What "auto" derives from its faults is fixed, because an example has fewer of them.</summary>
+    private CheckCluster ClusterOf(long scenario, ProtocolVersion version, in ScenarioParameters simulated)
+    {
+        var drawn = new ScenarioBuffer(sweep.CreateSource()).Draw(scenario);
+        var cluster = Example.Of(new Scenario(in drawn.Parameters, []), sweep.Specs)
+            .With(VolumeParameters.InflightEntries, simulated.InflightEntries)
+            .With(RecoveryParameters.Horizon, Math.Min(simulated.HorizonS, RecoveryParameters.Horizon.Max));
+        if (version is Variant variant)
+        {
+            cluster = cluster with { Variants = [Example.Fixed(variant, simulated, sweep.Specs)] };
+        }
+
+        return new(0, cluster) { Draw = CheckCluster.FirstDrawOfSweep + scenario };
+    }
+}
