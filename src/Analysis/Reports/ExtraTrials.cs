@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -22,6 +23,8 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal Lazy<SafetyTest?> SafetyTest { get; } =
         new(() => Counting.SafetyTest.Of(config, stop, start.Saved, swept: counts.TotalsOf(0).TrialCount));
+
+    internal Lazy<WriteStops?> WriteStops { get; } = new(() => Settings.WriteStops.Find(config, stop));
 
     internal Lazy<ClusterSection> ClusterMaps { get; } = new(() => new(config, stop, start.Saved));
 

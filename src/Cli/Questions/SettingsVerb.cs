@@ -52,6 +52,11 @@ internal sealed class SettingsVerb : Verb
     {
         var all = Interruption.Run(stop => SettingStudy.Run(config, path, threads, stop));
         var study = all.WithoutHidden();
+        if (Interruption.Run(stop => WriteStops.Find(config, stop)) is { } stops)
+        {
+            streams.Give(stops.Text);
+        }
+
         streams.Give([.. SettingAdvice.Of(study), ""]);
         streams.Give(streams.Fit(SettingStudyTable.Short(study)));
 

@@ -23,6 +23,7 @@ internal static class AnswerWarnings
         var study = findings.Scenarios < Sample.Least ? null : findings.Limits;
         string?[] warnings =
         [
+            findings.Extra.WriteStops.Value?.Text,
             claim.Rest,
             VersionMeasure.LeavesOutBestEffort(findings)
                 ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."

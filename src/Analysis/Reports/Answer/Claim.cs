@@ -79,9 +79,15 @@ internal sealed record Claim(string Headline)
         return InWords(findings, found) with { SurvivesCutOff = true, IsDecision = found.Stance == Stance.Build, Named = [.. named] };
     }
 
-    /// <summary>For a sweep of one version. Lost writes come before the <paramref name="advice"/> on its settings.</summary>
+    /// <summary>For a sweep of one version. Lost or stopped writes come before the <paramref name="advice"/> on settings.</summary>
     internal static Claim OfOne(SweepFindings findings, ProtocolVersion version, string? advice)
     {
+        if (advice is not null && findings.Extra.WriteStops.Value is not null)
+        {
+            var withoutAdvice = OfOne(findings, version, advice: null);
+            return withoutAdvice with { OtherFlaws = [$"{advice}.", .. withoutAdvice.OtherFlaws] };
+        }
+
         var flaws = FlawsOf(findings, version);
         if (findings.Keeps(version, Promise.Lost) == Kept.No)
         {
