@@ -52,6 +52,13 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     /// <summary>Rates are shown in bytes, because entry sizes vary.</summary>
     public static string Rate(double bytesPerS) => SizeText.RoundedUp(bytesPerS, isDecimal: true) + "/s";
 
+    /// <summary>A rate of writes or of replay, in the unit that the user typed.</summary>
+    public string LogRate(double bytesPerS) => trials.Cluster.TypedLogRate?.Text(bytesPerS) ?? Rate(bytesPerS);
+
+    /// <summary>The rate that <see cref="LogRate"/> stands for.</summary>
+    public double RoundRateUp(double bytesPerS) =>
+        trials.Cluster.TypedLogRate?.RoundUp(bytesPerS) ?? SizeText.RoundedUpBytes(bytesPerS, isDecimal: true);
+
     /// <summary>The largest number in a range for which a monotonic condition is true; the first if it never is.</summary>
     public static double Bisect(double first, double last, Predicate<double> isTrue)
     {
@@ -115,8 +122,8 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
     public List<NeededSetting> SettingsFor(SizedOutage outage) =>
         OtherLimits.Of(trials, outage, unit.RoundUp(outage.Bytes), Copy, isDecimal, keptToday);
 
-    /// <summary>The log written during a copy, in entries if the log is counted so, or else in the volume's kind of unit.</summary>
-    public string CopySize(double bytes) => unit.CountsEntries
+    /// <summary>The log written during a copy. No server's setting holds it, so there it has the volume's kind of unit.</summary>
+    public string CopySize(double bytes) => System is null
         ? unit.Text(bytes)
         : SizeText.RoundedUp(bytes, isDecimal || (trials.Cluster.VolumeSize is { } volume && SizeText.IsDecimal(volume)));
 
@@ -147,11 +154,6 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
             : $"{Subject(today)} lasts {time}: a longer outage may need a full copy.{window}";
     }
 
-    /// <summary>How much WAL a copy needs, if the user asked.</summary>
-    public IEnumerable<string> CopyLines(SizeDecision? decision) => Copy is { } copy
-        ? [$"A copy of the volume takes {SizeText.Duration(copy.TimeS)} and needs {CopySize(copy.Bytes)} of WAL. {ForCopy(copy, decision)}"]
-        : [];
-
     /// <summary>The assumptions about writes, and which system the answer applies to.</summary>
     public IEnumerable<string> Assumptions()
     {
@@ -161,19 +163,20 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         var writes = trials.Cluster.History is { } history
             ? $"Read {history.Reading}: {SizeText.Duration(history.SpanS)} from {history.TimeAt(0)}, "
                 + $"with its peak for {SizeText.Duration(history.Peak.LengthS)} from {history.TimeAt(history.Peak.StartS)}. "
-                + $"Replay at {Rate(trials.ReplayBytesPerS)}{guess}."
-            : $"Assumed: {Rate(trials.WriteBytesPerS)} written{(System is null ? $" ({entries})" : "")}, steadily; "
+                + $"Replay at {LogRate(trials.ReplayBytesPerS)}{guess}."
+            : $"Assumed: {LogRate(trials.WriteBytesPerS)} written{(System is null ? $" ({entries})" : "")}, steadily; "
                 + $"replay {NumberText.Plain(trials.ReplayBytesPerS / trials.WriteBytesPerS)} × as fast{guess}.";
-        var (volume, copyRate) = (SizeText.Exact(trials.Parameters.VolumeBytes), SizeText.Exact(trials.Parameters.RebuildRateBytesPerS));
+        var (volume, copyBytesPerS) = (SizeText.Exact(trials.Parameters.VolumeBytes), trials.Parameters.RebuildRateBytesPerS);
+        var copyRate = trials.Cluster.TypedRebuildRate?.Text(copyBytesPerS) ?? $"{SizeText.Exact(copyBytesPerS)}/s";
         if (Copy is not null && !trials.SizesDevice)
         {
             var (volumeGuess, rateGuess) = (trials.Cluster.VolumeSize is null ? " (a guess: --volume)" : "",
                 trials.Cluster.RebuildRate is null ? " (a guess: --rebuild-rate)" : "");
-            writes += $" A copy moves {volume}{volumeGuess} at {copyRate}/s{rateGuess}.";
+            writes += $" A copy moves {volume}{volumeGuess} at {copyRate}{rateGuess}.";
         }
 
         string[] reserves = trials.SizesDevice
-            ? [$"{Name} reserves WAL by itself, beyond its retention. A copy moves {volume} (--volume) at {copyRate}/s (--rebuild-rate)."]
+            ? [$"{Name} reserves WAL by itself, beyond its retention. A copy moves {volume} (--volume) at {copyRate} (--rebuild-rate)."]
             : [];
         return System is not { } system
             ? [writes, .. reserves, $"This is for WalSweep's {Version.Label}. For a real server, add --system {SystemProfiles.Names}."]
@@ -191,37 +194,5 @@ internal sealed class ClusterAdvice(OutageTrials trials, RetentionUnit unit, boo
         return trials.SizesDevice && outage.HeldBackS > 0
             ? $"{time} Meanwhile writes are slowed, as much as by a full stop of {SizeText.Duration(outage.HeldBackS)}."
             : time;
-    }
-
-    /// <summary>What a copy needs in order to succeed.</summary>
-    private string ForCopy((double Bytes, double TimeS) copy, SizeDecision? decision)
-    {
-        if (!trials.CopySucceeds(copy))
-        {
-            return RoundsForCopy is { } rounds
-                ? FormattableString.Invariant($"The replay after it needs a max_rounds of {rounds}.")
-                : "Even with that much WAL, the replica cannot catch up after the copy.";
-        }
-
-        if (trials.SizesDevice)
-        {
-            return $"With less room, {Name} slows writes during the copy, or refuses it.";
-        }
-
-        if (trials.WriteBytesPerS >= trials.ReplayBytesPerS)
-        {
-            return "The replay after it cannot keep up with the writes.";
-        }
-
-        var (kept, name) = decision is { SetsSize: true } ? (decision.Bytes, "the advised size")
-            : keptToday is not null ? (Kept(keptToday), $"the {keptToday.Text} you keep")
-            : (0, null);
-        var more = name is not null && kept < copy.Bytes ? $"That is more than {name}. " : "";
-        var rolling = trials.With(parameters => parameters with { RebuildTail = RebuildTail.Rolling });
-        bool IsEnough(double bytes) => rolling.CopySucceeds(copy, Math.Max(bytes, trials.Parameters.CheckpointWindowBytes));
-        return IsEnough(kept) || !IsEnough(LeastRetention.MostBytes)
-            ? $"{more}It must be kept until the copy ends."
-            : $"{more}If your system trims its log during a copy, copies repeat unless you keep "
-                + $"{unit.Text(Least(kept, LeastRetention.MostBytes, IsEnough))}.";
     }
 }

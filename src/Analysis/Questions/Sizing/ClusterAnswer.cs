@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>Puts an answer about a cluster together: the action and its reason, the lines to paste, details, and assumptions.</summary>
+/// <summary>Puts an answer about a cluster together: the finding and the action, the lines to paste, details, and assumptions.</summary>
 internal sealed class ClusterAnswer
 {
     private const int _shortLines = 8;
@@ -44,6 +44,9 @@ internal sealed class ClusterAnswer
             ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes, Slots = Slots }
             : null;
 
+        Copy = CopyAdvice.For(advice, Decision, outages?.Deciding, today);
+        Finding = Enum.GetValues<SizeFinding>().Where(Applies).Cast<SizeFinding?>().FirstOrDefault();
+
         // A size that fills the disk covers nothing.
         var fillsDisk = Disk?.IsFilledToday == true || (Slots?.FillsDisk == true && (settings.ReliesOnSlots || settings.IsAmbiguous));
         _sentences = outages?.Today is { } covered && !fillsDisk ? [.. sentences, covered] : sentences;
@@ -53,6 +56,11 @@ internal sealed class ClusterAnswer
 
     /// <summary>Null if the question needs no size.</summary>
     public SizeDecision? Decision { get; }
+
+    /// <summary>What the answer opens with. Null if it only says how long a size lasts, or what a copy needs.</summary>
+    public SizeFinding? Finding { get; }
+
+    public CopyAdvice? Copy { get; }
 
     public SystemAdvice? ForSystem { get; }
 
@@ -68,6 +76,12 @@ internal sealed class ClusterAnswer
 
     private string Setting => Advice.System?.Setting ?? (Advice.Trials.SizesDevice ? "the size of the WAL device" : "the retention");
 
+    private string Today => ForSystem?.Today ?? $"today's {_today?.Text}";
+
+    /// <summary>Where a server's size is raised, the line to paste must stay second, and a later line covers a new standby.</summary>
+    private bool KeepsTooLittleForStandby =>
+        Decision?.Action == SizeAction.Keep && ForSystem?.LargerStandbyBytes is not null && Slots is null;
+
     public IReadOnlyList<string> Lines()
     {
         List<string> actions =
@@ -77,7 +91,8 @@ internal sealed class ClusterAnswer
         ];
         List<string> prose =
         [
-            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? Advice.CopyLines(Decision),
+            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? [],
+            .. Copy is null ? [] : new[] { Copy.Line(Finding) },
             .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes) },
         ];
         if (actions.Count == 0)
@@ -107,32 +122,70 @@ internal sealed class ClusterAnswer
         return [.. actions, .. prose, .. gap, .. assumed];
     }
 
-    /// <summary>The action and its reason. Where more log does not help, the sentences about the outages say so.</summary>
+    private bool Applies(SizeFinding finding) => finding switch
+    {
+        SizeFinding.NoSizeHelps => Decision is { NeededBytes: double.PositiveInfinity },
+        SizeFinding.DoesNotFit => Decision?.Action == SizeAction.NoSize,
+        SizeFinding.FillsDisk => Decision?.Action == SizeAction.Lower,
+        SizeFinding.CopyIsFaster => Copy?.Faster is not null,
+        SizeFinding.CopyNeedsMore => Copy?.MissingRetentionBytes is not null || KeepsTooLittleForStandby,
+        SizeFinding.OutageNeedsMore => Decision?.Action == SizeAction.Raise,
+        SizeFinding.Enough => Decision?.Action == SizeAction.Keep,
+
+        // A cluster that options describe has best_effort.
+        _ => false,
+    };
+
+    /// <summary>The finding, and then the action with its reason.</summary>
     private string[] Opening()
     {
-        if (Decision is not { NeededBytes: < double.PositiveInfinity } decision || Advice.Trials.Cluster.Settings.ReliesOnSlots)
+        // The sentences about the outages say why no size helps, and those about the slots what to do with their limit.
+        if (Finding is null or SizeFinding.NoSizeHelps || Advice.Trials.Cluster.Settings.ReliesOnSlots)
         {
             return [];
         }
 
+        if (Finding == SizeFinding.CopyIsFaster)
+        {
+            return Copy!.IsFaster();
+        }
+
+        if (Finding != SizeFinding.CopyNeedsMore)
+        {
+            return [Action(Decision!)];
+        }
+
+        var roomBytes = Disk?.RoomBytes ?? double.PositiveInfinity;
+        var forCopy = Copy?.NeedsMore(roomBytes) ?? ForSystem!.StandbyNeedsMore();
+        return Decision is null ? [forCopy] : [forCopy, ActionForOutageAlone(Decision)];
+    }
+
+    private string ActionForOutageAlone(SizeDecision decision)
+    {
+        var needed = Advice.Unit.Text(decision.NeededBytes);
+        return decision.Action == SizeAction.Keep
+            ? $"For the outage alone, {Today} is enough. Only {needed} is needed{_purpose}"
+            : $"For the outage alone, keep {needed} of WAL{_purpose}";
+    }
+
+    private string Action(SizeDecision decision)
+    {
         var (size, needed) = (Advice.Unit.Text(decision.Bytes), Advice.Unit.Text(decision.NeededBytes));
         var subject = new SettingSubject(Setting, HasTwoCases ? _today!.Text : null);
-        var today = ForSystem?.Today ?? $"today's {_today?.Text}";
         var floor = decision.Bytes > decision.NeededBytes && Advice.System is { } system
             ? $" Only {needed} is needed, but less than {system.HighestDefault.Name} is not advised."
             : "";
-        var opening = decision.Action switch
+        return decision.Action switch
         {
             SizeAction.NoSize => subject.Say($"no size will do: {Disk!.TooLittleFor(decision.Bytes)} It takes {size}{_purpose}{floor}"),
-            SizeAction.Lower => $"Lower {Setting} to {size}: {today} can fill {Disk!.Space}. At least {needed} is needed{_purpose}",
+            SizeAction.Lower => $"Lower {Setting} to {size}: {Today} can fill {Disk!.Space}. At least {needed} is needed{_purpose}",
             SizeAction.Keep when HasTwoCases => $"{subject.Do("keep")}. Only {needed} is needed{_purpose}",
-            SizeAction.Keep => $"Keep {Setting} as it is: {today} is enough. Only {needed} is needed{_purpose}",
+            SizeAction.Keep => $"Keep {Setting} as it is: {Today} is enough. Only {needed} is needed{_purpose}",
             _ when HasTwoCases => $"{subject.Do("raise")} to {size}{_purpose}",
             _ when _today is not null => $"Raise {Setting} from {_today.Text} to {size}{_purpose}{floor}",
             _ when Advice.System is not null => $"Raise {Setting} to {size}{_purpose}{floor} If yours is higher already, leave it.",
             _ when Advice.Trials.SizesDevice => $"The WAL device must hold {size}{_purpose}",
             _ => $"Keep {size} of WAL{_purpose}",
         };
-        return [opening];
     }
 }

@@ -41,6 +41,11 @@ internal sealed record ClusterNumbers
 
     public string? RebuildRate { get; init; }
 
+    /// <summary>The write rate as typed, or else the catch-up rate. An answer gives both in its unit.</summary>
+    public TypedRate? TypedLogRate { get; init; }
+
+    public TypedRate? TypedRebuildRate { get; init; }
+
     /// <summary>The free space for the log.</summary>
     public double? DiskBytes { get; init; }
 

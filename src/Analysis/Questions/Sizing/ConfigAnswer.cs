@@ -19,12 +19,25 @@ internal sealed class ConfigAnswer(SweepConfig config, RetentionCurve curve, dou
 
     public static IReadOnlyList<double> SharesWith(double target) => [.. _shares.Append(target).Distinct().Order()];
 
+    /// <summary>For <see cref="SizeFinding.WritesStop"/>, where this answer's config is the user's with best_effort.</summary>
+    public string WithBestEffort()
+    {
+        var (bytes, outages) = (curve.SizeFor(target), $"{NumberText.ExactPercent(target)} of the outages");
+        if (double.IsPositiveInfinity(bytes))
+        {
+            return $"With best_effort, no size covers {outages}. {Limit()}";
+        }
+
+        var size = curve.SizesDevice ? $"a WAL device of {Size(bytes)}" : $"{Size(bytes)} of WAL";
+        return $"With best_effort, {curve.Version.Label} needs {size} for {outages}. Change the config and ask again.";
+    }
+
     public IEnumerable<string> Lines(double? perMonth, int width = int.MaxValue)
     {
         if (curve.Sizes[0] == curve.Sizes[^1] && Shares.Count > 0)
         {
             var advice = curve.SizesDevice ? $"the WAL device must hold {Size(curve.Sizes[0])}" : $"keep {Size(curve.Sizes[0])} of WAL";
-            yield return $"{curve.Version.Label}: {advice}. All outages are alike in this config.";
+            yield return $"{curve.Version.Label}: {advice}. No outage in this config needs more.";
         }
         else if (Shares.Count > 0)
         {

@@ -9,6 +9,15 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     /// <summary>Catch-up rates are tried up to this multiple of the write rate.</summary>
     private const double _maxReplayFactor = 1000;
 
+    /// <summary>A replay barely faster than the writes takes impractically long: more than this multiple of the outage.</summary>
+    private const double _longestCatchUp = 100;
+
+    /// <summary>The multiple of the write rate that is tried with more rounds. A catch-up then takes ten times the outage.</summary>
+    private const double _modestReplayFactor = 1.1;
+
+    /// <summary>More rounds are worth a line if replay then needs at most this part of the rate.</summary>
+    private const double _clearlySlower = 0.9;
+
     private readonly OutageTrials _trials = advice.Trials;
 
     /// <summary>The outage after which a version that reserves WAL by itself prefers a copy; null if there is none.</summary>
@@ -16,6 +25,10 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         PrefersCopyAfterS() is { } aloneS ? (aloneS, false)
         : WithSecondReplica.PrefersCopyAfterS() is { } withSecondS ? (withSecondS, true)
         : null;
+
+    private double BusiestBytesPerS => _trials.Cluster.History?.Peak.BytesPerS ?? _trials.WriteBytesPerS;
+
+    private string Replay => _trials.Cluster.History is null ? "Replay" : "To outrun the busiest period, replay";
 
     private ObstacleAdvice WithSecondReplica => advice.For(_trials.With(parameters => parameters with { Replicas = 2 })).Obstacles;
 
@@ -47,7 +60,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
             yield break;
         }
 
-        var rounds = _trials.LeastRounds(changed => double.IsFinite(Worst(changed, outage).Bytes) && HasRoundsToSpare(changed, outage));
+        var rounds = LeastRounds(_trials, outage);
         if (rounds is not null)
         {
             var count = Math.Max(rounds.Value, advice.RoundsForCopy ?? 0);
@@ -55,14 +68,19 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
                 + SizeAfter(_trials.With(parameters => parameters with { MaxRounds = count }), outage);
         }
 
-        if (LeastReplayRate(outage) is { } needed)
+        if (LeastReplayRate(outage) is not { } needed)
         {
-            var rounded = SizeText.RoundedUpBytes(needed, isDecimal: true);
-            var start = rounds is not null ? "With today's rounds, replay"
-                : _trials.Cluster.History is null ? "Replay"
-                : "To outrun the busiest period, replay";
-            yield return $"{start} has to reach {ClusterAdvice.Rate(rounded)}. {SizeAfter(ReplayingAt(rounded), outage)}";
+            yield break;
         }
+
+        var withMoreRounds = rounds is null ? SlowerWithMoreRounds(outage, needed) : null;
+        if (withMoreRounds is not null)
+        {
+            yield return withMoreRounds;
+        }
+
+        var start = rounds is null && withMoreRounds is null ? Replay : "With today's rounds, replay";
+        yield return $"{start} has to reach {advice.LogRate(needed)}. {SizeAfter(ReplayingAt(needed), outage)}";
     }
 
     private static string Reason(Cause obstacle) => obstacle switch
@@ -95,9 +113,27 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
             : _trials.SizesDevice ? "Slowing writes to min_write_share is not enough to catch up."
             : recovers ? "It gives up and copies the volume."
             : failure;
-        var (replayed, written) = (ClusterAdvice.Rate(_trials.ReplayBytesPerS), ClusterAdvice.Rate(_trials.WriteBytesPerS));
+        var (replayed, written) = (advice.LogRate(_trials.ReplayBytesPerS), advice.LogRate(_trials.WriteBytesPerS));
         return $"the replica replays {replayed} while {written} is written. {ending}";
     }
+
+    /// <summary>Today's rounds can be all that asks for a high rate. Null if more of them hardly lower it.</summary>
+    private string? SlowerWithMoreRounds(SizedOutage outage, double withTodaysRounds)
+    {
+        var bytesPerS = advice.RoundRateUp(_modestReplayFactor * BusiestBytesPerS);
+        var faster = ReplayingAt(bytesPerS);
+        if (bytesPerS > _clearlySlower * withTodaysRounds || LeastRounds(faster, outage) is not { } rounds)
+        {
+            return null;
+        }
+
+        var raise = FormattableString.Invariant($"raise max_rounds from {_trials.Parameters.MaxRounds} to {rounds}");
+        return $"{Replay} has to reach {advice.LogRate(bytesPerS)}, if you also {raise}. "
+            + SizeAfter(faster.With(parameters => parameters with { MaxRounds = rounds }), outage);
+    }
+
+    private double? LeastRounds(OutageTrials trials, SizedOutage outage) =>
+        trials.LeastRounds(changed => double.IsFinite(Worst(changed, outage).Bytes) && HasRoundsToSpare(changed, outage));
 
     private string SizeAfter(OutageTrials changed, SizedOutage outage)
     {
@@ -132,12 +168,16 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
     /// <summary>The least catch-up rate with which some size helps; null if none does. Only pacing allows one below the writes.</summary>
     private double? LeastReplayRate(SizedOutage outage)
     {
-        var written = _trials.Cluster.History?.Peak.BytesPerS ?? _trials.WriteBytesPerS;
+        var written = BusiestBytesPerS;
+        var longestS = _longestCatchUp * (outage.LengthS + _trials.ReconnectS);
+        bool Helps(double times)
+        {
+            var faster = ReplayingAt(times * written);
+            var worst = Worst(faster, outage);
+            return double.IsFinite(worst.Bytes) && worst.CatchUpS < longestS && HasRoundsToSpare(faster, outage);
+        }
 
-        // A replay barely faster than the writes would take impractically long.
-        bool Helps(double times) => Worst(ReplayingAt(times * written), outage) is { Bytes: < double.PositiveInfinity } worst
-            && worst.CatchUpS < 100 * (outage.LengthS + _trials.ReconnectS) && HasRoundsToSpare(ReplayingAt(times * written), outage);
         var leastFactor = _trials.SizesDevice ? _trials.Parameters.MinWriteShare : 1;
-        return Helps(_maxReplayFactor) ? written * ClusterAdvice.Least(leastFactor, _maxReplayFactor, Helps) : null;
+        return Helps(_maxReplayFactor) ? advice.RoundRateUp(written * ClusterAdvice.Least(leastFactor, _maxReplayFactor, Helps)) : null;
     }
 }

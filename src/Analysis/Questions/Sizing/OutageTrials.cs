@@ -69,8 +69,8 @@ internal sealed class OutageTrials
     /// <summary>The same cluster with changed parameters.</summary>
     public OutageTrials With(Func<ScenarioParameters, ScenarioParameters> change) => new(this, change(_parameters));
 
-    /// <summary>How an outage ends with the largest size.</summary>
-    public Outcome Run(SizedOutage outage)
+    /// <summary>How an outage ends with a size, by default the largest.</summary>
+    public Outcome Run(SizedOutage outage, double sizeBytes = LeastRetention.MostBytes)
     {
         var timeline = TimelineOf(outage, ReplayBytesPerS);
         if (Cluster.History is not null)
@@ -79,7 +79,7 @@ internal sealed class OutageTrials
             timeline[^1] = Rate(timeline[^1].TimeS, WriteBytesPerS);
         }
 
-        return Run(timeline, LeastRetention.MostBytes);
+        return Run(timeline, sizeBytes);
     }
 
     /// <summary>Whether one copy brings a replica in sync. <paramref name="copy"/> is what is written during it.</summary>

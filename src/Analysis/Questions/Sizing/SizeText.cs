@@ -22,13 +22,16 @@ internal static class SizeText
     public static string RoundedUp(double bytes, bool isDecimal) =>
         !double.IsPositiveInfinity(bytes) && Round(bytes, isDecimal) is var (number, unit) ? Spaced(number + unit) : NoSize;
 
-    /// <summary>A time in config syntax, rounded up to three digits in its largest unit: 12.2h.</summary>
+    /// <summary>A time in config syntax, rounded up to three digits in the unit of <see cref="Duration"/>: 12.2h.</summary>
     public static (string Text, double Seconds) TimeInConfig(double seconds)
     {
-        var (unit, size) = seconds >= 2 * Units.Day ? ("d", Units.Day)
-            : seconds >= 2 * Units.Hour ? ("h", Units.Hour)
-            : seconds >= 120 ? ("min", 60)
-            : ("s", 1);
+        var (unit, size) = seconds switch
+        {
+            >= Units.Day => ("d", Units.Day),
+            >= Units.Hour => ("h", Units.Hour),
+            >= 60 => ("min", 60),
+            _ => ("s", 1),
+        };
         var number = ThreeDigitsUp(seconds / size);
         return (number.ToString("0.##", CultureInfo.InvariantCulture) + unit, number * size);
     }
@@ -81,7 +84,8 @@ internal static class SizeText
         return (ThreeDigitsUp(value).ToString("0.##", CultureInfo.InvariantCulture), units[index]);
     }
 
-    private static double ThreeDigitsUp(double value)
+    /// <summary>For a number of at least 1.</summary>
+    public static double ThreeDigitsUp(double value)
     {
         var scale = 100.0;
         for (var rest = value; rest >= 10; rest /= 10)

@@ -67,13 +67,14 @@ internal static class SizingJson
             json["copies_only_with_replica_in_sync"] = copiesAfter?.NeedsReplicaInSync;
         }
 
-        if (advice.Copy is var (bytes, timeS))
+        if (advice.Copy is { } copy)
         {
-            json["copy"] = new JsonObject { ["wal_bytes"] = Bytes(bytes), ["time_s"] = timeS };
-            if (advice.Unit.CountsEntries)
-            {
-                json["copy"]!["wal_entries"] = Math.Ceiling(bytes / advice.Trials.Parameters.EntryBytes);
-            }
+            json["copy"] = Copy(answer, copy.Bytes, copy.TimeS);
+        }
+
+        if (answer.Finding is { } finding)
+        {
+            json["finding"] = Spelling.Of(finding);
         }
 
         if ((answer.ForSystem?.SafeAction ?? answer.Decision?.Action) is { } action)
@@ -114,6 +115,27 @@ internal static class SizingJson
                 ["peak_bytes_per_s"] = history.Peak.BytesPerS,
             };
         }
+    }
+
+    private static JsonObject Copy(ClusterAnswer answer, double bytes, double timeS)
+    {
+        var json = new JsonObject { ["wal_bytes"] = Bytes(bytes), ["time_s"] = timeS };
+        if (answer.Advice.Unit.CountsEntries)
+        {
+            json["wal_entries"] = Math.Ceiling(bytes / answer.Advice.Trials.Parameters.EntryBytes);
+        }
+
+        if (answer.Copy?.MissingRetentionBytes is { } needed)
+        {
+            json["retention_bytes"] = Bytes(needed);
+        }
+
+        if (answer.Copy?.Faster is { } faster)
+        {
+            json["recovery_s"] = faster.RecoveryS;
+        }
+
+        return json;
     }
 
     private static void AddSystem(JsonObject json, SystemAdvice advice, double? newStandbyBytes)

@@ -147,6 +147,14 @@ internal sealed class SystemAdvice(
         }
     }
 
+    /// <summary>The opening for <see cref="SizeFinding.CopyNeedsMore"/>.</summary>
+    public string StandbyNeedsMore()
+    {
+        var neededBytes = LargerStandbyBytes!.Value;
+        var disk = neededBytes > RoomBytes ? " That much does not fit on the disk." : "";
+        return $"A new standby needs a {system.Setting} of {system.TextFor(neededBytes)}, which is more than {Today}.{disk}";
+    }
+
     private string NewStandby(double replayS)
     {
         var needed = advice.NewStandbyBytes!.Value;

@@ -85,7 +85,11 @@ internal sealed partial class ClusterOptions
             throw new UsageException($"{system.Label} counts its log in bytes, so give rates such as 20MB/s. {system.HowToMeasure()}");
         }
 
-        return cluster;
+        return cluster with
+        {
+            TypedLogRate = AsTyped(result, WriteRate, cluster.WriteRate) ?? AsTyped(result, _catchupRate, cluster.CatchupRate),
+            TypedRebuildRate = AsTyped(result, _rebuildRate, cluster.RebuildRate),
+        };
     }
 
     /// <summary>Parses <c>--retention</c> into the current retention and the unit to answer in.</summary>
@@ -127,6 +131,14 @@ internal sealed partial class ClusterOptions
             ? (today, RetentionUnit.OfTime(trials.WriteBytesPerS), false)
             : throw new UsageException(
                 "--retention: a time does not depend on the writes. Give a size, or --write-rate in place of --writes.");
+    }
+
+    /// <summary>A unit that had to be corrected, such as 20mb, is repeated as it was read. So is Mb/s, which is read as bytes.</summary>
+    private static TypedRate? AsTyped(ParseResult result, Option<string?> option, string? asRead)
+    {
+        var typed = TypedRate.Parse(result.GetValue(option)?.Trim());
+        var looksLikeBits = typed?.Unit.Contains("b/", StringComparison.Ordinal) == true;
+        return typed is null || looksLikeBits ? TypedRate.Parse(asRead) : typed;
     }
 
     private static bool IsInEntries(string? rate) => rate is not null && Units.TryParse(rate, UnitKind.EntryRate, out _);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Sizing;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
@@ -54,17 +55,25 @@ internal sealed class SizeVerb : Verb
         var today = request.Retention is not { } typed ? default((string Text, double Value)?) : SizeValues.Parse(typed, UnitKind.Size)
             ?? throw new UsageException($"--retention: expected {Units.Describe(UnitKind.Size)}, found {QuotedText.Of(typed)}");
         var isDecimal = today is not null && SizeText.IsDecimal(today.Value.Text);
-        var config = ConfigReader.LoadChanged(
-            path, today is null ? [] : [new("--retention", VolumeParameters.RetentionBytes.Path, today.Value.Text)]);
+        ConfigChange[] changes = today is null ? [] : [new("--retention", VolumeParameters.RetentionBytes.Path, today.Value.Text)];
+        var config = ConfigReader.LoadChanged(path, changes);
         streams.Warn(config.Warnings);
-        var curves = Interruption.Run(stop => SizingStudy.OfConfig(config, SizingStudy.Scenarios, request.Threads, stop));
+        var curves = CurvesOf(config, request);
+        var opening = WriteStopLines(path, changes, config.With([SizePicture.Asked(curves).Version]), request, isDecimal);
         if (request.AsJson)
         {
-            streams.Give(
-                SizingJson.Text(SizingJson.Of(curves, ConfigAnswer.SharesWith(request.Target), today?.Value, ShareToday, areDrawn: true)));
+            var json = SizingJson.Of(curves, ConfigAnswer.SharesWith(request.Target), today?.Value, ShareToday, areDrawn: true);
+            if (opening.Length > 0)
+            {
+                json["finding"] = Spelling.Of(SizeFinding.WritesStop);
+                streams.Say(opening);
+            }
+
+            streams.Give(SizingJson.Text(json));
         }
         else
         {
+            streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below hold only while writes stop.", ""]);
             foreach (var curve in curves)
             {
                 streams.Give([.. new ConfigAnswer(config, curve, request.Target, isDecimal).Lines(request.PerMonth, streams.Width), ""]);
@@ -80,6 +89,23 @@ internal sealed class SizeVerb : Verb
             curve => curve.SizeFor(request.Target),
             todayBytes is { } bytes ? new(bytes, SizeText.Exact(bytes)) : null,
             $"{NumberText.Count(SizingStudy.Scenarios)} scenarios of {Path.GetFileName(path)}");
+    }
+
+    private static IReadOnlyList<RetentionCurve> CurvesOf(SweepConfig config, SizeRequest request) =>
+        Interruption.Run(stop => SizingStudy.OfConfig(config, SizingStudy.Scenarios, request.Threads, stop));
+
+    /// <summary>That the durability mode stops writes, and the size without that. It is empty if writes mostly go on.</summary>
+    private static string[] WriteStopLines(string path, ConfigChange[] changes, SweepConfig asked, SizeRequest request, bool isDecimal)
+    {
+        if (Interruption.Run(stop => WriteStops.Find(asked, stop)) is not { } stops)
+        {
+            return [];
+        }
+
+        var bestEffort = new ConfigChange(path, ConfigKeys.Durability, Spelling.Of(Durability.BestEffort));
+        var writing = ConfigReader.LoadChanged(path, [.. changes, bestEffort]).With(asked.Protocols);
+        var answer = new ConfigAnswer(writing, CurvesOf(writing, request)[0], request.Target, isDecimal);
+        return [stops.Text, answer.WithBestEffort()];
     }
 
     private static void ForCluster(SizeRequest request, Streams streams)
@@ -135,7 +161,7 @@ internal sealed class SizeVerb : Verb
         else
         {
             var origin = $"{NumberText.Counted(outagesS.Count, "outage")} of {Path.GetFileName(request.Log)}, "
-                + $"{ClusterAdvice.Rate(trials.WriteBytesPerS)} written";
+                + $"{advice.LogRate(trials.WriteBytesPerS)} written";
             picture.Write([outages.Curve], _ => steadyLog.SizeFor(request.Target), today, origin);
         }
 

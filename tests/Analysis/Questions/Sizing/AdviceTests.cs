@@ -61,7 +61,7 @@ public sealed class AdviceTests
     [InlineData("--write-rate 1MB/s --retention 10GB", "The 10 GB you keep lasts 2.77 h:")]
     [InlineData("--write-rate 100GB/day --outage 6h --retention 3d", "Only 6.01 h is needed")]
     [InlineData("--write-rate 8Mbit/s --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
-    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 61.7min")]
+    [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s", "Also set reservation_ttl to 1.03h")]
     [InlineData("--write-rate 3.6GB/h --outage 98s --retention 1GB", "Only 99.1 MB is needed")]
     [InlineData("--write-rate 0.5/s --entry-size 350B --outage 3h --retention 3000", "from 3,000 entries to 5,40")]
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]

@@ -40,7 +40,7 @@ public sealed class SimulatedAdviceTests
     {
         const string Options = "--protocol v1_5 --write-rate 300/s --outage 1min --retention 5000 --volume 2GB --rebuild-rate 10MB/s";
 
-        Assert.Matches(@"needs 60,000 entries .* more than the advised size.* repeat unless you keep 60,\d{3} entries", Answer(Options));
+        Assert.Matches(@"^A copy needs 60,\d{3} entries of WAL, which is more than the outage does\.", Answer(Options));
         Assert.Equal(60_000, (double)Json(Options)["copy"]!["wal_entries"]!);
     }
 

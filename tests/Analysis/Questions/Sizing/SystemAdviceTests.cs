@@ -74,7 +74,7 @@ public sealed class SystemAdviceTests : IDisposable
     [InlineData("redis --write-rate 100B/s --outage 2h", "\nrepl-backlog-ttl 8642\n")]
     [InlineData("postgres --write-rate 20MB/s --outage 40s --retention 2GB --volume 1TB", "raise the size")]
     public void A_sufficient_size_does_not_hide_another_change(string options, string change) =>
-        Assert.All([" as it is: ", change], words => Assert.Contains(words, Answer($"--system {options}"), StringComparison.Ordinal));
+        Assert.All([" is enough. Only ", change], words => Assert.Contains(words, Answer($"--system {options}"), StringComparison.Ordinal));
 
     [Fact]
     public void The_default_does_not_count_when_less_is_kept_today()

@@ -1,0 +1,118 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using WalSweep.Tests.Cli;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+using static WalSweep.Tests.Analysis.Sizing.SizeCalls;
+
+namespace WalSweep.Tests.Analysis.Sizing;
+
+/// <summary>An answer of <c>size</c> opens with what decides it, so that someone who reads only two lines does no harm.</summary>
+public sealed class OpeningTests
+{
+    private const string _slowReplay = "--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h --volume 3GB --rebuild-rate 300MB/s";
+    private const string _longCopy = "--protocol v1_5 --write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 90GB/h";
+
+    [Theory]
+    [InlineData($"{_slowReplay} --retention 500MB", "copy_is_faster", "instead of 2 h.", "So keep the retention as it is. To avoid")]
+    [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "Today's 9 GB avoids the copy all the same.")]
+    [InlineData(_slowReplay, "copy_is_faster", "instead of 2 h.", "So keep only ")]
+    [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than the 3 h you", "today's 3 h is")]
+    [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage does.", "For the outage alone, keep 5.02 min")]
+    [InlineData($"{_longCopy} --retention 5h", "enough", "Keep the retention as it is", "The size includes")]
+    [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "The size includes")]
+    [InlineData($"{_slowReplay} --disk 1GB", "does_not_fit", "No size will do", "The size includes")]
+    [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h", "outage_needs_more", "Keep 6.71 GiB", "The size includes")]
+    [InlineData("--system postgres --write-rate 9MB/s --outage 1min --retention wal_keep_size=1GB --volume 2TB",
+        "copy_needs_more", "which is more than today's 1GB.", "For the outage alone, today's 1GB is enough.")]
+    public void The_first_finding_that_applies_opens_the_answer(string options, string finding, string first, string second)
+    {
+        var lines = Lines(options);
+
+        Assert.Contains(first, lines[0], StringComparison.Ordinal);
+        Assert.Contains(second, lines[1], StringComparison.Ordinal);
+        Assert.Equal(finding, (string?)Json(options)["finding"]);
+    }
+
+    /// <summary>A catch-up of ten times the outage needs a replay 1.1 times as fast as the writes.</summary>
+    [Fact]
+    public void A_rate_that_only_the_rounds_ask_for_comes_second() => Assert.Matches(
+        @"\nReplay has to reach 3\.3\d? MB/s, if you also raise max_rounds from 32 to \d+\. .*\nWith today's rounds, replay .* 4\.",
+        Answer("--write-rate 3MB/s --catchup-rate 2MB/s --outage 6h"));
+
+    [Theory]
+    [InlineData("--write-rate 100GB/h --catchup-rate 25MB/s --outage 2h", "replays 90 GB/h while 100 GB/h", "Assumed: 100 GB/h written")]
+    [InlineData("--write-rate 12.345MiB/s --outage 1s --rebuild-rate 100GB/h", "Assumed: 12.345 MiB/s written", "at 100 GB/h.")]
+    [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 90min", "takes 1.5 h.", "reservation_ttl to 1.52h")]
+    [InlineData("--protocol v2 --write-rate 1MB/s --retention 1h --volume 240GB --rebuild-rate 120GB/h", "needs 2 h of WAL")]
+    [InlineData("--write-rate 1MB/s --outage 1min --volume 240GB", "Keep 58.3 MiB", "needs 1.07 GiB of WAL")]
+    public void Each_quantity_has_one_unit_and_rates_are_repeated_as_typed(string options, params string[] facts) =>
+        Assert.All(facts, fact => Assert.Contains(fact, Answer(options), StringComparison.Ordinal));
+
+    /// <summary>The reader sets each value that the first two lines advise. Sweeps then compare that cluster with today's.</summary>
+    [Theory]
+    [InlineData("v2", "4MB/s", "20MB/s", "3min", "500GB", "200MB/s", "100MB")]
+    [InlineData("v2", "4MB/s", "20MB/s", "3min", "500GB", "200MB/s", "2GB")]
+    [InlineData("v2", "300kB/s", "450kB/s", "4h", "5GB", "150MB/s", "200MB")]
+    [InlineData("v2", "300kB/s", "450kB/s", "4h", "5GB", "150MB/s", "5MB")]
+    [InlineData("v2", "30MB/s", "25MB/s", "20min", "80GB", "400MB/s", "1GB")]
+    [InlineData("v2", "10MB/s", "11MB/s", "8min", "50GB", "100MB/s", "1GB")]
+    [InlineData("v2", "50MB/s", "200MB/s", "1d", "1TB", "500MB/s", "8GB")]
+    [InlineData("v1_5", "2MB/s", "10MB/s", "2min", "400GB", "50MB/s", "1GB")]
+    [InlineData("v1_5", "2MB/s", "10MB/s", "40min", "400GB", "50MB/s", "1GB")]
+    [InlineData("v1_5", "1MB/s", "1.3MB/s", "6h", "20GB", "100MB/s", "50MB")]
+    [Heavy]
+    public void Following_the_first_two_lines_recovers_every_replica_and_is_no_slower(
+        string protocol, string writes, string replay, string outage, string volume, string copyRate, string retention)
+    {
+        var cluster = $"--write-rate {writes} --catchup-rate {replay} --volume {volume} --rebuild-rate {copyRate} --retention {retention}";
+        var opening = string.Join(' ', Lines($"--protocol {protocol} --outage {outage} {cluster}").Take(2));
+        var today = new JsonObject
+        {
+            ["replicas"] = 1,
+            ["write_rate"] = writes,
+            ["catchup_rate"] = replay,
+            ["volume_bytes"] = volume,
+            ["rebuild_rate"] = copyRate,
+            ["retention_bytes"] = retention,
+            ["rebuild_tail"] = "rolling",
+        };
+
+        var (before, after) = (Sweep(protocol, outage, today), Sweep(protocol, outage, Followed(opening, today)));
+
+        Assert.True(after.Recovered == 1, $"{after.Recovered} recover after: {opening}");
+        Assert.True(before.Recovered < 1 || after.MeanS <= 1.1 * before.MeanS, $"{before} becomes {after} after: {opening}");
+    }
+
+    private static JsonObject Followed(string opening, JsonObject today)
+    {
+        const string Size = @"([\d.]+ ?[kMGT]i?B)";
+        (string Key, string Pattern)[] settings =
+        [
+            ("retention_bytes", $"(?:retention from .*? to|A copy needs|keep only|Then) {Size}"),
+            ("wal_capacity_bytes", $"(?:wal_capacity_bytes to|device must hold) {Size}"),
+            ("catchup_rate", @"has to reach ([\d.]+ \w+/s)"), ("max_rounds", @"max_rounds from \d+ to (\d+)"),
+            ("reservation_ttl", @"reservation_ttl to (\S+)"), ("retention_time", @"retention_time to (\S+)"),
+        ];
+        var followed = today.DeepClone().AsObject();
+        foreach (var (key, pattern) in settings.Where(setting => Regex.IsMatch(opening, setting.Pattern)))
+        {
+            followed[key] = Regex.Match(opening, pattern).Groups[1].Value.Replace(" ", "", StringComparison.Ordinal);
+        }
+
+        return followed;
+    }
+
+    private static (double Recovered, double MeanS) Sweep(string protocol, string outage, JsonObject parameters)
+    {
+        using var folder = new TemporaryFolder();
+        var config = ConfigFiles.Write(folder, $$"""
+            { "name": "asked", "count": 50, "protocols": ["{{protocol}}"], "durability": "best_effort",
+              "parameters": {{parameters}}, "weather": { "outage": "{{outage}}" } }
+            """);
+        TestCli.Expect(ExitCode.Done, "run", config, "--no-report", "--out", folder["results"]);
+        var rows = StoredRows.Of(folder["results"]);
+        var timesS = rows.Where(row => row["ended"] == "completed").Select(row => row.Number("recovery_s")).ToList();
+        return ((double)timesS.Count / rows.Count, timesS.DefaultIfEmpty().Average());
+    }
+}
