@@ -76,15 +76,50 @@ public sealed class UnreadDataTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800, 1700002700], "Values": [6, 6, null, 900] }""")]
     [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800], "Values": [6, 6, 6, 900] }""")]
     [InlineData("""{ "Timestamps": [1700000000, 1700000900, 1700001800, 1700002700], "Values": [6, 6, 6] }""")]
-    [InlineData("""{ "metric": {}, "values": [[1700000000, "6"], [1700000900, "6"], null, [1700002700, "900"]] }""")]
-    public void A_series_with_an_incomplete_sample_is_refused(string series)
+    public void A_series_whose_times_and_values_do_not_pair_up_is_refused(string series)
     {
         var reply = _files.Writes($"[{series}]", _asRates);
         Assert.Equal(ExitCode.Usage, reply.ExitCode);
         MessageAssert.Names(reply.Errors, "lacks its time or its number");
+    }
+
+    /// <summary>The rate rises from 1 MB/s to 6 MB/s at sample 20, so a reader that stops at an earlier null gives too little.</summary>
+    [Theory]
+    [InlineData("Values", 0, "no value")]
+    [InlineData("Values", 9, "no value")]
+    [InlineData("Values", 29, "no value")]
+    [InlineData("Timestamps", 9, "no time")]
+    [InlineData("Timestamps", 29, "no time")]
+    [InlineData("values", 9, "no time")]
+    [InlineData("values", 29, "no time")]
+    public void A_null_in_a_JSON_series_is_left_out_and_named(string key, int nullAt, string reason)
+    {
+        static string TimeOf(int sample) => $"{1_700_000_000 + (300 * sample)}";
+        static string RateOf(int sample) => sample < 20 ? "1" : "6";
+        string List(string name, Func<int, string> itemOf)
+        {
+            var items = Enumerable.Range(0, 30).Select(sample => name == key && sample == nullAt ? "null" : itemOf(sample));
+            return $"\"{name}\": [{string.Join(", ", items)}]";
+        }
+
+        var members = key == "values"
+            ? "\"metric\": {}, " + List("values", sample => $"[{TimeOf(sample)}, \"{RateOf(sample)}\"]")
+            : List("Timestamps", TimeOf) + ", " + List("Values", RateOf);
+        var reply = _files.Writes($"[{{ {members} }}]", _asRates);
+        AssertGives(10_806e6, reply);
+        MessageAssert.Names(reply.Errors, $"One row in line 1 is left out: {reason}");
+    }
+
+    [Fact]
+    public void A_null_among_health_checks_hides_no_later_outage()
+    {
+        var checks = Enumerable.Range(0, 60).Select(at => $"[{1_700_000_000 + (60 * at)}, \"{(at is >= 40 and < 50 ? 0 : 1)}\"]").ToList();
+        checks[5] = "null";
+        var reply = _files.Outages($$"""[{ "metric": { "__name__": "up" }, "values": [{{string.Join(", ", checks)}}] }]""");
+        AssertGives(1202e6, reply);
+        MessageAssert.Names(reply.Errors, "One row in line 1 is left out");
     }
 
     [Theory]

@@ -13,8 +13,8 @@ internal sealed class RowRemarks(LogTable table)
 
     /// <summary>A sentence for each reason why rows were left out or mended.</summary>
     public IEnumerable<string> Notes =>
-        _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{pair.Value.Subject} left out: {pair.Key}.")
-            .Concat(_mended.Select(pair => $"{pair.Value.Subject} read without {pair.Key}."))
+        _leftOut.OrderBy(pair => pair.Value.FirstLine).Select(pair => $"{SubjectOf(pair.Value)} left out: {pair.Key}.")
+            .Concat(_mended.Select(pair => $"{SubjectOf(pair.Value)} read without {pair.Key}."))
             .Concat(UnreadWarnings);
 
     public long LeftOut { get; private set; }
@@ -98,6 +98,8 @@ internal sealed class RowRemarks(LogTable table)
     private static void Add(Dictionary<string, Rows> all, string reason, int lineNumber) =>
         (CollectionsMarshal.GetValueRefOrAddDefault(all, reason, out _) ??= new()).Add(lineNumber);
 
+    private string SubjectOf(Rows rows) => table.SharesLines ? rows.AsRows : rows.AsLines;
+
     private sealed class Rows
     {
         private readonly List<int> _firstLines = [];
@@ -106,12 +108,15 @@ internal sealed class RowRemarks(LogTable table)
 
         public int FirstLine => _firstLines[0];
 
-        public string Subject => Count switch
+        public string AsLines => Count switch
         {
             1 => $"Line {Lines(0)} is",
             _ when Count == _firstLines.Count => $"Lines {Lines(0)} are",
-            _ => FormattableString.Invariant($"{Count:N0} rows, from line {_firstLines[0]} on, are"),
+            _ => AsRows,
         };
+
+        public string AsRows =>
+            Count == 1 ? $"One row in line {Lines(0)} is" : FormattableString.Invariant($"{Count:N0} rows, from line {FirstLine} on, are");
 
         public string Others => Count switch
         {

@@ -23,6 +23,9 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
 
     public override ReadOnlySpan<char> this[int column] => column < Count ? _cells[column].Text.AsSpan(0, _cells[column].Length) : [];
 
+    /// <summary>Whether the token can be the time or the value of a sample. A null is an empty cell.</summary>
+    private bool IsAtCell => tokens.Kind is JsonTokenType.String or JsonTokenType.Number or JsonTokenType.Null;
+
     public override bool MoveNext()
     {
         while (!(_isInSeries && ReadSeriesSample()))
@@ -92,7 +95,7 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
                 ReadCell(place.ToString(CultureInfo.InvariantCulture));
             }
         }
-        else
+        else if (tokens.Kind != JsonTokenType.Null)
         {
             ReadCell(list ?? Value);
         }
@@ -133,7 +136,7 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
                 Set(columns.NumberOf("series"), _seriesCount.ToString(CultureInfo.InvariantCulture));
                 break;
             case (JsonTokenType.StartArray, _) when key is "Timestamps":
-                while (tokens.MoveNext() && tokens.Kind is JsonTokenType.String or JsonTokenType.Number)
+                while (tokens.MoveNext() && IsAtCell)
                 {
                     _timestamps.Enqueue(tokens.Text.ToString());
                 }
@@ -173,14 +176,14 @@ internal sealed class JsonRows(JsonTokens tokens, string? list, JsonColumns colu
         }
     }
 
-    /// <summary>Reads <c>[time, "value"]</c>, or skips to the end of the record after the last sample.</summary>
+    /// <summary>Reads <c>[time, "value"]</c>, a bare value or a null. After the last sample, skips to the end of the record.</summary>
     private bool ReadSeriesSample()
     {
         _isInSeries = tokens.MoveNext() && tokens.Kind == JsonTokenType.StartArray;
-        if (tokens.Kind == JsonTokenType.Number && _timestamps.TryDequeue(out var time))
+        if (tokens.Kind == JsonTokenType.Null || (IsAtCell && _timestamps.Count > 0))
         {
             _lineNumber = tokens.LineNumber;
-            Set(_timeColumn, time);
+            Set(_timeColumn, _timestamps.TryDequeue(out var time) ? time : "");
             Set(_valueColumn, tokens.Text);
             _isInSeries = true;
             return true;

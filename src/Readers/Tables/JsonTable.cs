@@ -64,6 +64,7 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         return new(path, encoding, list, columns, new(header, 0, 1, header.Length, [.. sample.Select(row => row.Cells)]))
         {
             SampleColumn = rows.HasSeries ? columns.NumberOf(JsonRows.Value) : null,
+            SharesLines = sample.DistinctBy(row => row.LineNumber).Count() < sample.Count,
             Unread = ("parts", [.. unread.Union(columns.Skipped)]),
         };
     }

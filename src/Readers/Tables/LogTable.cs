@@ -37,6 +37,9 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     /// <summary>Whether there may be totals and short rows, as in hand-edited tables.</summary>
     public bool HasTotals { get; init; }
 
+    /// <summary>Whether a line can have several rows, as in JSON without line breaks.</summary>
+    public bool SharesLines { get; init; }
+
     /// <summary>The value column of a Prometheus response; otherwise null.</summary>
     public int? SampleColumn { get; init; }
 
