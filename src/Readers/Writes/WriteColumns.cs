@@ -52,6 +52,14 @@ internal sealed class WriteColumns(LogTable table)
     public static bool HasNoPositives(LogTable table, int column) =>
         table.Has(column, 1, cell => cell != "-1" && (cell[0] == '-' || !cell.AsSpan().ContainsAnyInRange('1', '9')));
 
+    /// <summary>A clause for a column in which most cells of the sample are no values.</summary>
+    public static string LackOfNumbers(LogTable table, int column)
+    {
+        var amount = table.SampleOf(column).Any(IsValue) ? "too few" : "no";
+        var scope = table.SampleCount < TableHead.SampleRows ? "" : $" in its first {table.SampleCount} rows";
+        return $"column {table.Quote(column)} has {amount} numbers{scope}";
+    }
+
     /// <summary>A column that has the look or the name of a time is never replaced by another, even if it cannot be parsed.</summary>
     public OrDoubt<TimeColumn> FindTime()
     {
@@ -97,6 +105,12 @@ internal sealed class WriteColumns(LogTable table)
         var reads = likely.FindAll(column => NamesReads(table.WordsOf(column)));
         likely.RemoveAll(column => !NamesWrites(table.WordsOf(column))
             && ((reads.Count > 0 && RankOf(column) == Rank.Other) || MeasuresOther(column)));
+        if (WritesWithoutNumbers().Except(time.Columns).ToList() is [var empty, ..] && !likely.Exists(MayStandInForWrites))
+        {
+            var advice = $"export it again, or name another column with {table.Choice.Spell("column", "COLUMN")}";
+            return RefuseWithColumns(time, $"{LackOfNumbers(table, empty)}; {advice}.");
+        }
+
         return likely switch
         {
             [] when reads is [var first, ..] => Doubt.Refuse(
@@ -114,12 +128,17 @@ internal sealed class WriteColumns(LogTable table)
     /// <summary>Whether neither an option, a name nor a unit suggests that a column has the writes.</summary>
     public bool LacksEvidence(int column) => table.Choice.Column is null && RankOf(column) <= Rank.Unknown;
 
-    /// <summary>Warns if the name of the only possible column speaks of something else.</summary>
+    /// <summary>Warns if the only possible column stands in for an empty one, or if its name speaks of something else.</summary>
     public IEnumerable<string> WarningsOn(int column)
     {
         if (table.Choice.Column is not null || IsPosition(column))
         {
             yield break;
+        }
+
+        if (!NamesWrites(table.WordsOf(column)) && WritesWithoutNumbers().Where(IsEmpty).ToList() is [var empty, ..])
+        {
+            yield return $"Warning: {LackOfNumbers(table, empty)}, so {table.Quote(column)} is read instead.";
         }
 
         // In a long table, a column such as MetricName says what the values are.
@@ -144,13 +163,37 @@ internal sealed class WriteColumns(LogTable table)
             : $"several columns could be the writes ({names})";
     }
 
-    private Doubt AskForColumn(TimeColumn time)
+    private Doubt AskForColumn(TimeColumn time) =>
+        RefuseWithColumns(time, $"cannot tell which column has the writes; name it with {table.Choice.Spell("column", "COLUMN")}.");
+
+    private Doubt RefuseWithColumns(TimeColumn time, string problem)
     {
         var columns = table.AllColumns.Except(time.Columns).ToLookup(column => table.Has(column, 0.5, IsValue), table.NameOf);
         var lists = columns.Select(names => $" Columns {(names.Key ? "with" : "without")} numbers: {QuotedText.OfAll([.. names])}.");
-        var question = $"cannot tell which column has the writes; name it with {table.Choice.Spell("column", "COLUMN")}.";
-        return Doubt.Refuse(table.HeaderLine, question + string.Concat(lists), "");
+        return Doubt.Refuse(table.HeaderLine, problem + string.Concat(lists), "");
     }
+
+    /// <summary>The columns that are named like the writes, but have no values. A column "disk" with text names a device.</summary>
+    private IEnumerable<int> WritesWithoutNumbers()
+    {
+        bool HintsAtWrites(int column) =>
+            (table.ByteUnitOf(column) is not null || table.IsNamed(column, ["disk", "lsn"])) && !NamesOtherBytes(column);
+        return table.Columns.Where(column => NamesWrites(table.WordsOf(column)) || (HintsAtWrites(column) && IsEmpty(column)))
+            .Where(HasPlaceholders);
+    }
+
+    /// <summary>Whether most cells are empty, or have one text such as "No data". Different texts are names or times.</summary>
+    private bool HasPlaceholders(int column) => table.SampleCount > 0 && !table.Has(column, 0.5, IsValue)
+        && table.SampleOf(column).Where(cell => !CellText.IsMissing(cell) && !IsValue(cell)).Distinct().Count() <= 1;
+
+    /// <summary>Without such evidence, a column only happens to have numbers. A name such as "value" fits any metric.</summary>
+    private bool MayStandInForWrites(int column) => NamesWrites(table.WordsOf(column)) || IsPosition(column)
+        || column == table.SampleColumn || table.WordsOf(column) is ["value" or "size" or "length"]
+        || (RankOf(column) > Rank.Unknown && !NamesOtherBytes(column));
+
+    private bool NamesOtherBytes(int column) => table.IsNamed(column, [.. _otherQuantities, .. _otherBytes]);
+
+    private bool IsEmpty(int column) => table.SampleOf(column).All(cell => CellText.IsMissing(cell));
 
     private List<int> Fitting(Func<int, bool> fits) => [.. table.AllColumns.Where(fits)];
 

@@ -126,6 +126,11 @@ internal sealed class WriteRows
     /// <summary>Sorts the samples, once it is clear that they are one series on one clock.</summary>
     private Doubt? Order()
     {
+        if (Samples.Count == 0 && _table.SampleCount > 0 && !_table.Has(Source.Values[0], 0.5, WriteColumns.IsValue))
+        {
+            throw new LogException(0, WriteColumns.LackOfNumbers(_table, Source.Values[0]));
+        }
+
         if (Samples.Count < 2)
         {
             throw new LogException(0, "a history needs at least two samples");
