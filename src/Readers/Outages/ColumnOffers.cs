@@ -3,6 +3,9 @@ namespace WalSweep.Readers;
 /// <summary>The alternatives that give a role to a column of an outage log.</summary>
 internal static class ColumnOffers
 {
+    /// <summary>A second time that is usually closer than this is a delay, such as that of a log collector.</summary>
+    private const double _shortestUsualPeriodS = 10;
+
     public static Alternative Length(LogTable table, int column) =>
         new($"with the durations in column {table.Quote(column)}", choice => choice with { Column = table.KeyOf(column) });
 
@@ -23,6 +26,10 @@ internal static class ColumnOffers
     /// <summary>Each pair of times that may be a start and an end.</summary>
     public static IEnumerable<Alternative> Spans(LogTable table, List<TimeColumn> times) =>
         from start in times from end in times where Precedes(table, start, end) select Span(table, start.Column, end.Column);
+
+    /// <summary>The pairs of times whose cells plainly are the starts and ends of periods.</summary>
+    public static IEnumerable<Alternative> Periods(LogTable table, List<TimeColumn> times) =>
+        from start in times from end in times where FormPeriods(table, start, end) select Span(table, start.Column, end.Column);
 
     /// <summary>Offers every reading that the cells allow, for a file whose column names say nothing.</summary>
     public static Doubt AskByCells(LogTable table, LogRequest request)
@@ -62,18 +69,43 @@ internal static class ColumnOffers
     }
 
     /// <summary>Whether one time is before the other in at least half of the rows of the sample.</summary>
-    private static bool Precedes(LogTable table, TimeColumn start, TimeColumn end)
+    private static bool Precedes(LogTable table, TimeColumn start, TimeColumn end) =>
+        start != end && SampledSpans(table, start, end)?.Sum(span => span.End.CompareTo(span.Start)) >= 0;
+
+    private static bool FormPeriods(LogTable table, TimeColumn start, TimeColumn end)
     {
-        var (times, lead) = (TimeFinder.ReaderOfSample(table, [start, end], null), 0);
-        using var row = table.OpenSample();
-        while (times is not null && row.MoveNext())
+        if (start == end || SampledSpans(table, start, end) is not { Count: > 0 } spans)
+        {
+            return false;
+        }
+
+        var lengthsS = spans.Select(span => Period.SecondsOf(span.End - span.Start)).Order().ToList();
+        var areInOrder = lengthsS.Count(lengthS => lengthS >= 0) >= LogTable.Most * spans.Count;
+        var areLong = lengthsS[(spans.Count - 1) / 2] >= _shortestUsualPeriodS;
+
+        // The same time in two zones has a fixed distance. The time of the last change, or of the export, repeats.
+        var differInLength = lengthsS[0] < lengthsS[^1];
+        var differentTimes = Math.Min(spans.DistinctBy(span => span.Start).Count(), spans.DistinctBy(span => span.End).Count());
+        return areInOrder && areLong && differInLength && 2 * differentTimes > spans.Count;
+    }
+
+    /// <summary>The ticks of the sampled rows that have both times; null if the times are ambiguous.</summary>
+    private static List<(long Start, long End)>? SampledSpans(LogTable table, TimeColumn start, TimeColumn end)
+    {
+        if (TimeFinder.ReaderOfSample(table, [start, end], null) is not { } times)
+        {
+            return null;
+        }
+
+        var spans = new List<(long Start, long End)>();
+        foreach (var row in table.OpenSample())
         {
             if (times.TryRead(row, start, end, times.IsDayFirst ?? true, out var ticks))
             {
-                lead += ticks.End.CompareTo(ticks.Start);
+                spans.Add(ticks);
             }
         }
 
-        return times is not null && start != end && lead >= 0;
+        return spans;
     }
 }

@@ -1,7 +1,11 @@
 namespace WalSweep.Readers;
 
 /// <summary>What the rows of a log are.</summary>
-internal abstract record RowKind;
+internal abstract record RowKind
+{
+    /// <summary>Less likely readings, in which the rows are of the other kind.</summary>
+    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
+}
 
 /// <summary>Each row is a check or an event at a time.</summary>
 internal sealed record SeriesRows(TimeColumn Time) : RowKind;
@@ -10,8 +14,6 @@ internal sealed record SeriesRows(TimeColumn Time) : RowKind;
 internal sealed record PeriodRows(List<StateColumn> States) : RowKind
 {
     public IReadOnlyList<string> Warnings { get; init; } = [];
-
-    public IReadOnlyList<Alternative> Rivals { get; init; } = [];
 }
 
 /// <summary>Finds out whether the rows of an outage log are periods, or checks and events.</summary>
@@ -21,6 +23,8 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
 
     private readonly TimeFinder _times = new(table);
     private readonly PeriodRows _periods = new(states);
+
+    private List<TimeColumn> Dated => [.. _times.Dated.Select(_times.At).Distinct()];
 
     public OrDoubt<RowKind> Find()
     {
@@ -89,26 +93,40 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
         return _periods with { Warnings = [warning], Rivals = [.. possible.Select(AsChecks)] };
     }
 
-    /// <summary>A column that never says "up" may be no state at all, and then a second time is the end of each outage.</summary>
+    /// <summary>A second time may be the end of each outage. Two times that form periods are always offered, at least as a rival.</summary>
     private OrDoubt<RowKind> WithoutLengths(List<TimeColumn> moments)
     {
-        var dated = _times.Dated.Select(_times.At).Distinct().ToList();
-        var spans = new List<Alternative>();
-        if (dated.Count > 1 && !states[0].ShowsWhatIsUp && !SampleSteps.Of(table, states[0], moments[0], null).AreChecks)
-        {
-            spans.AddRange(ColumnOffers.Spans(table, dated).Select(span => span.And(StateColumn.EveryRow)));
-        }
-
+        var spans = Dated.Count > 1 ? LikelySpans(moments[0]) : [];
+        var rivals = spans.Count > 0 ? [] : Periods();
         if (moments is [var only] && spans.Count == 0)
         {
-            return new SeriesRows(only);
+            return new SeriesRows(only) { Rivals = rivals };
         }
 
         var message = spans.Count > 0
             ? _doubt
             : $"{string.Join(" and ", moments.Select(moment => table.Quote(moment.Column)))} can be the time of a check or event";
-        return Doubt.Ask(table.HeaderLine, message, [.. spans, .. moments.Select(moment => ColumnOffers.Time(table, moment.Column))]);
+        var series = moments.Select(moment => ColumnOffers.Time(table, moment.Column));
+        return Doubt.Ask(table.HeaderLine, message, [.. spans, .. series]) with { Rivals = rivals };
     }
+
+    /// <summary>The readings from a start to an end that are at least as likely as checks or events.</summary>
+    private List<Alternative> LikelySpans(TimeColumn time)
+    {
+        var steps = SampleSteps.Of(table, states[0], time, null);
+        if (!states[0].ShowsWhatIsUp && !steps.AreChecks)
+        {
+            // A column that never says "up" may be no state at all.
+            return [.. ColumnOffers.Spans(table, Dated).Select(span => span.And(StateColumn.EveryRow))];
+        }
+
+        var areStatesClear =
+            table.Choice.Down.Count > 0 || table.Has(states[0].Column, 1, cell => StateWords.IsState(cell) || StateWords.IsBit(cell));
+        var isPlainSeries = areStatesClear && (steps.Alternate || (steps.AreChecks && steps.RepeatUp));
+        return isPlainSeries ? [] : Periods();
+    }
+
+    private List<Alternative> Periods() => [.. ColumnOffers.Periods(table, Dated).Take(Doubt.MostColumns)];
 
     /// <summary>Rows with a duration may still be checks or events. It may be the time that a check took, or a delay.</summary>
     private OrDoubt<RowKind> WithStatesAndLengths(TimeColumn time, int length)
@@ -116,16 +134,17 @@ internal sealed class LogKind(LogTable table, ColumnFinder columns, List<StateCo
         var steps = SampleSteps.Of(table, states[0], time, length);
         if (steps.AgreeWithDurations || !(steps.RepeatUp || steps.Alternate || steps.AreFrequentChecks))
         {
-            return steps.RepeatUp ? new SeriesRows(time) : _periods;
+            return steps.RepeatUp ? new SeriesRows(time) { Rivals = Periods() } : _periods;
         }
 
         var measuresSomethingElse = !table.IsNamed(length, [.. ColumnFinder.DurationWords, .. ColumnFinder.OutageWords])
             && table.TimeUnitOf(length) is not null && table.WordsOf(length).Count > 1;
         if (measuresSomethingElse && !steps.AreFrequentChecks && table.Choice.Where.Count == 0)
         {
-            return new SeriesRows(time);
+            return new SeriesRows(time) { Rivals = Periods() };
         }
 
-        return Doubt.Ask(table.HeaderLine, _doubt, [ColumnOffers.Time(table, time.Column), ColumnOffers.Length(table, length)]);
+        Alternative[] both = [ColumnOffers.Time(table, time.Column), ColumnOffers.Length(table, length)];
+        return Doubt.Ask(table.HeaderLine, _doubt, both) with { Rivals = Periods() };
     }
 }

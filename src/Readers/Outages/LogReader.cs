@@ -70,11 +70,18 @@ internal sealed class LogReader(string path, LogRequest request)
 
         return new LogKind(table, columns, states).Find().Then(kind => kind is PeriodRows periods
             ? PeriodReader.Read(table, request, columns, periods)
-            : SeriesReader.Read(table, request, ((SeriesRows)kind).Time, states).Then(series =>
-            {
-                var outages = series.Outages(table.Choice.Gaps);
-                _last = outages.Doubt is null ? (KeyOf(table.Choice), series) : null;
-                return outages;
-            }));
+            : ReadSeries(table, (SeriesRows)kind, states));
+    }
+
+    private OrDoubt<ObservedValues> ReadSeries(LogTable table, SeriesRows rows, List<StateColumn> states)
+    {
+        if (!SeriesReader.Read(table, request, rows.Time, states).TryGet(out var series, out var doubt)
+            || !series.Outages(table.Choice.Gaps).TryGet(out var outages, out doubt))
+        {
+            return doubt with { Rivals = [.. rows.Rivals, .. doubt.Rivals] };
+        }
+
+        _last = (KeyOf(table.Choice), series);
+        return outages with { Rivals = [.. outages.Rivals, .. rows.Rivals] };
     }
 }

@@ -18,7 +18,7 @@ internal enum StateWord
 }
 
 /// <summary>The words that monitors use for states and state columns.</summary>
-internal static class StateWords
+internal static partial class StateWords
 {
     private const int _mostWords = 3;
 
@@ -73,7 +73,8 @@ internal static class StateWords
         }
 
         var words = LogTable.Words(cell);
-        bool Has(HashSet<string> set) => words.Exists(set.Contains);
+        var preposition = Preposition().Match(cell).Value.ToLowerInvariant();
+        bool Has(HashSet<string> set) => words.Exists(word => word != preposition && set.Contains(word));
         var isTrouble = Has(_fault) || Has(_down);
         return words switch
         {
@@ -97,7 +98,7 @@ internal static class StateWords
     public static bool MayBeMarker(string cell) => LogTable.Words(cell).Contains("stopped") || !(IsState(cell) || IsBit(cell));
 
     /// <summary>Whether a word proves that its column has states. "Critical" may be a severity.</summary>
-    public static bool IsPlainlyDown(string cell) => LogTable.Words(cell).Exists(_down.Contains);
+    public static bool IsPlainlyDown(string cell) => LogTable.Words(Preposition().Replace(cell, "")).Exists(_down.Contains);
 
     /// <summary>True for 1, true and yes; false for 0, false and no; otherwise null.</summary>
     public static bool? BitOf(string cell) => cell.ToUpperInvariant() switch
@@ -110,4 +111,8 @@ internal static class StateWords
     public static bool IsBit(string cell) => BitOf(cell) is not null;
 
     private static HashSet<string> Set(string words) => [.. words.Split(' ')];
+
+    /// <summary>In "on-site", "on battery" and "off peak", the first word is no state.</summary>
+    [GeneratedRegex(@"\b(on|off)(?=[ -](?!line\b)\p{L})", RegexOptions.IgnoreCase)]
+    private static partial Regex Preposition();
 }
