@@ -56,6 +56,35 @@ public sealed class CorrectedTrialsTests : IDisposable
         Assert.Equal(ReceiptOf(new(Run("new", Config(16)))).Sha256, ReceiptOf(new(_folder["old"])).Sha256);
     }
 
+    [Theory]
+    [Heavy]
+    [InlineData("run", true)]
+    [InlineData("run", false)]
+    [InlineData("merge", true)]
+    [InlineData("merge", false)]
+    public void Replacing_a_short_part_says_how_many_of_its_rows_changed(string command, bool isUncorrected)
+    {
+        var (before, after) = (MixedConfig(40), MixedConfig(60));
+        var layout = new ResultsLayout(Run("old", isUncorrected ? before.Uncorrected() : before));
+        List<TrialRow> FirstRows()
+        {
+            using var reader = RowReader.Open(layout.RowsPath(0));
+            return [.. Enumerable.Range(0, 40).Select(row => TrialRow.Read(reader, row))];
+        }
+
+        var rowsBefore = FirstRows();
+
+        // Raises the folder's count, as an interrupted run does.
+        SweepFolder.Open(layout.Root, after).Dispose();
+        string[] arguments = command == "run" ? [layout.ConfigLockPath, "--out", layout.Root] : [layout.Root, Run("new", after)];
+        string errors = TestCli.Expect(ExitCode.Done, [command, .. arguments, "--no-report"]).Errors;
+
+        int changed = rowsBefore.Zip(FirstRows()).Count(row => row.First.DifferencesFrom(row.Second).Count > 0);
+        Assert.Equal(isUncorrected, changed is > 0 and < 40);
+        Assert.Equal(isUncorrected, errors.Contains("Corrections", StringComparison.Ordinal));
+        Assert.Equal(isUncorrected, errors.Contains($"\n{changed} of the 40 rows", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_merge_accepts_both_copies_of_a_part()
     {
@@ -84,6 +113,16 @@ public sealed class CorrectedTrialsTests : IDisposable
         {
           "name": "far", "count": {{count}}, "seed": {{seed}}, "protocols": ["v2"],
           "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": "8MiB" },
+          "weather": { "outage": { "uniform": ["1s", "9s"] } }
+        }
+        """);
+
+    /// <summary>The same, but about half of the scenarios have a device that is large enough to need no correction.</summary>
+    private static SweepConfig MixedConfig(int count) => Configs.Parse(
+        $$"""
+        {
+          "name": "far", "count": {{count}}, "protocols": ["v2"],
+          "parameters": { "write_rate": "80k/s", "latency": "50ms", "wal_capacity_bytes": { "choice": ["8MiB", "64GiB"] } },
           "weather": { "outage": { "uniform": ["1s", "9s"] } }
         }
         """);

@@ -71,14 +71,16 @@ internal sealed class MergeVerb : Verb
             // A folder without parts adopts the tally format of its sources.
             var counted = folder.Config.CountedAs(folder.Config.StoredTally
                 ?? others.Select(other => StoredSweep.ConfigOf(new ResultsLayout(other)).StoredTally).OfType<string>().FirstOrDefault());
+            var runner =
+                new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(counted) });
+            var shortParts = others.Length == 0 ? [] : ShortPart.AllIn(folder.Layout, runner.Audit());
             foreach (string other in others)
             {
                 int taken = PartMerger.Take(folder, other, SweepTally.FormatOf(counted), stop);
                 streams.Say($"{other}: {NumberText.Counted(taken, "part")} taken over");
             }
 
-            var runner =
-                new SweepRunner(folder, new RunOptions { Origin = root, Threads = 1, CreateTally = () => new SweepTally(counted) });
+            ChangedRows.Report(shortParts, "only one of the folders has corrected trials", streams);
             var audit = runner.Audit();
             runner.BundleReceipts(audit, stop);
             runner.MendManifest(audit);

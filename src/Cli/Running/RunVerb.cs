@@ -245,6 +245,7 @@ internal sealed class RunVerb : Verb
             streams.Say(note);
         }
 
+        var shortParts = ShortPart.AllIn(runner.Folder.Layout, audit);
         var errors = streams.ErrorsAreTerminal ? streams.Errors : streams.Messages;
         var record = ProgressDisplay.Show(errors, streams.ErrorsAreTerminal, progress => runner.Run(audit, progress, stop));
         if (record.Scenarios > 0)
@@ -255,6 +256,7 @@ internal sealed class RunVerb : Verb
                 + $" {NumberText.Counted(record.Rows, "row")}, {NumberText.Bytes(record.Bytes)}");
         }
 
+        ChangedRows.Report(shortParts, "this release corrects their trials", streams);
         if (record.Ended == RunEnding.Interrupted)
         {
             streams.Say(runner.Folder.IsShared ? [] : StoredSweep.FinishHint(runner.Folder.Layout, audit.Plan));
