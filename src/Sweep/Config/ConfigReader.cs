@@ -113,6 +113,11 @@ public sealed class ConfigReader
         var specs = ReadSpecs();
         var listed = _protocols.Read(_root.Find(ConfigKeys.Protocols), new VariantReader(_errors, _parameters, specs));
         var protocols = listed == ProtocolVersion.Generations ? listed : ProtocolList.InOrder(listed);
+        if (_errors.IsEmpty)
+        {
+            _errors.Warnings.AddRange(TimeLimitWarning.Find(_root, specs, listed).Distinct());
+        }
+
         return new SweepConfig
         {
             Name = name,
