@@ -187,11 +187,39 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         return isValid ? arguments : null;
     }
 
-    private ChoiceSpec? ReadChoice(ParameterDefinition definition, LocatedValue value) =>
-        TrySplitChoice(value, Units.Describe(definition.Unit), out var items, out var weights)
-            && ReadAll(definition, items, definition.AllowsNone) is { } values
-            ? new ChoiceSpec(values, weights, definition.IsWhole)
-            : null;
+    private ChoiceSpec? ReadChoice(ParameterDefinition definition, LocatedValue value)
+    {
+        if (!TrySplitChoice(value, Units.Describe(definition.Unit), out var items, out var weights))
+        {
+            return null;
+        }
+
+        if (items.FirstOrDefault(item => item.Kind is JsonKind.Object or JsonKind.Array) is { } nested)
+        {
+            var plain = items.FirstOrDefault(item => item.Kind is JsonKind.Text or JsonKind.Number);
+            errors.Add(nested, $"a choice takes only plain values, found {nested.Describe()}. {AdviceOnRange(definition, plain)}");
+            return null;
+        }
+
+        return ReadAll(definition, items, definition.AllowsNone) is { } values ? new ChoiceSpec(values, weights, definition.IsWhole) : null;
+    }
+
+    /// <summary>How to get "off, or a range", which no single value can say.</summary>
+    private static string AdviceOnRange(ParameterDefinition definition, LocatedValue? plain)
+    {
+        const string ListValues = "List a few values from the range instead";
+        if (plain is null || definition == _ratio)
+        {
+            return ListValues;
+        }
+
+        var (key, off) = (definition.Key, plain.Describe());
+        var variant = $$"""{ "name": "off", "of": "v2", "parameters": { "{{key}}": {{off}} } }""";
+        var nextStep = VariantReader.Settable.Contains(definition)
+            ? $"add a variant of your version to {QuotedText.Of(ConfigKeys.Protocols)}, such as {variant}"
+            : $"run a second sweep with --set {definition.Path}={off}";
+        return $"{ListValues}. Or give {key} only the range, and {nextStep}";
+    }
 
     private double[]? ReadAll(ParameterDefinition definition, IReadOnlyList<LocatedValue> items, bool allowsNone = false) =>
         AllOf(items.Select(item =>
