@@ -282,7 +282,9 @@ public sealed class ConfigReader
     {
         foreach (var section in ParameterSpace.All.GroupBy(definition => definition.SectionKey))
         {
-            _parameters.Read(section.Key, [.. section], _parameters.Specs.Read, WhereItBelongs);
+            ParameterDefinition[] here = [.. section];
+            _parameters.Read(
+                section.Key, here, _parameters.Specs.Read, key => WhereItBelongs(key) ?? ParameterHint.For(key, here, ParameterSpace.All));
         }
 
         return _parameters.Finish(isSweep: true);

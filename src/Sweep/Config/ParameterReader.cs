@@ -78,7 +78,9 @@ internal sealed class ParameterReader(LocatedValue root, ErrorList errors, Numbe
         errors.CheckKeys(
             given,
             [.. ParameterSpace.All.Select(definition => definition.Key)],
-            elsewhere: key => key == ConfigKeys.Durability ? "; to compare durability modes, run two sweeps" : null);
+            elsewhere: key => key == ConfigKeys.Durability
+                ? "; to compare durability modes, run two sweeps"
+                : ParameterHint.For(key, ParameterSpace.All, ParameterSpace.All));
         foreach (var (key, place, value) in given.Members)
         {
             var definition = ParameterSpace.Find(key);

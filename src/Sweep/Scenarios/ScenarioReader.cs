@@ -69,7 +69,9 @@ public sealed class ScenarioReader
         var title = _errors.ReadText(_root, ConfigKeys.Title);
         var note = ReadNote();
         var durability = _errors.ReadDurability(_root.Find(ConfigKeys.Durability));
-        _parameters.Read(ConfigKeys.Parameters, ScriptParameters.All, ReadConstant, WhereItBelongs);
+        var settable = ScriptParameters.All;
+        _parameters.Read(
+            ConfigKeys.Parameters, settable, ReadConstant, key => WhereItBelongs(key) ?? ParameterHint.For(key, settable, settable));
         var specs = _parameters.Finish(isSweep: false);
         var reader = new TimelineReader(_errors, _numbers);
         var timeline = reader.Read(_root);
