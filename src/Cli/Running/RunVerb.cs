@@ -135,7 +135,7 @@ internal sealed class RunVerb : Verb
         var early = beginsEarly ? headStart?.Begin(folder.Config, ending.Token) : null;
         try
         {
-            return Run(runner, audit, request, streams, interruption.Token);
+            return Run(runner, audit, request with { SharesCores = early is not null }, streams, interruption.Token);
         }
         finally
         {
@@ -154,7 +154,7 @@ internal sealed class RunVerb : Verb
         else
         {
             SayWhatIsDone(runner, audit, streams);
-            Simulate(runner, audit, streams, stop);
+            Simulate(runner, audit, streams, stop, request.SharesCores);
             if (streams.OwnsProcess)
             {
                 // Gives back the threads' buffers, so that the report's memory does not come on top of them.
@@ -227,9 +227,9 @@ internal sealed class RunVerb : Verb
         streams.Say($"Results folder: {folder.Layout.Root}");
     }
 
-    /// <summary>Simulates the missing parts and shows progress.</summary>
+    /// <summary>Simulates the missing parts and shows progress. <paramref name="sharesCores"/> says that the report has begun.</summary>
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
-    internal static void Simulate(SweepRunner runner, FolderAudit audit, Streams streams, CancellationToken stop)
+    internal static void Simulate(SweepRunner runner, FolderAudit audit, Streams streams, CancellationToken stop, bool sharesCores = false)
     {
         foreach (string damage in audit.Damage)
         {
@@ -250,9 +250,10 @@ internal sealed class RunVerb : Verb
         var record = ProgressDisplay.Show(errors, streams.ErrorsAreTerminal, progress => runner.Run(audit, progress, stop));
         if (record.Scenarios > 0)
         {
+            var trialsPerS = NumberText.Plain(record.ScenariosPerS * runner.Folder.Config.Protocols.Count);
             streams.Say(
                 $"Simulated {NumberText.Counted(record.Scenarios, "scenario")} in {NumberText.Duration(record.ElapsedS)} "
-                + $"({NumberText.Rate(record.ScenariosPerS)}):"
+                + $"({trialsPerS} trials/s{(sharesCores ? ", while also working on the report" : "")}):"
                 + $" {NumberText.Counted(record.Rows, "row")}, {NumberText.Bytes(record.Bytes)}");
         }
 
@@ -264,5 +265,5 @@ internal sealed class RunVerb : Verb
         }
     }
 
-    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration);
+    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration, bool SharesCores = false);
 }
