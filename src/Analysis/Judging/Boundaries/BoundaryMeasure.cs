@@ -12,9 +12,6 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Clause">What a version does, given the formatted value.</param>
 internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
 {
-    /// <summary>A verdict omits smaller differences, however significant.</summary>
-    private const double _leastShare = 0.05, _leastFactor = 1.25, _leastS = 1;
-
     internal static BoundaryMeasure CaughtUp { get; } = OfOutcome(Fate.CaughtUp, "catches up");
 
     internal static BoundaryMeasure Accident { get; } = OfOutcome(Fate.RebuiltByAccident, "rebuilds by accident");
@@ -43,8 +40,9 @@ internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundaryS
     internal bool IsClearlyBetter(Measured one, Measured other)
     {
         var (low, high) = this == CaughtUp ? (other, one) : (one, other);
-        var matters =
-            IsShare ? high.Value - low.Value >= _leastShare : high.Value >= Math.Max(_leastFactor * low.Value, low.Value + _leastS);
+        var matters = IsShare
+            ? Clearly.AtBoundary.SharesDiffer(low.Value, high.Value)
+            : Clearly.AtBoundary.TimesDiffer(low.Value, high.Value);
 
         // A mean of nothing but zeros has no interval.
         return matters && (low.Value == 0 && !IsShare ? 0 : low.Interval.High) < high.Interval.Low;

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Knobs;
 
@@ -51,23 +52,20 @@ internal sealed record SettingCost(
         return new Estimate(value, Measure == CostMeasure.ByteSeconds ? band with { Low = value - (band.High - value) } : band);
     }
 
-    /// <summary>
-    /// The excess that still counts as equal. For times it matches the histogram, whose slots are up to 25 % wide and merge everything
-    /// below 8 ms.
-    /// </summary>
+    /// <summary>The excess that still counts as equal. The histogram of times merges everything below its lowest edge.</summary>
     internal double ToleranceAt(double cost) => Measure switch
     {
-        CostMeasure.Share => 0.01,
-        CostMeasure.ByteSeconds => cost / 10,
-        _ => Math.Max(CellTimes.LowestS, cost / 4),
+        CostMeasure.Share => Clearly.InCosts.EqualShare,
+        CostMeasure.ByteSeconds => cost / Clearly.InCosts.EqualWalDivisor,
+        _ => Math.Max(CellTimes.LowestS, cost / Clearly.InCosts.EqualTimeDivisor),
     };
 
     /// <summary>The saving on a given cost that justifies a change.</summary>
     internal double WorthwhileAt(double cost) => Measure switch
     {
-        CostMeasure.Share => 0.05,
-        CostMeasure.ByteSeconds => cost / 3,
-        _ => cost / 2,
+        CostMeasure.Share => Clearly.InCosts.WorthwhileShare,
+        CostMeasure.ByteSeconds => cost / Clearly.InCosts.WorthwhileWalDivisor,
+        _ => cost / Clearly.InCosts.WorthwhileTimeDivisor,
     };
 
     /// <summary>The value to sort by: the estimate, or ∞ without one.</summary>

@@ -1,17 +1,72 @@
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>Decides whether two recovery times differ enough to matter.</summary>
+/// <summary>
+/// Every definition of "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
+/// They differ because they answer different questions, and released results depend on their values.
+/// </summary>
 internal static class Clearly
 {
-    /// <summary>The margin in words, for reports.</summary>
+    /// <summary><see cref="IsLonger"/> in words, for reports.</summary>
     internal const string Margin = "over 10\u00a0% plus 2\u00a0s";
 
     private const double _times = 1.1;
     private const double _plusS = 2;
 
-    /// <summary>"Never" is +∞. It is longer than any finite time, and nothing is longer than it.</summary>
+    /// <summary>
+    /// For versions, on one scenario or on all. The 2 s keep a short wait, such as V2's hold before a replica counts as in sync, from
+    /// deciding a short recovery. "Never" is +∞: it is longer than any finite time, and nothing is longer than it.
+    /// </summary>
     internal static bool IsLonger(double timeS, double thanS) => timeS > LimitOf(thanS);
 
     /// <summary>The longest time that is not clearly longer than this one.</summary>
     internal static double LimitOf(double timeS) => (_times * timeS) + _plusS;
+
+    /// <summary>The same margin for a share of the scenarios. It has no floor, because a rare loss of writes matters too.</summary>
+    internal static bool IsMoreOften(double share, double than) => share > _times * than;
+
+    /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
+    internal static class InHeadline
+    {
+        private const double _leastGap = 0.01, _leastPartOfSmallerSide = 0.1;
+
+        /// <summary>The smaller side is the better version's failures, or the worse one's successes.</summary>
+        internal static double LeastGap(double lowShare, double highShare) =>
+            Math.Max(_leastGap, _leastPartOfSmallerSide * Math.Min(lowShare, 1 - highShare));
+    }
+
+    /// <summary>For the advice on V2's limits. Its margin is wide, so that the advised values stay the same from seed to seed.</summary>
+    internal static class InAdvice
+    {
+        /// <summary>A value is about as good as another up to this part more, plus a floor.</summary>
+        internal const double Margin = 0.15;
+
+        /// <summary>The floors. A smaller difference never justifies changing a limit.</summary>
+        internal const double LeastBytes = 1 << 30, LeastShare = 0.001, LeastS = _plusS;
+
+        /// <summary>A time of "never" is left to the share that does not recover.</summary>
+        internal static bool IsWorse(double value, double than, double floor, double margin = Margin) =>
+            double.IsFinite(value) && value - than > (margin * than) + floor;
+    }
+
+    /// <summary>For the two sides of one of V2's boundaries. The verdict is a chart's title, so the step must show in the chart.</summary>
+    internal static class AtBoundary
+    {
+        private const double _leastShare = 0.05, _leastTimes = 1.25, _leastS = 1;
+
+        internal static bool SharesDiffer(double low, double high) => high - low >= _leastShare;
+
+        internal static bool TimesDiffer(double lowS, double highS) => highS >= Math.Max(_leastTimes * lowS, lowS + _leastS);
+    }
+
+    /// <summary>
+    /// For the costs of a setting that a sweep varied. They come from stored histograms, whose slots are up to 25 % wide. Up to the first
+    /// of each pair, two costs are equal. The second is the saving that justifies a change of the default.
+    /// </summary>
+    internal static class InCosts
+    {
+        internal const double EqualShare = 0.01, WorthwhileShare = 0.05;
+
+        /// <summary>These four divide the cost: a tenth of the pinned WAL counts as equal, and a third is worth saving.</summary>
+        internal const double EqualWalDivisor = 10, WorthwhileWalDivisor = 3, EqualTimeDivisor = 4, WorthwhileTimeDivisor = 2;
+    }
 }

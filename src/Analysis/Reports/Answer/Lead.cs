@@ -11,9 +11,6 @@ namespace WalSweep.Analysis.Reports;
 /// <param name="Walk">The steps between the two; null if a program defines one of them.</param>
 internal sealed record Lead(string Numbers, StepWalk? Walk)
 {
-    /// <summary>Any gap but one in catch-ups must reach both this share of the scenarios, and this part of the smaller side.</summary>
-    private const double _leastGap = 0.01, _leastRelativeGap = 0.1;
-
     private const int _mostNamedVersions = 3;
 
     /// <summary>Null if the versions hardly differ.</summary>
@@ -69,7 +66,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         var low = ShareOf(better);
         var high = ShareOf(worse) - (harm == Measure.NotRecovered ? findings.ShareCutOff(worse) : 0);
         var error = 2 * Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / Math.Min(findings.Scenarios, WorkBudget.Scenarios));
-        var least = harm.ShowsComplement ? StepTable.ClearShareGap : Math.Max(_leastGap, _leastRelativeGap * Math.Min(low, 1 - high));
+        var least = harm.ShowsComplement ? StepTable.ClearShareGap : Clearly.InHeadline.LeastGap(low, high);
         return high - low >= Math.Max(error, least);
     }
 

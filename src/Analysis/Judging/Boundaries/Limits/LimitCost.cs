@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Boundaries;
@@ -6,7 +7,7 @@ namespace WalSweep.Analysis.Boundaries;
 internal static class LimitCost
 {
     /// <summary>No advice may do this much worse than the config as it is.</summary>
-    internal const double ClearHarm = 0.15;
+    internal const double ClearHarm = Clearly.InAdvice.Margin;
 
     /// <summary>The most important first. WAL is not among them, because the advice already takes the smallest value that passes.</summary>
     public static List<Measure> Measures { get; } =
@@ -34,7 +35,6 @@ internal static class LimitCost
             return value - wanted > sample.ErrorAgainst(reference, measure);
         }
 
-        // A p99 of "never" is left to the share that does not recover.
-        return double.IsFinite(value) && value - wanted > (allowance * wanted) + StudyPoint.FloorOf(measure);
+        return Clearly.InAdvice.IsWorse(value, wanted, StudyPoint.FloorOf(measure), allowance);
     }
 }

@@ -7,9 +7,6 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>The results of a <see cref="TrialSample"/>, small enough to save. <c>At</c> is a setting's value, or a ratio.</summary>
 internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 {
-    /// <summary>A measure is about as good as another up to this share more, plus its <see cref="FloorOf"/>.</summary>
-    private const double _margin = 0.15;
-
     public static List<Measure> OfSafety { get; } = [.. Measure.OfTrials.Where(one => one.Topic == Topic.Safety)];
 
     /// <summary>The most important first.</summary>
@@ -42,15 +39,14 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 
     public Measured Estimate(Measure measure) => Values[Measures.IndexOf(measure)];
 
-    /// <summary>A time of "never" is left to the share that does not recover.</summary>
-    public bool IsWorseThan(StudyPoint other, Measure measure) =>
-        double.IsFinite(this[measure]) && this[measure] - other[measure] > (_margin * other[measure]) + FloorOf(measure);
+    public bool IsWorseThan(StudyPoint other, Measure measure) => Clearly.InAdvice.IsWorse(this[measure], other[measure], FloorOf(measure));
 
-    /// <summary>A smaller difference never matters: 1 GiB, 0.1 percentage points, or 2 s.</summary>
+    /// <summary>A smaller difference never matters.</summary>
     public static double FloorOf(Measure measure) => measure.Topic switch
     {
         Topic.Safety => 0,
-        Topic.Wal => 1 << 30,
-        _ => measure.Statistic is null ? 0.001 : 2,
+        Topic.Wal => Clearly.InAdvice.LeastBytes,
+        _ when measure.Statistic is null => Clearly.InAdvice.LeastShare,
+        _ => Clearly.InAdvice.LeastS,
     };
 }
