@@ -4,7 +4,6 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Settings;
 using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
@@ -15,7 +14,6 @@ namespace WalSweep.Analysis.Reports;
 internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, HeadStart start, CancellationToken stop)
 {
     private readonly ConcurrentDictionary<ProtocolVersion, Lazy<CutOffTrials>> _cutOff = [];
-    private readonly ConcurrentDictionary<ProtocolVersion, Lazy<TrialSample>> _samples = [];
 
     internal CancellationToken Stop => stop;
 
@@ -47,21 +45,6 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal CutOffTrials CutOffOf(ProtocolVersion version, long scenarios) =>
         _cutOff.GetOrAdd(version, _ => new(() => CutOffTrials.Of(config, version, scenarios, stop, start.Saved))).Value;
-
-    /// <summary>The first scenarios. The sample is empty for a version that this program cannot simulate.</summary>
-    internal TrialSample SampleOf(ProtocolVersion version, long scenarios) =>
-        _samples.GetOrAdd(version, _ => new(() => Simulate(version, scenarios))).Value;
-
-    private TrialSample Simulate(ProtocolVersion version, long scenarios)
-    {
-        if (version.Record is not null || config.ModelVersion != Simulation.ModelVersion)
-        {
-            return new(0, skipsBestEffort: false);
-        }
-
-        var count = WorkBudget.ScenariosOf(config, (int)Math.Min(scenarios, WorkBudget.Scenarios), stop: stop);
-        return new TrialSample(count, skipsBestEffort: config.Durability.Modes.Count > 1).Fill(new(config, version, stop));
-    }
 }
 
 /// <summary>Results from the previous report, and those gathered while the sweep ran.</summary>

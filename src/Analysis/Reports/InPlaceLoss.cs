@@ -39,7 +39,7 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
     private static bool[] InSample(SweepFindings findings, ProtocolVersion version)
     {
         var (config, modes) = (findings.SafetyTest?.Config ?? findings.Config, VersionMeasure.ModesOf(findings));
-        void Simulate(BinaryWriter writer)
+        bool[] Simulate()
         {
             var (trials, removed) = (new VersionTrials(config, version, findings.Extra.Stop), new List<bool>());
             var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
@@ -53,11 +53,15 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
                 }
             }
 
-            writer.WriteAll<bool>([.. removed]);
+            return [.. removed];
         }
 
-        return !SweepTally.CanLoseDisk(config) ? [] : findings.Extra.Saved.Of(
-            "rebuilds that keep the old data", config, $"{version.Name} {Math.Min(config.Count, WorkBudget.Scenarios)}", Simulate,
-            reader => reader.ReadAll<bool>());
+        if (!SweepTally.CanLoseDisk(config))
+        {
+            return [];
+        }
+
+        var most = Math.Min(config.Count, WorkBudget.Scenarios);
+        return findings.Extra.Saved.ListOf("rebuilds that keep the old data", config, $"{version.Name} {most}", Simulate);
     }
 }

@@ -112,9 +112,9 @@ internal sealed class OpenChoices
         return Promises.BrokenIn(in end);
     }
 
-    private StudyPoint Run(SweepConfig config, Design design, int count) => _findings.Extra.Saved.Of(
-        "the choices that V2's design leaves open", config, $"{design.Rules} {design.SettingsKey} {count}",
-        writer => StudyPoint.WriteAll(
-            writer, [StudyPoint.Of(StudyPoint.NewSample(count).Fill(new(config, design.AsVariant(), _findings.Extra.Stop)))]),
-        reader => StudyPoint.ReadAll(reader)[0]);
+    private StudyPoint Run(SweepConfig config, Design design, int count)
+    {
+        var result = _findings.FirstTrials.OnFirst(count, config, design);
+        return new(At: 0, count, [.. StudyPoint.Measures.Select(result.Estimate)]);
+    }
 }

@@ -152,6 +152,11 @@ internal sealed record SafetyCase
     private static bool NeedsLostDisk(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
         var (config, modes) = (findings.SafetyTest?.Config ?? findings.Config, VersionMeasure.ModesOf(findings));
+        if (!SweepTally.CanLoseDisk(config))
+        {
+            return false;
+        }
+
         var trials = new VersionTrials(config, version, findings.Extra.Stop);
         bool BreaksWithAllDisks(int scenario)
         {
@@ -167,8 +172,9 @@ internal sealed record SafetyCase
 
         var scenarios = findings.SafetyTest?.Config.Count
             ?? WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
-        return SweepTally.CanLoseDisk(config) && !findings.Extra.Saved.Of(
+        var breaksWithAllDisks = findings.Extra.Saved.ValueOf(
             "losses with every disk intact", config, $"{version.Name} {promise} {scenarios} {string.Join(',', modes)}",
-            writer => writer.Write(Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks)), reader => reader.ReadBoolean());
+            () => Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks));
+        return !breaksWithAllDisks;
     }
 }

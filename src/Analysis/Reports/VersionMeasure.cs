@@ -64,7 +64,7 @@ internal static class VersionMeasure
             new(totals.RecoveryOrNeverS(perMille), totals.AllRecoveries.QuantileInterval(perMille, totals.RecoveryS));
         return measure switch
         {
-            _ when IsSampled(measure) => SampleOf(findings, version)[measure],
+            _ when IsSampled(measure) => findings.FirstTrials.AsSwept(version).Estimate(measure),
             _ when measure == Measure.TwoPrimariesPossible => new(TwoPrimariesIn(findings.Safety.Check, version), Interval.Unbounded),
             _ when measure == Measure.Median => Quantile(500),
             _ when measure == Measure.Tail => Quantile(990),
@@ -160,16 +160,13 @@ internal static class VersionMeasure
     private static bool IsSampled(Measure measure) =>
         measure is { InTrial: not null, IsOfSafetyTest: false } && !_counted.Contains(measure);
 
-    private static TrialSample SampleOf(SweepFindings findings, ProtocolVersion version) =>
-        findings.Extra.SampleOf(version, findings.Scenarios);
-
     /// <summary>Null unless the measure is a share of one version's scenarios.</summary>
     private static (long Count, long Trials)? CountOf(SweepFindings findings, Measure measure, ProtocolVersion version)
     {
         var totals = findings.TotalsOf(version);
         return measure switch
         {
-            _ when IsSampled(measure) => measure.Statistic is null ? SampleOf(findings, version).CountOf(measure) : null,
+            _ when IsSampled(measure) => measure.Statistic is null ? findings.FirstTrials.AsSwept(version).CountOf(measure) : null,
             _ when measure == Measure.TwoPrimariesPossible => null,
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),

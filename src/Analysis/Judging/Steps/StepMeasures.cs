@@ -17,7 +17,7 @@ internal static class StepMeasures
 
     public static Measure WithoutPrimary { get; } =
         new("unavailable_s_mean", "time without a primary, mean", Topic.Writes, "gets a primary sooner", "gets a primary later")
-        { Statistic = "mean", InTrial = trial => trial.Outcome.UnavailableS };
+        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.Outcome.UnavailableS };
 
     /// <summary>Like <see cref="Measure.CaughtUp"/>, but a later rebuild counts against it too.</summary>
     public static Measure NoRebuild { get; } = Measure.CaughtUp with
@@ -44,7 +44,7 @@ internal static class StepMeasures
 
     /// <summary>The volume ends without a primary, although a node has every acknowledged write.</summary>
     public static Measure LeftWithoutPrimary { get; } =
-        Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary));
+        Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
 
     /// <summary>These take a failing primary. They leave out best effort, which promises nothing, unless it is the only mode.</summary>
     public static List<Measure> OfFailovers { get; } = [Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, LeftWithoutPrimary];

@@ -98,7 +98,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// </summary>
     internal static Measure WithoutWrites { get; } =
         new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
-        { Statistic = "mean", InTrial = trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS };
+        { Statistic = "mean", IsOfFailovers = true, InTrial = trial => trial.Outcome.UnavailableS + trial.Outcome.BlockedS };
 
     internal static Measure WithoutWritesInTest { get; } = WithoutWrites with
     { Name = "test_without_writes_s_mean", Heading = "write pause in a failover, mean", Condition = _ifPrimaryFails };
@@ -157,7 +157,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal bool IsOfSafetyTest => Condition.Length > 0;
 
     /// <summary>Whether it takes a failing primary to measure it.</summary>
-    internal bool IsOfFailovers => Topic == Topic.Safety || InTrial == WithoutWrites.InTrial;
+    internal bool IsOfFailovers { get; init; } = Topic == Topic.Safety;
 
     internal bool IsLostWrites => this == Lost || this == LostInTest;
 
@@ -200,7 +200,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal Weight Weigh(double less, double more)
     {
         // A time of "never" is left to the share that does not recover.
-        var isClear = Statistic is null ? more > 1.1 * less : double.IsFinite(more) && Clearly.IsLonger(more, less);
+        var isClear = Statistic is null ? Clearly.IsMoreOften(more, less) : double.IsFinite(more) && Clearly.IsLonger(more, less);
         var gap = more - less;
         if (!isClear || gap < Gaps.Least)
         {

@@ -88,6 +88,8 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     /// <summary>The trials that have a share's event, and all that count for it.</summary>
     public (long Count, long Trials) CountOf(Measure share) => ((long)ColumnOf(share).Sums.Sum, (long)ColumnOf(share).Sums.Count);
 
+    public MeanSums SumsOf(Measure measure) => ColumnOf(measure).Sums;
+
     /// <summary>The index of the first trial that has a share's event; null if none has.</summary>
     public int? FirstWith(Measure share)
     {

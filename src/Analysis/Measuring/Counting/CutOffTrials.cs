@@ -49,10 +49,9 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         SweepConfig config, ProtocolVersion version, long scenarios, CancellationToken stop, SavedTrials? saved = null) =>
         version.Record is not null || config.ModelVersion != Simulation.ModelVersion
             ? default
-            : (saved ?? new()).Of(
+            : (saved ?? new()).ValueOf(
                 "the replicas that never recover", config, $"{version.Name} {Math.Min(scenarios, WorkBudget.Scenarios)}",
-                writer => writer.WriteAll([Of(config.CreateSource(version), version, scenarios, stop)]),
-                reader => reader.ReadAll<CutOffTrials>()[0]);
+                () => Of(config.CreateSource(version), version, scenarios, stop));
 
     internal static CutOffTrials Of(ScenarioSource source, ProtocolVersion version, long scenarios, CancellationToken stop)
     {

@@ -71,6 +71,14 @@ internal sealed class SavedTrials
         return read(reader);
     }
 
+    /// <summary>The same for a list of plain values, which needs no code to write and read it.</summary>
+    public T[] ListOf<T>(string what, SweepConfig config, FormattableString inputs, Func<T[]> simulate)
+        where T : unmanaged => Of(what, config, inputs, writer => writer.WriteAll<T>(simulate()), reader => reader.ReadAll<T>());
+
+    /// <summary>The same for one plain value.</summary>
+    public T ValueOf<T>(string what, SweepConfig config, FormattableString inputs, Func<T> simulate)
+        where T : unmanaged => ListOf<T>(what, config, inputs, () => [simulate()])[0];
+
     /// <summary>Says which share of a long simulation is done.</summary>
     public void NoteProgress(string what, double share) => _progress[what] = share;
 
