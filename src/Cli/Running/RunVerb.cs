@@ -265,5 +265,8 @@ internal sealed class RunVerb : Verb
         }
     }
 
-    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration, bool SharesCores = false);
+    private readonly record struct RunRequest(int Threads, bool Check, ReportRequest Report, bool Open, TimeSpan? Duration)
+    {
+        public bool SharesCores { get; init; }
+    }
 }
