@@ -15,6 +15,7 @@ public sealed class EmptyColumnTests : IDisposable
     [InlineData("wal_written", "-", "fan_speed", " --writes-are rate --writes-unit kB/s")]
     [InlineData("wal_written", "NaN", "fan_speed", " --writes-column wal_written")]
     [InlineData("wal_written", "", "download kB/s", "")]
+    [InlineData("wal_bytes", "", "table_size_bytes", "")]
     [InlineData("disk", "", "fan_speed", "")]
     [InlineData("MB/s", "", "fan_speed", "")]
     public void The_empty_column_is_named_and_no_size_is_offered(string writes, string cell, string other, string options)
@@ -24,6 +25,14 @@ public sealed class EmptyColumnTests : IDisposable
         Assert.Equal(ExitCode.Usage, reply.ExitCode);
         Assert.Empty(reply.Offers);
         MessageAssert.Names(reply.Errors, $"column \"{writes}\" has no numbers");
+    }
+
+    [Fact]
+    public void Different_error_texts_under_a_name_with_a_unit_are_no_numbers()
+    {
+        string[] errors = ["failed", "timed out", "refused"];
+        var history = Table("time,wal_kb,fan_speed", 30, row => $"{At(row * 300)},{errors[row % 3]},{3000 + (row % 7)}");
+        MessageAssert.Names(_files.Writes(history, "--outage 1800s").Errors, "column \"wal_kb\" has no numbers");
     }
 
     [Theory]

@@ -183,13 +183,22 @@ internal sealed class WriteColumns(LogTable table)
     }
 
     /// <summary>Whether most cells are empty, or have one text such as "No data". Different texts are names or times.</summary>
-    private bool HasPlaceholders(int column) => table.SampleCount > 0 && !table.Has(column, 0.5, IsValue)
-        && table.SampleOf(column).Where(cell => !CellText.IsMissing(cell) && !IsValue(cell)).Distinct().Count() <= 1;
+    private bool HasPlaceholders(int column)
+    {
+        if (table.SampleCount == 0 || table.Has(column, 0.5, IsValue))
+        {
+            return false;
+        }
+
+        // Under a name with a unit, such as wal_mb, any text stands in for a number.
+        var texts = table.SampleOf(column).Where(cell => !CellText.IsMissing(cell) && !IsValue(cell)).Distinct();
+        return table.ByteUnitOf(column) is not null || texts.Count() <= 1;
+    }
 
     /// <summary>Without such evidence, a column only happens to have numbers. A name such as "value" fits any metric.</summary>
     private bool MayStandInForWrites(int column) => NamesWrites(table.WordsOf(column)) || IsPosition(column)
         || column == table.SampleColumn || table.WordsOf(column) is ["value" or "size" or "length"]
-        || (RankOf(column) > Rank.Unknown && !NamesOtherBytes(column));
+        || (RankOf(column) > Rank.Unknown && !NamesOtherBytes(column) && !table.IsNamed(column, ["size"]));
 
     private bool NamesOtherBytes(int column) => table.IsNamed(column, [.. _otherQuantities, .. _otherBytes]);
 

@@ -22,6 +22,8 @@ internal static class ParameterHint
         ["rtt"] = "latency",
         ["ping"] = "latency",
         ["downtime"] = "outage",
+        ["copy"] = "rebuild",
+        ["keep"] = "retention",
         ["chance"] = "probability",
         ["prob"] = "probability",
         ["speed"] = "rate",

@@ -218,7 +218,7 @@ internal sealed class SpecReader(ErrorList errors, NumberReader numbers, string 
         var nextStep = VariantReader.Settable.Contains(definition)
             ? $"add a variant of your version to {QuotedText.Of(ConfigKeys.Protocols)}, such as {variant}"
             : $"run a second sweep with --set {definition.Path}={off}";
-        return $"{ListValues}. Or give {key} only the range, and {nextStep}";
+        return $"{ListValues}. For {off} or a range, give {key} the range, and {nextStep}";
     }
 
     private double[]? ReadAll(ParameterDefinition definition, IReadOnlyList<LocatedValue> items, bool allowsNone = false) =>
