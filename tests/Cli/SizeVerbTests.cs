@@ -25,7 +25,7 @@ public sealed class SizeVerbTests
         $"""
         More WAL does not help V2: the replica replays 22 MB/s while 20 MB/s is written. {Fails}
         Raise max_rounds from 32 to 85. {Then} The catch-up takes 6.84 min. Also set reservation_ttl to 6.92min (default 5min).
-        With today's rounds, replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
+        With max_rounds at 32, replay has to reach 25.8 MB/s. {Then} The catch-up takes 2.37 min.
 
         Assumed: 20 MB/s written (4.88k entries of 4 KiB a second), steadily; replay 1.1 × as fast.
         This is for WalSweep's V2. For a real server, add --system postgres, redis, valkey or galera.

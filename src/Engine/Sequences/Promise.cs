@@ -38,7 +38,7 @@ internal static class Promises
     /// <summary>Added to a set: the other promises are undecided, because the trial ran out of events or terms, or of time.</summary>
     public const int OutOfEvents = 1 << Count, OutOfTime = 2 << Count;
 
-    /// <summary>Ten years, the longest horizon. A copy that gets none of its link is due later still, and so never ends.</summary>
+    /// <summary>Ten years, the longest horizon. A copy with no bandwidth left would finish even later, and so never ends.</summary>
     private const double _neverS = 3650 * 86_400.0;
 
     /// <summary>The order in which people read them: the gravest first.</summary>

@@ -9,6 +9,9 @@ internal sealed class ClusterAnswer
     private readonly KeptToday? _today;
     private readonly IReadOnlyList<string> _sentences;
 
+    /// <summary>Whether the first of the sentences has the details of a size.</summary>
+    private readonly bool _hasDetails;
+
     /// <summary>What the size is for, as the end of a sentence.</summary>
     private readonly string _purpose;
 
@@ -27,6 +30,7 @@ internal sealed class ClusterAnswer
     private ClusterAnswer(ClusterAdvice advice, IReadOnlyList<string> sentences, SizeAnswer? outages, KeptToday? today)
     {
         (Advice, _today, _purpose) = (advice, today, outages?.Purpose ?? " to add a new standby.");
+        _hasDetails = outages?.Deciding is not null;
         var (settings, free) = (advice.Trials.Cluster.Settings, advice.Trials.Cluster.DiskBytes);
         DiskAdvice? DiskWith(KeptToday? kept) => free is null ? null : new(advice, free.Value, kept);
         Disk = DiskWith(settings.ReliesOnSlots ? null : today);
@@ -37,14 +41,20 @@ internal sealed class ClusterAnswer
         {
             Decision = settings.ReliesOnSlots
                 ? Slots!.Decision
-                : SizeDecision.Of(advice, bytes, today, Disk?.RoomBytes ?? double.PositiveInfinity);
+                : SizeDecision.Of(advice, bytes, today, RoomBytes);
+        }
+
+        if (advice is { System: null, Copy: { } copy })
+        {
+            Copy = new(advice, copy, today, Disk);
+            Decision = Decision?.LoweredNoFurtherThan(advice.Unit.RoundUp(Copy.RetentionBytes ?? 0), RoomBytes);
+            Faster = outages is null ? null : FasterCopy.Find(advice, Copy, outages);
         }
 
         ForSystem = advice.System is { } system
             ? new(advice, system, Decision, outages, today) { RoomBytes = Disk?.RoomBytes, Slots = Slots }
             : null;
 
-        Copy = CopyAdvice.For(advice, Decision, outages?.Deciding, today);
         Finding = Enum.GetValues<SizeFinding>().Where(Applies).Cast<SizeFinding?>().FirstOrDefault();
 
         // A size that fills the disk covers nothing.
@@ -62,6 +72,8 @@ internal sealed class ClusterAnswer
 
     public CopyAdvice? Copy { get; }
 
+    public FasterCopy? Faster { get; }
+
     public SystemAdvice? ForSystem { get; }
 
     public SlotAdvice? Slots { get; }
@@ -76,6 +88,14 @@ internal sealed class ClusterAnswer
 
     private string Setting => Advice.System?.Setting ?? (Advice.Trials.SizesDevice ? "the size of the WAL device" : "the retention");
 
+    private double RoomBytes => Disk?.RoomBytes ?? double.PositiveInfinity;
+
+    private bool CopyNeedsMore => Copy?.NeedsMoreThan(Decision) == true;
+
+    /// <summary>Whether the opening puts the outage's size second. Its details, such as other settings, then stay on that line.</summary>
+    private bool OpeningHasDetails =>
+        Finding is SizeFinding.CopyIsFaster or SizeFinding.CopyNeedsMore && _hasDetails && Decision!.NeededBytes < double.PositiveInfinity;
+
     private string Today => ForSystem?.Today ?? $"today's {_today?.Text}";
 
     /// <summary>Where a server's size is raised, the line to paste must stay second, and a later line covers a new standby.</summary>
@@ -89,10 +109,11 @@ internal sealed class ClusterAnswer
             .. Opening(), .. ForSystem?.LinesOf(ForSystem.Change) ?? [],
             .. Slots?.Sentence(_purpose) is { } forSlots ? ForSystem!.LinesOf(Slots.Change).Prepend(forSlots) : [],
         ];
+        var isNeedSaid = CopyNeedsMore && Finding is SizeFinding.CopyNeedsMore or SizeFinding.FillsDisk;
         List<string> prose =
         [
-            .. ForSystem?.HowToPaste() ?? [], .. _sentences, .. ForSystem?.CopyLines() ?? [],
-            .. Copy is null ? [] : new[] { Copy.Line(Finding) },
+            .. ForSystem?.HowToPaste() ?? [], .. _sentences.Skip(OpeningHasDetails ? 1 : 0), .. ForSystem?.CopyLines() ?? [],
+            .. Copy is null ? [] : new[] { Copy.Line(Decision, isNeedSaid) },
             .. Disk is null ? [] : new[] { Disk.Line(Decision, ForSystem?.LargerStandbyBytes) },
         ];
         if (actions.Count == 0)
@@ -124,11 +145,11 @@ internal sealed class ClusterAnswer
 
     private bool Applies(SizeFinding finding) => finding switch
     {
+        SizeFinding.FillsDisk => Decision?.Action == SizeAction.Lower,
+        SizeFinding.CopyIsFaster => Faster is not null,
         SizeFinding.NoSizeHelps => Decision is { NeededBytes: double.PositiveInfinity },
         SizeFinding.DoesNotFit => Decision?.Action == SizeAction.NoSize,
-        SizeFinding.FillsDisk => Decision?.Action == SizeAction.Lower,
-        SizeFinding.CopyIsFaster => Copy?.Faster is not null,
-        SizeFinding.CopyNeedsMore => Copy?.MissingRetentionBytes is not null || KeepsTooLittleForStandby,
+        SizeFinding.CopyNeedsMore => CopyNeedsMore || KeepsTooLittleForStandby,
         SizeFinding.OutageNeedsMore => Decision?.Action == SizeAction.Raise,
         SizeFinding.Enough => Decision?.Action == SizeAction.Keep,
 
@@ -145,19 +166,28 @@ internal sealed class ClusterAnswer
             return [];
         }
 
-        if (Finding == SizeFinding.CopyIsFaster)
+        var details = OpeningHasDetails ? $" {_sentences[0]}" : "";
+        switch (Finding)
         {
-            return Copy!.IsFaster();
+            case SizeFinding.CopyIsFaster:
+                var forCopy = Faster!.Lines(Advice, Copy!, _today);
+                return OpeningHasDetails ? [.. forCopy, ActionToAvoidCopy(Decision!) + details] : forCopy;
+            case SizeFinding.CopyNeedsMore:
+                var need = Copy?.NeedsMoreLine(Decision) ?? ForSystem!.StandbyNeedsMoreLine();
+                return Decision is null ? [need] : [need, ActionForOutageAlone(Decision) + details];
+            case SizeFinding.FillsDisk when CopyNeedsMore:
+                return [Action(Decision!), Copy!.NeedsMoreLine(Decision)];
+            default:
+                return [Action(Decision!)];
         }
+    }
 
-        if (Finding != SizeFinding.CopyNeedsMore)
-        {
-            return [Action(Decision!)];
-        }
-
-        var roomBytes = Disk?.RoomBytes ?? double.PositiveInfinity;
-        var forCopy = Copy?.NeedsMore(roomBytes) ?? ForSystem!.StandbyNeedsMore();
-        return Decision is null ? [forCopy] : [forCopy, ActionForOutageAlone(Decision)];
+    private string ActionToAvoidCopy(SizeDecision decision)
+    {
+        var needed = Advice.Unit.Text(decision.NeededBytes);
+        return decision.Action == SizeAction.NoSize
+            ? $"Avoiding the copy takes {needed}, and {Disk!.TooLittleFor(decision.Bytes)}"
+            : $"To avoid the copy anyway, keep {needed}.";
     }
 
     private string ActionForOutageAlone(SizeDecision decision)

@@ -1,105 +1,89 @@
 namespace WalSweep.Analysis.Sizing;
 
-/// <summary>A copy that ends much sooner than an outage's catch-up.</summary>
-/// <param name="Outage">The outage, with what its catch-up needs.</param>
-/// <param name="RecoveryS">How long the replica takes to be back with a copy.</param>
-/// <param name="BestBytes">The retention for the copy, and for the shorter outages that replay faster.</param>
-internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double BestBytes);
-
-/// <summary>What a copy of the volume means for the size, under one of WalSweep's versions. Real servers have their own advice.</summary>
+/// <summary>What a copy of the volume needs, under one of WalSweep's versions. Real servers have their own advice.</summary>
 internal sealed class CopyAdvice
 {
-    /// <summary>A copy loads the primary and discards the replica's data, so it must save both half of the time and a minute.</summary>
-    private const double _leastTimesFaster = 2, _leastSavedS = 60;
-
-    /// <summary>A version reserves a tenth more than a copy's WAL.</summary>
+    /// <summary>The device holds a tenth more than the WAL written during a copy.</summary>
     private const double _deviceMargin = 1.1;
 
     private readonly ClusterAdvice _advice;
     private readonly OutageTrials _trials;
     private readonly (double Bytes, double TimeS) _copy;
-    private readonly SizeDecision? _decision;
     private readonly KeptToday? _today;
 
-    /// <summary>The least retention for a copy during which the log is trimmed; null if the size has no say in that.</summary>
-    private readonly double? _whileTrimmedBytes;
+    /// <summary>Why the size does not decide whether a copy succeeds, as a sentence; null if it does.</summary>
+    private readonly string? _obstacle;
 
-    private CopyAdvice(ClusterAdvice advice, (double Bytes, double TimeS) copy, SizeDecision? decision, KeptToday? today)
+    /// <param name="advice">The cluster.</param>
+    /// <param name="copy">The WAL written during a copy, and its duration.</param>
+    /// <param name="today">Today's size, if the user gave it.</param>
+    /// <param name="disk">Null if the free space is unknown.</param>
+    public CopyAdvice(ClusterAdvice advice, (double Bytes, double TimeS) copy, KeptToday? today, DiskAdvice? disk)
     {
-        (_advice, _trials, _copy, _decision, _today) = (advice, advice.Trials, copy, decision, today);
-        _whileTrimmedBytes = Obstacle() is null ? LeastWhileTrimmed() : null;
+        (_advice, _trials, _copy, _today, Disk) = (advice, advice.Trials, copy, today, disk);
+        _obstacle = FindObstacle();
+        RetentionBytes = _obstacle is null ? LeastWhileTrimmed() : null;
     }
 
-    /// <summary>Null unless the user gave the volume's size, and a copy is much faster.</summary>
-    public FasterCopy? Faster { get; private set; }
+    public DiskAdvice? Disk { get; }
 
-    /// <summary>The retention that a copy needs, if today's or the advised one is less; otherwise null.</summary>
-    public double? MissingRetentionBytes => HasSize && _whileTrimmedBytes > KeptBytes ? _whileTrimmedBytes : null;
+    /// <summary>The least retention for a copy during which the log is trimmed. Null if the version keeps that WAL by itself.</summary>
+    public double? RetentionBytes { get; }
 
-    private bool HasSize => _decision is { SetsSize: true } || _today is not null;
+    /// <summary>The space that a copy needs on the WAL device.</summary>
+    public double DeviceBytes => RetentionBytes ?? (_deviceMargin * _copy.Bytes);
 
-    private double TodayBytes => _today is null ? 0 : _advice.Kept(_today);
+    public bool FitsDisk => Disk is null || DeviceBytes <= Disk.RoomBytes;
 
-    /// <summary>What is kept once the advice is followed.</summary>
-    private double KeptBytes => _decision is { SetsSize: true } ? _decision.Bytes : TodayBytes;
+    /// <summary>0 if today's size is unknown.</summary>
+    public double TodayBytes => _today is null ? 0 : _advice.Kept(_today);
 
-    private string KeptName => _decision is { SetsSize: true } ? "the advised size" : $"the {_today?.Text} you keep";
+    /// <summary>Without --disk, the device is taken to be a config's default, or to hold today's size.</summary>
+    public bool NeedsLargerDevice => Disk is null && DeviceBytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes);
 
-    /// <summary>Null for a real server, and if the user did not ask about a copy.</summary>
-    public static CopyAdvice? For(ClusterAdvice advice, SizeDecision? decision, SizedOutage? deciding, KeptToday? today)
+    private bool ReservesWal => _obstacle is null && RetentionBytes is null;
+
+    /// <summary>Whether a copy can fail although the advice on the outage is followed.</summary>
+    public bool NeedsMoreThan(SizeDecision? decision)
     {
-        if (advice.System is not null || advice.Copy is not { } copy)
+        if (_obstacle is not null || !HasSize(decision))
         {
-            return null;
+            return false;
         }
 
-        var found = new CopyAdvice(advice, copy, decision, today);
-        found.Faster = deciding is { } outage ? found.FindFaster(outage) : null;
-        return found;
+        var keptBytes = KeptBytes(decision);
+        return ReservesWal ? !FitsDisk || (NeedsLargerDevice && DeviceBytes > keptBytes) : RetentionBytes > keptBytes;
+    }
+
+    /// <summary>What a copy needs, where <see cref="NeedsMoreThan"/> is true.</summary>
+    public string NeedsMoreLine(SizeDecision? decision)
+    {
+        var (needed, disk) = (_advice.Unit.Text(DeviceBytes), FitsDisk ? "" : $" That does not fit in {Disk!.Space}.");
+        if (ReservesWal)
+        {
+            return $"A copy needs {needed} on the WAL device, which {_advice.Name} reserves beyond its retention.{disk}";
+        }
+
+        var than = decision is { Action: SizeAction.Raise } ? "the outage needs" : KeptName(decision);
+        return $"A copy needs {needed} of WAL, which is more than {than}.{disk} "
+            + "With less, a server that trims its log during a copy starts the copy over and over.";
     }
 
     /// <summary>How long a copy takes, and what it needs unless the answer has opened with that.</summary>
-    public string Line(SizeFinding? opening)
+    public string Line(SizeDecision? decision, bool isNeedSaid)
     {
         var takes = $"A copy of the volume takes {SizeText.Duration(_copy.TimeS)}";
-        return opening == SizeFinding.CopyNeedsMore
-            ? $"{takes}."
-            : $"{takes} and needs {_advice.CopySize(_copy.Bytes)} of WAL. {Obstacle() ?? WhatToKeep()}";
+        return isNeedSaid ? $"{takes}." : $"{takes} and needs {_advice.CopySize(_copy.Bytes)} of WAL. {_obstacle ?? WhatToKeep(decision)}";
     }
 
-    /// <summary>The opening for <see cref="SizeFinding.CopyNeedsMore"/>.</summary>
-    public string NeedsMore(double roomBytes)
-    {
-        var neededBytes = MissingRetentionBytes!.Value;
-        var than = _decision is { SetsSize: true } ? "the outage does" : KeptName;
-        var disk = neededBytes > roomBytes ? " That much does not fit on the disk." : "";
-        return $"A copy needs {_advice.Unit.Text(neededBytes)} of WAL, which is more than {than}. "
-            + $"If your system trims its log during a copy, copies repeat with less.{disk}";
-    }
+    private bool HasSize(SizeDecision? decision) => decision is { SetsSize: true } || _today is not null;
 
-    /// <summary>The opening for <see cref="SizeFinding.CopyIsFaster"/>: the two times, and then what to keep.</summary>
-    public string[] IsFaster()
-    {
-        var (outage, recoveryS, bestBytes) = Faster!;
-        var guess = _trials.Cluster.RebuildRate is null ? ", if the guess of --rebuild-rate is right" : "";
-        var times = $"A copy is faster than a catch-up{guess}: after an outage of {SizeText.Duration(outage.LengthS)}, "
-            + $"the replica is back in {SizeText.Duration(recoveryS)} instead of {SizeText.Duration(outage.CatchUpS)}.";
-        var needed = _advice.Unit.Text(_decision!.NeededBytes);
-        if (_decision.Action == SizeAction.Keep)
-        {
-            return [times, $"Today's {_today!.Text} avoids the copy all the same. Only {needed} is needed for that."];
-        }
+    /// <summary>What is kept once the advice is followed.</summary>
+    private double KeptBytes(SizeDecision? decision) => decision is { SetsSize: true } ? decision.Bytes : TodayBytes;
 
-        var keep = TodayBytes >= bestBytes ? "So keep the retention as it is." : $"So keep only {_advice.Unit.Text(bestBytes)} of WAL.";
-        var deviceBytes = _deviceMargin * _copy.Bytes;
-        var device = deviceBytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes)
-            ? $" The WAL device must hold {_advice.Unit.Text(deviceBytes)} for the copy."
-            : "";
-        return [times, $"{keep}{device} To avoid the copy anyway, keep {needed}."];
-    }
+    private string KeptName(SizeDecision? decision) => decision is { SetsSize: true } ? "the advised size" : $"the {_today?.Text} you keep";
 
-    /// <summary>Why the retention does not decide whether a copy succeeds; null if it may.</summary>
-    private string? Obstacle()
+    private string? FindObstacle()
     {
         if (!_trials.CopySucceeds(_copy))
         {
@@ -116,12 +100,14 @@ internal sealed class CopyAdvice
         return _trials.WriteBytesPerS >= _trials.ReplayBytesPerS ? "The replay after it cannot keep up with the writes." : null;
     }
 
-    private string WhatToKeep()
+    private string WhatToKeep(SizeDecision? decision)
     {
-        var more = HasSize && KeptBytes < _copy.Bytes ? $"That is more than {KeptName}. " : "";
-        return _whileTrimmedBytes is { } least && least > KeptBytes
-            ? $"{more}If your system trims its log during a copy, copies repeat unless you keep {_advice.Unit.Text(least)}."
-            : $"{more}It must be kept until the copy ends.";
+        if (RetentionBytes is { } least && least > KeptBytes(decision))
+        {
+            return $"If your system trims its log during a copy, copies repeat unless you keep {_advice.Unit.Text(least)}.";
+        }
+
+        return "The WAL device must hold that until the copy ends.";
     }
 
     private double? LeastWhileTrimmed()
@@ -135,27 +121,5 @@ internal sealed class CopyAdvice
         }
 
         return ClusterAdvice.Least(windowBytes, LeastRetention.MostBytes, IsEnough);
-    }
-
-    /// <summary>Simulates the outage with just enough WAL for a copy. Versions that size the device choose a copy by themselves.</summary>
-    private FasterCopy? FindFaster(SizedOutage outage)
-    {
-        if (_trials.Cluster.VolumeSize is null || _trials.SizesDevice)
-        {
-            return null;
-        }
-
-        var forCopyBytes = _whileTrimmedBytes ?? _trials.Parameters.CheckpointWindowBytes;
-        var copied = _trials.Run(outage, forCopyBytes);
-        var recoveryS = copied.WorstRecoveryS;
-        var isMuchFaster = outage.CatchUpS >= Math.Max(_leastTimesFaster * recoveryS, recoveryS + _leastSavedS);
-        if (copied is not { Ended: Ending.Completed, Rebuilds: 1 } || !isMuchFaster)
-        {
-            return null;
-        }
-
-        var breakEvenS = ClusterAdvice.Bisect(0, outage.LengthS, lengthS => _advice.Worst(lengthS).CatchUpS <= recoveryS);
-        var forReplayBytes = Math.Min(_advice.Worst(breakEvenS).Bytes, outage.Bytes);
-        return new(outage, recoveryS, Math.Max(forCopyBytes, forReplayBytes));
     }
 }

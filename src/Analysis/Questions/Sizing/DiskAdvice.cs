@@ -143,5 +143,6 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
         return $"An unlimited slot, the default, can fill the disk. {cure} {holds}";
     }
 
-    private string Lacks(double bytes) => $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, isDecimal: true)}.";
+    private string Lacks(double bytes) =>
+        $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, SizeText.IsDecimal(SizeText.InConfig(freeBytes)))}.";
 }

@@ -79,7 +79,8 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
             yield return withMoreRounds;
         }
 
-        var start = rounds is null && withMoreRounds is null ? Replay : "With today's rounds, replay";
+        var todaysRounds = FormattableString.Invariant($"With max_rounds at {_trials.Parameters.MaxRounds}, replay");
+        var start = rounds is null && withMoreRounds is null ? Replay : todaysRounds;
         yield return $"{start} has to reach {advice.LogRate(needed)}. {SizeAfter(ReplayingAt(needed), outage)}";
     }
 
@@ -128,7 +129,7 @@ internal sealed class ObstacleAdvice(ClusterAdvice advice)
         }
 
         var raise = FormattableString.Invariant($"raise max_rounds from {_trials.Parameters.MaxRounds} to {rounds}");
-        return $"{Replay} has to reach {advice.LogRate(bytesPerS)}, if you also {raise}. "
+        return $"A replay of {advice.LogRate(bytesPerS)} is enough if you also {raise}. "
             + SizeAfter(faster.With(parameters => parameters with { MaxRounds = rounds }), outage);
     }
 

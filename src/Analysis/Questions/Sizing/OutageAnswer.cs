@@ -11,6 +11,9 @@ internal sealed record SizeAnswer(IReadOnlyList<string> Lines, SizedOutage? Deci
 {
     /// <summary>How well today's size does; null if it is unknown.</summary>
     public string? Today { get; init; }
+
+    /// <summary>The one outage that was asked about, if no size covers it.</summary>
+    public SizedOutage? Uncovered { get; init; }
 }
 
 /// <summary>Answers how much WAL one outage needs, and how much many need if the writes vary too.</summary>
@@ -24,7 +27,7 @@ internal static class OutageAnswer
         if (double.IsPositiveInfinity(bytes))
         {
             var whyNot = advice.Obstacles.WhyNot(outages.LongestUncovered!.Value);
-            return new([.. whyNot, .. PartialCover(advice, outages)], null, share) { Today = kept };
+            return new([.. whyNot, .. PartialCover(advice, outages)], null, share) { Today = kept, Uncovered = outages.LongestUncovered };
         }
 
         var deciding = outages.Deciding(bytes);

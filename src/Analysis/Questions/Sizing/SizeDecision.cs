@@ -25,6 +25,10 @@ internal sealed record SizeDecision(SizeAction Action, double NeededBytes, doubl
     /// <summary>Whether the setting changes.</summary>
     public bool SetsSize => Action is SizeAction.Raise or SizeAction.Lower;
 
+    /// <summary>A lowered size stays large enough for a copy, if that fits on the disk.</summary>
+    public SizeDecision LoweredNoFurtherThan(double forCopyBytes, double roomBytes) =>
+        Action == SizeAction.Lower && forCopyBytes <= roomBytes ? this with { Bytes = Math.Max(Bytes, forCopyBytes) } : this;
+
     /// <param name="advice">The cluster.</param>
     /// <param name="neededBytes">What the outages need, before rounding.</param>
     /// <param name="today">Today's size, if the user gave it.</param>

@@ -6,17 +6,17 @@ internal enum SizeFinding
     /// <summary>The durability mode stops writes during an outage. Only a config has such a mode.</summary>
     WritesStop,
 
-    /// <summary>The replica does not catch up, however much is kept.</summary>
-    NoSizeHelps,
-
-    /// <summary>The size that is needed does not fit on the disk.</summary>
-    DoesNotFit,
-
     /// <summary>Today's size can fill the disk.</summary>
     FillsDisk,
 
     /// <summary>A copy brings the replica back much sooner than the catch-up that was asked for.</summary>
     CopyIsFaster,
+
+    /// <summary>The replica does not catch up, however much is kept.</summary>
+    NoSizeHelps,
+
+    /// <summary>The size that is needed does not fit on the disk.</summary>
+    DoesNotFit,
 
     /// <summary>The size is enough for the outage, but not for a copy.</summary>
     CopyNeedsMore,

@@ -125,12 +125,12 @@ internal static class SizingJson
             json["wal_entries"] = Math.Ceiling(bytes / answer.Advice.Trials.Parameters.EntryBytes);
         }
 
-        if (answer.Copy?.MissingRetentionBytes is { } needed)
+        if (answer.Copy?.RetentionBytes is { } needed)
         {
             json["retention_bytes"] = Bytes(needed);
         }
 
-        if (answer.Copy?.Faster is { } faster)
+        if (answer.Faster is { } faster)
         {
             json["recovery_s"] = faster.RecoveryS;
         }

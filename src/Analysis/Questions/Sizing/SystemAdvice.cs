@@ -148,7 +148,7 @@ internal sealed class SystemAdvice(
     }
 
     /// <summary>The opening for <see cref="SizeFinding.CopyNeedsMore"/>.</summary>
-    public string StandbyNeedsMore()
+    public string StandbyNeedsMoreLine()
     {
         var neededBytes = LargerStandbyBytes!.Value;
         var disk = neededBytes > RoomBytes ? " That much does not fit on the disk." : "";

@@ -103,7 +103,8 @@ internal sealed partial class ClusterOptions
 
         if (text is null)
         {
-            return (null, RetentionUnit.OfBytes(isDecimal: false), false);
+            var isDiskDecimal = trials.Cluster.DiskBytes is { } free && SizeText.IsDecimal(SizeText.InConfig(free));
+            return (null, RetentionUnit.OfBytes(isDiskDecimal), isDiskDecimal);
         }
 
         var entries = Entries().Match(text);

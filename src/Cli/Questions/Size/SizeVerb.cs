@@ -73,7 +73,7 @@ internal sealed class SizeVerb : Verb
         }
         else
         {
-            streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below hold only while writes stop.", ""]);
+            streams.Give(opening.Length == 0 ? [] : [.. opening, "", "The sizes below are for the config as it is.", ""]);
             foreach (var curve in curves)
             {
                 streams.Give([.. new ConfigAnswer(config, curve, request.Target, isDecimal).Lines(request.PerMonth, streams.Width), ""]);
@@ -151,7 +151,12 @@ internal sealed class SizeVerb : Verb
         }
 
         NameDecidingLines(inputs, answer.Deciding, trials, streams);
-        Give(request, new(advice, answer, today) { Understood = inputs.Understood }, json, streams);
+        var clusterAnswer = new ClusterAnswer(advice, answer, today) { Understood = inputs.Understood };
+        Give(request, clusterAnswer, json, streams);
+        if (request.SavePath is not null && answer.Deciding is not null && clusterAnswer.Finding == SizeFinding.CopyIsFaster)
+        {
+            streams.Say("The saved config has the size that avoids the copy.");
+        }
 
         var picture = new SizePicture(request, unit, isDecimal, streams);
         if (steadyLog is null)

@@ -67,7 +67,7 @@ public sealed class AdviceTests
     [InlineData("--write-rate 120/min --entry-size 1MiB --outage 1h --retention 9k_entries", "today's 9,000 entries is enough")]
     [InlineData("--write-rate 1.16MB/s --outage 2d", "The catch-up takes 12 h. Also set reservation_ttl to 12.2h (default 5min)")]
     [InlineData(
-        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "takes 6.94 h and needs 50 GB of WAL. That is more")]
+        "--write-rate 2MB/s --volume 500GB --rebuild-rate 20MB/s --retention 10GB", "A copy needs 55 GB on the WAL device")]
     [InlineData("--write-rate 50MB/s --outage 30min --catchup-rate 60MB/s",
         "because replay gains too little on the writes to close the gap within max_rounds.")]
     public void The_answer_states_sizes_times_and_settings_in_the_units_of_the_question(string options, string expected)

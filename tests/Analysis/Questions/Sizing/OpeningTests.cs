@@ -11,17 +11,26 @@ namespace WalSweep.Tests.Analysis.Sizing;
 public sealed class OpeningTests
 {
     private const string _slowReplay = "--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h --volume 3GB --rebuild-rate 300MB/s";
-    private const string _longCopy = "--protocol v1_5 --write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 90GB/h";
+    private const string _fewRounds = "--write-rate 10MB/s --catchup-rate 15MB/s --outage 8h";
+    private const string _v2Copy = "--write-rate 2MB/s --outage 5min --volume 360GB --rebuild-rate 90GB/h";
+    private const string _longCopy = $"--protocol v1_5 {_v2Copy}";
 
     [Theory]
-    [InlineData($"{_slowReplay} --retention 500MB", "copy_is_faster", "instead of 2 h.", "So keep the retention as it is. To avoid")]
-    [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "Today's 9 GB avoids the copy all the same.")]
-    [InlineData(_slowReplay, "copy_is_faster", "instead of 2 h.", "So keep only ")]
+    [InlineData($"{_slowReplay} --retention 500MB", "copy_is_faster", "instead of 2 h.", "So keep the retention as it is.")]
+    [InlineData($"{_slowReplay} --retention 9GB", "copy_is_faster", "instead of 2 h.", "To get the copy, lower the retention to ")]
+    [InlineData($"{_slowReplay} --retention 5MB", "copy_is_faster", "instead of 2 h.", "So raise the retention only to ")]
+    [InlineData($"{_slowReplay} --disk 1GB", "copy_is_faster", "instead of 2 h.", "So keep only ")]
+    [InlineData($"{_fewRounds} --volume 400GB --rebuild-rate 200MB/s", "copy_is_faster", "instead of 16 h.", "So keep only ")]
+    [InlineData(_fewRounds, "no_size_helps", "More WAL does not help", "Raise max_rounds")]
     [InlineData($"{_longCopy} --retention 3h", "copy_needs_more", "4.01 h of WAL, which is more than the 3 h you", "today's 3 h is")]
-    [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage does.", "For the outage alone, keep 5.02 min")]
+    [InlineData($"{_longCopy} --retention 1min", "copy_needs_more", "more than the outage needs.", "Also set retention_time")]
     [InlineData($"{_longCopy} --retention 5h", "enough", "Keep the retention as it is", "The size includes")]
-    [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "The size includes")]
-    [InlineData($"{_slowReplay} --disk 1GB", "does_not_fit", "No size will do", "The size includes")]
+    [InlineData($"{_longCopy} --retention 40GB --disk 35GB", "fills_disk", "Lower the retention to 28.9 GB", "The size includes")]
+    [InlineData($"{_longCopy} --retention 3h --disk 10GB", "fills_disk", "Lower the retention", "That does not fit in the 10 GB")]
+    [InlineData($"{_v2Copy} --retention 1GB", "copy_needs_more", "A copy needs 31.7 GB on the WAL device", "today's 1 GB is enough")]
+    [InlineData($"{_v2Copy} --disk 10GB", "copy_needs_more", "That does not fit in the 10 GB", "For the outage alone, keep 603 MB")]
+    [InlineData($"{_v2Copy} --disk 50GB", "outage_needs_more", "Keep 603 MB", "The size includes")]
+    [InlineData("--write-rate 1MB/s --outage 2h --disk 1GB", "does_not_fit", "add at least 6.21 GB. It takes 7.21 GB", "The size includes")]
     [InlineData("--write-rate 1MB/s --catchup-rate 2MB/s --outage 2h", "outage_needs_more", "Keep 6.71 GiB", "The size includes")]
     [InlineData("--system postgres --write-rate 9MB/s --outage 1min --retention wal_keep_size=1GB --volume 2TB",
         "copy_needs_more", "which is more than today's 1GB.", "For the outage alone, today's 1GB is enough.")]
@@ -37,7 +46,7 @@ public sealed class OpeningTests
     /// <summary>A catch-up of ten times the outage needs a replay 1.1 times as fast as the writes.</summary>
     [Fact]
     public void A_rate_that_only_the_rounds_ask_for_comes_second() => Assert.Matches(
-        @"\nReplay has to reach 3\.3\d? MB/s, if you also raise max_rounds from 32 to \d+\. .*\nWith today's rounds, replay .* 4\.",
+        @"\nA replay of 3\.3\d? MB/s is enough if you also raise max_rounds from 32 to \d+\. .*\nWith max_rounds at 32, replay .* 4\.",
         Answer("--write-rate 3MB/s --catchup-rate 2MB/s --outage 6h"));
 
     [Theory]
@@ -60,6 +69,9 @@ public sealed class OpeningTests
     [InlineData("v2", "50MB/s", "200MB/s", "1d", "1TB", "500MB/s", "8GB")]
     [InlineData("v1_5", "2MB/s", "10MB/s", "2min", "400GB", "50MB/s", "1GB")]
     [InlineData("v1_5", "2MB/s", "10MB/s", "40min", "400GB", "50MB/s", "1GB")]
+    [InlineData("v1_5", "2MB/s", "10MB/s", "40min", "360GB", "25MB/s", "10GB")]
+    [InlineData("v2", "10MB/s", "15MB/s", "8h", "400GB", "200MB/s", "1GB")]
+    [InlineData("v2", "10MB/s", "15MB/s", "2h", "20GB", "200MB/s", "100GB")]
     [InlineData("v1_5", "1MB/s", "1.3MB/s", "6h", "20GB", "100MB/s", "50MB")]
     [Heavy]
     public void Following_the_first_two_lines_recovers_every_replica_and_is_no_slower(
@@ -89,9 +101,9 @@ public sealed class OpeningTests
         const string Size = @"([\d.]+ ?[kMGT]i?B)";
         (string Key, string Pattern)[] settings =
         [
-            ("retention_bytes", $"(?:retention from .*? to|A copy needs|keep only|Then) {Size}"),
-            ("wal_capacity_bytes", $"(?:wal_capacity_bytes to|device must hold) {Size}"),
-            ("catchup_rate", @"has to reach ([\d.]+ \w+/s)"), ("max_rounds", @"max_rounds from \d+ to (\d+)"),
+            ("retention_bytes", $"(?:retention from .*? to|retention (?:only )?to|A copy needs|keep only|alone, keep|Then) {Size}(?! on)"),
+            ("wal_capacity_bytes", $"(?:wal_capacity_bytes to|device must hold|A copy needs) {Size}(?! of WAL)"),
+            ("catchup_rate", @"(?:has to reach|A replay of) ([\d.]+ \w+/s)"), ("max_rounds", @"max_rounds from \d+ to (\d+)"),
             ("reservation_ttl", @"reservation_ttl to (\S+)"), ("retention_time", @"retention_time to (\S+)"),
         ];
         var followed = today.DeepClone().AsObject();

@@ -65,14 +65,15 @@ internal sealed class PrintedClaims
     /// <summary>In a pattern, # stands for a number with its unit.</summary>
     private (string Pattern, Func<string[], bool> Holds)[] Claims =>
     [
-        ("(?:to|hold|[Kk]eep|Only) # (?:of WAL |is needed )?(?:to get through|for that)", said => IsLeastSize(Bytes(said[0]))),
+        ("(?:to|hold|[Kk]eep|Only) # (?:of WAL |is needed )?to get through", said => IsLeastSize(Bytes(said[0]))),
         ("^To avoid the copy anyway, keep #", said => IsLeastSize(Bytes(said[0]))),
         ("^A copy is faster.* back in # instead of #", said =>
             IsBackByCopy(Number(said[0])) && IsNear(Run(_cluster).WorstRecoveryS, Number(said[1]))),
         ("^So keep the retention as it is", _ => IsFasterThanReplay(_todayBytes)),
-        ("^So keep only #", said => IsFasterThanReplay(Bytes(said[0]))),
-        ("device must hold # for the copy", said => IsCopied(_cluster with { WalCapacityBytes = Bytes(said[0]) }, Bytes(said[0]) / 1.05)),
-        ("avoids the copy all the same|alone, today's", _ => CatchesUp(Advised(), _todayBytes, _outageS)),
+        ("(?:^So keep only|retention only to|copy, lower the retention to) #", said => IsFasterThanReplay(Bytes(said[0]))),
+        ("(?:device must hold|A copy needs) # (?:for the copy|on the WAL device)", said =>
+            IsCopied(_cluster with { WalCapacityBytes = Bytes(said[0]) }, _cluster.CheckpointWindowBytes)),
+        ("alone, today's", _ => CatchesUp(Advised(), _todayBytes, _outageS)),
         ("^Then (?:a WAL device of )?# is enough", said => IsLeastSize(Bytes(said[0]))),
         ("^Keep .* as it is", _ => CatchesUp(Advised(), _todayBytes > 0 ? _todayBytes : 128 << 20, _outageS)),
         ("^Raise (?!max_rounds).* from", _ => _isServer || !CatchesUp(_cluster, _todayBytes, _outageS)),
@@ -97,26 +98,25 @@ internal sealed class PrintedClaims
         ("^For outages of up to #, (?:a WAL device of )?#", said => CatchesUp(_cluster, Bytes(said[1]), Number(said[0]))),
         ("^Raise max_rounds from 32 to #", said => Change(_cluster with { MaxRounds = Number(said[0]) })
             && _cluster with { MaxRounds = Number(said[0]) - 3 } is var fewer && !(CatchesUp(fewer, _ample, _outageS) && IsCopied(fewer))),
-        ("has to reach #/s, if you also raise max_rounds from 32 to #", said =>
+        ("A replay of #/s is enough if you also raise max_rounds from 32 to #", said =>
             !CatchesUp(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 }, _ample, _outageS)
             && Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096, MaxRounds = Number(said[1]) })),
         ("has to reach #/s$", said => Change(_cluster with { CatchupRatePerS = Bytes(said[0]) / 4096 })
             && !CatchesUp(_cluster with { CatchupRatePerS = 0.97 * _cluster.CatchupRatePerS }, _ample, _outageS)),
         ("^A copy of the volume takes # and needs #", said => IsCopy(Number(said[0]), Bytes(said[1]))),
-        ("^That is more than the (advised)?", said => _copyBytes > (said[0].Length > 0 ? _advisedBytes : _todayBytes)),
-        ("^It must be kept", _ => IsCopied(_cluster)),
+        ("^The WAL device must hold that", _ => IsCopied(_cluster)),
         ("^Even with|cannot keep up", _ => Copy(_cluster, _ample) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("^With less room", _ => IsCopied(_cluster) && Copy(_cluster, 0.9 * _copyBytes) is not { Ended: Ending.Completed, BlockedS: 0 }),
         ("needs a max_rounds of #", said =>
             IsCopied(_cluster with { MaxRounds = Number(said[0]) }) && !IsCopied(_cluster with { MaxRounds = Number(said[0]) - 3 })),
         (@"^A copy of the volume takes #\.?$", said => IsCopy(Number(said[0]), Number(said[0]) * _asked.WriteRatePerS * 4096)),
-        ("(?:^A copy needs|copies repeat unless you keep) #", said =>
+        ("(?:^A copy needs(?=.* of WAL)|copies repeat unless you keep) #", said =>
             IsCopied(_cluster with { RebuildTail = RebuildTail.Rolling }, Bytes(said[0]))
             && Copy(_cluster with { RebuildTail = RebuildTail.Rolling }, 0.98 * Bytes(said[0])).Rebuilds > 1),
 
         // These state no outcome of their own. The other settings are tried together with the size.
         ("^(Also set|The size i|All later|If yours|Merge|PostgreSQL always|Under Patroni|wal_keep_size =|wsrep)|not advised", _ => true),
-        ("copies repeat with less", _ => true),
+        ("^With less, a server", _ => true),
     ];
 
     /// <summary>The sentences that do not hold; null if all do.</summary>
@@ -124,7 +124,7 @@ internal sealed class PrintedClaims
     {
         const string Quantity = @"(\d+(?:[.,]\d+)*(?: ?(?:entries|[kKMGT]i?B?|B|ms|min|s|h|d)\b)?)";
         var lines = SizeCalls.Lines(_options).TakeWhile(line => !Regex.IsMatch(line, "^($|Assumed|No size helps)")).ToList();
-        var details = lines.Find(line => line.StartsWith("The size ", StringComparison.Ordinal)) ?? "";
+        var details = lines.Find(line => line.Contains("The size ", StringComparison.Ordinal)) ?? "";
         var wrong = new List<string>();
         foreach (var line in lines)
         {

@@ -40,7 +40,7 @@ public sealed class SimulatedAdviceTests
     {
         const string Options = "--protocol v1_5 --write-rate 300/s --outage 1min --retention 5000 --volume 2GB --rebuild-rate 10MB/s";
 
-        Assert.Matches(@"^A copy needs 60,\d{3} entries of WAL, which is more than the outage does\.", Answer(Options));
+        Assert.Matches(@"^A copy needs 60,\d{3} entries of WAL, which is more than the outage needs\.", Answer(Options));
         Assert.Equal(60_000, (double)Json(Options)["copy"]!["wal_entries"]!);
     }
 

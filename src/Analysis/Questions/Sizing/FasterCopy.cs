@@ -1,0 +1,78 @@
+namespace WalSweep.Analysis.Sizing;
+
+/// <summary>A copy that ends much sooner than the catch-up of an outage.</summary>
+/// <param name="Outage">The outage, with what its catch-up needs.</param>
+/// <param name="RecoveryS">How long the replica takes to be back with a copy.</param>
+/// <param name="BestBytes">The retention for the copy, and for the shorter outages that replay faster.</param>
+/// <param name="KeepsToday">Whether today's size is at least that, and gets the copy too.</param>
+internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double BestBytes, bool KeepsToday)
+{
+    /// <summary>A copy loads the primary and discards the replica's data, so it must be twice as fast and save a minute.</summary>
+    private const double _leastTimesFaster = 2, _leastSavedS = 60;
+
+    /// <summary>Where only max_rounds prevents a catch-up, it is timed with this many.</summary>
+    private const double _manyRounds = 1000;
+
+    /// <summary>Null unless the user gave the volume's size. Versions that size the device choose a copy by themselves.</summary>
+    public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages)
+    {
+        var trials = advice.Trials;
+        if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.FitsDisk)
+        {
+            return null;
+        }
+
+        var outage = outages.Deciding ?? WithManyRounds(trials, outages.Uncovered);
+        if (outage is not { Bytes: < double.PositiveInfinity } caughtUp)
+        {
+            return null;
+        }
+
+        var forCopyBytes = copy.RetentionBytes ?? trials.Parameters.CheckpointWindowBytes;
+        if (RecoveryIfMuchFaster(trials, caughtUp, forCopyBytes) is not { } recoveryS)
+        {
+            return null;
+        }
+
+        bool ReplayIsFaster(double lengthS) => advice.Worst(lengthS) is { Bytes: < double.PositiveInfinity } shorter
+            && shorter.CatchUpS <= recoveryS;
+        var breakEvenS = ClusterAdvice.Bisect(0, caughtUp.LengthS, ReplayIsFaster);
+        var roomBytes = copy.Disk?.RoomBytes ?? double.PositiveInfinity;
+        var forReplayBytes = Math.Min(advice.Worst(breakEvenS).Bytes, Math.Min(caughtUp.Bytes, SizeDecision.ShareOfRoom * roomBytes));
+        var bestBytes = Math.Max(forCopyBytes, forReplayBytes);
+        var isTodayInRange = copy.TodayBytes >= bestBytes && copy.TodayBytes <= roomBytes;
+        var recoveryTodayS = isTodayInRange ? RecoveryIfMuchFaster(trials, caughtUp, copy.TodayBytes) : null;
+        return new(caughtUp, recoveryS, bestBytes, KeepsToday: recoveryTodayS is not null);
+    }
+
+    /// <summary>The two times, and then what to keep.</summary>
+    public string[] Lines(ClusterAdvice advice, CopyAdvice copy, KeptToday? today)
+    {
+        var guess = advice.Trials.Cluster.RebuildRate is null ? ", if the guess of --rebuild-rate is right" : "";
+        var times = $"A copy is faster than a catch-up{guess}: after an outage of {SizeText.Duration(Outage.LengthS)}, "
+            + $"the replica is back in {SizeText.Duration(RecoveryS)} instead of {SizeText.Duration(Outage.CatchUpS)}.";
+        var best = advice.Unit.Text(BestBytes);
+        var keep = today switch
+        {
+            null => $"So keep only {best} of WAL.",
+            _ when KeepsToday => "So keep the retention as it is.",
+            _ when copy.TodayBytes < BestBytes => $"So raise the retention only to {best}.",
+            _ => $"To get the copy, lower the retention to {best}.",
+        };
+        var device = copy.NeedsLargerDevice ? $" The WAL device must hold {advice.Unit.Text(copy.DeviceBytes)} for the copy." : "";
+        return [times, keep + device];
+    }
+
+    private static SizedOutage? WithManyRounds(OutageTrials trials, SizedOutage? uncovered) => uncovered is { } outage
+        ? trials.With(parameters => parameters with { MaxRounds = _manyRounds }).Size(outage)
+        : null;
+
+    /// <summary>Simulates the outage with a retention. Null unless one copy then brings the replica back much sooner.</summary>
+    private static double? RecoveryIfMuchFaster(OutageTrials trials, SizedOutage caughtUp, double retentionBytes)
+    {
+        var copied = trials.Run(caughtUp, retentionBytes);
+        var recoveryS = copied.WorstRecoveryS;
+        var isMuchFaster = caughtUp.CatchUpS >= Math.Max(_leastTimesFaster * recoveryS, recoveryS + _leastSavedS);
+        return copied is { Ended: Ending.Completed, Rebuilds: 1 } && isMuchFaster ? recoveryS : null;
+    }
+}
