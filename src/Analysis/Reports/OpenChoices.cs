@@ -11,39 +11,36 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Simulates three choices that V2's design leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
 internal sealed class OpenChoices
 {
+    /// <summary>A design runs in half of the study's scenarios, but in at least this many if the study has them.</summary>
+    private const int _leastScenarios = 10_000;
+
+    private const int _mostScenariosForPause = 2_000;
+
     private readonly SweepFindings _findings;
     private readonly LimitStudy _study;
 
-    private OpenChoices(SweepFindings findings, LimitStudy study, CheckResult check, VersionResult own)
+    /// <summary>What the report's search finds for V2 without the choices.</summary>
+    private readonly VersionResult _searchWithoutChoices;
+
+    private OpenChoices(SweepFindings findings, LimitStudy study, CheckResult check, VersionResult searchWithoutChoices)
     {
-        (_findings, _study) = (findings, study);
-        bool Fixes(Change change, Promise promise) => own.ExampleOf(promise) is { } example && VariantWith(change) is var changed
-            && SettingFix.Keeps(BrokenBy(example, changed), Promises.Only(promise));
-        Losses = findings.Safety.InPlaceLosses.FirstOrDefault(one => one.Version == Version);
-        StreamRecoversMore = findings.TotalsOf(Version).CountOf(Fate.NotRecovered) > 0
-            && Run().IsWorseThan(Run(ThreeChoices.Stream), Measure.NotRecovered);
-        Change?[] needed =
-        [
-            StreamRecoversMore || Fixes(ThreeChoices.Stream, Promise.NotRecovered) ? ThreeChoices.Stream : null,
-            Losses is null ? null : ThreeChoices.Beside,
-            Fixes(ThreeChoices.Establish, Promise.NoPrimary) ? ThreeChoices.Establish : null,
-        ];
-        Needed = [.. needed.OfType<Change>()];
-        if (Needed.Count > 0)
+        _findings = findings;
+        _study = study;
+        _searchWithoutChoices = searchWithoutChoices;
+        Losses = findings.Safety.InPlaceLosses.FirstOrDefault(loss => loss.Version == Version);
+        StreamRecoversMore = TryOutStream();
+        Needed = FindNeeded();
+        if (Needed.Count == 0)
         {
-            // The search varies the defaults, but not a variant's own settings. V2's counterexamples run again too.
-            var chosen = Chosen;
-            var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
-            Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
-            IsSound = Search.KeepsAll && own.Shortest.OfType<Counterexample>().All(example => BrokenBy(example, chosen) == 0)
-                && (Losses is null || Losses.Removed == Losses.Tried)
-                && IsSampleUnharmed() && !IsHarmedInFailovers(chosen) && !RareRetries.BreaksPromise;
+            return;
         }
 
-        bool IsSampleUnharmed()
+        var chosen = Chosen;
+        var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
+        Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
+        if (Search.KeepsAll)
         {
-            var sample = Run([.. Needed]);
-            return StudyPoint.OfSafety.Append(Measure.NotRecovered).All(harm => sample[harm] == 0);
+            IsSound = ConfirmSoundness(chosen);
         }
     }
 
@@ -72,13 +69,31 @@ internal sealed class OpenChoices
     /// <summary>Such as "three more choices".</summary>
     internal string HowMany => Counted("more");
 
-    internal string Counted(string adjective) =>
-        Needed.Count switch { 1 => $"one {adjective} choice", 2 => $"two {adjective} choices", _ => $"three {adjective} choices" };
+    internal string Counted(string adjective) => Needed.Count switch
+    {
+        1 => $"one {adjective} choice",
+        2 => $"two {adjective} choices",
+        _ => $"three {adjective} choices",
+    };
 
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
-    internal static OpenChoices? Of(SweepFindings findings) =>
-        findings is { Limits: { Limits.Count: > 0 } study, Safety.Check: { } check } && check.ResultOf(study.Version) is { } own
-            && new OpenChoices(findings, study, check, own) is { Needed.Count: > 0 } choices ? choices : null;
+    internal static OpenChoices? Simulate(SweepFindings findings)
+    {
+        var study = findings.Limits;
+        if (study is null || study.Limits.Count == 0)
+        {
+            return null;
+        }
+
+        var check = findings.Safety.Check;
+        if (check?.ResultOf(study.Version) is not { } searchWithoutChoices)
+        {
+            return null;
+        }
+
+        var choices = new OpenChoices(findings, study, check, searchWithoutChoices);
+        return choices.Needed.Count > 0 ? choices : null;
+    }
 
     internal Variant VariantWith(params Change[] changes) =>
         Design.Of(Version).With(changes).AsVariant("v2_with_choices", "V2 with these choices", Version);
@@ -86,28 +101,127 @@ internal sealed class OpenChoices
     /// <summary>V2 with some changes, in the sweep's first scenarios.</summary>
     internal StudyPoint Run(params Change[] changes) => Run(Version, changes);
 
-    internal StudyPoint Run(ProtocolVersion version, params Change[] changes) =>
-        Run(_study.Config, Design.Of(version).With(changes), Math.Min(_study.Scenarios, Math.Max(10_000, _study.Scenarios / 2)));
-
-    /// <summary>The mean time without writes if the primary fails; NaN if no such scenario can run.</summary>
-    internal double PauseS(params Change[] changes) => _findings.SafetyTest is { Obstacle: not null } ? double.NaN
-        : Run(_findings.SafetyTest?.Config ?? _study.Config, Design.Of(Version).With(changes),
-            Math.Min(_study.Scenarios, 2_000))[Measure.WithoutWrites];
-
-    private bool IsHarmedInFailovers(Variant version)
+    internal StudyPoint Run(ProtocolVersion version, params Change[] changes)
     {
-        var result = _findings.FirstTrials.WithFailingPrimary(version);
-        return result[StepMeasures.Lost] > 0 || result[Measure.Leaked] > 0 || result[StepMeasures.LeftWithoutPrimary] > 0;
+        var wanted = Math.Max(_leastScenarios, _study.Scenarios / 2);
+        var count = Math.Min(_study.Scenarios, wanted);
+        return Run(_study.Config, Design.Of(version).With(changes), count);
     }
 
+    /// <summary>The mean time without writes if the primary fails; NaN if no such scenario can run.</summary>
+    internal double PauseS(params Change[] changes)
+    {
+        var test = _findings.SafetyTest;
+        if (test is { Obstacle: not null })
+        {
+            return double.NaN;
+        }
+
+        var config = test?.Config ?? _study.Config;
+        var count = Math.Min(_study.Scenarios, _mostScenariosForPause);
+        var sample = Run(config, Design.Of(Version).With(changes), count);
+        return sample[Measure.WithoutWrites];
+    }
+
+    /// <summary>Simulates V2 with and without streaming, and says whether more replicas recover with it.</summary>
+    private bool TryOutStream()
+    {
+        if (_findings.TotalsOf(Version).CountOf(Fate.NotRecovered) == 0)
+        {
+            return false;
+        }
+
+        var withoutStream = Run();
+        var withStream = Run(ThreeChoices.Stream);
+        return withoutStream.IsWorseThan(withStream, Measure.NotRecovered);
+    }
+
+    private List<Change> FindNeeded()
+    {
+        List<Change> needed = [];
+        var needsStream = StreamRecoversMore;
+        if (!needsStream)
+        {
+            needsStream = FixesCounterexample(ThreeChoices.Stream, Promise.NotRecovered);
+        }
+
+        if (needsStream)
+        {
+            needed.Add(ThreeChoices.Stream);
+        }
+
+        if (Losses is not null)
+        {
+            needed.Add(ThreeChoices.Beside);
+        }
+
+        var needsEstablish = FixesCounterexample(ThreeChoices.Establish, Promise.NoPrimary);
+        if (needsEstablish)
+        {
+            needed.Add(ThreeChoices.Establish);
+        }
+
+        return needed;
+    }
+
+    /// <summary>Simulates V2's counterexample to a promise with one choice. False if V2 has no such counterexample.</summary>
+    private bool FixesCounterexample(Change choice, Promise promise)
+    {
+        if (_searchWithoutChoices.ExampleOf(promise) is not { } example)
+        {
+            return false;
+        }
+
+        var broken = BrokenBy(example, VariantWith(choice));
+        return SettingFix.Keeps(broken, Promises.Only(promise));
+    }
+
+    /// <summary>Simulates what the search does not cover, and stops at the first harm.</summary>
+    private bool ConfirmSoundness(Variant chosen)
+    {
+        // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
+        foreach (var example in _searchWithoutChoices.Shortest.OfType<Counterexample>())
+        {
+            var broken = BrokenBy(example, chosen);
+            if (broken != 0)
+            {
+                return false;
+            }
+        }
+
+        if (Losses is not null && Losses.Removed != Losses.Tried)
+        {
+            return false;
+        }
+
+        var sample = Run([.. Needed]);
+        var harms = StudyPoint.OfSafety.Append(Measure.NotRecovered);
+        if (harms.Any(harm => sample[harm] != 0))
+        {
+            return false;
+        }
+
+        var failovers = _findings.FirstTrials.WithFailingPrimary(chosen);
+        if (failovers[StepMeasures.Lost] > 0 || failovers[Measure.Leaked] > 0 || failovers[StepMeasures.LeftWithoutPrimary] > 0)
+        {
+            return false;
+        }
+
+        var retries = RareRetries;
+        return !retries.BreaksPromise;
+    }
+
+    /// <summary>Simulates a counterexample under a variant, and returns the set of promises that it breaks.</summary>
     private static int BrokenBy(Counterexample example, Variant changed)
     {
-        var (parameters, end) = (example.Space.Parameters, new TrialState());
-        foreach (var (setting, spec) in ThreeChoices.Stream.Settings.Concat(ThreeChoices.Beside.Settings).Intersect(changed.Settings))
+        var parameters = example.Space.Parameters;
+        var settingsOfChoices = ThreeChoices.Stream.Settings.Concat(ThreeChoices.Beside.Settings);
+        foreach (var (setting, spec) in settingsOfChoices.Intersect(changed.Settings))
         {
             setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
         }
 
+        var end = new TrialState();
         changed.Base.Run(new Scenario(in parameters, example.Timeline), Scope.Full, ref end);
         return Promises.BrokenIn(in end);
     }

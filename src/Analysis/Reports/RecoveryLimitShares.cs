@@ -10,7 +10,7 @@ internal static class RecoveryLimitShares
 {
     private const string _heading = "clearly behind the recovery limit";
 
-    internal static IEnumerable<string> Explained(SweepFindings findings) => findings.Limit is not { } limit ? [] :
+    internal static IEnumerable<string> Explained(SweepFindings findings) => findings.RecoveryLimit is not { } limit ? [] :
     [
         "The recovery limit is the fastest recovery from one outage of one replica that the WAL device and the rates allow without "
             + $"slowing writes. A version is clearly behind it if it takes {Clearly.Margin} longer."
@@ -20,7 +20,7 @@ internal static class RecoveryLimitShares
 
     internal static IEnumerable<ReportTable> Tables(SweepFindings findings)
     {
-        if (findings.Limit is not { } limit)
+        if (findings.RecoveryLimit is not { } limit)
         {
             yield break;
         }

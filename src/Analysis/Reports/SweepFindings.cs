@@ -33,7 +33,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private bool _hasChoices, _hasRegions;
     private object? _safetyLock, _rowsLock, _choicesLock, _regionsLock;
 
-    private readonly Lazy<LimitsOfSweep> _limits = new(() => new LimitsOfSweep(Config));
+    private readonly Lazy<LimitsOfSweep> _analyticLimits = new(() => new LimitsOfSweep(Config));
 
     /// <summary>A typical scenario for each cell of a map, found when first needed, on any thread.</summary>
     internal TypicalScenarios Typical => Extra.Typical.Value;
@@ -63,9 +63,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
     internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
 
-    /// <inheritdoc cref="OpenChoices.Of"/>
+    /// <inheritdoc cref="OpenChoices.Simulate"/>
     internal OpenChoices? Choices =>
-        LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Of(this));
+        LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Simulate(this));
 
     /// <inheritdoc cref="RegionSample.Simulate"/>
     internal RegionCharts? Regions => LazyInitializer.EnsureInitialized(ref _regions, ref _hasRegions, ref _regionsLock, SimulateRegions);
@@ -98,7 +98,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal FailureCounts? Failures => Counts.Find<BoundaryCounts>()?.Failures;
 
     /// <summary>How often versions are behind the recovery limit; null if no scenario has one, or an earlier release counted.</summary>
-    internal RecoveryLimitCounts? Limit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
+    internal RecoveryLimitCounts? RecoveryLimit => Counts.Find<RecoveryLimitCounts>() is { WithLimit: > 0 } counts ? counts : null;
 
     /// <summary>What the values of settings cost; null if no setting varies.</summary>
     internal SettingFindings? Settings => _settings.Value;
@@ -142,7 +142,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// The catch-up limit on a map, found when first needed; null if the map has none (<see cref="MapBoundary.Of"/>).
     /// </summary>
     internal MapBoundary? CatchupLimitOf(MapCounts map) =>
-        _catchupLimits.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _limits.Value))).Value;
+        _catchupLimits.GetOrAdd(map.Map.Name, _ => new(() => MapBoundary.Of(map, Config.Protocols, _analyticLimits.Value))).Value;
 
     internal bool IsComplete => Scenarios == Config.Count;
 
