@@ -235,7 +235,10 @@ internal static class BoundarySection
 
     private sealed record Line(V2Boundary Boundary, ProtocolVersion Version, int Range, BoundarySample Sample)
     {
-        internal (double Value, Interval Interval) Of(BoundaryMeasure measure) =>
-            measure.Of(Sample) is var found ? (found.Value, found.Interval) : default;
+        internal (double Value, Interval Interval) Of(BoundaryMeasure measure)
+        {
+            var measured = measure.Of(Sample);
+            return (measured.Value, measured.Interval);
+        }
     }
 }

@@ -29,7 +29,8 @@ internal static class MapFigures
         static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
         var first = FigureOf(RowOf(name, ShareScale.CaughtUp));
         yield return first;
-        if (versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered)) is > 0 and var most)
+        var most = versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered));
+        if (most > 0)
         {
             // Below 1 %, the map is almost blank.
             var isMinor = most < 0.01 || map.Map.Name == MapPlan.Plane;

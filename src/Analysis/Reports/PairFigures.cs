@@ -67,10 +67,16 @@ internal static class PairFigures
     }
 
     /// <summary>Whether the outcomes of any pair differ significantly in any cell, however little.</summary>
-    internal static bool HasSignificantChange(IReadOnlyList<ComparedPair> pairs, MapCounts map) =>
-        pairs.Any(pair => PlotArea.CellsOf(map.Kinds.X, map.Kinds.Y).Any(cell =>
-            new ChangeCounts((first, second) => map.PairAt(pair.Index, cell.X, cell.Y, first, second)) is var changes
-                && McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance));
+    internal static bool HasSignificantChange(IReadOnlyList<ComparedPair> pairs, MapCounts map)
+    {
+        bool DiffersIn(ComparedPair pair, int x, int y)
+        {
+            var changes = new ChangeCounts((first, second) => map.PairAt(pair.Index, x, y, first, second));
+            return McNemar.PValue(changes.Better, changes.Worse) < ChangeCounts.Significance;
+        }
+
+        return pairs.Any(pair => PlotArea.CellsOf(map.Kinds.X, map.Kinds.Y).Any(cell => DiffersIn(pair, cell.X, cell.Y)));
+    }
 
     /// <summary>The page has no figure of a pair with a hidden version.</summary>
     internal static bool IsShown(SweepFindings findings, ComparedPair pair) =>

@@ -38,7 +38,7 @@ internal static class PairTables
             { "only_second", "only under this version", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
             {
                 new ReportColumn("difference", "difference (pp)"),
-                line => line.Question.LineOf(line.Pair, findings.Scenarios) is var of ? (of.Difference, of.Interval) : default,
+                line => DifferenceOf(line.Pair, line.Question, findings.Scenarios),
                 (_, share) => NumberText.Difference(share)
             },
             { "p", "p", line => Test(line.Pair, line.Question)[0] },
@@ -46,6 +46,12 @@ internal static class PairTables
         }.Of(name, caption, pairs.SelectMany(pair => PairQuestion.All.Select(question => (pair, question))),
             line => line.Pair.Versions) with
         { IsFolded = true };
+
+    private static (double Difference, Interval Interval) DifferenceOf(ComparedPair pair, PairQuestion question, long scenarios)
+    {
+        var line = question.LineOf(pair, scenarios);
+        return (line.Difference, line.Interval);
+    }
 
     /// <summary>The full 2×2 counts behind <see cref="Questions"/>, for "explicit" and "safe".</summary>
     internal static ReportTable Answers(IReadOnlyList<ComparedPair> pairs, string name) =>

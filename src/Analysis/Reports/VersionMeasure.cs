@@ -133,10 +133,13 @@ internal static class VersionMeasure
             return new(measure.Text(Of(findings, measure, version).Value), "");
         }
 
-        if (measure.IsOfSafetyTest && Tested(findings, version) is var test
-            && (measure.Topic == Topic.Safety || test.CutShort == test.Scenarios))
+        if (measure.IsOfSafetyTest)
         {
-            return TableCells.Harm(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
+            var test = Tested(findings, version);
+            if (measure.Topic == Topic.Safety || test.CutShort == test.Scenarios)
+            {
+                return TableCells.Harm(measure.Topic == Topic.Safety ? test.ShareOf(HarmOf(measure, test)) : default);
+            }
         }
 
         var (value, interval) = Of(findings, measure, version);
@@ -170,12 +173,15 @@ internal static class VersionMeasure
             _ when measure == Measure.TwoPrimariesPossible => null,
             _ when measure == Measure.Lost => Losses(findings, version),
             _ when measure == Measure.Leaked => (ModesOf(findings).Sum(totals.LeakCountOf), ModesOf(findings).Sum(totals.CountOf)),
-            { Topic: Topic.Safety } when Tested(findings, version) is var test => (HarmOf(measure, test).Count, test.Scenarios),
+            { Topic: Topic.Safety } => CountInTest(measure, Tested(findings, version)),
             _ when measure == Measure.NotRecovered => (totals.CountOf(Fate.NotRecovered), findings.Scenarios),
             _ when measure == Measure.CaughtUp => (findings.Scenarios - totals.CountOf(Fate.CaughtUp), findings.Scenarios),
             _ => null,
         };
     }
+
+    private static (long Count, long Trials) CountInTest(Measure measure, SafetyCounts test) =>
+        (HarmOf(measure, test).Count, test.Scenarios);
 
     private static double TwoPrimariesIn(CheckResult? check, ProtocolVersion version) =>
         check?.ResultOf(version) switch
@@ -192,8 +198,16 @@ internal static class VersionMeasure
         findings.Counts.Find<FailoverCounts>()?.BothHarm(measure.IsLostWrites, one, rival, ModesOf(findings)) ?? 0;
 
     /// <summary>Whether the trials of the safety test that were cut short under the safer version could make up its lead.</summary>
-    private static bool MayBeHidden(SweepFindings findings, Measure measure, ProtocolVersion safer, long lead) =>
-        measure.IsOfSafetyTest && Tested(findings, safer) is var test && test.Hiding(HarmOf(measure, test)) >= Math.Abs(lead);
+    private static bool MayBeHidden(SweepFindings findings, Measure measure, ProtocolVersion safer, long lead)
+    {
+        if (!measure.IsOfSafetyTest)
+        {
+            return false;
+        }
+
+        var test = Tested(findings, safer);
+        return test.Hiding(HarmOf(measure, test)) >= Math.Abs(lead);
+    }
 
     private static Measured Mean(LogHistogram times) => new(times.Mean, times.MeanInterval());
 

@@ -47,7 +47,8 @@ internal sealed class CurveLabels(BoxPx plot, List<PointPx>[] curves)
                 new(at.X - _gapPx - widthPx, at.Y - (_heightPx / 2), widthPx, _heightPx),
                 new(at.X - _gapPx - widthPx, at.Y + 2, widthPx, _heightPx),
             ];
-            if (Array.FindIndex(places, IsFree) is >= 0 and var free)
+            var free = Array.FindIndex(places, IsFree);
+            if (free >= 0)
             {
                 best = (places[free], apartPx);
             }

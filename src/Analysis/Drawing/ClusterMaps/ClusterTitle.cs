@@ -76,10 +76,11 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
 
     private static ClusterTitle OfShare(ClusterPanel panel, OwnPart part)
     {
-        var claim = part.FatesOf(panel) switch
+        var fates = part.FatesOf(panel);
+        var claim = fates switch
         {
             [Fate.CaughtUp] => part.IsWhole ? "catches up everywhere on this map" : "always catches up",
-            var fates when fates.Contains(Fate.CaughtUp) =>
+            _ when fates.Contains(Fate.CaughtUp) =>
                 $"catches up on about {ShareOf(panel, part)} of {(part.IsWhole ? "this map" : "the white line")}",
             _ => part.IsWhole ? "catches up nowhere on this map" : "never catches up",
         };

@@ -67,15 +67,28 @@ internal sealed class OwnValues(SweepConfig config)
 
     internal bool HasFault(MapFault fault) => ShareOf(fault) > 0 || Faults().Count == 1;
 
-    internal bool HasRetention(double bytes) => _specs[RetentionBytes] switch
+    internal bool HasRetention(double bytes)
     {
-        ChoiceSpec choice => choice.Values.Contains(bytes),
-        _ => _specs.Support(RetentionBytes) is var (least, most) && bytes >= least && bytes <= most,
-    };
+        if (_specs[RetentionBytes] is ChoiceSpec choice)
+        {
+            return choice.Values.Contains(bytes);
+        }
+
+        var (least, most) = _specs.Support(RetentionBytes);
+        return bytes >= least && bytes <= most;
+    }
 
     /// <summary>The config's only value on an axis; null if it has several, or asks for this axis.</summary>
-    internal double? OnlyValueOf(ParameterDefinition axis) =>
-        axis != config.Map.Across && axis != config.Map.Up && _specs.Support(axis) is var (least, most) && least == most ? least : null;
+    internal double? OnlyValueOf(ParameterDefinition axis)
+    {
+        if (axis == config.Map.Across || axis == config.Map.Up)
+        {
+            return null;
+        }
+
+        var (least, most) = _specs.Support(axis);
+        return least == most ? least : null;
+    }
 
     /// <summary>The keys of the faults that most scenarios have, but the opening map lacks.</summary>
     internal List<string> LeftOut()

@@ -144,7 +144,8 @@ internal sealed class LossFigure : Figure
         for (int from = 0, to; from < lane.Count; from = to)
         {
             var (role, isCutOff, _) = lane[from];
-            to = lane.FindIndex(from, one => (one.Role, one.IsCutOff) != (role, isCutOff)) is >= 0 and var change ? change : lane.Count;
+            var nextChange = lane.FindIndex(from, phase => (phase.Role, phase.IsCutOff) != (role, isCutOff));
+            to = nextChange >= 0 ? nextChange : lane.Count;
             var box = new BoxPx(LeftOf(from), topPx, LeftOf(to) - LeftOf(from) - 1, _lanePx);
             var word = _roles[(int)role].Word;
             canvas.Rectangle(box, StyleOf(role));

@@ -79,7 +79,8 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
     {
         for (int slot = 0, number = NumberOf(cell); slot < CellTimes.SlotCount; slot++)
         {
-            if (map.RecoveryS.CountIn(number, slot) is > 0 and var count)
+            var count = map.RecoveryS.CountIn(number, slot);
+            if (count > 0)
             {
                 yield return cell with { First = slot, Count = count };
             }
@@ -92,7 +93,8 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
         {
             foreach (var second in Fates.All)
             {
-                if (map.PairAt(cell.Index, cell.X, cell.Y, first, second) is > 0 and var count)
+                var count = map.PairAt(cell.Index, cell.X, cell.Y, first, second);
+                if (count > 0)
                 {
                     yield return cell with { First = (int)first, Second = (int)second, Count = count };
                 }
@@ -126,7 +128,11 @@ internal sealed class MapTables(MapCounts map, IReadOnlyList<string> protocols, 
     }
 
     /// <summary>For a listed value, the upper edge is the next larger double, so that it is exclusive as in other cells.</summary>
-    private static double UpperEdge(Axis axis, int cell) => axis.RangeOf(cell) is var (from, to) && from == to ? Math.BitIncrement(to) : to;
+    private static double UpperEdge(Axis axis, int cell)
+    {
+        var (from, to) = axis.RangeOf(cell);
+        return from == to ? Math.BitIncrement(to) : to;
+    }
 
     private FateCounts OutcomesAt(CellRow row) => map.Kinds.CellAt(row.Index, row.X, row.Y);
 

@@ -128,8 +128,13 @@ internal sealed class BatchRatios
             .. config.OwnParameters.Index().Where(own => BoundaryRatios.Parameters.Contains(own.Item))
                 .Select(own => (own.Item.Field!.Value, own.Index)),
         ];
-        var byConstancy = BoundaryRatios.Parameters.Except(config.OwnParameters)
-            .ToLookup(parameter => specs.Support(parameter) is var (least, most) && least == most);
+        bool IsConstant(ParameterDefinition parameter)
+        {
+            var (least, most) = specs.Support(parameter);
+            return least == most;
+        }
+
+        var byConstancy = BoundaryRatios.Parameters.Except(config.OwnParameters).ToLookup(IsConstant);
         foreach (var parameter in byConstancy[true])
         {
             parameter.Field!.Value.Set(ref _parameters, specs.Support(parameter).Min);
@@ -166,19 +171,30 @@ internal sealed class BatchRatios
     /// <summary>A multiple of a value that rows lack reads as NaN, which keeps its scenarios off the charts.</summary>
     private Func<TrialBatch, int, double> ReaderOf(ParameterDefinition parameter)
     {
-        if (_varied.IndexOf(parameter) is >= 0 and var index)
+        var index = _varied.IndexOf(parameter);
+        if (index >= 0)
         {
             _read.Add(index);
             return (batch, scenario) => batch.Varied[index][scenario];
         }
 
-        return _specs[parameter] switch
+        var spec = _specs[parameter];
+        if (spec is ConstantSpec constant)
         {
-            ConstantSpec constant => (_, _) => constant.Value,
-            _ when parameter == WeatherParameters.Outage => (batch, scenario) => batch.FirstOutageS[scenario],
-            RelativeSpec { Ratio: ConstantSpec times } multiple when ReaderOf(multiple.BaseParameter) is var other =>
-                (batch, scenario) => SpaceSpecs.Multiple(other(batch, scenario), times.Value, parameter.IsWhole),
-            _ => (_, _) => double.NaN,
-        };
+            return (_, _) => constant.Value;
+        }
+
+        if (parameter == WeatherParameters.Outage)
+        {
+            return (batch, scenario) => batch.FirstOutageS[scenario];
+        }
+
+        if (spec is RelativeSpec { Ratio: ConstantSpec times } multiple)
+        {
+            var readBase = ReaderOf(multiple.BaseParameter);
+            return (batch, scenario) => SpaceSpecs.Multiple(readBase(batch, scenario), times.Value, parameter.IsWhole);
+        }
+
+        return (_, _) => double.NaN;
     }
 }

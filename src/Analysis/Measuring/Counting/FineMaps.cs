@@ -85,8 +85,11 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     }
 
     /// <summary>The version that the titles of maps are about: V2, or else the last one shown.</summary>
-    internal static int MainVersion(IReadOnlyList<ProtocolVersion> versions) =>
-        versions.ToList().IndexOf(ProtocolVersion.V2) is >= 0 and var index ? index : VersionsShown(versions)[^1];
+    internal static int MainVersion(IReadOnlyList<ProtocolVersion> versions)
+    {
+        var indexOfV2 = versions.ToList().IndexOf(ProtocolVersion.V2);
+        return indexOfV2 >= 0 ? indexOfV2 : VersionsShown(versions)[^1];
+    }
 
     /// <summary>The sweep's maps already read everything needed here.</summary>
     public bool Reads(int variedIndex) => false;

@@ -76,9 +76,10 @@ internal sealed class RowTrials : IRowSink
         for (var index = 0; index < schema.Varied.Count; index++)
         {
             var column = schema.Columns[2 + index];
-            if (config.OwnParameters.ToList().FindIndex(parameter => parameter.Column == column.Name) is >= 0 and var own)
+            var ownIndex = config.OwnParameters.ToList().FindIndex(parameter => parameter.Column == column.Name);
+            if (ownIndex >= 0)
             {
-                Add(column, _batch.Own[own]);
+                Add(column, _batch.Own[ownIndex]);
             }
             else if (IsNeeded(axis => axis.Reads(index)))
             {

@@ -63,9 +63,8 @@ internal sealed class TypicalScenarios
     internal void Note(TrialBatch batch, BatchPlaces places, IReadOnlyList<MapCounts> maps)
     {
         // The scenarios of a batch are in ascending order.
-        var early = batch.Ordinals.AsSpan(0, batch.ScenarioCount).IndexOfAnyExceptInRange(0, Most) is >= 0 and var late
-            ? late
-            : batch.ScenarioCount;
+        var firstLate = batch.Ordinals.AsSpan(0, batch.ScenarioCount).IndexOfAnyExceptInRange(0, Most);
+        var early = firstLate >= 0 ? firstLate : batch.ScenarioCount;
         lock (_gate)
         {
             _noted += early;

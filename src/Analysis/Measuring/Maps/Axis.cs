@@ -232,13 +232,20 @@ public sealed class Axis
     /// </summary>
     public double FractionOf(double value)
     {
-        if (!_hasOwnEdges || CellOf(value) is not (>= 0 and var cell))
+        if (!_hasOwnEdges)
+        {
+            return EvenFractionOf(value);
+        }
+
+        var cell = CellOf(value);
+        if (cell < 0)
         {
             return EvenFractionOf(value);
         }
 
         var (low, high) = RangeOf(cell);
-        return (cell + (Scale == AxisScale.Linear ? (value - low) / (high - low) : FractionWithin(low, high, value))) / CellCount;
+        var withinCell = Scale == AxisScale.Linear ? (value - low) / (high - low) : FractionWithin(low, high, value);
+        return (cell + withinCell) / CellCount;
     }
 
     /// <summary>Where ticks and curves draw a value. Maps ignore the round edges here, or straight lines would wobble.</summary>

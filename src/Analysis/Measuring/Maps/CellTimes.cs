@@ -119,9 +119,16 @@ public sealed class CellTimes : CountGroup
     }
 
     /// <summary>A quantile over all trials of a cell; ∞ means never recovered.</summary>
-    internal double QuantileOrNever(int cell, FateCounts fates, int perMille) =>
-        new AllRecoveries(CountIn(cell), fates.NotRecovered, fates.Total)
-            .Quantile(perMille, rank => SlotAtRank([cell], rank) is > 0 and var slot ? MiddleOf(slot) : 0);
+    internal double QuantileOrNever(int cell, FateCounts fates, int perMille)
+    {
+        double TimeAtRank(long rank)
+        {
+            var slot = SlotAtRank([cell], rank);
+            return slot > 0 ? MiddleOf(slot) : 0;
+        }
+
+        return new AllRecoveries(CountIn(cell), fates.NotRecovered, fates.Total).Quantile(perMille, TimeAtRank);
+    }
 
     /// <summary>The ends of the slot at a rank, counted from 1.</summary>
     internal Interval BoundsAtRank(ReadOnlySpan<int> cells, long rank)

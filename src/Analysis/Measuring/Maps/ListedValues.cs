@@ -60,9 +60,19 @@ internal sealed class ListedValues(double[] values)
             return double.NaN;
         }
 
+        var cell = CellOf(value);
+        if (cell >= 0)
+        {
+            return (cell + 0.5) / Count;
+        }
+
         var smaller = values.Count(listed => listed < value);
-        return CellOf(value) is var cell && cell >= 0 ? (cell + 0.5) / Count : smaller == 0 ? -1 : smaller == Count ? 2
-            : (double)smaller / Count;
+        if (smaller == 0)
+        {
+            return -1;
+        }
+
+        return smaller == Count ? 2 : (double)smaller / Count;
     }
 
     /// <summary>The last value centred at or before a position, or the first value. An edge thus maps to the value before it.</summary>

@@ -209,14 +209,27 @@ public sealed class MapPlan
     }
 
     /// <summary>Where to find the value of a parameter. Null if it follows from the rest of the scenario and is not in the rows.</summary>
-    private ParameterValue? ValueOf(ParameterDefinition definition) =>
-        SweepValueOf(definition) is { } value && _own.IndexOf(definition) is >= 0 and var own
-            ? value with { OwnIndex = own }
-            : SweepValueOf(definition);
+    private ParameterValue? ValueOf(ParameterDefinition definition)
+    {
+        if (SweepValueOf(definition) is not { } value)
+        {
+            return null;
+        }
 
-    private ParameterValue? SweepValueOf(ParameterDefinition definition) => _varied.IndexOf(definition) is var index && index >= 0
-        ? new ParameterValue(index, double.NaN)
-        : _specs[definition] is ConstantSpec constant ? new ParameterValue(-1, constant.Value) : null;
+        var ownIndex = _own.IndexOf(definition);
+        return ownIndex >= 0 ? value with { OwnIndex = ownIndex } : value;
+    }
+
+    private ParameterValue? SweepValueOf(ParameterDefinition definition)
+    {
+        var index = _varied.IndexOf(definition);
+        if (index >= 0)
+        {
+            return new ParameterValue(index, double.NaN);
+        }
+
+        return _specs[definition] is ConstantSpec constant ? new ParameterValue(-1, constant.Value) : null;
+    }
 
     /// <summary>The axis of a parameter; null if it has a single value.</summary>
     private Axis? AxisOf(ParameterDefinition definition, int cellCount)

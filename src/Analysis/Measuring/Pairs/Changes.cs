@@ -66,7 +66,14 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
     }
 
     /// <summary>The kind of a typical scenario: <see cref="Shown"/> if the cell shows a change, else the most frequent one.</summary>
-    internal int Typical => Shown.Kind is var shown and not None ? shown : Enumerable.Range(0, None + 1).Aggregate(MoreFrequent);
+    internal int Typical
+    {
+        get
+        {
+            var shown = Shown.Kind;
+            return shown != None ? shown : Enumerable.Range(0, None + 1).Aggregate(MoreFrequent);
+        }
+    }
 
     internal static TimeChange TimeChangeOf(Timing timing, Fate first, Fate second) => timing switch
     {

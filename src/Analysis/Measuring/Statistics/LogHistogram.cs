@@ -214,8 +214,11 @@ public sealed class LogHistogram : ICounts
 
     /// <summary>The <paramref name="rank"/>th smallest number, within the stated error; ∞ from <see cref="Highest"/> on.</summary>
     /// <param name="rank">1…<see cref="Count"/>.</param>
-    public double ValueAtRank(long rank) =>
-        SlotAtRank(rank) is var slot && slot == _slotCount - 1 ? double.PositiveInfinity : Math.Clamp(MiddleOf(slot), Min, Max);
+    public double ValueAtRank(long rank)
+    {
+        var slot = SlotAtRank(rank);
+        return slot == _slotCount - 1 ? double.PositiveInfinity : Math.Clamp(MiddleOf(slot), Min, Max);
+    }
 
     /// <summary>Bounds on the <paramref name="rank"/>th smallest number: its slot, narrowed to the minimum and maximum.</summary>
     /// <param name="rank">1…<see cref="Count"/>.</param>

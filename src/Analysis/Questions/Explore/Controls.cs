@@ -84,9 +84,12 @@ internal static class Controls
     }
 
     /// <summary>As in a config: in the report's unit if that is exact.</summary>
-    private static string Spell(double value, UnitKind unit) =>
-        MapAxis.Text(value, unit).Replace("\u00a0", "", StringComparison.Ordinal) is var text
-            && Units.TryParse(text, unit, out double read) && read == value ? text : Units.Format(value, unit);
+    private static string Spell(double value, UnitKind unit)
+    {
+        var text = MapAxis.Text(value, unit).Replace("\u00a0", "", StringComparison.Ordinal);
+        var isExact = Units.TryParse(text, unit, out double read) && read == value;
+        return isExact ? text : Units.Format(value, unit);
+    }
 
     private static double[] Steps(ParameterDefinition parameter, double low, double high)
     {

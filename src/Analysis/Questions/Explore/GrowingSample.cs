@@ -143,9 +143,13 @@ internal sealed class GrowingSample
                    let trials = TrialsOf(version.Index)
                    where trials.Matter(failed)
                    select (version.Item.Label, trials.All * failed, trials.Key)).ToList();
-        return cut.Count > 0 && AnswerWarnings.Words(cut) is var (keys, fact)
-            ? [$"Raise {keys}: {fact}. They count as not recovered here."]
-            : [];
+        if (cut.Count == 0)
+        {
+            return [];
+        }
+
+        var (keys, fact) = AnswerWarnings.Words(cut);
+        return [$"Raise {keys}: {fact}. They count as not recovered here."];
     }
 
     private void Write(TrialBatch batch, int first, DotAxis x, DotAxis y, Span<byte> dots)

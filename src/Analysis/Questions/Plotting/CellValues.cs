@@ -155,8 +155,17 @@ internal sealed class CellQuantiles(RowField field, int perMille, int cellCount)
     /// <summary>Bytes are counted in larger units, so that the largest results stay within the histogram's range.</summary>
     private readonly double _unit = field.Unit is AxisUnit.Bytes or AxisUnit.ByteSeconds ? 1 << 16 : 1;
 
-    internal override double ValueOf(int cell) =>
-        TrialsIn(cell) > 0 && At(cell, QuantileRanks.Nearest(TrialsIn(cell), perMille)) is var (low, high) ? (low + high) / 2 : double.NaN;
+    internal override double ValueOf(int cell)
+    {
+        var trials = TrialsIn(cell);
+        if (trials <= 0)
+        {
+            return double.NaN;
+        }
+
+        var (low, high) = At(cell, QuantileRanks.Nearest(trials, perMille));
+        return (low + high) / 2;
+    }
 
     internal override Interval IntervalOf(int cell)
     {

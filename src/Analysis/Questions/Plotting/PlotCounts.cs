@@ -17,7 +17,8 @@ internal sealed class PlotCounts
     private PlotCounts(PlotPlan plan, PlotScan rows, FolderAudit audit)
     {
         (Plan, Audit, _panelCount) = (plan, audit, plan.By?.Count ?? 1);
-        if (!plan.IsOfLines && plan.Versions.Length * _panelCount is > _mostMaps and var maps)
+        var maps = plan.Versions.Length * _panelCount;
+        if (!plan.IsOfLines && maps > _mostMaps)
         {
             throw PlotRequest.Refusal("--by", $"this needs {maps} maps, but the limit is {_mostMaps}. Use --protocols or --where.");
         }

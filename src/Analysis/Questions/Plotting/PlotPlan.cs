@@ -83,10 +83,12 @@ internal sealed record PlotPlan
     internal bool IsOfLines => Up is null && Measure != PlotMeasure.Outcome;
 
     /// <summary>The plan with bins that suit this many scenarios; null if they are the same.</summary>
-    internal PlotPlan? CoarserFor(long scenarios) =>
-        Cut(Across.Field, Up?.Field, scenarios) is var (across, up) && (across.Count, up?.Count) != (Across.Count, Up?.Count)
-            ? this with { Across = across, Up = up }
-            : null;
+    internal PlotPlan? CoarserFor(long scenarios)
+    {
+        var (across, up) = Cut(Across.Field, Up?.Field, scenarios);
+        var hasSameBins = across.Count == Across.Count && up?.Count == Up?.Count;
+        return hasSameBins ? null : this with { Across = across, Up = up };
+    }
 
     /// <summary>Says which values each filter's column has, so that the user can correct it.</summary>
     internal ConfigException NoMatch()

@@ -37,7 +37,8 @@ internal static class PlotText
             sentences.Add($"It stores one scenario in {NumberText.Count(plan.Config.RowsEvery)}.");
         }
 
-        if (counts.SelectedRows - counts.UsedRows is > 0 and var unused)
+        var unused = counts.SelectedRows - counts.UsedRows;
+        if (unused > 0)
         {
             var optional = plan.Splits.Select(bins => bins.Field).Concat(counts.Values.Fields)
                 .FirstOrDefault(field => field.Column.NullMeans is not null);
@@ -50,7 +51,8 @@ internal static class PlotText
             sentences.Add($"Left out: {NumberText.Counted(unused, "row")} {reason}outside the axes.");
         }
 
-        if (plan.Versions.Where((_, version) => !counts.Versions.Contains(version)).ToList() is [_, ..] absent)
+        var absent = plan.Versions.Where((_, version) => !counts.Versions.Contains(version)).ToList();
+        if (absent.Count > 0)
         {
             sentences.Add($"No rows for {DisplayText.Listed(absent.Select(version => version.Label))}.");
         }

@@ -71,7 +71,8 @@ internal sealed record ServerStudy(SweepConfig Config, IReadOnlyList<ServerResul
                             from order in server.Orders
                             from atOnce in server.AtOnce
                             select (Version: version, Bandwidth: bandwidth, Schedule: new Schedule(order, atOnce))).ToList();
-        if (_mostOutcomes / combinations.Count is var most && config.Count > most)
+        var most = _mostOutcomes / combinations.Count;
+        if (config.Count > most)
         {
             var problem = $"with {NumberText.Counted(combinations.Count, "combination")}, at most {NumberText.Count(most)} fit into memory";
             throw new ConfigException([new(new(path), ConfigKeys.Count, problem)]);

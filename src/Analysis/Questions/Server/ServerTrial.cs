@@ -213,7 +213,8 @@ internal sealed class ServerTrial(int volumeCount)
 
     private void NoteUse(Volume volume)
     {
-        if (volume.WantedBytesPerS is > 0 and var wanted)
+        var wanted = volume.WantedBytesPerS;
+        if (wanted > 0)
         {
             _users.Insert(_users.FindLastIndex(user => user.WantedBytesPerS <= wanted) + 1, (volume, wanted));
             _haveUsersChanged = true;

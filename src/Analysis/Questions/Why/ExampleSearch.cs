@@ -86,7 +86,14 @@ internal static class ExampleSearch
             var before = mixer.Replace(factor, _otherScenarios + ((long)start * _climbingSteps) + step);
             var trials = mixer.Run(question);
             var isSameCause = question.Event.IsOfRecovery ? trials.Own.Causes == first.Own.Causes : mixer.Circumstances == circumstances;
-            if (isSameCause && Harm(question.SeverityOf(trials), mixer.Weather.OutageTotalS) is var harm && harm > most)
+            if (!isSameCause)
+            {
+                mixer.Replace(factor, before);
+                continue;
+            }
+
+            var harm = Harm(question.SeverityOf(trials), mixer.Weather.OutageTotalS);
+            if (harm > most)
             {
                 most = harm;
             }

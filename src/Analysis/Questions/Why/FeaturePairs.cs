@@ -47,10 +47,14 @@ internal static class FeaturePairs
     {
         FeatureValues In(UnitKind unit, string suffix = "", double scale = 1) =>
             Combine(a, b, $"{a.Feature.Name} ÷ {b.Feature.Name}", unit, suffix, (x, y) => x / y * scale);
+        if (a.Feature.Unit == b.Feature.Unit)
+        {
+            var ratio = In(UnitKind.Ratio);
+            return ratio with { Feature = ratio.Feature with { Name = a.Feature.Name, Whole = b.Feature.Name } };
+        }
+
         return (a.Feature.Unit, b.Feature.Unit) switch
         {
-            _ when a.Feature.Unit == b.Feature.Unit && In(UnitKind.Ratio) is var ratio =>
-                ratio with { Feature = ratio.Feature with { Name = a.Feature.Name, Whole = b.Feature.Name } },
             (UnitKind.Size, UnitKind.ByteRate) => In(UnitKind.Duration),
             (UnitKind.Size, UnitKind.Duration) => In(UnitKind.ByteRate),
             _ when IsPure(b) => In(IsPure(a) ? UnitKind.Ratio : a.Feature.Unit),

@@ -59,6 +59,14 @@ internal sealed class NeededDefaults
         : _factors.Select(factor => Math.Clamp(SpaceSpecs.Multiple(value, factor, parameter.IsWhole), parameter.Min, parameter.Max));
 
     /// <summary>The least and the greatest value that the config gives a parameter, unless it follows from others.</summary>
-    private static double[] EndsOfRange(ParameterDefinition parameter, SpaceSpecs specs) =>
-        specs[parameter] is DrawnSpec or ConstantSpec && specs.Support(parameter) is var (least, greatest) ? [least, greatest] : [];
+    private static double[] EndsOfRange(ParameterDefinition parameter, SpaceSpecs specs)
+    {
+        if (specs[parameter] is not (DrawnSpec or ConstantSpec))
+        {
+            return [];
+        }
+
+        var (least, greatest) = specs.Support(parameter);
+        return [least, greatest];
+    }
 }

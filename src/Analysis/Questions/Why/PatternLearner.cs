@@ -52,9 +52,13 @@ internal sealed class PatternLearner(IReadOnlyList<RankedFeature> features, Samp
         foreach (var form in (Form[])[Form.Ranges, Form.Pairs])
         {
             var needed = ScoreOf(pattern) + _leastGainOfForm;
-            if (needed <= 1 && Learn(form) is var richer && ScoreOf(richer) >= needed)
+            if (needed <= 1)
             {
-                pattern = richer;
+                var richer = Learn(form);
+                if (ScoreOf(richer) >= needed)
+                {
+                    pattern = richer;
+                }
             }
         }
 
@@ -98,8 +102,11 @@ internal sealed class PatternLearner(IReadOnlyList<RankedFeature> features, Samp
     /// <summary>The F-measure, with precision counting twice as much as coverage.</summary>
     private double Score(int cases, int scenarios) => 1.25 * cases / ((0.25 * sample.Cases.Length) + scenarios);
 
-    private double ScoreOf(List<Condition> pattern) =>
-        sample.Matching(pattern) is var matched ? Score(matched.Cases.Length, matched.Count) : 0;
+    private double ScoreOf(List<Condition> pattern)
+    {
+        var matched = sample.Matching(pattern);
+        return Score(matched.Cases.Length, matched.Count);
+    }
 
     /// <summary>The condition with the highest positive score among some scenarios.</summary>
     private Condition? Best(Sample among, Form form, Scoring scoring)
@@ -115,9 +122,16 @@ internal sealed class PatternLearner(IReadOnlyList<RankedFeature> features, Samp
 
             void Consider(Condition? candidate, double factor)
             {
-                if (candidate is { } condition && factor * histogram.ScoreOf(condition, scoring) is var score && score > highest)
+                if (candidate is not { } condition)
                 {
-                    (best, highest) = (condition, score);
+                    return;
+                }
+
+                var score = factor * histogram.ScoreOf(condition, scoring);
+                if (score > highest)
+                {
+                    best = condition;
+                    highest = score;
                 }
             }
         }

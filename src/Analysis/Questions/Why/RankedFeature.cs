@@ -8,7 +8,11 @@ internal delegate double Scoring(int cases, int scenarios);
 /// <summary>The ranks of a feature from <paramref name="First"/> to <paramref name="Last"/>, both included.</summary>
 internal readonly record struct Condition(RankedFeature Feature, int First, int Last)
 {
-    public bool Matches(int scenario) => Feature.Ranks[scenario] is var rank && rank >= First && rank <= Last;
+    public bool Matches(int scenario)
+    {
+        var rank = Feature.Ranks[scenario];
+        return rank >= First && rank <= Last;
+    }
 }
 
 /// <summary>A feature cut at round thresholds, so that one pass over the scenarios scores all conditions on it.</summary>
@@ -23,7 +27,17 @@ internal sealed class RankedFeature
         _thresholds =
             [.. sample.Select(at => values[at]).Where(double.IsFinite).Select(value => Shrinker.Rounded(value, feature.Unit, 2))
                 .Distinct().Order()];
-        int RankOf(double value) => double.IsNaN(value) ? -1 : Array.BinarySearch(_thresholds, value) is var at && at >= 0 ? at : ~at;
+        int RankOf(double value)
+        {
+            if (double.IsNaN(value))
+            {
+                return -1;
+            }
+
+            var index = Array.BinarySearch(_thresholds, value);
+            return index >= 0 ? index : ~index;
+        }
+
         Ranks = Array.ConvertAll(values, value => (short)RankOf(value));
     }
 
@@ -67,9 +81,11 @@ internal sealed class RankedFeature
     /// <summary>How many cases and how many scenarios lie below each rank.</summary>
     internal sealed class Histogram(RankedFeature feature, int[] casesBelow, int[] allBelow)
     {
-        public double ScoreOf(Condition condition, Scoring scoring) => Cases(condition.First, condition.Last) is > 0 and var cases
-            ? scoring(cases, All(condition.First, condition.Last))
-            : 0;
+        public double ScoreOf(Condition condition, Scoring scoring)
+        {
+            var cases = Cases(condition.First, condition.Last);
+            return cases > 0 ? scoring(cases, All(condition.First, condition.Last)) : 0;
+        }
 
         /// <summary>The best condition with one threshold; null if none has a positive score.</summary>
         public Condition? BestThreshold(Scoring scoring) => Best(scoring, 2 * feature.TopRank, index =>
@@ -112,9 +128,12 @@ internal sealed class RankedFeature
             var (best, highest) = (default(Condition?), 0.0);
             for (var index = 0; index < count; index++)
             {
-                if (ScoreOf(candidate(index), scoring) is var score && score > highest)
+                var condition = candidate(index);
+                var score = ScoreOf(condition, scoring);
+                if (score > highest)
                 {
-                    (best, highest) = (candidate(index), score);
+                    best = condition;
+                    highest = score;
                 }
             }
 

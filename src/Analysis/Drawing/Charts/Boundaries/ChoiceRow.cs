@@ -79,11 +79,12 @@ internal static class ChoiceRow
             return $"For the WAL that these replicas miss, a {(lastWon < 0 ? "copy" : "replay")} is usually faster";
         }
 
-        return "A rebuild pays once the missed WAL " + faster.Skip(lastWon).Take(2).MinBy(point => Math.Abs(point.Y - 0.5)).X switch
+        var ratio = faster.Skip(lastWon).Take(2).MinBy(point => Math.Abs(point.Y - 0.5)).X;
+        return "A rebuild pays once the missed WAL " + ratio switch
         {
             1 => "is about as large as the volume",
-            < 1 and var share => $"is about {NumberText.ExactPercent(share)} of the volume",
-            var times => $"is about {NumberText.Plain(times)} times the volume",
+            < 1 => $"is about {NumberText.ExactPercent(ratio)} of the volume",
+            _ => $"is about {NumberText.Plain(ratio)} times the volume",
         };
     }
 

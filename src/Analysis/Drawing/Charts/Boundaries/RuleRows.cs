@@ -17,8 +17,14 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     private const int _leastPoints = 3;
 
-    private bool CanOutrun => study.Config.Specs.For(study.Version) is var specs
-        && specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
+    private bool CanOutrun
+    {
+        get
+        {
+            var specs = study.Config.Specs.For(study.Version);
+            return specs.Support(VolumeParameters.WriteRate).Max > specs.Support(VolumeParameters.CatchupRate).Min;
+        }
+    }
 
     /// <summary>Null if the ratio hardly varies, or if the chart would not show the finding.</summary>
     internal BoundaryRow? Of(LimitFinding found)
@@ -154,8 +160,11 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
     }
 
     /// <summary>The point that a caption quotes: the middle one beyond 1, or else the last.</summary>
-    private static int Quoted(List<StudyPoint> points) =>
-        points.FindIndex(point => point.At > 1) is >= 0 and var beyond ? (beyond + points.Count) / 2 : points.Count - 1;
+    private static int Quoted(List<StudyPoint> points)
+    {
+        var firstBeyond = points.FindIndex(point => point.At > 1);
+        return firstBeyond >= 0 ? (firstBeyond + points.Count) / 2 : points.Count - 1;
+    }
 
     /// <summary>The charts without their words. In each, the point that the caption quotes gets a dot.</summary>
     private static BoundaryRow Row(

@@ -220,10 +220,16 @@ internal sealed class MapLabels
             {
                 at = at == _obstacles.Count ? 0 : at;
                 var (from, to, radiusPx) = _obstacles[at];
-                if (BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around)
-                    && Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx is var gapPx && gapPx < room)
+                if (!BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around))
                 {
-                    (room, _nearest) = (gapPx, at);
+                    continue;
+                }
+
+                var gapPx = Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx;
+                if (gapPx < room)
+                {
+                    room = gapPx;
+                    _nearest = at;
                 }
             }
         }

@@ -35,7 +35,8 @@ internal static class MapReadingGuide
                 $"Mixed: chance may decide which of two outcomes leads (exact test, p ≥ {ChangeCounts.Significance}).");
         }
 
-        if (Enumerable.Range(0, cells.ProtocolCount).Sum(cells.OutsideCount) is > 0 and var outside)
+        var outside = Enumerable.Range(0, cells.ProtocolCount).Sum(cells.OutsideCount);
+        if (outside > 0)
         {
             yield return $"The percentages include {NumberText.Count(outside)} trials outside the maps.";
         }

@@ -85,8 +85,10 @@ internal sealed record MapRow(
         List<MapPanel> merged = [];
         foreach (var map in Panels)
         {
-            if (merged.FindIndex(map.LooksLike) is >= 0 and var index && merged[index] is var first)
+            var index = merged.FindIndex(map.LooksLike);
+            if (index >= 0)
             {
+                var first = merged[index];
                 merged[index] = first with { Twins = [.. first.Twins, .. map.WithTwins], IsInTitle = first.IsInTitle || map.IsInTitle };
             }
             else

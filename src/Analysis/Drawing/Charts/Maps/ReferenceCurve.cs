@@ -23,7 +23,12 @@ public sealed record ReferenceCurve(string Label, string Meaning, IReadOnlyList<
     /// <summary>The curve x = f(y). It has a gap where f is not finite.</summary>
     public static ReferenceCurve ForInverse(string label, string meaning, Axis y, Func<double, double> f)
     {
-        double XOf(double value) => f(value) is var x && double.IsFinite(x) ? x : double.NaN;
+        double XOf(double value)
+        {
+            var x = f(value);
+            return double.IsFinite(x) ? x : double.NaN;
+        }
+
         return new ReferenceCurve(label, meaning, [.. y.CurveValues(_segmentCount).Select(at => (XOf(at.Value), at.DrawnAt))]);
     }
 

@@ -21,9 +21,10 @@ internal static class VersionTheme
     /// </summary>
     internal static int IndexOf(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep)
     {
-        if (Array.IndexOf(_owners, version) is >= 0 and var own)
+        var ownStyle = Array.IndexOf(_owners, version);
+        if (ownStyle >= 0)
         {
-            return own;
+            return ownStyle;
         }
 
         var place = sweep.Except(_owners).TakeWhile(other => other != version).Count();
