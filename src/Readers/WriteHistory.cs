@@ -16,14 +16,15 @@ internal sealed class WriteHistory : IReading
         (_timesS, _bytes, _spell) = (timesS, bytes, spell);
         for (var at = 1; at < timesS.Count; at++)
         {
-            // Allow for rounding errors, so that the first of equally busy periods wins.
             var lengthS = timesS[at] - timesS[at - 1];
             if (bytes[at] > bytes[at - 1])
             {
                 LongestBusyS = Math.Max(LongestBusyS, lengthS);
             }
 
-            if ((bytes[at] - bytes[at - 1]) / lengthS is var perS && perS > Peak.BytesPerS * (1 + 1e-6))
+            // Allow for rounding errors, so that the first of equally busy periods wins.
+            var perS = (bytes[at] - bytes[at - 1]) / lengthS;
+            if (perS > Peak.BytesPerS * (1 + 1e-6))
             {
                 Peak = (timesS[at - 1], lengthS, perS);
             }
@@ -116,7 +117,12 @@ internal sealed class WriteHistory : IReading
         return bytes[period] + (share * (bytes[period + 1] - bytes[period]));
     }
 
-    private int PeriodAt(double timeS) => Math.Min(_timesS.BinarySearch(timeS) is var at && at >= 0 ? at : ~at - 1, _timesS.Count - 2);
+    private int PeriodAt(double timeS)
+    {
+        var index = _timesS.BinarySearch(timeS);
+        var period = index >= 0 ? index : ~index - 1;
+        return Math.Min(period, _timesS.Count - 2);
+    }
 
     private double BytesUntil(double timeS)
     {

@@ -32,8 +32,8 @@ internal static class DurationText
         }
 
         // Zabbix writes 33 days as "1M 3d". Before days or hours, an M cannot be minutes.
-        if (text.IndexOf("M ") is > 0 and var month
-            && int.TryParse(text[..month], NumberStyles.None, CultureInfo.InvariantCulture, out var months)
+        var month = text.IndexOf("M ");
+        if (month > 0 && int.TryParse(text[..month], NumberStyles.None, CultureInfo.InvariantCulture, out var months)
             && text[month..].ContainsAny('d', 'h') && TryParseParts(text[(month + 1)..], format, out seconds))
         {
             seconds += months * 30 * TimeSpan.SecondsPerDay;

@@ -93,8 +93,12 @@ internal static partial class TimeText
         !text.IsEmpty && !text.ContainsAnyExcept(_number) && text.IndexOfAny('.', ',') == text.LastIndexOfAny('.', ',');
 
     /// <summary>Whether a number is large enough to be Unix time.</summary>
-    public static bool IsEpoch(ReadOnlySpan<char> number) =>
-        (number.IndexOfAny('.', ',') is >= 0 and var mark ? mark : number.Length) >= _leastEpochDigits;
+    public static bool IsEpoch(ReadOnlySpan<char> number)
+    {
+        var mark = number.IndexOfAny('.', ',');
+        var wholeDigits = mark >= 0 ? mark : number.Length;
+        return wholeDigits >= _leastEpochDigits;
+    }
 
     public static bool LacksYear(ReadOnlySpan<char> date) => WithYear(date).Length > date.Length;
 
@@ -150,9 +154,12 @@ internal static partial class TimeText
         return true;
     }
 
-    private static string? MonthOf(string word) =>
-        Array.FindIndex(_months, names => Array.Exists(names, name => word.StartsWith(name, StringComparison.OrdinalIgnoreCase)))
-            is >= 0 and var month ? _months[month][0] : null;
+    private static string? MonthOf(string word)
+    {
+        bool BeginsWord(string name) => word.StartsWith(name, StringComparison.OrdinalIgnoreCase);
+        var month = Array.FindIndex(_months, names => Array.Exists(names, BeginsWord));
+        return month >= 0 ? _months[month][0] : null;
+    }
 
     private static ReadOnlySpan<char> WithoutWeekday(ReadOnlySpan<char> text)
     {
@@ -167,10 +174,13 @@ internal static partial class TimeText
         return text;
     }
 
-    private static ReadOnlySpan<char> WithYear(ReadOnlySpan<char> text) =>
-        text.IndexOf(' ') is > 2 and < 7 and var end && DayAndMonth().IsMatch(text)
+    private static ReadOnlySpan<char> WithYear(ReadOnlySpan<char> text)
+    {
+        var end = text.IndexOf(' ');
+        return end is > 2 and < 7 && DayAndMonth().IsMatch(text)
             ? $"{text[..end]}{text[text.IndexOfAny('-', '/')]}{AnyYear}{text[end..]}"
             : text;
+    }
 
     /// <summary>The separator after a leading day or month; a space if the text starts with a year or word.</summary>
     private static char OrderMark(ReadOnlySpan<char> text)

@@ -79,8 +79,11 @@ internal static partial class ZoneText
             ? TimeZoneInfo.CreateCustomTimeZone(name, TimeSpan.FromHours(-hours), name, name)
             : null;
 
-    private static string NameOf(Match zone) =>
-        zone.Groups["name"].Value is var name && name.Contains('/') ? name : name.ToUpperInvariant();
+    private static string NameOf(Match zone)
+    {
+        var name = zone.Groups["name"].Value;
+        return name.Contains('/') ? name : name.ToUpperInvariant();
+    }
 
     private static bool HasOffset(string text) => Offset().IsMatch(text);
 

@@ -90,10 +90,13 @@ internal static class ColumnComparison
     {
         var length = PlainNumber.LengthOf(text);
         var unit = length == text.Length ? ofBareNumbers : ByteUnit.Parse(text[length..].Trim().ToString());
-        return unit is { } known && PlainNumber.TryToPlain(text[..length], decimalMark, out var number)
-            && DecimalNumber.Parse(number, powerOfTen: 0) * known.Bytes / (known.PerS ?? 1) is < double.PositiveInfinity and var bytes
-            ? bytes
-            : null;
+        if (unit is not { } known || !PlainNumber.TryToPlain(text[..length], decimalMark, out var number))
+        {
+            return null;
+        }
+
+        var bytes = DecimalNumber.Parse(number, powerOfTen: 0) * known.Bytes / (known.PerS ?? 1);
+        return bytes < double.PositiveInfinity ? bytes : null;
     }
 
     /// <summary>A limit, how to read a cell in the same unit, and what to do about a cell that cannot be read.</summary>

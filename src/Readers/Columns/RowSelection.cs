@@ -62,7 +62,13 @@ internal sealed class RowSelection
     /// <summary>Call for every row before classifying any.</summary>
     public void LookAt(LogRows row)
     {
-        if (_table.HasTotals && row.FindFilled() is >= 0 and var first && !CellText.IsTotal(row[first]) && !CellText.IsAverage(row[first]))
+        if (!_table.HasTotals)
+        {
+            return;
+        }
+
+        var first = row.FindFilled();
+        if (first >= 0 && !CellText.IsTotal(row[first]) && !CellText.IsAverage(row[first]))
         {
             _lastOrdinaryLine = row.LineNumber;
         }
@@ -139,7 +145,13 @@ internal sealed class RowSelection
 
     public void RequireSome()
     {
-        if (!_hasTaken && Array.FindLastIndex(_refused, values => values.Count > 0) is >= 0 and var index)
+        if (_hasTaken)
+        {
+            return;
+        }
+
+        var index = Array.FindLastIndex(_refused, values => values.Count > 0);
+        if (index >= 0)
         {
             var (column, text, _) = _filters[index];
             var others = _refused.Take(index).Any(values => values.Count > 0) ? " that passes the other filters" : "";

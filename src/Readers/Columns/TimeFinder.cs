@@ -93,7 +93,14 @@ internal sealed class TimeFinder(LogTable table)
     {
         int Find(string side) => table.Columns.FirstOrDefault(column => table.WordsOf(column).SequenceEqual([side, "entry"]), -1);
         var isBoots = table.Columns.Any(column => table.IsNamed(column, ["boot"]));
-        return isBoots && (Find("first"), Find("last")) is ( >= 0 and var first, >= 0 and var last) ? new(new(first), new(last)) : null;
+        if (!isBoots)
+        {
+            return null;
+        }
+
+        var first = Find("first");
+        var last = Find("last");
+        return first >= 0 && last >= 0 ? new(new(first), new(last)) : null;
     }
 
     public bool HasDates(int column) => table.Has(column, LogTable.Most, TimeText.IsTime);

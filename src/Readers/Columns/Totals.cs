@@ -100,14 +100,18 @@ internal sealed class Totals
         {
             var index = isBelow ? step : _rows.Count - 1 - step;
             var row = _rows[index];
-            if (mayBeSum(row, step == _rows.Count - 1) && (group.Is(row, share) ? group : all) is var parts && parts.Is(row, share))
+            var isCandidate = mayBeSum(row, step == _rows.Count - 1);
+            var parts = isCandidate && group.Is(row, share) ? group : all;
+            if (isCandidate && parts.Is(row, share))
             {
                 found.Add(index);
-                (group, isProven) = (default, isProven || parts.Count > 1 || (row.Look == Look.Named && found.Count > 1));
+                group = default;
+                isProven = isProven || parts.Count > 1 || (row.Look == Look.Named && found.Count > 1);
             }
             else
             {
-                (group, all) = (group.With(row), all.With(row));
+                group = group.With(row);
+                all = all.With(row);
             }
         }
 

@@ -18,9 +18,11 @@ internal static class PathText
     }
 
     /// <summary>Whether macOS or Windows put this file into a folder, such as the <c>._name.json</c> beside <c>name.json</c>.</summary>
-    public static bool IsSystemFile(string path) =>
-        Path.GetFileName(path) is var name
-        && (name.StartsWith("._", StringComparison.Ordinal) || name.ToUpperInvariant() is ".DS_STORE" or "THUMBS.DB" or "DESKTOP.INI");
+    public static bool IsSystemFile(string path)
+    {
+        var name = Path.GetFileName(path);
+        return name.StartsWith("._", StringComparison.Ordinal) || name.ToUpperInvariant() is ".DS_STORE" or "THUMBS.DB" or "DESKTOP.INI";
+    }
 
     /// <summary>The files in a folder, without the system's own.</summary>
     public static IEnumerable<string> FilesIn(string folder, string pattern = "*") =>

@@ -298,7 +298,12 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
     {
         double[] ratios =
             [.. Compare(columns with { Unit = new("s") }).Select(row => row.SpanS / row.LengthS).Where(double.IsNormal).Order()];
-        bool IsWithin(UnitWord unit, double most) => unit.Seconds / ratios[ratios.Length / 2] is var off && Math.Max(off, 1 / off) <= most;
+        bool IsWithin(UnitWord unit, double most)
+        {
+            var off = unit.Seconds / ratios[ratios.Length / 2];
+            return Math.Max(off, 1 / off) <= most;
+        }
+
         bool Fits(UnitWord unit) => IsWithin(unit, _roughly) || (IsWithin(unit, _mostOff) && Agrees(columns with { Unit = unit }));
         return ratios.Length == 0 ? null : _usualUnits.Where(Fits).Cast<UnitWord?>().FirstOrDefault();
     }
@@ -315,8 +320,8 @@ internal sealed class ColumnFinder(LogTable table, LogRequest request)
 
         foreach (var row in table.OpenSample())
         {
-            if (LengthIn(row, columns) is >= 0 and var lengthS
-                && times.TryRead(row, start, end, times.IsDayFirst ?? true, out var ticks) && ticks.End >= ticks.Start)
+            var lengthS = LengthIn(row, columns);
+            if (lengthS >= 0 && times.TryRead(row, start, end, times.IsDayFirst ?? true, out var ticks) && ticks.End >= ticks.Start)
             {
                 var isExact = Period.SpansClockChange(lengthS, ticks.Start, ticks.End) && times.AreLocal;
                 rows.Add((lengthS, isExact ? lengthS : Period.SecondsOf(ticks.End - ticks.Start)));

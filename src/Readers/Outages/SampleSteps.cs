@@ -22,8 +22,20 @@ internal sealed class SampleSteps
     public bool Alternate => _steps.Count > 0 && 3 * Changes >= 2 * _steps.Count;
 
     /// <summary>Whether nearly all steps are equally long. Retries before an event are equally long too, but fewer.</summary>
-    public bool AreRegular => _steps.Count >= _leastRegularSteps && MedianS is var medianS
-        && _steps.Count(step => AreAlike(LengthOf(step), medianS)) >= LogTable.Most * _steps.Count;
+    public bool AreRegular
+    {
+        get
+        {
+            if (_steps.Count < _leastRegularSteps)
+            {
+                return false;
+            }
+
+            var medianS = MedianS;
+            var alike = _steps.Count(step => AreAlike(LengthOf(step), medianS));
+            return alike >= LogTable.Most * _steps.Count;
+        }
+    }
 
     /// <summary>Whether so many steps are regular that it is no chance.</summary>
     public bool AreChecks => _steps.Count > 2 * _leastRegularSteps && AreRegular && MedianS > 0;

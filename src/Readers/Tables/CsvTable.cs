@@ -73,7 +73,13 @@ internal sealed class CsvTable(string path, Encoding encoding, char delimiter, T
         }
         while (!isWhole && head.Length < _mostHead && Math.Max(head.AsSpan().Count('\n'), head.AsSpan().Count('\r')) < _leastHeadLines);
 
-        return !isWhole && head.LastIndexOfAny(['\n', '\r']) is > 0 and var end ? head[..(end + 1)] : head;
+        if (isWhole)
+        {
+            return head;
+        }
+
+        var lastLineEnd = head.LastIndexOfAny(['\n', '\r']);
+        return lastLineEnd > 0 ? head[..(lastLineEnd + 1)] : head;
     }
 
     private static List<(int LineNumber, string[] Cells)> ReadSample(string head, char delimiter, bool isWhole)

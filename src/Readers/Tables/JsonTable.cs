@@ -46,12 +46,14 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         }
 
         string[] header = [.. columns.Names];
-        if (sample is [var only] && columns.Names.Contains("errorType") && columns.Names.IndexOf("error") is >= 0 and var error)
+        var error = columns.Names.IndexOf("error");
+        if (sample is [var only] && columns.Names.Contains("errorType") && error >= 0)
         {
             throw new LogException(0, $"Prometheus answered with an error instead of samples: {QuotedText.Of(only.Cells[error])}");
         }
 
-        if (columns.Metrics.Count == 1 && columns.Names.IndexOf(JsonRows.Value) is >= 0 and var value)
+        var value = columns.Names.IndexOf(JsonRows.Value);
+        if (columns.Metrics.Count == 1 && value >= 0)
         {
             header[value] = columns.Metrics.Single();
         }
@@ -81,7 +83,8 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
 
         while (tokens.MoveNext() && tokens.Depth > 0)
         {
-            if (keys.ListAt(tokens) is { } list && tokens.Depth is var depth && tokens.MoveNext())
+            var depth = tokens.Depth;
+            if (keys.ListAt(tokens) is { } list && tokens.MoveNext())
             {
                 if (list == _prometheusList)
                 {
@@ -98,7 +101,8 @@ internal sealed partial class JsonTable(string path, Encoding encoding, string? 
         }
 
         List<string> With(params JsonTokenType[] kinds) => [.. parts.Where(part => kinds.Contains(part.Holds)).Select(part => part.Path)];
-        var lists = With(JsonTokenType.StartObject, JsonTokenType.StartArray) is [_, ..] records ? records : With(JsonTokenType.Number);
+        var records = With(JsonTokenType.StartObject, JsonTokenType.StartArray);
+        var lists = records.Count > 0 ? records : With(JsonTokenType.Number);
         var others = parts.Where(part => part.Holds != JsonTokenType.EndArray).Select(part => part.Path).Except(lists)
             .Where(part => !lists.Exists(list => list.StartsWith(part + '.', StringComparison.Ordinal)));
 

@@ -69,7 +69,11 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public int CountValues(int column) => SampleOf(column).Distinct().Count();
 
     /// <summary>Whether a column has several values that recur, as names of hosts and states do.</summary>
-    public bool Repeats(int column) => CountValues(column) is > 1 and var count && count < SampleCount;
+    public bool Repeats(int column)
+    {
+        var count = CountValues(column);
+        return count > 1 && count < SampleCount;
+    }
 
     /// <summary>Whether a column's values come round in a fixed order, as when a script polls several hosts.</summary>
     public bool TakesTurns(int column)
@@ -150,10 +154,12 @@ internal abstract partial class LogTable(TableHead head, IDisposable? source = n
     public string NameOf(int column) => column < Header.Length && Header[column].Length > 0 ? Header[column] : NumberOf(column);
 
     /// <summary>How to refer to a column: by name, or by number if the name is ambiguous or awkward in a filter.</summary>
-    public string KeyOf(int column) =>
-        NameOf(column) is var name && Find(Header, name) == column && !name.Any(letter => char.IsControl(letter) || "=<>".Contains(letter))
-            ? name
-            : NumberOf(column);
+    public string KeyOf(int column)
+    {
+        var name = NameOf(column);
+        var isUsable = Find(Header, name) == column && !name.Any(letter => char.IsControl(letter) || "=<>".Contains(letter));
+        return isUsable ? name : NumberOf(column);
+    }
 
     /// <summary>The reading that takes only the rows with this text in a column.</summary>
     public Alternative Only(int column, string text) =>

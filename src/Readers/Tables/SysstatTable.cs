@@ -34,7 +34,8 @@ internal static class SysstatTable
         foreach (var part in (string[])["disk", "io"])
         {
             var columns = new JsonColumns();
-            if (RowsOf(part, path, encoding, columns) is var rows && rows.LastOrDefault().Cells is not null)
+            var rows = RowsOf(part, path, encoding, columns);
+            if (rows.LastOrDefault().Cells is not null)
             {
                 return ListedTable.Under([.. columns.Names], 0, rows, hasPointDecimals: true);
             }

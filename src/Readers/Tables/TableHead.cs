@@ -11,11 +11,13 @@ internal sealed record TableHead(string[] Header, int HeaderLine, int DataLine, 
     public static TableHead Of(List<(int LineNumber, string[] Cells)> rows, IReadOnlyList<string> names)
     {
         var width = rows.GroupBy(row => row.Cells.Length).MaxBy(group => group.Count())!.Key;
-        var header = FindNamed(rows, names) is >= 0 and var named ? named : FindHeader(rows, width);
+        var named = FindNamed(rows, names);
+        var header = named >= 0 ? named : FindHeader(rows, width);
 
         // After a logger has gained columns, most rows are wider than its first header.
         var start = rows.FindIndex(row => row.Cells.Any(cell => CellText.KindOf(cell) != CellKind.Text));
-        if (start > 0 && rows[start].Cells.Length is > 1 and var narrow && narrow < width && FindHeader(rows, narrow) == start - 1
+        var narrow = start > 0 ? rows[start].Cells.Length : 0;
+        if (narrow > 1 && narrow < width && FindHeader(rows, narrow) == start - 1
             && (header < 0 || rows[header].Cells.AsSpan().StartsWith(rows[start - 1].Cells)))
         {
             (header, width) = (start - 1, narrow);

@@ -8,8 +8,11 @@ internal sealed partial class VolumeCells(LogTable table, VolumeRequest request,
 
     public static bool IsAmount(string cell) => Amount().IsMatch(cell);
 
-    public static bool IsSize(string cell) => Amount().Match(cell).Groups["unit"].Value is var unit
-        && (unit is "K" or "M" or "G" or "T" or "k" or "g" or "t" || ByteUnit.Parse(unit) is { PerS: null });
+    public static bool IsSize(string cell)
+    {
+        var unit = Amount().Match(cell).Groups["unit"].Value;
+        return unit is "K" or "M" or "G" or "T" or "k" or "g" or "t" || ByteUnit.Parse(unit) is { PerS: null };
+    }
 
     public OrDoubt<List<double>> Sizes(int column) => Read(column, "a size such as 133GB", SizeOf, unit => unit.PerS is null);
 

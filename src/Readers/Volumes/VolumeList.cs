@@ -172,7 +172,8 @@ internal sealed class VolumeList(LogTable table, VolumeRequest request, VolumeCo
     /// <summary>lvs lists a thin pool beside the volumes in it.</summary>
     private void RemovePools()
     {
-        if (Array.IndexOf(table.Header, "Pool") is > 0 and var pool && table.Choice.Totals != ColumnChoice.Keep)
+        var pool = Array.IndexOf(table.Header, "Pool");
+        if (pool > 0 && table.Choice.Totals != ColumnChoice.Keep)
         {
             var pools = _rows.Select(row => row.Cells[pool]).Where(name => name.Length > 0).ToHashSet();
             Remove(_rows.FindAll(row => pools.Contains(row.Cells[0])), "it is the pool that holds other volumes");

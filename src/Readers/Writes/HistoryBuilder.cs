@@ -108,7 +108,11 @@ internal sealed class HistoryBuilder(WriteSamples samples, SampleKind kind, Colu
         }
     }
 
-    private long LengthOf(int at, RowIntervals? intervals) => intervals?.TicksOf(_all[at].Line) is > 0 and var own ? own : _steps.Usual;
+    private long LengthOf(int at, RowIntervals? intervals)
+    {
+        var ticks = intervals?.TicksOf(_all[at].Line) ?? 0;
+        return ticks > 0 ? ticks : _steps.Usual;
+    }
 
     private bool HasNext(int at) => at >= 0 && at + 1 < _all.Count;
 

@@ -14,9 +14,12 @@ internal static class RoundedCounter
         var (bytes, smallest, largest, changes) = (curve.Bytes, double.PositiveInfinity, 0.0, 0);
         for (var at = 1; at < bytes.Count; at++)
         {
-            if (bytes[at] - bytes[at - 1] is > 0 and var rise)
+            var rise = bytes[at] - bytes[at - 1];
+            if (rise > 0)
             {
-                (smallest, largest, changes) = (Math.Min(smallest, rise), Math.Max(largest, rise), changes + 1);
+                smallest = Math.Min(smallest, rise);
+                largest = Math.Max(largest, rise);
+                changes++;
             }
         }
 

@@ -32,8 +32,12 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
 
     public static bool IsLsn(string cell) => TryReadLsn(cell, segmentBytes: 1, out _);
 
-    public static bool IsValue(string cell) => new WriteCells(new(), '.') is var cells
-        && (cells.TryRead(cell.TrimStart('-').Replace(',', '.'), [], out _, out _) || cells.TryRead(cell.TrimStart('-'), [], out _, out _));
+    public static bool IsValue(string cell)
+    {
+        var cells = new WriteCells(new(), '.');
+        var unsigned = cell.TrimStart('-');
+        return cells.TryRead(unsigned.Replace(',', '.'), [], out _, out _) || cells.TryRead(unsigned, [], out _, out _);
+    }
 
     /// <summary>Reads a bare number, or else bytes, or bytes a second if the unit is that of a rate.</summary>
     public bool TryRead(ReadOnlySpan<char> cell, ReadOnlySpan<char> rowUnit, out double value, out bool isBare)
@@ -88,9 +92,20 @@ internal sealed class WriteCells(ColumnChoice choice, char decimalMark)
     {
         static double Hex(ReadOnlySpan<char> digits) =>
             uint.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var number) ? number : double.NaN;
-        var (high, low) = cell.IndexOf('/') is > 0 and var slash ? (Hex(cell[..slash]), Hex(cell[(slash + 1)..]))
-            : cell is ['0', ..] && (cell.Length == 24 || cell.IndexOf('.') == 24) ? (Hex(cell[8..16]), Hex(cell[16..24]) * segmentBytes)
-            : (double.NaN, 0);
+        var high = double.NaN;
+        var low = 0.0;
+        var slash = cell.IndexOf('/');
+        if (slash > 0)
+        {
+            high = Hex(cell[..slash]);
+            low = Hex(cell[(slash + 1)..]);
+        }
+        else if (cell is ['0', ..] && (cell.Length == 24 || cell.IndexOf('.') == 24))
+        {
+            high = Hex(cell[8..16]);
+            low = Hex(cell[16..24]) * segmentBytes;
+        }
+
         value = (high * (1L << 32)) + low;
         return value >= 0 && low <= uint.MaxValue;
     }
