@@ -16,8 +16,16 @@ internal static class MapSlide
     /// <summary>Text is enlarged this much, unless the maps would then not fit in one row, or have no room for their names.</summary>
     private const float _scale = 2.3f, _crowdedScale = 1.9f;
 
-    internal static Slide? OfCluster(SweepFindings findings) =>
-        findings.Scenarios > 0 && findings.Extra.ClusterMaps.Value is var maps ? Of(maps.First, maps.IsFlat) : null;
+    internal static Slide? OfCluster(SweepFindings findings)
+    {
+        if (findings.Scenarios <= 0)
+        {
+            return null;
+        }
+
+        var maps = findings.Extra.ClusterMaps.Value;
+        return Of(maps.First, maps.IsFlat);
+    }
 
     /// <summary>The page's first picture.</summary>
     internal static Slide? OfSweep(SweepFindings findings)

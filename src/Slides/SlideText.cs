@@ -109,10 +109,16 @@ internal readonly record struct SlideText(float SizePx, bool IsBold, SKColor Col
             return clauses;
         }
 
-        while (lines.Count > 1 && !isCut && Wrap(text, 0.95f * widthPx, mostLines + 1) is var narrower && narrower.Count == lines.Count)
+        while (lines.Count > 1 && !isCut)
         {
-            lines = narrower;
             widthPx *= 0.95f;
+            var narrower = Wrap(text, widthPx, mostLines + 1);
+            if (narrower.Count != lines.Count)
+            {
+                break;
+            }
+
+            lines = narrower;
         }
 
         return lines;
@@ -224,9 +230,17 @@ internal static class SlideFonts
 
     internal static bool Covers(string text) => text.Length == 0 || _regular.ContainsGlyphs(text);
 
-    internal static SKTypeface For(int character, bool isBold) =>
-        Of(isBold).ContainsGlyph(character) ? Of(isBold)
-            : _others.GetOrAdd(character, Find) is var other && other == _regular ? Of(isBold) : other;
+    internal static SKTypeface For(int character, bool isBold)
+    {
+        var usual = Of(isBold);
+        if (usual.ContainsGlyph(character))
+        {
+            return usual;
+        }
+
+        var other = _others.GetOrAdd(character, Find);
+        return other == _regular ? usual : other;
+    }
 
     /// <summary>Skia finds a fallback font by itself only on Windows and macOS.</summary>
     private static SKTypeface Find(int character) =>

@@ -55,8 +55,11 @@ internal sealed class ConfigArguments(Argument<string> path)
         command.Add(_set);
     }
 
-    public string PathIn(ParseResult call) =>
-        call.GetRequiredValue(path) is var word && ShippedConfigs.FindFile(word, PreferredGroup) is { } file ? file : word;
+    public string PathIn(ParseResult call)
+    {
+        string word = call.GetRequiredValue(path);
+        return ShippedConfigs.FindFile(word, PreferredGroup) ?? word;
+    }
 
     /// <summary>Reads the config, applies the overrides and prints warnings.</summary>
     /// <exception cref="ConfigException">The config is invalid.</exception>
@@ -89,7 +92,8 @@ internal sealed class ConfigArguments(Argument<string> path)
             sweep = new SweepToRun(earlier.Config, root, Origin: root);
         }
 
-        if (StoredRules.ApplyTo(sweep.Config, new(root)) is var kept && kept != sweep.Config)
+        var kept = StoredRules.ApplyTo(sweep.Config, new(root));
+        if (kept != sweep.Config)
         {
             streams.Say($"{root} was started when v2_amended had four rules, and keeps them.\n"
                 + "To add the fifth, rebuild_retries, choose another folder with --out.");

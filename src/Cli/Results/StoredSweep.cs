@@ -50,10 +50,13 @@ internal sealed record StoredSweep(ResultsLayout Layout, SweepConfig Config, Fol
         RunCommand(layout, "--count", FormattableString.Invariant($"{count}"));
 
     /// <summary>How to declare a stopped sweep finished; nothing if no part is, or the last one is.</summary>
-    public static IEnumerable<string> FinishHint(ResultsLayout layout, PartPlan plan) =>
-        FolderAudit.FinishedCount(layout, plan) is > 0 and var count && count < plan.Count
+    public static IEnumerable<string> FinishHint(ResultsLayout layout, PartPlan plan)
+    {
+        long count = FolderAudit.FinishedCount(layout, plan);
+        return count > 0 && count < plan.Count
             ? [$"To end the sweep where it stopped, and get its report: {CommandWithCount(layout, count)}"]
             : [];
+    }
 
     public static StoredSweep Find(ResultsLayout layout) => Find(layout, ConfigOf(layout), visit: null, CancellationToken.None);
 

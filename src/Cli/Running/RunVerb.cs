@@ -191,7 +191,13 @@ internal sealed class RunVerb : Verb
         }
 
         streams.Say($"Resuming: {NumberText.Counted(audit.FinishedScenarios, "scenario")} done already");
-        if (runner.Options.Duration is not null && audit.Finished[^1].EndScenario - audit.FinishedScenarios is > 0 and var gaps)
+        if (runner.Options.Duration is null)
+        {
+            return;
+        }
+
+        long gaps = audit.Finished[^1].EndScenario - audit.FinishedScenarios;
+        if (gaps > 0)
         {
             streams.Say($"Gaps of {NumberText.Counted(gaps, "scenario")} must be filled first, even if that takes longer than --for");
         }

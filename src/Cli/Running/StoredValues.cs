@@ -32,7 +32,8 @@ internal sealed class StoredValues(string? folder)
 
         try
         {
-            if (read(null) is var today && ConfigLock.Digest(today) == ConfigLock.Digest(kept))
+            var today = read(null);
+            if (ConfigLock.Digest(today) == ConfigLock.Digest(kept))
             {
                 return (today, null);
             }

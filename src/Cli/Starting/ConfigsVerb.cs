@@ -106,12 +106,16 @@ internal sealed class ConfigsVerb : Verb
                 + $"To list the shipped ones: {CommandText.Of("configs")}");
         }
 
-        if (schema is not null && Path.Combine(Path.GetDirectoryName(path)!, schema) is var source && File.Exists(source))
+        if (schema is not null)
         {
-            string beside = Path.GetFileName(schema);
-            text = text.Replace($"\"{schema}\"", $"\"{beside}\"", StringComparison.Ordinal);
-            AnswerFolder.Reserve(folder, beside);
-            new AnswerFolder(folder, streams).Write(beside, SharedFile.ReadAllBytes(source));
+            string source = Path.Combine(Path.GetDirectoryName(path)!, schema);
+            if (File.Exists(source))
+            {
+                string beside = Path.GetFileName(schema);
+                text = text.Replace($"\"{schema}\"", $"\"{beside}\"", StringComparison.Ordinal);
+                AnswerFolder.Reserve(folder, beside);
+                new AnswerFolder(folder, streams).Write(beside, SharedFile.ReadAllBytes(source));
+            }
         }
 
         OutputFile.Write(copy, Encoding.UTF8.GetBytes(text), streams);

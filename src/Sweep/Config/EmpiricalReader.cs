@@ -243,7 +243,8 @@ internal sealed class EmpiricalReader(ErrorList errors, NumberReader numbers, st
     private void LeaveOutLongest(ParameterDefinition definition, List<double> outagesS, LocatedValue value)
     {
         var all = outagesS.Count;
-        if (outagesS.RemoveAll(length => length > definition.Max) is > 0 and var removed)
+        var removed = outagesS.RemoveAll(length => length > definition.Max);
+        if (removed > 0)
         {
             var longest = Units.Format(definition.Max, definition.Unit);
             var message =

@@ -43,7 +43,8 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
             errors.AddExpected(given, "a list of versions such as [\"v1_5\", \"v2\"]");
         }
 
-        if (given.Items.Count(IsVariant) is > VariantReader.MostVariants and var count)
+        var count = given.Items.Count(IsVariant);
+        if (count > VariantReader.MostVariants)
         {
             errors.Add(given, FormattableString.Invariant($"expected at most {VariantReader.MostVariants} variants, found {count}"));
             return ProtocolVersion.Generations;

@@ -109,8 +109,14 @@ public static class TextTrace
     public static IEnumerable<string> Wrap(string text, int width)
     {
         var rest = text;
-        while (rest.Length > width && rest.LastIndexOf(", ", width - 1, StringComparison.Ordinal) is > 0 and var comma)
+        while (rest.Length > width)
         {
+            var comma = rest.LastIndexOf(", ", width - 1, StringComparison.Ordinal);
+            if (comma <= 0)
+            {
+                break;
+            }
+
             yield return rest[..(comma + 1)];
             rest = rest[(comma + 2)..];
         }

@@ -189,17 +189,21 @@ public sealed class FolderAudit
         }
 
         var part = IsCutShort(receipt, Plan[index]) ? receipt.Range : Plan[index];
-        string? damage = Contradiction(receipt, part, Plan.StoredScenariosOf(part) * protocolCount) is { } contradiction
-                ? $"{path} {contradiction}"
-            : LengthOf(file) is var bytes && bytes != receipt.Bytes
-                ? string.Create(CultureInfo.InvariantCulture, $"{layout.RowsPath(index)} has {bytes} bytes instead of {receipt.Bytes}")
-            : null;
-        if (damage is not null)
+        if (Contradiction(receipt, part, Plan.StoredScenariosOf(part) * protocolCount) is { } contradiction)
         {
-            _damage.Add(damage);
+            _damage.Add($"{path} {contradiction}");
+            return false;
         }
 
-        return damage is null;
+        var bytes = LengthOf(file);
+        if (bytes != receipt.Bytes)
+        {
+            var rowsPath = layout.RowsPath(index);
+            _damage.Add(string.Create(CultureInfo.InvariantCulture, $"{rowsPath} has {bytes} bytes instead of {receipt.Bytes}"));
+            return false;
+        }
+
+        return true;
     }
 
     /// <summary>Adapts a plan to the folder's existing part length.</summary>

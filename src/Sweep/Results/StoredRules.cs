@@ -6,10 +6,17 @@ namespace WalSweep.Sweep.Results;
 internal static class StoredRules
 {
     /// <summary>The config with four rules if that is the folder's sweep. Otherwise the config itself.</summary>
-    public static SweepConfig ApplyTo(SweepConfig config, ResultsLayout layout) =>
-        config.AsInRelease7() is var earlier && earlier != config && DigestIn(layout) is { } digest && digest == ConfigLock.Digest(earlier)
-            ? earlier
-            : config;
+    public static SweepConfig ApplyTo(SweepConfig config, ResultsLayout layout)
+    {
+        var earlier = config.AsInRelease7();
+        if (earlier == config)
+        {
+            return config;
+        }
+
+        var digest = DigestIn(layout);
+        return digest is not null && digest == ConfigLock.Digest(earlier) ? earlier : config;
+    }
 
     private static string? DigestIn(ResultsLayout layout)
     {

@@ -48,7 +48,13 @@ internal sealed class Shortcut
             for (var earlier = 0; earlier < index; earlier++)
             {
                 var other = config.Protocols[earlier];
-                if (runs(other) && DifferenceOf(version, other, config.Specs) is var difference && difference < all[index]._difference)
+                if (!runs(other))
+                {
+                    continue;
+                }
+
+                var difference = DifferenceOf(version, other, config.Specs);
+                if (difference < all[index]._difference)
                 {
                     all[index] = new(version, alike, earlier, difference);
                 }

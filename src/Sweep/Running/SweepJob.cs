@@ -26,7 +26,11 @@ internal sealed class SweepJob(SweepConfig config, RunOptions options, long rows
     public IReadOnlyList<KeyValuePair<string, string>> Metadata { get; } = SweepColumns.MetadataOf(config);
 
     /// <summary>Whether threads can share a part. Each counts its own scenarios, so the tally must be able to add counts.</summary>
-    public bool CanShareParts() => Options.CreateTally() is var tally && (tally is IBulkTally || tally.TryAdd(tally.Save()));
+    public bool CanShareParts()
+    {
+        var tally = Options.CreateTally();
+        return tally is IBulkTally || tally.TryAdd(tally.Save());
+    }
 
     /// <summary>The job without the corrections of docs/model.md §24. Such trials can break invariants, so it checks none.</summary>
     public SweepJob Uncorrected() =>

@@ -158,7 +158,11 @@ internal sealed class OneCluster
     private string? BreachIn(SpaceSpecs specs) => _versions.Select(specs.For).Prepend(specs).Distinct()
         .SelectMany(own => SpaceRules.Check(own)).Select(breach => $"{breach.Concerned[0].Key}: {breach.Message}").FirstOrDefault();
 
-    private bool Varies(ParameterDefinition parameter) => Spread(parameter) is var (least, most) && least < most;
+    private bool Varies(ParameterDefinition parameter)
+    {
+        var (least, most) = Spread(parameter);
+        return least < most;
+    }
 
     private (double Least, double Most) Spread(ParameterDefinition parameter) => _drawn[parameter] switch
     {

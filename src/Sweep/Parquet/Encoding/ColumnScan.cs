@@ -152,11 +152,21 @@ internal static class ColumnScan
     }
 
     /// <summary>In the first run, row 0 stands in for the row one run earlier.</summary>
-    private static int SourceOf(ReadOnlySpan<ulong> values, int row, int runLength) =>
-        values[row] == 0 ? values.Length
-        : row > 0 && values[row] == values[row - 1] ? row - 1
-        : Math.Max(row - runLength, 0) is var before && values[row] == values[before] ? before
-        : row;
+    private static int SourceOf(ReadOnlySpan<ulong> values, int row, int runLength)
+    {
+        if (values[row] == 0)
+        {
+            return values.Length;
+        }
+
+        if (row > 0 && values[row] == values[row - 1])
+        {
+            return row - 1;
+        }
+
+        var before = Math.Max(row - runLength, 0);
+        return values[row] == values[before] ? before : row;
+    }
 
     private static void TakeOne(
         ReadOnlySpan<double> source, Span<double> target, int i, int runLength, ref double min, ref double max, ref int repeats,
