@@ -26,7 +26,7 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
 
     internal Lazy<ClusterSection> ClusterMaps { get; } = new(() => new(config, stop, start.Saved));
 
-    internal Lazy<ChartedScenarios?> Charted { get; } = new(() => ChartedScenarios.Of(config, counts, start.Saved, stop));
+    internal Lazy<ChartedScenarios?> Charted { get; } = new(() => ChartedScenarios.For(config, counts, start.Saved, stop));
 
     internal Lazy<TypicalScenarios> Typical { get; } = new(() => TypicalScenarios.Of(config, counts, start.Typical, start.Saved, stop));
 
@@ -80,7 +80,7 @@ internal sealed class HeadStart
         Func<object?>[] simulations =
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
-            () => SafetyTest.Of(config, stop, Saved, swept: config.Count), () => ChartedScenarios.OfOwnScenarios(config, Saved, stop: stop),
+            () => SafetyTest.Of(config, stop, Saved, swept: config.Count), () => ChartedScenarios.SimulateExtra(config, Saved, stop: stop),
             () => hasV15AndV2 ? StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, Saved, stop)?.Simulated() : null,
         ];
 

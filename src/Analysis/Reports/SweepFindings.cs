@@ -50,11 +50,13 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
     internal IReadOnlyList<BoundaryVerdict> Verdicts => LazyInitializer.EnsureInitialized(
         ref _verdicts,
-        () => Charted is var (config, counts) ? [.. V2Boundary.Of(counts, config).Select(one => new BoundaryVerdict(one, config))] : []);
+        () => Charted is var (config, counts)
+            ? [.. V2Boundary.FindAll(counts, config).Select(one => new BoundaryVerdict(one, config))]
+            : []);
 
     internal ExtraTrials Extra { get; init; } = new(Config, Counts, new(), CancellationToken.None);
 
-    /// <inheritdoc cref="ChartedScenarios.Of"/>
+    /// <inheritdoc cref="ChartedScenarios.For"/>
     internal ChartedScenarios? Charted => Extra.Charted.Value;
 
     /// <summary>Null without results, or if another program defines the main version.</summary>

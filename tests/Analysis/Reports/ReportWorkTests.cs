@@ -87,8 +87,8 @@ public sealed class ReportWorkTests : IDisposable
             { "name": "x", "count": 1000, "boundary_charts": { "count": 1000, "parameters": { "write_rate": "2k/s" } } }
             """);
         var config = ConfigReader.Load(path);
-        Assert.Equal(0, ChartedScenarios.OfOwnScenarios(config, new())!.LeftOut);
-        var cut = ChartedScenarios.OfOwnScenarios(config, new(), events: 5_000)!;
+        Assert.Equal(0, ChartedScenarios.SimulateExtra(config, new())!.LeftOut);
+        var cut = ChartedScenarios.SimulateExtra(config, new(), events: 5_000)!;
         Assert.InRange(cut.Config.Count, 50, 500);
         Assert.Equal(1000, cut.Config.Count + cut.LeftOut);
     }

@@ -12,11 +12,11 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Clause">What a version does, given the formatted value.</param>
 internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
 {
-    internal static BoundaryMeasure CaughtUp { get; } = OfOutcome(Fate.CaughtUp, "catches up");
+    internal static BoundaryMeasure CaughtUp { get; } = ForOutcome(Fate.CaughtUp, "catches up");
 
-    internal static BoundaryMeasure Accident { get; } = OfOutcome(Fate.RebuiltByAccident, "rebuilds by accident");
+    internal static BoundaryMeasure Accident { get; } = ForOutcome(Fate.RebuiltByAccident, "rebuilds by accident");
 
-    internal static BoundaryMeasure NotRecovered { get; } = OfOutcome(Fate.NotRecovered, "fails to recover");
+    internal static BoundaryMeasure NotRecovered { get; } = ForOutcome(Fate.NotRecovered, "fails to recover");
 
     internal static BoundaryMeasure Recovery { get; } = new(
         "recovery_or_never_s_median", "recovery time, median", sample => sample.MedianRecoveryS,
@@ -25,30 +25,33 @@ internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundaryS
     internal static BoundaryMeasure Blocked { get; } =
         new("blocked_s_mean", "writes blocked, mean", sample => sample.MeanBlockedS, time => $"blocks writes for {time} on average");
 
-    /// <summary>The most important first.</summary>
+    /// <summary>All measures, the most important first.</summary>
     internal static BoundaryMeasure[] All { get; } = [NotRecovered, Blocked, CaughtUp, Recovery, Accident];
 
     internal bool IsShare { get; private init; }
 
-    /// <summary>The two that a boundary's chart shows.</summary>
+    /// <summary>The two measures that a boundary's chart shows.</summary>
     internal static BoundaryMeasure[] ShownAt(V2Boundary boundary) =>
         boundary.EndsRecovery ? [NotRecovered, Blocked] : [CaughtUp, Recovery];
 
     internal string Text(double value) => IsShare ? NumberText.Percent(value) : NumberText.DurationOrNever(value);
 
-    /// <summary>Whether one value is significantly better, and by enough to matter.</summary>
-    internal bool IsClearlyBetter(Measured one, Measured other)
+    /// <summary>Whether a value is significantly better than another, and by enough to matter.</summary>
+    internal bool IsClearlyBetter(Measured value, Measured than)
     {
-        var (low, high) = this == CaughtUp ? (other, one) : (one, other);
+        var isHigherBetter = this == CaughtUp;
+        var (low, high) = isHigherBetter ? (than, value) : (value, than);
         var matters = IsShare
             ? Clearly.AtBoundary.SharesDiffer(low.Value, high.Value)
             : Clearly.AtBoundary.TimesDiffer(low.Value, high.Value);
 
         // A mean of nothing but zeros has no interval.
-        return matters && (low.Value == 0 && !IsShare ? 0 : low.Interval.High) < high.Interval.Low;
+        var isZeroTime = low.Value == 0 && !IsShare;
+        var upperEndOfLow = isZeroTime ? 0 : low.Interval.High;
+        return matters && upperEndOfLow < high.Interval.Low;
     }
 
-    private static BoundaryMeasure OfOutcome(Fate outcome, string verb) => new(
+    private static BoundaryMeasure ForOutcome(Fate outcome, string verb) => new(
         $"{Fates.Column(outcome)}_share", Fates.Label(outcome), sample => sample.ShareOf(outcome),
         share => $"{verb} in {share} of the scenarios")
     { IsShare = true };

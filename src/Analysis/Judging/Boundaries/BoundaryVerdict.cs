@@ -9,16 +9,28 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>Describes a boundary from a sweep's counts: where it lies, and how the versions differ there. It gives no advice.</summary>
 internal sealed class BoundaryVerdict
 {
+    /// <summary>A chart has at most this many versions, including V2.</summary>
     private const int _mostVersions = 3;
+
+    /// <summary>V2 mostly fails in a zone if more than this share of its replicas never recover.</summary>
+    private const double _mostlyFailsShare = 0.5;
+
+    /// <summary>The zone just inside the boundary reaches down to the boundary's ratio divided by this.</summary>
+    private const double _justInsideDivisor = 2;
 
     internal BoundaryVerdict(V2Boundary boundary, SweepConfig config)
     {
-        (Boundary, Config) = (boundary, config);
-        Versions = VersionsOf(config, boundary.Main);
-        (Gains, Costs) = (Differences(isBetter: true), Differences(isBetter: false));
+        Boundary = boundary;
+        Config = config;
+        Versions = ChooseVersions(config, boundary.Main);
+        Gains = Differences(isBetter: true);
+        Costs = Differences(isBetter: false);
     }
 
     internal V2Boundary Boundary { get; }
+
+    /// <summary>The config of the sweep that the boundary is from.</summary>
+    internal SweepConfig Config { get; }
 
     /// <summary>Indexes of the versions that are drawn and compared.</summary>
     internal IReadOnlyList<int> Versions { get; }
@@ -27,14 +39,26 @@ internal sealed class BoundaryVerdict
     internal bool Exists => Boundary is not { Kind: BoundaryKind.WalDevice, IsStreamed: true };
 
     /// <summary>The finding in one line.</summary>
-    internal string Title => Boundary.Limit is null ? $"{Name} has no sharp boundary in {RatioOf(Boundary.Kind)}" : Boundary.Kind switch
+    internal string Title
     {
-        BoundaryKind.Retention => $"{Name} catches up until the missed WAL reaches {Share}the retention",
-        BoundaryKind.ReplayRate =>
-            $"{Name} stops {(Boundary.EndsRecovery ? "recovering" : "catching up")} when writes reach {Share}the catch-up rate",
-        BoundaryKind.ReservationTime => $"{Name} stops catching up when the replay needs more than {Share}the reservation time",
-        _ => $"{Name} stops recovering when the WAL written during a copy fills {Share}the device",
-    };
+        get
+        {
+            if (Boundary.Limit is not { } limit)
+            {
+                return $"{Name} has no sharp boundary in {RatioOf(Boundary.Kind)}";
+            }
+
+            var share = ShareText(limit.Value);
+            var activity = Boundary.EndsRecovery ? "recovering" : "catching up";
+            return Boundary.Kind switch
+            {
+                BoundaryKind.Retention => $"{Name} catches up until the missed WAL reaches {share}the retention",
+                BoundaryKind.ReplayRate => $"{Name} stops {activity} when writes reach {share}the catch-up rate",
+                BoundaryKind.ReservationTime => $"{Name} stops catching up when the replay needs more than {share}the reservation time",
+                _ => $"{Name} stops recovering when the WAL written during a copy fills {share}the device",
+            };
+        }
+    }
 
     /// <summary>What happens to V2 past the boundary, compared with V1.5 or with the scenarios just inside.</summary>
     internal string Effect
@@ -43,39 +67,32 @@ internal sealed class BoundaryVerdict
         {
             var zones = Zones();
             var zone = Boundary.Kind == BoundaryKind.ReplayRate ? zones[1] : zones[^1];
-            var (measure, own) = (Decisive, ValueOf(Decisive, Boundary.Main, zone));
-            var start = $"{zone.Words}, {Name} {measure.Clause(measure.Text(own.Value))}";
-            if (Drawn(ProtocolVersion.V15) is { } older && ValueOf(measure, older, zone) is var other
-                && (measure.IsClearlyBetter(own, other) || measure.IsClearlyBetter(other, own)))
+            var measure = DecisiveMeasure;
+            var beyond = ValueOf(measure, Boundary.Main, zone);
+            var statement = Statement(zone, measure, beyond);
+            var contrast = ContrastWithV15(measure, beyond, zone, isLastZone: zone == zones[^1]);
+            if (contrast is not null)
             {
-                var price = zone == zones[^1] && Blocking(older, zone) is { } time ? $", but it blocks writes for {time}" : "";
-                return $"{start} (V1.5: {measure.Text(other.Value)}{price}).";
+                return $"{statement} ({contrast}).";
             }
 
-            return $"{start}, against {measure.Text(ValueOf(measure, Boundary.Main, zones[0]).Value)} just inside the boundary.";
+            var inside = ValueOf(measure, Boundary.Main, zones[0]);
+            return $"{statement}, against {measure.Text(inside.Value)} just inside the boundary.";
         }
     }
 
     /// <summary>Where V2 does better than another version, the most important first.</summary>
     internal IReadOnlyList<string> Gains { get; }
 
-    /// <summary>Where it does worse.</summary>
+    /// <summary>Where V2 does worse.</summary>
     internal IReadOnlyList<string> Costs { get; }
 
     /// <summary>The measure that shows what crossing the boundary costs.</summary>
-    private BoundaryMeasure Decisive => BoundaryMeasure.ShownAt(Boundary)[Boundary.Kind == BoundaryKind.ReservationTime ? 1 : 0];
+    private BoundaryMeasure DecisiveMeasure =>
+        Boundary.Kind == BoundaryKind.ReservationTime ? BoundaryMeasure.Recovery : BoundaryMeasure.ShownAt(Boundary)[0];
 
-    private ProtocolVersion MainVersion => Config.Protocols[Boundary.Main];
-
-    private string Name => MainVersion.Label;
-
-    /// <summary>"84 % of ", or nothing where the boundary lies at 1.</summary>
-    private string Share => Boundary.Limit is { Value: not 1 } limit
-        ? string.Create(CultureInfo.InvariantCulture, $"{100 * NumberText.TwoDigits(limit.Value):0.#}\u00a0% of ")
-        : "";
-
-    /// <summary>The config of the sweep that the boundary is from.</summary>
-    internal SweepConfig Config { get; }
+    /// <summary>The label of V2, or of the version in its role.</summary>
+    private string Name => Config.Protocols[Boundary.Main].Label;
 
     /// <summary>The ratio of a boundary in words.</summary>
     internal static string RatioOf(BoundaryKind kind) => kind switch
@@ -86,7 +103,7 @@ internal sealed class BoundaryVerdict
         _ => "WAL written during a copy ÷ WAL device",
     };
 
-    /// <summary>Its name in files.</summary>
+    /// <summary>A boundary's name in files.</summary>
     internal static string NameOf(BoundaryKind kind) => kind switch
     {
         BoundaryKind.Retention => "retention",
@@ -97,95 +114,179 @@ internal sealed class BoundaryVerdict
 
     internal static string RatioText(double ratio) => NumberText.Plain(NumberText.TwoDigits(ratio));
 
-    /// <summary>V2 with its predecessor and newest successor. V1 never catches up, so it is drawn only if there are no others.</summary>
-    private static int[] VersionsOf(SweepConfig config, int main)
-    {
-        var others = config.Protocols.Index().Where(version => version.Index != main && config.Shown.Contains(version.Item)).ToList();
-        var successor = ProtocolVersion.Successors.LastOrDefault(one => others.Exists(version => version.Item == one));
-        bool IsRival(ProtocolVersion version) =>
-            version == ProtocolVersion.V15 || version == successor || !version.IsBuiltIn;
-        var shown = others.Exists(version => IsRival(version.Item)) ? others.FindAll(version => IsRival(version.Item)) : others;
+    /// <summary>"84 % of ", or nothing where the boundary lies at 1.</summary>
+    private static string ShareText(double ratio) =>
+        ratio == 1 ? "" : string.Create(CultureInfo.InvariantCulture, $"{100 * NumberText.TwoDigits(ratio):0.#}\u00a0% of ");
 
-        // Variants get whatever room is left.
-        shown = [.. others.Where(version => version.Item.IsVariant).Except(shown), .. shown];
-        return [.. shown.Select(version => version.Index).TakeLast(_mostVersions - 1).Append(main).Order()];
+    /// <summary>The ratio at which a range begins.</summary>
+    private static string EdgeText(int range) => NumberText.Plain(BoundaryCounts.StartOf(range));
+
+    /// <summary>V2 with its predecessor and newest successor. V1 never catches up, so it is drawn only if there are no others.</summary>
+    private static int[] ChooseVersions(SweepConfig config, int main)
+    {
+        var versions = config.Protocols;
+        var others = Enumerable.Range(0, versions.Count).Where(index => index != main && config.Shown.Contains(versions[index])).ToList();
+        var newestSuccessor = ProtocolVersion.Successors.LastOrDefault(successor => others.Exists(index => versions[index] == successor));
+        bool IsRival(ProtocolVersion version) => version == ProtocolVersion.V15 || version == newestSuccessor || !version.IsBuiltIn;
+
+        var rivals = others.FindAll(index => IsRival(versions[index]));
+        if (rivals.Count == 0)
+        {
+            rivals = others;
+        }
+
+        // The last candidates are chosen, so variants get whatever room the rivals leave.
+        var variants = others.Where(index => versions[index].IsVariant).Except(rivals);
+        var chosen = variants.Concat(rivals).TakeLast(_mostVersions - 1);
+        return [.. chosen.Append(main).Order()];
     }
 
-    /// <summary>The index of another version on the chart; null if it is not there.</summary>
-    private int? Drawn(ProtocolVersion version) =>
-        Versions.Where(index => index != Boundary.Main && Config.Protocols[index] == version).Cast<int?>().FirstOrDefault();
+    /// <summary>The index of a version that is drawn beside V2; null if it is not on the chart.</summary>
+    private int? FindDrawn(ProtocolVersion version)
+    {
+        foreach (var index in Versions)
+        {
+            if (index != Boundary.Main && Config.Protocols[index] == version)
+            {
+                return index;
+            }
+        }
+
+        return null;
+    }
 
     private Measured ValueOf(BoundaryMeasure measure, int version, Zone zone) => measure.Of(Boundary.SampleOf(version, zone.Ranges));
 
-    /// <summary>The mean time for which another version blocks writes; null unless that is clearly longer than under V2.</summary>
-    private string? Blocking(int version, Zone zone)
+    /// <summary>The start of a sentence, such as "Beyond the retention, V2 catches up in 3 % of the scenarios".</summary>
+    private string Statement(Zone zone, BoundaryMeasure measure, Measured underV2) =>
+        $"{zone.Words}, {Name} {measure.Clause(measure.Text(underV2.Value))}";
+
+    /// <summary>
+    /// V1.5's value in a zone; null unless V1.5 is drawn and clearly differs from V2. In the last zone, the text also says if V1.5 blocks
+    /// writes clearly longer.
+    /// </summary>
+    private string? ContrastWithV15(BoundaryMeasure measure, Measured underV2, Zone zone, bool isLastZone)
     {
-        var (measure, blocked) = (BoundaryMeasure.Blocked, ValueOf(BoundaryMeasure.Blocked, version, zone));
-        return measure.IsClearlyBetter(ValueOf(measure, Boundary.Main, zone), blocked) ? measure.Text(blocked.Value) : null;
+        if (FindDrawn(ProtocolVersion.V15) is not { } v15)
+        {
+            return null;
+        }
+
+        var underV15 = ValueOf(measure, v15, zone);
+        var differs = measure.IsClearlyBetter(underV2, underV15) || measure.IsClearlyBetter(underV15, underV2);
+        if (!differs)
+        {
+            return null;
+        }
+
+        var contrast = $"V1.5: {measure.Text(underV15.Value)}";
+        var blockedTime = isLastZone ? LongerBlockedTime(v15, zone) : null;
+        return blockedTime is null ? contrast : $"{contrast}, but it blocks writes for {blockedTime}";
+    }
+
+    /// <summary>The mean time for which another version blocks writes; null unless that is clearly longer than under V2.</summary>
+    private string? LongerBlockedTime(int version, Zone zone)
+    {
+        var measure = BoundaryMeasure.Blocked;
+        var underOther = ValueOf(measure, version, zone);
+        var underV2 = ValueOf(measure, Boundary.Main, zone);
+        return measure.IsClearlyBetter(underV2, underOther) ? measure.Text(underOther.Value) : null;
     }
 
     /// <summary>Up to three zones: just inside the boundary, between the boundary and 1, and beyond both.</summary>
     private List<Zone> Zones()
     {
-        var crossed = Boundary.FirstCrossed;
-        var (first, last) = (Math.Min(crossed, BoundaryCounts.FirstBeyond), Math.Max(crossed, BoundaryCounts.FirstBeyond));
-        var inside = Boundary.Points.Where(point => point.Ranges.End.Value <= first).ToList();
-        var words = last > BoundaryCounts.FirstBeyond ? $"Above {Edge(last)}" : Boundary.Kind switch
+        var lowerEdge = Math.Min(Boundary.FirstCrossed, BoundaryCounts.FirstBeyond);
+        var upperEdge = Math.Max(Boundary.FirstCrossed, BoundaryCounts.FirstBeyond);
+        List<Zone> zones = [ZoneJustInside(lowerEdge)];
+        if (lowerEdge < upperEdge)
+        {
+            zones.Add(new(lowerEdge..upperEdge, $"Between {EdgeText(lowerEdge)} and {EdgeText(upperEdge)}"));
+        }
+
+        zones.Add(new(upperEdge..Boundary.Points[^1].Ranges.End, WordsBeyond(upperEdge)));
+        return zones;
+    }
+
+    /// <summary>The points near an edge and below it. If none is near, the zone has the last point below the edge.</summary>
+    private Zone ZoneJustInside(int edge)
+    {
+        var inside = Boundary.Points.Where(point => point.Ranges.End.Value <= edge).ToList();
+        var leastRatio = BoundaryCounts.StartOf(edge) / _justInsideDivisor;
+        var firstPoint = inside.FirstOrDefault(point => point.At >= leastRatio, inside[^1]);
+        return new(firstPoint.Ranges.Start.Value..edge, "Just inside the boundary");
+    }
+
+    private string WordsBeyond(int edge)
+    {
+        if (edge > BoundaryCounts.FirstBeyond)
+        {
+            return $"Above {EdgeText(edge)}";
+        }
+
+        return Boundary.Kind switch
         {
             BoundaryKind.Retention => "Beyond the retention",
             BoundaryKind.ReplayRate => "Once writes outpace replay",
             BoundaryKind.ReservationTime => "If the replay outlasts the reservation",
             _ => "When that WAL does not fit",
         };
-        var near = inside.FirstOrDefault(point => point.At >= BoundaryCounts.StartOf(first) / 2, inside[^1]);
-        return
-        [
-            new(near.Ranges.Start.Value..first, "Just inside the boundary"),
-            .. first < last ? [new Zone(first..last, $"Between {Edge(first)} and {Edge(last)}")] : Array.Empty<Zone>(),
-            new(last..Boundary.Points[^1].Ranges.End, words),
-        ];
-        static string Edge(int range) => NumberText.Plain(BoundaryCounts.StartOf(range));
     }
 
-    /// <summary>A sentence for each measure in which V2 clearly differs from another version.</summary>
+    /// <summary>A sentence for each measure in which V2 is clearly better than another version, or else clearly worse.</summary>
     private List<string> Differences(bool isBetter)
     {
-        List<(BoundaryMeasure Measure, string Sentence)> differences = [];
+        // A later zone replaces an earlier one, because a verdict is about what lies beyond the boundary.
+        Dictionary<BoundaryMeasure, string> sentences = [];
         foreach (var zone in Zones())
         {
-            var samples = Versions.ToDictionary(version => version, version => Boundary.SampleOf(version, zone.Ranges));
-            var mostlyFails = samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > 0.5;
-            foreach (var measure in BoundaryMeasure.All)
+            foreach (var (measure, sentence) in DifferencesIn(zone, isBetter))
             {
-                var own = measure.Of(samples[Boundary.Main]);
-                var others = Versions.Select(version => (Config.Protocols[version].Label, Found: measure.Of(samples[version])))
-                    .Where(other => isBetter ? measure.IsClearlyBetter(own, other.Found) : measure.IsClearlyBetter(other.Found, own))
-                    .Select(other => $"{other.Label}: {measure.Text(other.Found.Value)}").ToList();
-
-                // Failing a little less often than another version is no gain.
-                if (others.Count > 0 && !(isBetter && measure == BoundaryMeasure.NotRecovered && mostlyFails))
-                {
-                    var clause = measure.Clause(measure.Text(own.Value));
-                    differences.Add((measure, $"{zone.Words}, {Name} {clause} ({string.Join(", ", others)})."));
-                }
-
-                // Where most replicas never recover, the other measures only repeat that.
-                if (measure == BoundaryMeasure.Blocked && mostlyFails)
-                {
-                    break;
-                }
+                sentences[measure] = sentence;
             }
         }
 
-        // Prefer the last zone, because a verdict is about what lies beyond the boundary.
-        BoundaryMeasure[] byWeight =
-            [BoundaryMeasure.NotRecovered, .. Enumerable.Reverse(BoundaryMeasure.ShownAt(Boundary)), .. BoundaryMeasure.All];
-        return
-        [
-            .. Enumerable.Reverse(differences).DistinctBy(difference => difference.Measure)
-                .OrderBy(difference => Array.IndexOf(byWeight, difference.Measure)).Select(difference => difference.Sentence),
-        ];
+        var shown = BoundaryMeasure.ShownAt(Boundary);
+        BoundaryMeasure[] byImportance = [BoundaryMeasure.NotRecovered, .. Enumerable.Reverse(shown), .. BoundaryMeasure.All];
+        return [.. sentences.Keys.OrderBy(measure => Array.IndexOf(byImportance, measure)).Select(measure => sentences[measure])];
     }
 
+    private List<(BoundaryMeasure Measure, string Sentence)> DifferencesIn(Zone zone, bool isBetter)
+    {
+        List<(BoundaryMeasure Measure, string Sentence)> differences = [];
+        var samples = Versions.ToDictionary(version => version, version => Boundary.SampleOf(version, zone.Ranges));
+        var mostlyFails = samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > _mostlyFailsShare;
+        foreach (var measure in BoundaryMeasure.All)
+        {
+            var underV2 = measure.Of(samples[Boundary.Main]);
+            List<string> rivals = [];
+            foreach (var version in Versions)
+            {
+                var underRival = measure.Of(samples[version]);
+                var differs = isBetter ? measure.IsClearlyBetter(underV2, underRival) : measure.IsClearlyBetter(underRival, underV2);
+                if (differs)
+                {
+                    rivals.Add($"{Config.Protocols[version].Label}: {measure.Text(underRival.Value)}");
+                }
+            }
+
+            // Failing a little less often than another version is no gain.
+            var isEmptyGain = isBetter && measure == BoundaryMeasure.NotRecovered && mostlyFails;
+            if (rivals.Count > 0 && !isEmptyGain)
+            {
+                differences.Add((measure, $"{Statement(zone, measure, underV2)} ({string.Join(", ", rivals)})."));
+            }
+
+            // Where most replicas never recover, the remaining measures only repeat that.
+            if (measure == BoundaryMeasure.Blocked && mostlyFails)
+            {
+                break;
+            }
+        }
+
+        return differences;
+    }
+
+    /// <summary>A stretch of the boundary's ratio, with the words that open a sentence about it.</summary>
     private readonly record struct Zone(Range Ranges, string Words);
 }

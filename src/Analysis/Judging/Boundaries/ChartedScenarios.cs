@@ -10,48 +10,77 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Counts">Their counts.</param>
 internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Counts)
 {
-    /// <summary>The parameters in which they differ from the sweep's own; null if they are its own.</summary>
+    /// <summary>The parameters in which these scenarios differ from the sweep's own; null if they are its own.</summary>
     internal IReadOnlyList<string>? ChangedKeys { get; private init; }
 
-    /// <summary>How many more the config asks for than the budget allows.</summary>
+    /// <summary>How many more scenarios the config asks for than the budget allows.</summary>
     internal long LeftOut { get; private init; }
 
-    /// <summary>Null if an earlier release counted the sweep.</summary>
+    /// <summary>The scenarios set aside, or else the sweep's own; null if those were counted by an earlier release.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
-    internal static ChartedScenarios? Of(SweepConfig sweep, SweepAccumulator counts, SavedTrials saved, CancellationToken stop)
+    internal static ChartedScenarios? For(SweepConfig sweep, SweepAccumulator counts, SavedTrials saved, CancellationToken stop)
     {
-        return OfOwnScenarios(sweep, saved, stop: stop) ?? (counts.Find<BoundaryCounts>() is { } own ? new(sweep, own) : null);
+        var extra = SimulateExtra(sweep, saved, stop: stop);
+        if (extra is not null)
+        {
+            return extra;
+        }
+
+        var stored = counts.Find<BoundaryCounts>();
+        return stored is null ? null : new(sweep, stored);
     }
 
-    /// <summary>Null unless the config sets scenarios aside.</summary>
-    internal static ChartedScenarios? OfOwnScenarios(
+    /// <summary>Simulates the scenarios that the config sets aside for the charts; null if there are none.</summary>
+    internal static ChartedScenarios? SimulateExtra(
         SweepConfig sweep, SavedTrials saved, long events = WorkBudget.EventsOnRequest, CancellationToken stop = default)
     {
-        // The charts show all versions, so they need a program that can simulate them all.
-        if (sweep.BoundaryCharts is not var (most, changes) || sweep.Protocols.Any(version => version.Record is not null))
+        if (sweep.BoundaryCharts is not { } charts)
         {
             return null;
         }
 
-        var wanted = sweep.Sample("-boundaries", "Where are V2's boundaries?", most, changes);
-        var config = wanted.EndingAt(WorkBudget.ScenariosOf(wanted, (int)most, events, stop));
-        static void Add((BoundaryCounts Counts, BatchPlaces Places) thread, TrialBatch batch)
+        // The charts show all versions, so they need a program that can simulate them all.
+        if (sweep.Protocols.Any(version => version.Record is not null))
+        {
+            return null;
+        }
+
+        var wanted = sweep.Sample("-boundaries", "Where are V2's boundaries?", charts.Count, charts.Changes);
+        var affordable = WorkBudget.ScenariosOf(wanted, (int)charts.Count, events, stop);
+        var config = wanted.EndingAt(affordable);
+        return new(config, LoadOrSimulate(config, saved, stop))
+        {
+            ChangedKeys = [.. charts.Changes.Keys.Select(parameter => parameter.Key).Order(StringComparer.Ordinal)],
+            LeftOut = wanted.Count - config.Count,
+        };
+    }
+
+    /// <summary>Each thread's counts are saved separately, and added up when they are read.</summary>
+    private static BoundaryCounts LoadOrSimulate(SweepConfig config, SavedTrials saved, CancellationToken stop)
+    {
+        (BoundaryCounts Counts, BatchPlaces Places) StartThread() => (new(config), new([], config.Protocols.Count));
+
+        static void AddBatch((BoundaryCounts Counts, BatchPlaces Places) thread, TrialBatch batch)
         {
             thread.Places.Find(batch);
             thread.Counts.Add(batch, thread.Places);
         }
 
-        void Simulate(BinaryWriter writer) => writer.WriteEach(
-            ExtraSweep.Count(config, () => (Counts: new BoundaryCounts(config), new BatchPlaces([], config.Protocols.Count)), Add, stop),
-            thread => writer.WriteAll<byte>(thread.Counts.Save()));
-        var counts = new BoundaryCounts(config);
-        saved.Of(
-            "the charts of boundaries", config, $"{config.Count}", Simulate,
-            reader => reader.ReadEach(_ => reader.ReadAll<byte>())).ForEach(ofThread => counts.AddSaved(ofThread));
-        return new(config, counts)
+        void Simulate(BinaryWriter writer)
         {
-            ChangedKeys = [.. changes.Keys.Select(parameter => parameter.Key).Order(StringComparer.Ordinal)],
-            LeftOut = wanted.Count - config.Count,
-        };
+            var threads = ExtraSweep.Count(config, StartThread, AddBatch, stop);
+            writer.WriteEach(threads, thread => writer.WriteAll<byte>(thread.Counts.Save()));
+        }
+
+        static List<byte[]> Read(BinaryReader reader) => reader.ReadEach(_ => reader.ReadAll<byte>());
+
+        var counts = new BoundaryCounts(config);
+        var savedThreads = saved.Of("the charts of boundaries", config, $"{config.Count}", Simulate, Read);
+        foreach (var savedThread in savedThreads)
+        {
+            counts.AddSaved(savedThread);
+        }
+
+        return counts;
     }
 }

@@ -8,10 +8,10 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>Estimates, without simulating, how many of a config's clusters lie beyond a boundary where V2 cannot recover.</summary>
 internal static class UnworkableClusters
 {
-    /// <summary>Gives a share within one percentage point, in a few milliseconds.</summary>
+    /// <summary>This many scenarios give a share within one percentage point, in a few milliseconds.</summary>
     private const int _sampleScenarios = 10_000;
 
-    /// <summary>Stop early if none of these is affected, so that most sweeps start without delay.</summary>
+    /// <summary>The sample ends here if no scenario was affected so far, so that most sweeps start without delay.</summary>
     private const int _earlyExitScenario = 200;
 
     /// <summary>Smaller shares are normal: a sweep must reach past a boundary to draw it.</summary>
@@ -22,49 +22,66 @@ internal static class UnworkableClusters
     /// <summary>A warning for each cause that affects many scenarios. Advice is left to the report, which simulates it.</summary>
     internal static IReadOnlyList<string> Warnings(SweepConfig config)
     {
-        var (slow, tooLong, outrun) = SharesOf(config);
+        var shares = EstimateShares(config);
         List<string> warnings = [];
 
         // If no copy fits at all, the config reader has already warned.
-        var isKnown = SpaceRules.Futile(config.Specs, isSweep: true)
+        var isAlreadyWarned = SpaceRules.Futile(config.Specs, isSweep: true)
             .Any(breach => breach.Concerned.Contains(RecoveryParameters.VolumeBytes));
-        if (tooLong >= _leastShare && !isKnown)
+        if (shares.CopyTooLong >= _leastShare && !isAlreadyWarned)
         {
             var orReservation = config.Specs[RecoveryParameters.RebuildReservationBytes] is AutoSpec ? "" : " or the reservation";
-            warnings.Add($"In {Share(tooLong)} of the scenarios, the WAL written during a copy does not fit the WAL device{orReservation}. "
+            warnings.Add($"In {ShareText(shares.CopyTooLong)} of the scenarios, "
+                + $"the WAL written during a copy does not fit the WAL device{orReservation}. "
                 + "Such a copy is refused, or holds writes up.");
         }
 
-        if (slow >= _leastShare)
+        if (shares.SlowReplay >= _leastShare)
         {
-            var unless = config.Protocols.Any(version => version.Retention == RetentionRule.ReservationsFromBreak)
-                ? " unless writes are slowed"
-                : "";
-            warnings.Add($"In {Share(slow)} of the scenarios, replay is no faster than writes, so almost no replica recovers{unless}. "
-                + _liveStream);
+            var canSlowWrites = config.Protocols.Any(version => version.Retention == RetentionRule.ReservationsFromBreak);
+            var unless = canSlowWrites ? " unless writes are slowed" : "";
+            warnings.Add($"In {ShareText(shares.SlowReplay)} of the scenarios, "
+                + $"replay is no faster than writes, so almost no replica recovers{unless}. {_liveStream}");
         }
-        else if (outrun >= _leastShare)
+        else if (shares.WritesOutrunCatchup >= _leastShare)
         {
-            warnings.Add($"In {Share(outrun)} of the scenarios, write_rate exceeds catchup_rate. {_liveStream}");
+            warnings.Add($"In {ShareText(shares.WritesOutrunCatchup)} of the scenarios, write_rate exceeds catchup_rate. {_liveStream}");
         }
 
         return warnings;
     }
 
-    private static string Share(double share) => share == 1 ? "all" : $"about {NumberText.Percent(share)}";
+    private static string ShareText(double share) => share == 1 ? "all" : $"about {NumberText.Percent(share)}";
 
-    private static (double SlowReplay, double CopyTooLong, double Outrun) SharesOf(SweepConfig config)
+    private static (double SlowReplay, double CopyTooLong, double WritesOutrunCatchup) EstimateShares(SweepConfig config)
     {
         var drawn = new ScenarioBuffer(config.CreateSource());
-        var (count, slow, tooLong, outrun) = (Math.Min(config.Count, _sampleScenarios), 0.0, 0.0, 0.0);
+        var count = Math.Min(config.Count, _sampleScenarios);
+        var slow = 0.0;
+        var tooLong = 0.0;
+        var outrun = 0.0;
         for (var scenario = 0; scenario < count; scenario++)
         {
             ref readonly var parameters = ref drawn.Draw(scenario).Parameters;
-            var ratios = BoundaryRatios.Of(in parameters, parameters.WriteRatePerS * drawn.Weather.FirstOutageS);
-            slow += ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters) ? 1 : 0;
-            var isRefused = !ratios.IsStreamed && ratios.WalDevice * parameters.WalCapacityBytes > parameters.RebuildReservationBytes;
-            tooLong += ratios.IsCopyTooLong || isRefused ? 1 : 0;
-            outrun += ratios.ReplayRate > 1 ? 1 : 0;
+            var backlogEntries = parameters.WriteRatePerS * drawn.Weather.FirstOutageS;
+            var ratios = BoundaryRatios.Of(in parameters, backlogEntries);
+            if (ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters))
+            {
+                slow++;
+            }
+
+            var walDuringCopyBytes = ratios.WalDevice * parameters.WalCapacityBytes;
+            var isRefused = !ratios.IsStreamed && walDuringCopyBytes > parameters.RebuildReservationBytes;
+            if (ratios.IsCopyTooLong || isRefused)
+            {
+                tooLong++;
+            }
+
+            if (ratios.ReplayRate > 1)
+            {
+                outrun++;
+            }
+
             if (scenario == _earlyExitScenario && slow + tooLong + outrun == 0)
             {
                 break;

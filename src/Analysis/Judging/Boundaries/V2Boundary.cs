@@ -17,21 +17,21 @@ internal sealed class V2Boundary
     /// <summary>If more than this share fails even far inside, something else decides the outcome.</summary>
     private const double _mostCrossedInside = 0.9;
 
+    /// <summary>"Far inside" means the innermost points that together have at least one in this many of the scenarios inside.</summary>
+    private const int _insidePerFarInside = 10;
+
     private readonly BoundaryCounts _counts;
 
     private V2Boundary(BoundaryKind kind, BoundaryCounts counts, SweepConfig config, bool isStrict)
     {
-        (Kind, _counts, Main, IsStrict) = (kind, counts, ProtocolPair.ReferenceOf(config.Protocols), isStrict);
-        IsStreamed = config.Specs.For(config.Protocols[Main]).Support(RecoveryParameters.RebuildTail).Min >= (double)RebuildTail.Streamed;
-        var inside = PointsOf([.. Enumerable.Range(0, BoundaryCounts.FirstBeyond).Reverse()]);
-        var beyond = PointsOf([.. Enumerable.Range(BoundaryCounts.FirstBeyond, BoundaryCounts.RangeCount - BoundaryCounts.FirstBeyond)]);
-        Points = inside.Count == 0 || beyond.Count == 0 ? [] : [.. Enumerable.Reverse(inside), .. beyond];
-
-        // Other versions catch up less often after long outages too, but no reservation ends their replay at a fixed time.
-        // Nor is it the retention that stops a version that reserves from the break on.
+        Kind = kind;
+        IsStrict = isStrict;
+        _counts = counts;
+        Main = ProtocolPair.ReferenceOf(config.Protocols);
         var main = config.Protocols[Main];
-        if (kind == BoundaryKind.ReservationTime ? main is { Retention: RetentionRule.WindowAndReservations, CatchesUpInRounds: true }
-            : kind != BoundaryKind.Retention || main.Retention != RetentionRule.ReservationsFromBreak)
+        IsStreamed = config.Specs.For(main).Support(RecoveryParameters.RebuildTail).Min >= (double)RebuildTail.Streamed;
+        Points = FindPoints();
+        if (CanStop(kind, main))
         {
             FindLimit();
         }
@@ -42,10 +42,10 @@ internal sealed class V2Boundary
     /// <summary>The index of V2, or of the version in its role.</summary>
     internal int Main { get; }
 
-    /// <summary>Whether it takes only the scenarios with one outage that lie well inside the other boundaries.</summary>
+    /// <summary>Whether the chart takes only the scenarios with one outage that lie well inside the other boundaries.</summary>
     internal bool IsStrict { get; }
 
-    /// <summary>By ascending ratio, on both sides of 1. Each has enough scenarios to be drawn.</summary>
+    /// <summary>The chart's points by ascending ratio, on both sides of 1. Each has enough scenarios to be drawn.</summary>
     internal IReadOnlyList<BoundaryPoint> Points { get; }
 
     /// <summary>The ratio at which V2's success rate is half of that far inside; null if there is none.</summary>
@@ -75,19 +75,56 @@ internal sealed class V2Boundary
     /// The boundaries that have enough scenarios on both sides. If too few lie well inside the other boundaries, a chart takes all that
     /// lie inside, including those with repeated outages or lost primaries.
     /// </summary>
-    internal static IReadOnlyList<V2Boundary> Of(BoundaryCounts counts, SweepConfig config) =>
-    [
-        .. Enum.GetValues<BoundaryKind>()
-            .Select(kind => new V2Boundary(kind, counts, config, isStrict: true) is { Points.Count: > 0 } strict
-                ? strict
-                : new V2Boundary(kind, counts, config, isStrict: false))
-            .Where(boundary => boundary.Points.Count > 0),
-    ];
+    internal static IReadOnlyList<V2Boundary> FindAll(BoundaryCounts counts, SweepConfig config)
+    {
+        List<V2Boundary> boundaries = [];
+        foreach (var kind in Enum.GetValues<BoundaryKind>())
+        {
+            var boundary = new V2Boundary(kind, counts, config, isStrict: true);
+            if (boundary.Points.Count == 0)
+            {
+                boundary = new V2Boundary(kind, counts, config, isStrict: false);
+            }
+
+            if (boundary.Points.Count > 0)
+            {
+                boundaries.Add(boundary);
+            }
+        }
+
+        return boundaries;
+    }
 
     internal BoundarySample SampleOf(int version, Range ranges) => _counts.SampleOf(Kind, version, ranges, IsStrict);
 
+    /// <summary>Whether a version's rules let this kind of boundary stop it.</summary>
+    private static bool CanStop(BoundaryKind kind, ProtocolVersion version) => kind switch
+    {
+        // Other versions catch up less often after long outages too, but no reservation ends their replay at a fixed time.
+        BoundaryKind.ReservationTime => version is { Retention: RetentionRule.WindowAndReservations, CatchesUpInRounds: true },
+
+        // A version that reserves from the break on keeps more than its retention.
+        BoundaryKind.Retention => version.Retention != RetentionRule.ReservationsFromBreak,
+        _ => true,
+    };
+
+    /// <summary>The points on both sides of 1; none unless each side has some.</summary>
+    private List<BoundaryPoint> FindPoints()
+    {
+        var firstBeyond = BoundaryCounts.FirstBeyond;
+        var inside = JoinIntoPoints(Enumerable.Range(0, firstBeyond).Reverse());
+        var beyond = JoinIntoPoints(Enumerable.Range(firstBeyond, BoundaryCounts.RangeCount - firstBeyond));
+        if (inside.Count == 0 || beyond.Count == 0)
+        {
+            return [];
+        }
+
+        inside.Reverse();
+        return [.. inside, .. beyond];
+    }
+
     /// <summary>Joins ranges, from 1 outwards, until each point has enough scenarios.</summary>
-    private List<BoundaryPoint> PointsOf(int[] outwards)
+    private List<BoundaryPoint> JoinIntoPoints(IEnumerable<int> outwards)
     {
         List<BoundaryPoint> points = [];
         List<(int Range, long Scenarios)> joined = [];
@@ -102,12 +139,12 @@ internal sealed class V2Boundary
             joined.Add((range, SampleOf(Main, range..(range + 1)).Scenarios));
             var scenarios = joined.Sum(part => part.Scenarios);
             var ranges = joined.Min(part => part.Range)..(joined.Max(part => part.Range) + 1);
-            var isCrowded = !HasLinearAxis && points.Count > 0 && scenarios < _ampleScenarios
-                && BoundaryCounts.StartOf(ranges.End.Value) < _closestPoints * BoundaryCounts.StartOf(ranges.Start.Value);
+            var isNarrow = BoundaryCounts.StartOf(ranges.End.Value) < _closestPoints * BoundaryCounts.StartOf(ranges.Start.Value);
+            var isCrowded = !HasLinearAxis && points.Count > 0 && scenarios < _ampleScenarios && isNarrow;
             if (scenarios >= Sample.Least && !isCrowded)
             {
-                var at = DeterministicMath.Exp(joined.Sum(part => part.Scenarios * LogMiddleOf(part.Range)) / scenarios);
-                points.Add(new(ranges, at));
+                var meanLogRatio = joined.Sum(part => part.Scenarios * DeterministicMath.Log(MiddleOf(part.Range))) / scenarios;
+                points.Add(new(ranges, DeterministicMath.Exp(meanLogRatio)));
                 joined.Clear();
             }
         }
@@ -115,52 +152,72 @@ internal sealed class V2Boundary
         return points;
     }
 
-    private static double LogMiddleOf(int range)
+    /// <summary>The geometric middle of a range. The first and the last range have none, so they take half or twice their edge.</summary>
+    private static double MiddleOf(int range)
     {
-        var (from, to) = (BoundaryCounts.StartOf(range), BoundaryCounts.StartOf(range + 1));
-        return DeterministicMath.Log(from == 0 ? to / 2 : double.IsInfinity(to) ? 2 * from : Math.Sqrt(from * to));
+        var from = BoundaryCounts.StartOf(range);
+        var to = BoundaryCounts.StartOf(range + 1);
+        if (from == 0)
+        {
+            return to / 2;
+        }
+
+        return double.IsInfinity(to) ? 2 * from : Math.Sqrt(from * to);
     }
 
     /// <summary>Splits the points where the fewest scenarios end up on the wrong side.</summary>
     private void FindLimit()
     {
-        List<(long Scenarios, Measured Crossed)> points = [.. Points.Select(point => SampleOf(Main, point.Ranges)).Select(Crossed)];
-        if (points.Count == 0 || CrossedFarInside() is not (< _mostCrossedInside and var farInside))
+        if (Points.Count == 0)
+        {
+            return;
+        }
+
+        var samples = Points.Select(point => SampleOf(Main, point.Ranges));
+        var points = samples.Select(sample => (sample.Scenarios, Crossed: CrossedShare(sample))).ToList();
+        var farInside = CrossedFarInside();
+        var mostlyFailsAnyway = !(farInside < _mostCrossedInside);
+        if (mostlyFailsAnyway)
         {
             return;
         }
 
         // Bursts and other settings make some scenarios fail at any ratio. The boundary is where half of the rest do too.
-        var half = (farInside + 1) / 2;
-        double Score(int split) => points.Take(split).Sum(point => point.Scenarios * (half - point.Crossed.Value));
-        var first = Enumerable.Range(0, points.Count + 1).MaxBy(Score);
-        if (first == 0 || first == points.Count)
+        var halfway = (farInside + 1) / 2;
+
+        // A point before the split raises the score if it fails less often than that, and lowers it otherwise.
+        double Score(int split) => points.Take(split).Sum(point => point.Scenarios * (halfway - point.Crossed.Value));
+        var bestSplit = Enumerable.Range(0, points.Count + 1).MaxBy(Score);
+        if (bestSplit == 0 || bestSplit == points.Count)
         {
             return;
         }
 
-        var low = points.FindLastIndex(first - 1, point => point.Crossed.Interval.High < half);
-        var high = points.FindIndex(first, point => point.Crossed.Interval.Low > half);
-        var interval = new Interval(low < 0 ? double.NaN : Points[low].At, high < 0 ? double.NaN : Points[high].At);
+        var lastSurelyInside = points.FindLastIndex(bestSplit - 1, point => point.Crossed.Interval.High < halfway);
+        var firstSurelyBeyond = points.FindIndex(bestSplit, point => point.Crossed.Interval.Low > halfway);
+        double RatioAt(int point) => point < 0 ? double.NaN : Points[point].At;
+        var interval = new Interval(RatioAt(lastSurelyInside), RatioAt(firstSurelyBeyond));
 
         // The formula puts the boundary at 1, unless the counts rule that out.
-        FirstCrossed = interval.Contains(1) ? BoundaryCounts.FirstBeyond : Points[first].Ranges.Start.Value;
+        FirstCrossed = interval.Contains(1) ? BoundaryCounts.FirstBeyond : Points[bestSplit].Ranges.Start.Value;
         Limit = new Measured(BoundaryCounts.StartOf(FirstCrossed), interval);
     }
 
-    /// <summary>The share that fails at the innermost points, which have at least a tenth of the scenarios inside.</summary>
+    /// <summary>The share that fails at the innermost points.</summary>
     private double CrossedFarInside()
     {
         var start = Points[0].Ranges.Start;
-        var inside = SampleOf(Main, start..BoundaryCounts.FirstBeyond).Scenarios;
-        var innermost = Points.Select(point => SampleOf(Main, start..point.Ranges.End)).First(sample => 10 * sample.Scenarios >= inside);
-        return Crossed(innermost).Crossed.Value;
+        var scenariosInside = SampleOf(Main, start..BoundaryCounts.FirstBeyond).Scenarios;
+        var growingSamples = Points.Select(point => SampleOf(Main, start..point.Ranges.End));
+        var innermost = growingSamples.First(sample => _insidePerFarInside * sample.Scenarios >= scenariosInside);
+        return CrossedShare(innermost).Value;
     }
 
-    private (long Scenarios, Measured Crossed) Crossed(BoundarySample sample)
+    /// <summary>The share of scenarios that end as they do beyond the boundary: without recovery, or without catching up.</summary>
+    private Measured CrossedShare(BoundarySample sample)
     {
         var crossed = EndsRecovery ? sample.Outcomes.NotRecovered : sample.Scenarios - sample.Outcomes.CaughtUp;
-        return (sample.Scenarios, new((double)crossed / sample.Scenarios, Proportion.Of(crossed, sample.Scenarios)));
+        return new((double)crossed / sample.Scenarios, Proportion.Of(crossed, sample.Scenarios));
     }
 }
 

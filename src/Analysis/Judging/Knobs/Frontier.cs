@@ -33,6 +33,9 @@ public static class Frontier
     /// inefficient one, and with a cycle none may be efficient.
     /// </summary>
     /// <param name="costs">The costs of each choice, as intervals, in the same order.</param>
-    public static IReadOnlyList<int> Efficient(IReadOnlyList<IReadOnlyList<Interval>> costs) =>
-        [.. Enumerable.Range(0, costs.Count).Where(choice => !costs.Any(other => Beats(other, costs[choice])))];
+    public static IReadOnlyList<int> Efficient(IReadOnlyList<IReadOnlyList<Interval>> costs)
+    {
+        bool IsBeaten(int choice) => costs.Any(other => Beats(other, costs[choice]));
+        return [.. Enumerable.Range(0, costs.Count).Where(choice => !IsBeaten(choice))];
+    }
 }

@@ -12,20 +12,20 @@ public sealed class KnobPair
 {
     private readonly SettingCosts[,] _costs;
     private readonly SettingComparison _comparison;
-    private readonly HashSet<(int X, int Y)> _isEfficient;
+    private readonly HashSet<(int X, int Y)> _efficient;
 
     private KnobPair(MapCounts map, int protocolIndex, IReadOnlyList<Knob> knobs, SettingCosts[,] costs)
     {
-        (Map, Knobs, _costs) = (map, knobs, costs);
-        Compared = [.. from yIndex in Enumerable.Range(0, costs.GetLength(1))
-                       from xIndex in Enumerable.Range(0, costs.GetLength(0))
-                       where costs[xIndex, yIndex].HasEnoughTrials
-                       select (xIndex, yIndex)];
-        _comparison = new SettingComparison(
-            [.. Estimated(map, protocolIndex), .. Knobs.Where(knob => knob.Price is not null).Select(PriceOf)], Compared);
-        Efficient = Ordered(_comparison.Efficient());
-        _isEfficient = [.. Efficient];
-        Defaults = DefaultsVerdict.Of(this);
+        Map = map;
+        Knobs = knobs;
+        _costs = costs;
+        Compared = [.. ChoicesWithEnoughTrials(costs)];
+        var estimated = EstimatedCosts(map, protocolIndex);
+        var prices = knobs.Where(knob => knob.Price is not null).Select(PriceOf);
+        _comparison = new SettingComparison([.. estimated, .. prices], Compared);
+        Efficient = ByPinnedWal(_comparison.Efficient());
+        _efficient = [.. Efficient];
+        Defaults = DefaultsVerdict.For(this);
     }
 
     /// <summary>The map, with a cell for each choice.</summary>
@@ -59,7 +59,9 @@ public sealed class KnobPair
             }
         }
 
-        return new KnobPair(map, protocolIndex, [x, .. Knob.Of(map.Map.Y.Axis) is { } y ? [y] : (Knob[])[]], costs);
+        var y = Knob.Of(map.Map.Y.Axis);
+        IReadOnlyList<Knob> knobs = y is null ? [x] : [x, y];
+        return new KnobPair(map, protocolIndex, knobs, costs);
     }
 
     /// <summary>Each setting with its cell index in a choice.</summary>
@@ -69,7 +71,7 @@ public sealed class KnobPair
     public SettingCosts At((int X, int Y) setting) => _costs[setting.X, setting.Y];
 
     /// <summary>Whether a choice is efficient.</summary>
-    public bool IsEfficient((int X, int Y) setting) => _isEfficient.Contains(setting);
+    public bool IsEfficient((int X, int Y) setting) => _efficient.Contains(setting);
 
     /// <summary>
     /// The nearest alternative to a compared choice, or null. For an efficient choice, it is another efficient one. Otherwise it is one
@@ -77,14 +79,13 @@ public sealed class KnobPair
     /// </summary>
     public (int X, int Y)? NearestInsteadOf((int X, int Y) setting)
     {
-        bool BeatsIt((int X, int Y) other) => Beats(other, setting);
-        List<(int X, int Y)> others = [.. Efficient.Where(other => other != setting && (IsEfficient(setting) || BeatsIt(other)))];
-        if (others.Count == 0 && !IsEfficient(setting))
+        var alternatives = AlternativesTo(setting);
+        if (alternatives.Count == 0)
         {
-            others = Ordered(Compared.Where(BeatsIt));
+            return null;
         }
 
-        return others.Count == 0 ? null : others.MinBy(other => Math.Abs(other.X - setting.X) + Math.Abs(other.Y - setting.Y));
+        return alternatives.MinBy(other => Math.Abs(other.X - setting.X) + Math.Abs(other.Y - setting.Y));
     }
 
     /// <summary>The costs that are clearly lower with one choice than with another.</summary>
@@ -100,24 +101,58 @@ public sealed class KnobPair
     /// The Pareto front of pinned WAL and one other cost, by ascending pinned WAL. It ignores intervals, because it is drawn through
     /// the estimates.
     /// </summary>
-    internal IReadOnlyList<(int X, int Y)> EdgeIn(SettingCost other) =>
-        Ordered(
-            Frontier.Efficient(
-                [
-                    .. Compared.Select(setting =>
-                        (Interval[])[Interval.At(SettingCost.Pinned.OrderedAt(At(setting))), Interval.At(other.OrderedAt(At(setting)))]),
-                ]).Select(index => Compared[index]));
+    internal IReadOnlyList<(int X, int Y)> EdgeIn(SettingCost other)
+    {
+        Interval[] ExactCosts(SettingCosts costs) =>
+            [Interval.At(SettingCost.Pinned.OrderedAt(costs)), Interval.At(other.OrderedAt(costs))];
 
-    private List<(int X, int Y)> Ordered(IEnumerable<(int X, int Y)> settings) =>
+        var front = Frontier.Efficient([.. Compared.Select(setting => ExactCosts(At(setting)))]);
+        return ByPinnedWal(front.Select(index => Compared[index]));
+    }
+
+    private static IEnumerable<(int X, int Y)> ChoicesWithEnoughTrials(SettingCosts[,] costs)
+    {
+        for (var y = 0; y < costs.GetLength(1); y++)
+        {
+            for (var x = 0; x < costs.GetLength(0); x++)
+            {
+                if (costs[x, y].HasEnoughTrials)
+                {
+                    yield return (x, y);
+                }
+            }
+        }
+    }
+
+    /// <summary>The candidates for <see cref="NearestInsteadOf"/>, by ascending pinned WAL.</summary>
+    private List<(int X, int Y)> AlternativesTo((int X, int Y) setting)
+    {
+        var otherEfficient = Efficient.Where(other => other != setting).ToList();
+        if (IsEfficient(setting))
+        {
+            return otherEfficient;
+        }
+
+        var efficientWinners = otherEfficient.FindAll(other => Beats(other, setting));
+        if (efficientWinners.Count > 0)
+        {
+            return efficientWinners;
+        }
+
+        return ByPinnedWal(Compared.Where(other => Beats(other, setting)));
+    }
+
+    private List<(int X, int Y)> ByPinnedWal(IEnumerable<(int X, int Y)> settings) =>
         [.. settings.OrderBy(setting => SettingCost.Pinned.OrderedAt(At(setting)))];
 
     /// <summary>
     /// The costs estimated from scenarios. The 5 % error is split among all their intervals (Bonferroni), so they stay valid whichever
     /// choice is picked afterwards.
     /// </summary>
-    private IEnumerable<ComparedCost> Estimated(MapCounts map, int protocolIndex)
+    private IEnumerable<ComparedCost> EstimatedCosts(MapCounts map, int protocolIndex)
     {
-        var confidence = 1 - ((1 - Interval.DefaultConfidence) / (Math.Max(1, Compared.Count) * SettingCost.All.Count));
+        var intervalCount = Math.Max(1, Compared.Count) * SettingCost.All.Count;
+        var confidence = 1 - ((1 - Interval.DefaultConfidence) / intervalCount);
         var costs = Compared.ToDictionary(setting => setting, setting => SettingCosts.Of(map, protocolIndex, [setting], confidence));
         return SettingCost.All.Select(cost =>
             new ComparedCost(cost.Label, setting => cost.EstimateOf(costs[setting], confidence), cost.ToleranceAt, cost.WorthwhileAt));
@@ -127,8 +162,13 @@ public sealed class KnobPair
     private ComparedCost PriceOf(Knob knob)
     {
         var sign = knob.Price!.FallsWithValue ? -1 : 1;
-        return new(knob.Price.Label, setting =>
-            Estimate.Exactly(sign * knob.Axis.EdgeAt(PartsOf(setting).Single(part => part.Knob == knob).Setting)), _ => 0, _ => 0);
+        Estimate PriceAt((int X, int Y) setting)
+        {
+            var range = PartsOf(setting).Single(part => part.Knob == knob).Setting;
+            return Estimate.Exactly(sign * knob.Axis.EdgeAt(range));
+        }
+
+        return new(knob.Price.Label, PriceAt, Tolerance: _ => 0, Worthwhile: _ => 0);
     }
 }
 
@@ -146,20 +186,25 @@ public sealed record DefaultsVerdict((int X, int Y) Setting, bool IsEfficient, S
     internal bool IsUndecided => IsEfficient && UndecidedCount > 0;
 
     /// <summary>Null if the sweep has too few trials around the defaults.</summary>
-    internal static DefaultsVerdict? Of(KnobPair pair)
+    internal static DefaultsVerdict? For(KnobPair pair)
     {
         int[] defaults = [.. pair.Knobs.Select(knob => knob.DefaultSetting)];
 
         // A single setting has only row 0.
         var setting = (defaults[0], defaults.ElementAtOrDefault(1));
-        return defaults.Min() < 0 || !pair.At(setting).HasEnoughTrials
-            ? null
-            : new(setting, pair.IsEfficient(setting), pair.NearestInsteadOf(setting) is { } nearest
-                ? new(nearest, pair.IsEfficient(nearest), pair.ClearlyLess(nearest, setting))
-                : null)
-            {
-                UndecidedCount = pair.UndecidedAgainst(setting),
-            };
+        var isOffTheMap = defaults.Min() < 0;
+        if (isOffTheMap || !pair.At(setting).HasEnoughTrials)
+        {
+            return null;
+        }
+
+        SettingInstead? instead = null;
+        if (pair.NearestInsteadOf(setting) is { } nearest)
+        {
+            instead = new(nearest, pair.IsEfficient(nearest), pair.ClearlyLess(nearest, setting));
+        }
+
+        return new(setting, pair.IsEfficient(setting), instead) { UndecidedCount = pair.UndecidedAgainst(setting) };
     }
 }
 

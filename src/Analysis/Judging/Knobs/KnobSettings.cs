@@ -16,9 +16,12 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
     internal IReadOnlyList<IReadOnlyList<FateCounts>> Fates { get; private init; } = [];
 
     /// <summary>Each setting on some maps of settings, taken from the map that leaves out the fewest scenarios.</summary>
-    public static IReadOnlyList<KnobSettings> Of(IReadOnlyList<MapCounts> maps) =>
-        [.. maps.SelectMany(map => new[] { Of(map, map.Map.X.Axis), Of(map, map.Map.Y.Axis) }).OfType<KnobSettings>()
-            .GroupBy(settings => settings.Knob.Axis.Column).Select(group => group.MinBy(settings => settings.LeftOut)!)];
+    public static IReadOnlyList<KnobSettings> Of(IReadOnlyList<MapCounts> maps)
+    {
+        var candidates = maps.SelectMany(OnBothAxes).OfType<KnobSettings>();
+        var byKnob = candidates.GroupBy(settings => settings.Knob.Axis.Column);
+        return [.. byKnob.Select(group => group.MinBy(settings => settings.LeftOut)!)];
+    }
 
     /// <summary>The spread between the setting's ranges, summed over all costs that are shares. 0 if it changes nothing.</summary>
     public double SpreadOf(int protocolIndex)
@@ -28,29 +31,40 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
         return SettingCost.Shares.Sum(Spread);
     }
 
-    private static KnobSettings? Of(MapCounts map, Axis axis)
+    private static KnobSettings?[] OnBothAxes(MapCounts map) => [OnAxis(map, map.Map.X.Axis), OnAxis(map, map.Map.Y.Axis)];
+
+    /// <summary>Null if the axis does not measure a setting.</summary>
+    private static KnobSettings? OnAxis(MapCounts map, Axis axis)
     {
         if (Knob.Of(axis) is not { } knob)
         {
             return null;
         }
 
-        var (columns, rows) = (map.Map.X.Axis.CellCount, map.Map.Y.Axis.CellCount);
-        (int X, int Y)[] CellsOf(int setting) => axis == map.Map.X.Axis
-            ? [.. Enumerable.Range(0, rows).Select(y => (setting, y))]
-            : [.. Enumerable.Range(0, columns).Select(x => (x, setting))];
-        T[][] Each<T>(Func<int, (int X, int Y)[], T> of) =>
-        [
-            .. Enumerable.Range(0, map.Kinds.ProtocolCount)
-                .Select(version => (T[])[.. Enumerable.Range(0, axis.CellCount).Select(setting => of(version, CellsOf(setting)))]),
-        ];
-        return new KnobSettings(knob, Each((version, cells) => SettingCosts.Of(map, version, cells)))
+        var versionCount = map.Kinds.ProtocolCount;
+        var costs = new SettingCosts[versionCount][];
+        var fates = new FateCounts[versionCount][];
+        for (var version = 0; version < versionCount; version++)
         {
-            Fates = Each((version, cells) => FateCounts.Sum(cells.Select(cell => map.Kinds.CellAt(version, cell.X, cell.Y)))),
-            // A variant's own values may lie beyond the axes.
-            LeftOut = Enumerable.Range(0, map.Kinds.ProtocolCount).Min(map.Kinds.OutsideCount),
-        };
+            costs[version] = new SettingCosts[axis.CellCount];
+            fates[version] = new FateCounts[axis.CellCount];
+            for (var range = 0; range < axis.CellCount; range++)
+            {
+                var cells = CellsOfRange(map.Map, axis, range);
+                costs[version][range] = SettingCosts.Of(map, version, cells);
+                fates[version][range] = FateCounts.Sum(cells.Select(cell => map.Kinds.CellAt(version, cell.X, cell.Y)));
+            }
+        }
+
+        // A variant's own values may lie beyond the axes, so take the version that leaves out the fewest scenarios.
+        var leftOut = Enumerable.Range(0, versionCount).Min(map.Kinds.OutsideCount);
+        return new KnobSettings(knob, costs) { Fates = fates, LeftOut = leftOut };
     }
+
+    /// <summary>The column or the row of a map that has one range of a setting.</summary>
+    private static (int X, int Y)[] CellsOfRange(SweepMap map, Axis axis, int range) => axis == map.X.Axis
+        ? [.. Enumerable.Range(0, map.Y.Axis.CellCount).Select(y => (range, y))]
+        : [.. Enumerable.Range(0, map.X.Axis.CellCount).Select(x => (x, range))];
 }
 
 /// <summary>A setting that varies in a sweep. In member names, "setting" means one range of its values: a cell of its axis.</summary>

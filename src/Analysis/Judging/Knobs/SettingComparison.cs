@@ -11,21 +11,24 @@ namespace WalSweep.Analysis.Knobs;
 internal sealed class SettingComparison(IReadOnlyList<ComparedCost> costs, IReadOnlyList<(int X, int Y)> settings)
 {
     private readonly Dictionary<(int X, int Y), Estimate[]> _estimates =
-        settings.ToDictionary(setting => setting, setting => (Estimate[])[.. costs.Select(cost => cost.Of(setting))]);
+        settings.ToDictionary(setting => setting, setting => costs.Select(cost => cost.EstimateFor(setting)).ToArray());
 
     /// <summary>Whether one cost is clearly lower and all others are clearly no higher, within tolerance.</summary>
     internal bool Beats((int X, int Y) setting, (int X, int Y) other)
     {
-        var (mine, theirs, isLower) = (_estimates[setting], _estimates[other], false);
+        var mine = _estimates[setting];
+        var theirs = _estimates[other];
+        var isLower = false;
         for (var cost = 0; cost < costs.Count; cost++)
         {
-            var above = mine[cost].MostAbove(theirs[cost]);
-            if (!(above <= costs[cost].Tolerance(theirs[cost].Value)))
+            var mostExcess = mine[cost].MostAbove(theirs[cost]);
+            var isSurelyTolerable = mostExcess <= costs[cost].Tolerance(theirs[cost].Value);
+            if (!isSurelyTolerable)
             {
                 return false;
             }
 
-            isLower |= above < 0;
+            isLower |= mostExcess < 0;
         }
 
         return isLower;
@@ -36,34 +39,42 @@ internal sealed class SettingComparison(IReadOnlyList<ComparedCost> costs, IRead
     /// </summary>
     internal bool MayBeat((int X, int Y) setting, (int X, int Y) other)
     {
-        var (mine, theirs, mayMatter) = (_estimates[setting], _estimates[other], false);
+        var mine = _estimates[setting];
+        var theirs = _estimates[other];
+        var mayMatter = false;
         for (var cost = 0; cost < costs.Count; cost++)
         {
-            var below = theirs[cost].MostAbove(mine[cost]);
-            if (below < 0)
+            var mostSaving = theirs[cost].MostAbove(mine[cost]);
+            if (mostSaving < 0)
             {
                 return false;
             }
 
-            mayMatter |= !(below <= costs[cost].Worthwhile(theirs[cost].Value));
+            var isSurelyMinor = mostSaving <= costs[cost].Worthwhile(theirs[cost].Value);
+            mayMatter |= !isSurelyMinor;
         }
 
         return mayMatter;
     }
 
-    internal IReadOnlyList<string> SurelyLower((int X, int Y) setting, (int X, int Y) other) =>
-        [.. costs.Where((_, cost) => _estimates[setting][cost].MostAbove(_estimates[other][cost]) < 0).Select(cost => cost.Label)];
+    /// <summary>The labels of the costs that are clearly lower with one choice than with another.</summary>
+    internal IReadOnlyList<string> SurelyLower((int X, int Y) setting, (int X, int Y) other)
+    {
+        bool IsLower(int cost) => _estimates[setting][cost].MostAbove(_estimates[other][cost]) < 0;
+        return [.. Enumerable.Range(0, costs.Count).Where(IsLower).Select(cost => costs[cost].Label)];
+    }
 
+    /// <summary>The choices that no other beats.</summary>
     internal IEnumerable<(int X, int Y)> Efficient() => settings.Where(setting => !settings.Any(other => Beats(other, setting)));
 }
 
 /// <summary>A cost to compare. Less is better.</summary>
 /// <param name="Label">The display name.</param>
-/// <param name="Of">The cost of a choice.</param>
+/// <param name="EstimateFor">The cost of a choice.</param>
 /// <param name="Tolerance">The excess over a given cost that still counts as equal.</param>
 /// <param name="Worthwhile">The saving on a given cost that justifies a change.</param>
 internal sealed record ComparedCost(
-    string Label, Func<(int X, int Y), Estimate> Of, Func<double, double> Tolerance, Func<double, double> Worthwhile);
+    string Label, Func<(int X, int Y), Estimate> EstimateFor, Func<double, double> Tolerance, Func<double, double> Worthwhile);
 
 /// <summary>A cost with its interval; ∞ means never.</summary>
 internal readonly record struct Estimate(double Value, Interval Band)
@@ -80,10 +91,16 @@ internal readonly record struct Estimate(double Value, Interval Band)
     {
         if (double.IsInfinity(Value) || double.IsInfinity(other.Value))
         {
-            return Band.High == other.Band.Low ? 0 : Band.High < other.Band.Low ? double.NegativeInfinity : double.PositiveInfinity;
+            if (Band.High == other.Band.Low)
+            {
+                return 0;
+            }
+
+            return Band.IsBelow(other.Band) ? double.NegativeInfinity : double.PositiveInfinity;
         }
 
-        var (above, below) = (Band.High - Value, other.Value - other.Band.Low);
-        return Value - other.Value + Math.Sqrt((above * above) + (below * below));
+        var marginAbove = Band.High - Value;
+        var marginBelow = other.Value - other.Band.Low;
+        return Value - other.Value + Math.Sqrt((marginAbove * marginAbove) + (marginBelow * marginBelow));
     }
 }

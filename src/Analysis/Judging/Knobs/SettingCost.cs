@@ -20,13 +20,13 @@ internal sealed record SettingCost(
     /// Rebuilt or not recovered. Without this cost the smallest retention would look best, because a rebuild is needless only if the
     /// WAL was still kept.
     /// </summary>
-    internal static SettingCost NotCaughtUp { get; } = ShareOf("not_caught_up", "not caught up", costs => costs.Trials - costs.CaughtUp);
+    internal static SettingCost NotCaughtUp { get; } = ForShare("not_caught_up", "not caught up", costs => costs.Trials - costs.CaughtUp);
 
-    internal static SettingCost Needless { get; } = ShareOf("needless_rebuilds", "needless rebuilds", costs => costs.NeedlessRebuilds);
+    internal static SettingCost Needless { get; } = ForShare("needless_rebuilds", "needless rebuilds", costs => costs.NeedlessRebuilds);
 
-    internal static SettingCost Aborted { get; } = ShareOf("aborted", "catch-ups or rebuilds given up", costs => costs.Aborted);
+    internal static SettingCost Aborted { get; } = ForShare("aborted", "catch-ups or rebuilds given up", costs => costs.Aborted);
 
-    internal static SettingCost NotRecovered { get; } = ShareOf("not_recovered", "not recovered", costs => costs.NotRecovered);
+    internal static SettingCost NotRecovered { get; } = ForShare("not_recovered", "not recovered", costs => costs.NotRecovered);
 
     internal static SettingCost Recovery { get; } =
         new("recovery_or_never_s_median", "recovery", CostMeasure.Time, costs => costs.RecoveryS, (costs, _) => costs.RecoveryBand);
@@ -41,15 +41,23 @@ internal sealed record SettingCost(
     /// <summary>The cost for comparison. <paramref name="costs"/> must have intervals at that confidence.</summary>
     internal Estimate EstimateOf(SettingCosts costs, double confidence)
     {
+        var value = Of(costs);
+        var band = IntervalOf(costs, confidence);
+
         // Where nothing was pinned, or there was nothing to recover from, there is no interval and no cost.
-        var (value, band) = (Of(costs), IntervalOf(costs, confidence));
         if (double.IsNaN(value) || (value == 0 && Measure == CostMeasure.ByteSeconds))
         {
             return Estimate.Exactly(0);
         }
 
-        // The interval of pinned WAL never reaches 0, even if only one trial pinned any, so mirror its longer side.
-        return new Estimate(value, Measure == CostMeasure.ByteSeconds ? band with { Low = value - (band.High - value) } : band);
+        if (Measure == CostMeasure.ByteSeconds)
+        {
+            // The interval of pinned WAL never reaches 0, even if only one trial pinned any, so mirror its longer side.
+            var marginAbove = band.High - value;
+            band = band with { Low = value - marginAbove };
+        }
+
+        return new Estimate(value, band);
     }
 
     /// <summary>The excess that still counts as equal. The histogram of times merges everything below its lowest edge.</summary>
@@ -69,11 +77,18 @@ internal sealed record SettingCost(
     };
 
     /// <summary>The value to sort by: the estimate, or ∞ without one.</summary>
-    internal double OrderedAt(SettingCosts costs) => Of(costs) is var value && double.IsNaN(value) ? double.PositiveInfinity : value;
+    internal double OrderedAt(SettingCosts costs)
+    {
+        var value = Of(costs);
+        return double.IsNaN(value) ? double.PositiveInfinity : value;
+    }
 
-    private static SettingCost ShareOf(string column, string label, Func<SettingCosts, long> countOf) =>
-        new(column, label, CostMeasure.Share, costs => (double)countOf(costs) / costs.Trials, (costs, confidence) =>
-            Proportion.Of(countOf(costs), costs.Trials, confidence));
+    private static SettingCost ForShare(string column, string label, Func<SettingCosts, long> countOf)
+    {
+        double Share(SettingCosts costs) => (double)countOf(costs) / costs.Trials;
+        Interval Band(SettingCosts costs, double confidence) => Proportion.Of(countOf(costs), costs.Trials, confidence);
+        return new(column, label, CostMeasure.Share, Share, Band);
+    }
 }
 
 /// <summary>The unit of a cost, which decides how it is drawn and written.</summary>

@@ -26,6 +26,8 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
     /// <summary>Choices with fewer trials are neither drawn nor compared.</summary>
     public const int LeastTrials = Sample.Least;
 
+    private const int _medianPerMille = 500, _tailPerMille = 990;
+
     /// <summary>Whether there are enough trials to draw and compare.</summary>
     public bool HasEnoughTrials => Trials >= LeastTrials;
 
@@ -42,19 +44,25 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
     {
         int[] indexes = [.. cells.Select(cell => map.Cells.Of(protocolIndex, cell.X, cell.Y))];
         FateCounts[] outcomes = [.. cells.Select(cell => map.Kinds.CellAt(protocolIndex, cell.X, cell.Y))];
-        var (trials, never) = (outcomes.Sum(cell => cell.Total), outcomes.Sum(cell => cell.NotRecovered));
+        var trials = outcomes.Sum(cell => cell.Total);
+        var notRecovered = outcomes.Sum(cell => cell.NotRecovered);
+        Measured RecoveryQuantile(int perMille) => new(
+            map.RecoveredS.Quantile(indexes, perMille, notRecovered),
+            map.RecoveredS.QuantileInterval(indexes, perMille, notRecovered, confidence));
+
+        var median = RecoveryQuantile(_medianPerMille);
         return new(
-            trials,
-            outcomes.Sum(cell => cell.CaughtUp),
-            cells.Sum(cell => map.Kinds.NeedlessRebuildsAt(protocolIndex, cell.X, cell.Y)),
-            cells.Sum(cell => map.Kinds.AbortedAt(protocolIndex, cell.X, cell.Y)),
-            never,
-            map.Pinned.MeanByteS(indexes, trials),
-            map.Pinned.MeanIntervalByteS(indexes, trials, confidence),
-            map.RecoveredS.Quantile(indexes, 500, never),
-            map.RecoveredS.QuantileInterval(indexes, 500, never, confidence))
+            Trials: trials,
+            CaughtUp: outcomes.Sum(cell => cell.CaughtUp),
+            NeedlessRebuilds: cells.Sum(cell => map.Kinds.NeedlessRebuildsAt(protocolIndex, cell.X, cell.Y)),
+            Aborted: cells.Sum(cell => map.Kinds.AbortedAt(protocolIndex, cell.X, cell.Y)),
+            NotRecovered: notRecovered,
+            PinnedByteS: map.Pinned.MeanByteS(indexes, trials),
+            PinnedBand: map.Pinned.MeanIntervalByteS(indexes, trials, confidence),
+            RecoveryS: median.Value,
+            RecoveryBand: median.Interval)
         {
-            TailS = new(map.RecoveredS.Quantile(indexes, 990, never), map.RecoveredS.QuantileInterval(indexes, 990, never, confidence)),
+            TailS = RecoveryQuantile(_tailPerMille),
             Confidence = confidence,
         };
     }
@@ -64,13 +72,14 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
         IReadOnlyList<(Alternative Range, SettingCosts Costs)> ranges, Alternative? usual, List<Alternative>? eligible = null)
     {
         Measure[] measures = [Measure.NotRecovered, Measure.Median, Measure.Tail, Measure.CaughtUp];
-        var values = ranges.ToDictionary(one => one.Range, one => Array.ConvertAll(measures, one.Costs.ValueOf));
-        return new(
-            [.. ranges.Select(one => one.Range)],
-            (one, rival) => measures.Select((measure, at) => Contrast.OfEstimates(measure, values[one][at], values[rival][at])),
-            cheapestFirst: true, usual, eligible);
+        var values = ranges.ToDictionary(choice => choice.Range, choice => Array.ConvertAll(measures, choice.Costs.ValueOf));
+        IEnumerable<Contrast> Compare(Alternative range, Alternative rival) =>
+            measures.Select((measure, index) => Contrast.OfEstimates(measure, values[range][index], values[rival][index]));
+
+        return new([.. ranges.Select(choice => choice.Range)], Compare, cheapestFirst: true, usual, eligible);
     }
 
+    /// <summary>The value of one of the four measures that <see cref="Decide"/> compares.</summary>
     internal Measured ValueOf(Measure measure)
     {
         if (measure.Statistic is not null)

@@ -37,8 +37,24 @@ public sealed record AnalyticLimit(
     public double LevelAt { get; init; } = double.NaN;
 
     /// <summary>Whether any part of the limit is on a map.</summary>
-    internal bool IsOn(SweepMap map) => !double.IsNaN(LevelAt)
-        ? LevelAt > map.Y.Axis.Min && LevelAt < map.Y.Axis.Max
-        : Enumerable.Range(0, map.Y.Axis.CellCount + 1)
-            .Any(edge => XOf(map.Y.Axis.EdgeAt(edge)) is var x && x >= map.X.Axis.Min && x <= map.X.Axis.Max);
+    internal bool IsOn(SweepMap map)
+    {
+        var xAxis = map.X.Axis;
+        var yAxis = map.Y.Axis;
+        if (!double.IsNaN(LevelAt))
+        {
+            return LevelAt > yAxis.Min && LevelAt < yAxis.Max;
+        }
+
+        for (var edge = 0; edge <= yAxis.CellCount; edge++)
+        {
+            var x = XOf(yAxis.EdgeAt(edge));
+            if (x >= xAxis.Min && x <= xAxis.Max)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }

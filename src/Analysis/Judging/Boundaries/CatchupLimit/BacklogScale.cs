@@ -27,16 +27,26 @@ internal sealed class BacklogScale(MapQuantity x, LimitNumbers numbers)
         $"Lines begin at {NumberText.Duration(numbers.NoticedAfterS)}: a shorter outage is noticed only after it is over.",
     ];
 
-    internal double Of(double entries, LimitValues values) =>
+    internal double PositionOf(double entries, LimitValues values) =>
         _isOutage ? (entries / values[WriteRatePerS]) - values[DelayS] : entries / RetentionEntries(values);
 
     /// <summary>Whether limits are defined at a position.</summary>
     internal bool IsKnown(double position) => !_isOutage || position >= numbers.NoticedAfterS;
 
     /// <summary>The range of a limit, from its lowest and its highest position at any corner.</summary>
-    internal (double Low, double High) Range(double low, double high, IReadOnlyList<LimitValues> corners) => _isOutage
-        ? (low < numbers.NoticedAfterS ? 0 : low, Math.Max(high, numbers.NoticedAfterS))
-        : (low - corners.Max(values => values[WriteRatePerS] * numbers.LongestDelayS / RetentionEntries(values)), high);
+    internal (double Low, double High) Range(double low, double high, IReadOnlyList<LimitValues> corners)
+    {
+        if (_isOutage)
+        {
+            // Limits are not defined for shorter outages, so the range includes them all if it includes any.
+            var lowS = low < numbers.NoticedAfterS ? 0 : low;
+            return (lowS, Math.Max(high, numbers.NoticedAfterS));
+        }
+
+        // The backlog may grow by this share of the retention until the handshake.
+        var mostGrowth = corners.Max(values => values[WriteRatePerS] * numbers.LongestDelayS / RetentionEntries(values));
+        return (low - mostGrowth, high);
+    }
 
     private static double RetentionEntries(LimitValues values) => values[RetentionBytes] / values[EntryBytes];
 }

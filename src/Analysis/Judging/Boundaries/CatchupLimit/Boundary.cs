@@ -40,9 +40,20 @@ public readonly record struct Boundary(bool HasBand, int CellCount, long Trials,
     /// The band, in cells from the start of the axis: the remaining edges plus half a cell, clamped to the axis. Unbounded without a
     /// band.
     /// </summary>
-    public Interval BandCells => !HasBand ? Interval.Unbounded
-        : IsBetweenValues ? new Interval(LowEdge, HighEdge)
-        : new Interval(Math.Max(0, LowEdge - 0.5), Math.Min(CellCount, HighEdge + 0.5));
+    public Interval BandCells
+    {
+        get
+        {
+            if (!HasBand)
+            {
+                return Interval.Unbounded;
+            }
+
+            return IsBetweenValues
+                ? new Interval(LowEdge, HighEdge)
+                : new Interval(Math.Max(0, LowEdge - 0.5), Math.Min(CellCount, HighEdge + 0.5));
+        }
+    }
 
     /// <summary>Whether there is a band and it reaches the start of the axis.</summary>
     public bool MayLieBefore => HasBand && LowEdge == 0;
@@ -64,33 +75,36 @@ public readonly record struct Boundary(bool HasBand, int CellCount, long Trials,
     /// <exception cref="ArgumentOutOfRangeException">The error is outside its range.</exception>
     public static Boundary Of(ReadOnlySpan<long> trials, ReadOnlySpan<long> hits, double error = 1 - Interval.DefaultConfidence)
     {
-        var none = WithoutBand(trials, hits);
+        var withoutBand = WithoutBand(trials, hits);
         var errorOfOneSide = Interval.ErrorOfOneSide(1 - error);
-        if (none.Trials < LeastTrials(error))
+        if (withoutBand.Trials < LeastTrials(error))
         {
-            return none;
+            return withoutBand;
         }
 
         // Misses seen from the end behave like hits seen from the start, so the same walk finds the first edge.
-        var backwards = trials.ToArray();
-        var misses = new long[trials.Length];
-        for (var cell = 0; cell < misses.Length; cell++)
+        var reversedTrials = new long[trials.Length];
+        var reversedMisses = new long[trials.Length];
+        for (var cell = 0; cell < trials.Length; cell++)
         {
-            misses[^(cell + 1)] = trials[cell] - hits[cell];
+            reversedTrials[^(cell + 1)] = trials[cell];
+            reversedMisses[^(cell + 1)] = trials[cell] - hits[cell];
         }
 
-        Array.Reverse(backwards);
         var high = LastNotExcluded(trials, hits, errorOfOneSide);
-        var low = trials.Length - LastNotExcluded(backwards, misses, errorOfOneSide);
-        return none with { HasBand = true, LowEdge = low, HighEdge = high };
+        var low = trials.Length - LastNotExcluded(reversedTrials, reversedMisses, errorOfOneSide);
+        return withoutBand with { HasBand = true, LowEdge = low, HighEdge = high };
     }
 
     /// <summary>
     /// The fewest trials that can exclude an edge: a unanimous result must have a probability of at most half of one side's error.
     /// </summary>
     /// <param name="error">The row's error, 0…1, both excluded.</param>
-    public static long LeastTrials(double error) =>
-        (long)Math.Ceiling(1 - (DeterministicMath.Log(Interval.ErrorOfOneSide(1 - error)) / DeterministicMath.Log(2)) - _rounding);
+    public static long LeastTrials(double error)
+    {
+        var log2Error = DeterministicMath.Log(Interval.ErrorOfOneSide(1 - error)) / DeterministicMath.Log(2);
+        return (long)Math.Ceiling(1 - log2Error - _rounding);
+    }
 
     internal static Boundary WithoutBand(ReadOnlySpan<long> trials, ReadOnlySpan<long> hits)
     {
@@ -118,18 +132,26 @@ public readonly record struct Boundary(bool HasBand, int CellCount, long Trials,
     /// <summary>Whether a run ending at the last cell has significantly fewer than half hits.</summary>
     private static bool IsExcluded(ReadOnlySpan<long> trials, ReadOnlySpan<long> hits, double error)
     {
-        var (runTrials, runHits, wanted, logError) = (0L, 0L, 1L, DeterministicMath.Log(error) + _rounding);
+        var logOfTwo = DeterministicMath.Log(2);
+        var logError = DeterministicMath.Log(error) + _rounding;
+        var runTrials = 0L;
+        var runHits = 0L;
+        var trialsForNextTest = 1L;
         for (var cell = trials.Length - 1; cell >= 0; cell--)
         {
             runTrials += trials[cell];
             runHits += hits[cell];
-            if (runTrials < wanted || runTrials < 1 - (logError / DeterministicMath.Log(2)))
+
+            // With fewer trials, even a run without hits would not be significant.
+            var leastTrials = 1 - (logError / logOfTwo);
+            if (runTrials < trialsForNextTest || runTrials < leastTrials)
             {
                 continue;
             }
 
-            logError -= DeterministicMath.Log(2);
-            wanted = 2 * runTrials;
+            // Each test gets half of the error that is left.
+            logError -= logOfTwo;
+            trialsForNextTest = 2 * runTrials;
             if (2 * runHits < runTrials && BinomialTails.LogAtMost(runHits, runTrials, 0.5) <= logError)
             {
                 return true;

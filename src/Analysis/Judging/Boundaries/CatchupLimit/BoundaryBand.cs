@@ -9,7 +9,11 @@ namespace WalSweep.Analysis.Boundaries;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class BoundaryBand
 {
-    private BoundaryBand(IReadOnlyList<Boundary> rows, double confidence) => (Rows, Confidence) = (rows, confidence);
+    private BoundaryBand(IReadOnlyList<Boundary> rows, double confidence)
+    {
+        Rows = rows;
+        Confidence = confidence;
+    }
 
     /// <summary>One catch-up limit for each row.</summary>
     public IReadOnlyList<Boundary> Rows { get; }
@@ -42,8 +46,10 @@ public sealed class BoundaryBand
         }
 
         var error = 1 - confidence;
-        var leastTrials = Boundary.LeastTrials(error / Math.Max(1, totals.Count(total => total > 0)));
-        var rowError = error / Math.Max(1, totals.Count(total => total >= leastTrials));
+        var rowsWithTrials = totals.Count(total => total > 0);
+        var leastTrials = Boundary.LeastTrials(error / Math.Max(1, rowsWithTrials));
+        var rowsWithBand = totals.Count(total => total >= leastTrials);
+        var rowError = error / Math.Max(1, rowsWithBand);
         var rows = new Boundary[totals.Length];
         for (var row = 0; row < rows.Length; row++)
         {

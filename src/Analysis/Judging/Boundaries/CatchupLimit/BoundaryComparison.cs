@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Statistics;
 
 namespace WalSweep.Analysis.Boundaries;
 
@@ -20,32 +21,70 @@ public sealed record BoundaryComparison(IReadOnlyList<ComparedRow> Rows)
     /// <summary>Compares one version's catch-up limit with the calculated limits that apply to it.</summary>
     public static BoundaryComparison Of(MapCounts map, int protocolIndex, BoundaryBand band, IReadOnlyList<AnalyticLimit> limits)
     {
-        var y = map.Map.Y.Axis;
-        return new([.. band.Rows.Index().Select(row =>
+        List<ComparedRow> rows = [];
+        for (var row = 0; row < band.Rows.Count; row++)
         {
-            var (from, to) = y.RangeOf(row.Index);
-            var ranges = limits.Select(limit => limit.RangeOver(from, to)).ToList();
-            var (low, high) =
-                ranges.Count == 0 ? (double.NaN, double.NaN) : (ranges.Min(range => range.Low), ranges.Min(range => range.High));
-            return RowOf(map.Kinds, protocolIndex, row.Index, row.Item, low, high);
-        })]);
+            var (from, to) = map.Map.Y.Axis.RangeOf(row);
+            var (low, high) = RangeOfFirstLimit(limits, from, to);
+            rows.Add(CompareRow(map.Kinds, protocolIndex, row, band.Rows[row], low, high));
+        }
+
+        return new([.. rows]);
     }
 
-    private static ComparedRow RowOf(CellKinds kinds, int protocolIndex, int rowIndex, Boundary limit, double low, double high)
+    /// <summary>The lowest and highest position of whichever limit comes first, between two vertical values; NaN without limits.</summary>
+    private static (double Low, double High) RangeOfFirstLimit(IReadOnlyList<AnalyticLimit> limits, double from, double to)
     {
-        var (compared, disagreeing) = (0, new List<int>());
-        for (var cell = 0; cell < kinds.X.CellCount && limit.HasBand; cell++)
+        if (limits.Count == 0)
         {
-            bool? byAnalysis = InCells(kinds.X, low) >= cell + 1 ? true : InCells(kinds.X, high) <= cell ? false : null;
-            bool? bySimulation = limit.BandCells.Low >= cell + 1 ? true : limit.BandCells.High <= cell ? false : null;
-            if (byAnalysis is not null && bySimulation is not null && kinds.CellAt(protocolIndex, cell, rowIndex).Total > 0)
+            return (double.NaN, double.NaN);
+        }
+
+        var ranges = limits.Select(limit => limit.RangeOver(from, to)).ToList();
+        return (ranges.Min(range => range.Low), ranges.Min(range => range.High));
+    }
+
+    private static ComparedRow CompareRow(CellKinds kinds, int protocolIndex, int rowIndex, Boundary simulated, double low, double high)
+    {
+        var compared = 0;
+        List<int> disagreeing = [];
+        if (!simulated.HasBand)
+        {
+            return new ComparedRow(rowIndex, simulated, low, high, compared, disagreeing);
+        }
+
+        var calculatedCells = new Interval(InCells(kinds.X, low), InCells(kinds.X, high));
+        for (var cell = 0; cell < kinds.X.CellCount; cell++)
+        {
+            var byFormula = IsWithinLimit(cell, calculatedCells);
+            var bySimulation = IsWithinLimit(cell, simulated.BandCells);
+            if (byFormula is null || bySimulation is null)
+            {
+                continue;
+            }
+
+            if (kinds.CellAt(protocolIndex, cell, rowIndex).Total > 0)
             {
                 compared++;
-                disagreeing.AddRange(byAnalysis == bySimulation ? [] : [cell]);
+                if (byFormula != bySimulation)
+                {
+                    disagreeing.Add(cell);
+                }
             }
         }
 
-        return new ComparedRow(rowIndex, limit, low, high, compared, disagreeing);
+        return new ComparedRow(rowIndex, simulated, low, high, compared, disagreeing);
+    }
+
+    /// <summary>True if the whole cell lies before the limit, false if it lies beyond, and null if the limit may lie in it.</summary>
+    private static bool? IsWithinLimit(int cell, Interval limitCells)
+    {
+        if (limitCells.Low >= cell + 1)
+        {
+            return true;
+        }
+
+        return limitCells.High <= cell ? false : null;
     }
 
     private static double InCells(Axis axis, double value) => Math.Clamp(axis.FractionOf(value), 0, 1) * axis.CellCount;

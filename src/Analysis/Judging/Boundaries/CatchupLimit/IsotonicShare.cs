@@ -43,16 +43,17 @@ public static class IsotonicShare
 
             if (2 * (Int128)pool.Hits < pool.Trials)
             {
-                return Between(above.Cell, above.Share, pool.First, pool.Share);
+                return Crossing(above.Cell, above.Share, pool.First, pool.Share);
             }
 
             above = (pool.Last, pool.Share);
         }
 
-        return Between(above.Cell, above.Share, trials.Length, 0);
+        return Crossing(above.Cell, above.Share, trials.Length, 0);
     }
 
-    private static double Between(int cell, double share, int next, double nextShare) =>
+    /// <summary>Where the straight line between the centres of two cells crosses one half.</summary>
+    private static double Crossing(int cell, double share, int next, double nextShare) =>
         cell + 0.5 + ((share - 0.5) / (share - nextShare) * (next - cell));
 
     /// <summary>The pools in order, with strictly falling shares.</summary>
@@ -79,7 +80,8 @@ public static class IsotonicShare
             var pool = new Pool(cell, cell, trials[cell], hits[cell]);
             while (pools.Count > 0 && !pool.IsBelow(pools[^1]))
             {
-                pool = new Pool(pools[^1].First, cell, pools[^1].Trials + pool.Trials, pools[^1].Hits + pool.Hits);
+                var previous = pools[^1];
+                pool = new Pool(previous.First, cell, previous.Trials + pool.Trials, previous.Hits + pool.Hits);
                 pools.RemoveAt(pools.Count - 1);
             }
 

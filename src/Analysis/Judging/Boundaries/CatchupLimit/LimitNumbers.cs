@@ -10,13 +10,17 @@ internal sealed class LimitNumbers
 {
     private static readonly (LimitNumber Number, ParameterDefinition Definition)[] _parameters =
     [
-        (WriteRatePerS, VolumeParameters.WriteRate), (EntryBytes, VolumeParameters.EntryBytes),
+        (WriteRatePerS, VolumeParameters.WriteRate),
+        (EntryBytes, VolumeParameters.EntryBytes),
         (BarrierEntries, VolumeParameters.BarrierEntries),
-        (RetentionBytes, VolumeParameters.RetentionBytes), (WindowBytes, VolumeParameters.CheckpointWindow),
+        (RetentionBytes, VolumeParameters.RetentionBytes),
+        (WindowBytes, VolumeParameters.CheckpointWindow),
         (CapacityBytes, VolumeParameters.WalCapacityBytes),
-        (RetentionTimeS, VolumeParameters.RetentionTime), (ReservationTtlS, RecoveryParameters.ReservationTtl),
+        (RetentionTimeS, VolumeParameters.RetentionTime),
+        (ReservationTtlS, RecoveryParameters.ReservationTtl),
         (ReservationBytes, RecoveryParameters.ReservationBytes),
-        (MaxRounds, RecoveryParameters.MaxRounds), (MaxCatchupEntries, RecoveryParameters.MaxCatchupEntries),
+        (MaxRounds, RecoveryParameters.MaxRounds),
+        (MaxCatchupEntries, RecoveryParameters.MaxCatchupEntries),
         (MaxCatchupTimeS, RecoveryParameters.MaxCatchupTime),
     ];
 
@@ -32,16 +36,23 @@ internal sealed class LimitNumbers
         }
 
         // If the catch-up rate is a multiple of the write rate, the multiple alone gives the load.
-        var multiple = specs[VolumeParameters.CatchupRate] as RelativeSpec;
-        CatchupIsMultiple = multiple?.BaseParameter == VolumeParameters.WriteRate;
-        this[Catchup] = CatchupIsMultiple && SpaceSpecs.RatioSupport(multiple!) is var (least, greatest)
-            ? new Spread(least, MiddleOf(multiple!.Ratio), greatest)
-            : SpreadOf(VolumeParameters.CatchupRate);
+        if (specs[VolumeParameters.CatchupRate] is RelativeSpec multiple && multiple.BaseParameter == VolumeParameters.WriteRate)
+        {
+            CatchupIsMultiple = true;
+            var (least, greatest) = SpaceSpecs.RatioSupport(multiple);
+            this[Catchup] = new Spread(least, MiddleOf(multiple.Ratio), greatest);
+        }
+        else
+        {
+            this[Catchup] = SpreadOf(VolumeParameters.CatchupRate);
+        }
+
         this[Load] = new Spread(double.NaN, double.NaN, double.NaN);
 
-        var (latency, fsync) = (SpreadOf(VolumeParameters.Latency), SpreadOf(VolumeParameters.Fsync));
-        this[RoundTripS] = Spread.Of(latency, fsync, ScenarioParameters.RoundTripS);
-        this[DelayS] = Spread.Of(Spread.Of(Wait(), this[RoundTripS], (one, other) => one + other), latency, (one, other) => one + other);
+        var latency = SpreadOf(VolumeParameters.Latency);
+        var fsync = SpreadOf(VolumeParameters.Fsync);
+        this[RoundTripS] = Spread.Combine(latency, fsync, ScenarioParameters.RoundTripS);
+        this[DelayS] = WaitForHandshake().Plus(this[RoundTripS]).Plus(latency);
         NoticedAfterS = SpreadOf(VolumeParameters.BarrierTimeout).High;
         LongestDelayS = NoticedAfterS + this[DelayS].High;
     }
@@ -66,14 +77,29 @@ internal sealed class LimitNumbers
     internal bool IsConstant(LimitNumber number) => this[number].Low.Equals(this[number].High);
 
     /// <summary>The number that an axis measures; null for any other axis.</summary>
-    internal static LimitNumber? MeasuredBy(Axis axis) => axis.Column == MapPlan.LoadColumn ? Load
-        : Array.Find(_parameters, parameter => parameter.Definition.Column == axis.Column) is { Definition: not null } found ? found.Number
-        : null;
+    internal static LimitNumber? MeasuredBy(Axis axis)
+    {
+        if (axis.Column == MapPlan.LoadColumn)
+        {
+            return Load;
+        }
 
-    internal static string Text(LimitNumber number, double value) =>
-        Array.Find(_parameters, parameter => parameter.Number == number).Definition.Unit is var unit && unit == UnitKind.Count
-            ? NumberText.Count((long)value)
-            : NumberText.Value(value, MapPlan.UnitOf(unit));
+        foreach (var (number, definition) in _parameters)
+        {
+            if (definition.Column == axis.Column)
+            {
+                return number;
+            }
+        }
+
+        return null;
+    }
+
+    internal static string Text(LimitNumber number, double value)
+    {
+        var unit = Array.Find(_parameters, parameter => parameter.Number == number).Definition.Unit;
+        return unit == UnitKind.Count ? NumberText.Count((long)value) : NumberText.Value(value, MapPlan.UnitOf(unit));
+    }
 
     internal LimitValues Middle() => new([.. _spreads.Select(spread => spread.Middle)], CatchupIsMultiple);
 
@@ -81,14 +107,23 @@ internal sealed class LimitNumbers
     /// All combinations of some numbers' extremes, with the rest at their medians. A monotonic function has its extremes among these
     /// corners. The measured number is limited to a range.
     /// </summary>
-    internal IEnumerable<LimitValues> Corners(IReadOnlyList<LimitNumber> taken, LimitNumber? measured, (double Low, double High) range)
+    internal List<LimitValues> Corners(IReadOnlyList<LimitNumber> varied, LimitNumber? measured, (double Low, double High) range)
     {
-        IEnumerable<LimitValues> corners = [Middle()];
-        foreach (var number in taken)
+        List<LimitValues> corners = [Middle()];
+        foreach (var number in varied)
         {
             var (low, high) = number == measured ? range : (this[number].Low, this[number].High);
-            corners = corners.SelectMany(corner =>
-                low.Equals(high) ? (LimitValues[])[corner.With(number, low)] : [corner.With(number, low), corner.With(number, high)]);
+            List<LimitValues> extended = [];
+            foreach (var corner in corners)
+            {
+                extended.Add(corner.With(number, low));
+                if (!low.Equals(high))
+                {
+                    extended.Add(corner.With(number, high));
+                }
+            }
+
+            corners = extended;
         }
 
         return corners;
@@ -98,13 +133,15 @@ internal sealed class LimitNumbers
     /// The time from the end of an outage to the handshake. After a lost link, the next probe comes half an interval later on average.
     /// Under V2, a restarted process registers.
     /// </summary>
-    private Spread Wait()
+    private Spread WaitForHandshake()
     {
-        var (interval, restarts, registration) = (SpreadOf(RecoveryParameters.ReconnectInterval),
-            SpreadOf(WeatherParameters.RestartProbability), SpreadOf(RecoveryParameters.RegistrationDelay));
-        var share = double.IsNaN(restarts.Middle) ? 0 : restarts.Middle;
-        return new Spread(0, ((1 - share) * interval.Middle / 2) + (share * registration.Middle),
-            restarts.High > 0 ? Math.Max(interval.High, registration.High) : interval.High);
+        var interval = SpreadOf(RecoveryParameters.ReconnectInterval);
+        var restarts = SpreadOf(WeatherParameters.RestartProbability);
+        var registration = SpreadOf(RecoveryParameters.RegistrationDelay);
+        var restartShare = double.IsNaN(restarts.Middle) ? 0 : restarts.Middle;
+        var meanS = ((1 - restartShare) * interval.Middle / 2) + (restartShare * registration.Middle);
+        var longestS = restarts.High > 0 ? Math.Max(interval.High, registration.High) : interval.High;
+        return new Spread(0, meanS, longestS);
     }
 
     private Spread SpreadOf(ParameterDefinition definition)
@@ -125,8 +162,10 @@ internal sealed class LimitNumbers
     private sealed record Spread(double Low, double Middle, double High)
     {
         /// <summary>The spread of a function that rises in both numbers.</summary>
-        internal static Spread Of(Spread one, Spread other, Func<double, double, double> rising) =>
-            new(rising(one.Low, other.Low), rising(one.Middle, other.Middle), rising(one.High, other.High));
+        internal static Spread Combine(Spread first, Spread second, Func<double, double, double> rising) =>
+            new(rising(first.Low, second.Low), rising(first.Middle, second.Middle), rising(first.High, second.High));
+
+        internal Spread Plus(Spread other) => new(Low + other.Low, Middle + other.Middle, High + other.High);
     }
 }
 
@@ -157,9 +196,19 @@ internal sealed class LimitValues(double[] values, bool catchupIsMultiple)
     internal double this[LimitNumber number] => values[(int)number];
 
     /// <summary>ρ. Below 1 a catch-up gains on the writes.</summary>
-    internal double Load => !double.IsNaN(this[LimitNumber.Load]) ? this[LimitNumber.Load]
-        : catchupIsMultiple ? 1 / this[Catchup]
-        : this[WriteRatePerS] / this[Catchup];
+    internal double Load
+    {
+        get
+        {
+            var onAxis = this[LimitNumber.Load];
+            if (!double.IsNaN(onAxis))
+            {
+                return onAxis;
+            }
+
+            return catchupIsMultiple ? 1 / this[Catchup] : this[WriteRatePerS] / this[Catchup];
+        }
+    }
 
     /// <summary>ε, the remainder in entries that one barrier can finish.</summary>
     internal double Barrier => Math.Max(this[BarrierEntries], this[WriteRatePerS] * this[RoundTripS]);

@@ -14,6 +14,8 @@ namespace WalSweep.Analysis.Boundaries;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LimitsOfSweep
 {
+    private const double _minuteS = 60, _hourS = 3600;
+
     private readonly LimitNumbers _numbers;
     private readonly LimitValues _middle;
     private readonly IReadOnlyList<ProtocolVersion> _versions;
@@ -24,7 +26,7 @@ public sealed class LimitsOfSweep
     /// <summary>Reads the numbers of a sweep.</summary>
     public LimitsOfSweep(SweepConfig config)
         : this(config, config.Specs, [.. config.Protocols.Where(version => !version.IsVariant)]) =>
-        _ofVariants = [.. config.Protocols.Where(version => version.IsVariant).Select(variant => Of(config, variant))];
+        _ofVariants = [.. config.Protocols.Where(version => version.IsVariant).Select(variant => ForVersion(config, variant))];
 
     private LimitsOfSweep(SweepConfig config, SpaceSpecs specs, IReadOnlyList<ProtocolVersion> versions)
     {
@@ -32,9 +34,8 @@ public sealed class LimitsOfSweep
         _middle = _numbers.Middle();
         _versions = versions;
         var replicas = config.Specs.Support(VolumeParameters.Replicas);
-        bool Stops(Durability mode, double count) => mode == Durability.SyncAll || (mode == Durability.SyncQuorum && count == 1);
-        _writesAlwaysStop = config.Durability.Modes.All(mode => Stops(mode, replicas.Max));
-        _writesMayStop = config.Durability.Modes.Any(mode => Stops(mode, replicas.Min));
+        _writesAlwaysStop = config.Durability.Modes.All(mode => OutageStopsWrites(mode, replicas.Max));
+        _writesMayStop = config.Durability.Modes.Any(mode => OutageStopsWrites(mode, replicas.Min));
     }
 
     /// <summary>
@@ -44,83 +45,169 @@ public sealed class LimitsOfSweep
     /// <param name="map">A map whose horizontal axis counts a backlog (see <see cref="MapBoundary.Of"/>).</param>
     public IReadOnlyList<AnalyticLimit> Over(SweepMap map)
     {
+        var limits = PlaceAll(map);
+        foreach (var variant in _ofVariants)
+        {
+            var label = variant._versions[0].Label;
+            limits.AddRange(variant.Over(map).Select(limit => limit with { Meaning = $"under {label}, {limit.Meaning}" }));
+        }
+
+        return [.. limits];
+    }
+
+    /// <summary>What all limits over a map assume, a sentence each.</summary>
+    internal IReadOnlyList<string> AssumptionsOver(SweepMap map)
+    {
+        List<string> assumptions = [.. new BacklogScale(map.X, _numbers).Assumptions];
+        if (_writesMayStop)
+        {
+            assumptions.Add("Limits hold where writes go on while a replica is away.");
+        }
+
+        return assumptions;
+    }
+
+    /// <summary>The limits of one version alone.</summary>
+    private static LimitsOfSweep ForVersion(SweepConfig config, ProtocolVersion version) =>
+        new(config, config.Specs.For(version), [version]);
+
+    private static bool OutageStopsWrites(Durability mode, double replicas) =>
+        mode == Durability.SyncAll || (mode == Durability.SyncQuorum && replicas == 1);
+
+    /// <summary>The limits on a map, except those of variants.</summary>
+    private List<AnalyticLimit> PlaceAll(SweepMap map)
+    {
+        if (_writesAlwaysStop)
+        {
+            return [];
+        }
+
         List<AnalyticLimit> limits = [];
         var scale = new BacklogScale(map.X, _numbers);
-        foreach (var (number, formula) in _writesAlwaysStop ? [] : LimitFormula.All.Index())
+        foreach (var (number, formula) in LimitFormula.All.Index())
         {
             var versions = _versions.Where(version => formula.AppliesTo(version) && formula.MayMatter(_numbers, version)).ToList();
             if (double.IsFinite(_middle[formula.Subject]) && versions.Count > 0)
             {
-                limits.Add(Over(map, scale, formula, _middle) with { Number = number, Versions = versions });
+                limits.Add(Place(formula, map, scale) with { Number = number, Versions = versions });
             }
         }
 
-        return [.. limits, .. _ofVariants.SelectMany(OwnLimits)];
-
-        IEnumerable<AnalyticLimit> OwnLimits(LimitsOfSweep own) =>
-            own.Over(map).Select(limit => limit with { Meaning = $"under {own._versions[0].Label}, {limit.Meaning}" });
+        return limits;
     }
 
-    /// <summary>The limits of one version alone.</summary>
-    internal static LimitsOfSweep Of(SweepConfig config, ProtocolVersion version) => new(config, config.Specs.For(version), [version]);
-
-    /// <summary>What all limits over a map assume, a sentence each.</summary>
-    internal IReadOnlyList<string> AssumptionsOver(SweepMap map) =>
-        [
-            .. new BacklogScale(map.X, _numbers).Assumptions,
-            .. _writesMayStop ? ["Limits hold where writes go on while a replica is away."] : (string[])[],
-        ];
-
-    private AnalyticLimit Over(SweepMap map, BacklogScale scale, LimitFormula formula, LimitValues middle)
+    private AnalyticLimit Place(LimitFormula formula, SweepMap map, BacklogScale scale)
     {
         var measured = LimitNumbers.MeasuredBy(map.Y.Axis);
-        LimitNumber[] drawn = [.. formula.Numbers.Union(scale.Drawn)];
-        LimitNumber[] all = [.. drawn.Union([scale.Widening])];
-        var levelAt = formula.IsOfLoadAlone ? LevelAt(measured) : double.NaN;
-        double PlaceOf(LimitValues values) => scale.Of(formula.BacklogEntries(values), values);
-        var number = formula.IsOfLoadAlone || formula.Subject == measured ? ""
-            : _numbers.IsConstant(formula.Subject) || formula.Subject is not (RetentionTimeS or ReservationTtlS or MaxCatchupTimeS)
-                ? LimitNumbers.Text(formula.Subject, middle[formula.Subject])
-            : $"about {LimitNumbers.Text(formula.Subject, Roughly(middle[formula.Subject]))}";
-        return new AnalyticLimit(
-            number.Length == 0 ? formula.LabelWithoutNumber : string.Format(CultureInfo.InvariantCulture, formula.Label, number),
-            number.Length == 0 || formula.LabelWithoutNumber != formula.Label ? formula.Meaning : $"{formula.Meaning} ({number})",
-            y => PlaceOf(measured is { } number ? middle.With(number, y) : middle) is var x && scale.IsKnown(x) ? x : double.NaN,
-            (low, high) =>
-                _writesMayStop ? (double.NaN, double.NaN) : RangeOf(formula, scale, [.. _numbers.Corners(all, measured, (low, high))]))
+        LimitNumber[] numbersOfCurve = [.. formula.Numbers.Union(scale.Drawn)];
+        LimitNumber[] numbersOfRange = [.. numbersOfCurve.Union([scale.Widening])];
+
+        double PositionOf(LimitValues values) => scale.PositionOf(formula.BacklogEntries(values), values);
+
+        double XOf(double y)
         {
-            IsExact = !double.IsNaN(levelAt)
-                || _numbers.Corners(drawn, measured, (map.Y.Axis.Max, map.Y.Axis.Max)).Select(PlaceOf).Distinct().Count() == 1,
+            var values = measured is { } number ? _middle.With(number, y) : _middle;
+            var x = PositionOf(values);
+            return scale.IsKnown(x) ? x : double.NaN;
+        }
+
+        (double Low, double High) RangeOver(double lowY, double highY)
+        {
+            if (_writesMayStop)
+            {
+                return (double.NaN, double.NaN);
+            }
+
+            var corners = _numbers.Corners(numbersOfRange, measured, (lowY, highY));
+            return RangeOf(formula, scale, corners);
+        }
+
+        bool IsSameInAllScenarios()
+        {
+            var corners = _numbers.Corners(numbersOfCurve, measured, (map.Y.Axis.Max, map.Y.Axis.Max));
+            return corners.Select(PositionOf).Distinct().Count() == 1;
+        }
+
+        var (label, meaning) = Describe(formula, measured);
+        var levelAt = formula.IsOfLoadAlone ? LevelAt(measured) : double.NaN;
+        return new AnalyticLimit(label, meaning, XOf, RangeOver)
+        {
+            IsExact = !double.IsNaN(levelAt) || IsSameInAllScenarios(),
             LevelAt = levelAt,
         };
     }
 
-    /// <summary>A median time in whole units: 3 min, not 3.16 min.</summary>
-    private static double Roughly(double median)
+    /// <summary>
+    /// A limit's label and meaning. Its main number goes into the label if that has a place for it, and otherwise into the meaning. It is
+    /// left out if the vertical axis measures it.
+    /// </summary>
+    private (string Label, string Meaning) Describe(LimitFormula formula, LimitNumber? measured)
     {
-        var unit = median >= 3600 ? 3600 : median >= 60 ? 60 : 1;
-        return median >= 1 ? unit * Math.Round(median / unit) : NumberText.TwoDigits(median);
+        var isLeftOut = formula.IsOfLoadAlone || formula.Subject == measured;
+        var number = isLeftOut ? "" : MedianText(formula.Subject);
+        if (number.Length == 0)
+        {
+            return (formula.LabelWithoutNumber, formula.Meaning);
+        }
+
+        var label = string.Format(CultureInfo.InvariantCulture, formula.Label, number);
+        var isNumberInLabel = formula.LabelWithoutNumber != formula.Label;
+        return (label, isNumberInLabel ? formula.Meaning : $"{formula.Meaning} ({number})");
     }
+
+    private string MedianText(LimitNumber number)
+    {
+        var median = _middle[number];
+        var isTime = number is RetentionTimeS or ReservationTtlS or MaxCatchupTimeS;
+        if (isTime && !_numbers.IsConstant(number))
+        {
+            return $"about {LimitNumbers.Text(number, Roughly(median))}";
+        }
+
+        return LimitNumbers.Text(number, median);
+    }
+
+    /// <summary>A median time in whole units: 3 min, not 3.16 min.</summary>
+    private static double Roughly(double medianS) => medianS switch
+    {
+        >= _hourS => _hourS * Math.Round(medianS / _hourS),
+        >= _minuteS => _minuteS * Math.Round(medianS / _minuteS),
+        >= 1 => Math.Round(medianS),
+        _ => NumberText.TwoDigits(medianS),
+    };
 
     /// <summary>
     /// A limit's lowest and highest position, widened by one entry because the simulator counts whole entries. Where the load crosses
     /// 1, the minimum is one barrier.
     /// </summary>
-    private static (double Low, double High) RangeOf(LimitFormula formula, BacklogScale scale, LimitValues[] corners)
+    private static (double Low, double High) RangeOf(LimitFormula formula, BacklogScale scale, List<LimitValues> corners)
     {
-        var passesOne =
-            formula.Numbers.Contains(LimitNumber.Load) && corners.Any(values => values.Load < 1) && corners.Any(values => values.Load >= 1);
-        double Least(LimitValues values) =>
-            passesOne ? Math.Min(values.Barrier, formula.BacklogEntries(values)) : formula.BacklogEntries(values);
-        double Greatest(LimitValues values) => formula.BacklogEntries(values) + (formula.LeavesABarrier ? values.Barrier : 0);
-        return scale.Range(corners.Min(values => scale.Of(Least(values) - 1, values)),
-            corners.Max(values => scale.Of(Greatest(values) + 1, values)), corners);
+        var loadCrossesOne = formula.Numbers.Contains(LimitNumber.Load)
+            && corners.Exists(values => values.Load < 1)
+            && corners.Exists(values => values.Load >= 1);
+
+        double LeastEntries(LimitValues values)
+        {
+            var entries = formula.BacklogEntries(values);
+            return loadCrossesOne ? Math.Min(values.Barrier, entries) : entries;
+        }
+
+        double MostEntries(LimitValues values) => formula.BacklogEntries(values) + (formula.LeavesABarrier ? values.Barrier : 0);
+
+        var low = corners.Min(values => scale.PositionOf(LeastEntries(values) - 1, values));
+        var high = corners.Max(values => scale.PositionOf(MostEntries(values) + 1, values));
+        return scale.Range(low, high, corners);
     }
 
     /// <summary>Where a load-only limit is a horizontal line: at load 1, or where the write rate equals the catch-up rate.</summary>
-    private double LevelAt(LimitNumber? measured) =>
-        measured == LimitNumber.Load ? 1
-        : measured == LimitNumber.WriteRatePerS && !_numbers.CatchupIsMultiple && _numbers.IsConstant(LimitNumber.Catchup)
-            ? _middle[LimitNumber.Catchup]
-        : double.NaN;
+    private double LevelAt(LimitNumber? measured)
+    {
+        if (measured == LimitNumber.Load)
+        {
+            return 1;
+        }
+
+        var hasFixedCatchupRate = !_numbers.CatchupIsMultiple && _numbers.IsConstant(Catchup);
+        return measured == WriteRatePerS && hasFixedCatchupRate ? _middle[Catchup] : double.NaN;
+    }
 }

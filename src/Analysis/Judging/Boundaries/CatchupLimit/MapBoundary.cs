@@ -14,11 +14,7 @@ public sealed class MapBoundary
         Limits = limits.Over(map.Map);
         Assumptions = limits.AssumptionsOver(map.Map);
         Bands = [.. Enumerable.Range(0, versions.Count).Select(protocolIndex => BandOf(map.Kinds, protocolIndex))];
-        Comparisons =
-        [
-            .. versions.Select((version, protocolIndex) => BoundaryComparison.Of(
-                map, protocolIndex, Bands[protocolIndex], [.. Limits.Where(limit => limit.Versions.Contains(version))])),
-        ];
+        Comparisons = [.. versions.Select(Compare)];
     }
 
     /// <summary>The map.</summary>
@@ -61,20 +57,40 @@ public sealed class MapBoundary
     {
         var x = Map.Map.X.Axis;
         var (trials, caughtUp) = Counts(Map.Kinds, protocolIndex);
-        long[] Columns(long[] cells) =>
-            [.. Enumerable.Range(0, x.CellCount).Select(column => cells.Where((_, cell) => cell % x.CellCount == column).Sum())];
-        var limit = Boundary.Of(Columns(trials), Columns(caughtUp), error);
+        var limit = Boundary.Of(SumColumns(trials, x.CellCount), SumColumns(caughtUp, x.CellCount), error);
         return x.HasListedValues ? limit.BetweenValues() : limit;
+    }
+
+    private BoundaryComparison Compare(ProtocolVersion version, int protocolIndex)
+    {
+        var applicable = Limits.Where(limit => limit.Versions.Contains(version)).ToList();
+        return BoundaryComparison.Of(Map, protocolIndex, Bands[protocolIndex], applicable);
+    }
+
+    private static long[] SumColumns(long[] cells, int columns)
+    {
+        var sums = new long[columns];
+        for (var cell = 0; cell < cells.Length; cell++)
+        {
+            sums[cell % columns] += cells[cell];
+        }
+
+        return sums;
     }
 
     /// <summary>The trials of each cell, row by row, and how many of them caught up.</summary>
     private static (long[] Trials, long[] CaughtUp) Counts(CellKinds kinds, int protocolIndex)
     {
-        FateCounts[] cells =
-        [
-            .. Enumerable.Range(0, kinds.X.CellCount * kinds.Y.CellCount)
-                .Select(cell => kinds.CellAt(protocolIndex, cell % kinds.X.CellCount, cell / kinds.X.CellCount)),
-        ];
-        return ([.. cells.Select(cell => cell.Total)], [.. cells.Select(cell => cell.CaughtUp)]);
+        var columns = kinds.X.CellCount;
+        var trials = new long[columns * kinds.Y.CellCount];
+        var caughtUp = new long[trials.Length];
+        for (var cell = 0; cell < trials.Length; cell++)
+        {
+            var fates = kinds.CellAt(protocolIndex, cell % columns, cell / columns);
+            trials[cell] = fates.Total;
+            caughtUp[cell] = fates.CaughtUp;
+        }
+
+        return (trials, caughtUp);
     }
 }
