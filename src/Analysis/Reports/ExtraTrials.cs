@@ -85,7 +85,7 @@ internal sealed class HeadStart
         ];
 
         // The study uses one thread, and much of the report waits for it.
-        var study = InParallel.Begin(() => LimitStudy.Of(config, Saved, stop));
+        var study = InParallel.Begin(() => LimitStudy.For(config, Saved, stop));
         return Task.WhenAll(study, InParallel.Begin(() => Array.ConvertAll(simulations, simulate => simulate()).Length));
     }
 

@@ -26,7 +26,7 @@ internal static class LimitRows
         if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
         {
             origin = MapFigures.Subtitle(own, own.Count);
-            var others = LimitStudy.Of(own, saved, stop) is { Limits.Count: > 0 } extra ? OfRules(extra, saved, stop) : [];
+            var others = LimitStudy.For(own, saved, stop) is { Limits.Count: > 0 } extra ? OfRules(extra, saved, stop) : [];
             rows.AddRange([.. others.ExceptBy(rows.Select(row => row.Name), row => row.Name)
                 .Select(row => row with { Origin = $"The extra scenarios, not the sweep's: {row.Origin}" })]);
         }

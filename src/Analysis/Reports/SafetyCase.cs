@@ -115,7 +115,7 @@ internal sealed record SafetyCase
         Dictionary<Promise, Kept> broken = [];
         foreach (var promise in Promises.In(Promises.OfWrites))
         {
-            if (VersionMeasure.Of(findings, Measure.Of(promise, isInSafetyTest: !findings.Summary.TellsSafety)!, found.Version).Value > 0)
+            if (VersionMeasure.Of(findings, Measure.For(promise, isInSafetyTest: !findings.Summary.TellsSafety)!, found.Version).Value > 0)
             {
                 var needsDisk = found.Keeps(promise) != Kept.No && NeedsLostDisk(findings, found.Version, promise);
                 broken[promise] = needsDisk ? Kept.UnlessDiskDies : Kept.No;

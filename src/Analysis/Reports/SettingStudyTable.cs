@@ -34,7 +34,7 @@ internal static class SettingStudyTable
         var showsDifference = study.Results.Chunk(first.Values.Count)
             .All(run => run.All(result => result.NotRecoveredShare == run[0].NotRecoveredShare));
         var hasFailover = study.Results.Any(result => result.ShareOf(Promise.Lost) > 0 || result.UnavailableS > 0);
-        string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.Of(promise)!.Heading : null;
+        string? IfBroken(Promise promise) => study.Results.Any(one => one.ShareOf(promise) > 0) ? Measure.For(promise)!.Heading : null;
         static Func<SettingResult, ReportCell> Breaking(Promise promise) => result => TableCells.Percent(result.ShareOf(promise));
         static Func<SettingResult, ReportCell> CellsOf(Measure measure) =>
             result => TableCells.Number(result.Sample[measure].Value, measure.Text(result.Sample[measure].Value));

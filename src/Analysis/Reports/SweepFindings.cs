@@ -60,7 +60,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal ChartedScenarios? Charted => Extra.Charted.Value;
 
     /// <summary>Null without results, or if another program defines the main version.</summary>
-    internal LimitStudy? Limits => Scenarios == 0 ? null : field ??= LimitStudy.Of(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
+    internal LimitStudy? Limits => Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
 
     /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
     internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
@@ -127,7 +127,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
             return found.Keeps(promise);
         }
 
-        var isHarmed = Promises.Has(Promises.OfWrites, promise) && VersionMeasure.Of(this, Measure.Of(promise)!, version).Value > 0;
+        var isHarmed = Promises.Has(Promises.OfWrites, promise) && VersionMeasure.Of(this, Measure.For(promise)!, version).Value > 0;
         return isHarmed ? Kept.No : Kept.Undecided;
     }
 

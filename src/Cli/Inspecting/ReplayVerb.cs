@@ -54,7 +54,7 @@ internal sealed class ReplayVerb : Verb
     private static int Replay(ReplaySubject subject, IReadOnlyList<ProtocolVersion> versions, bool asJson, Streams streams)
     {
         var (isEqual, isCompared) = (true, true);
-        streams.Give(asJson ? [] : [.. TrialStory.Of(subject.Source, versions), ""]);
+        streams.Give(asJson ? [] : [.. TrialStory.For(subject.Source, versions), ""]);
         foreach (var version in versions)
         {
             var verdict = asJson ? GiveJson(subject, version, streams) : GiveText(subject, version, streams);

@@ -57,7 +57,7 @@ internal sealed class SettingsVerb : Verb
             streams.Give(stops.Text);
         }
 
-        streams.Give([.. SettingAdvice.Of(study), ""]);
+        streams.Give([.. SettingAdvice.For(study), ""]);
         streams.Give(streams.Fit(SettingStudyTable.Short(study)));
 
         foreach (var (variant, key) in study.Unaffected)

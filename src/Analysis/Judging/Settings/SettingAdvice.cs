@@ -18,67 +18,116 @@ internal static class SettingAdvice
         RecoveryParameters.ChangedFraction,
     ];
 
-    internal static IEnumerable<string> Of(SettingStudy study)
+    /// <summary>Advises on the study's first setting that a system can choose.</summary>
+    internal static IEnumerable<string> For(SettingStudy study)
     {
-        var at = study.Settings.ToList().FindIndex(setting => !_given.Contains(setting.Definition));
-        if (at < 0)
+        var advisedIndex = study.Settings.ToList().FindIndex(setting => !_given.Contains(setting.Definition));
+        if (advisedIndex < 0)
         {
-            var varied = DisplayText.Listed(study.Settings.Select(one => one.Name));
-            return [$"There is no setting to recommend, because this config varies only {varied}. {Range(study)}"];
+            var varied = DisplayText.Listed(study.Settings.Select(setting => setting.Name));
+            return [$"There is no setting to recommend, because this config varies only {varied}. {RangeOfTimes(study)}"];
         }
 
-        string Where(SettingResult result) => result.Version.Label + string.Concat(study.Settings.Index().Where(one => one.Index != at)
-            .Select((one, place) => $" {(place == 0 ? "with" : "and")} {one.Item.Name} {one.Item.Text(result.Values[one.Index])}"));
-        var groups = study.Results.GroupBy(Where).ToList();
+        var advised = study.Settings[advisedIndex];
         if (study.Config.Count < Sample.Least)
         {
-            return [$"Too few scenarios to name the best {study.Settings[at].Name}. Run at least {Sample.Least}."];
+            return [$"Too few scenarios to name the best {advised.Name}. Run at least {Sample.Least}."];
         }
 
-        return groups.Count > _mostSentences || study.Settings[at].Values.Count > _mostValues
-            ? [$"There are too many combinations to name the best of each. {Range(study)}"]
-            : groups.Select(group => $"For {group.Key}, {CutOff(group)}{Sentence(study, at, [.. group])}.");
+        var situations = study.Results.GroupBy(result => SituationOf(result, study, advisedIndex)).ToList();
+        if (situations.Count > _mostSentences || advised.Values.Count > _mostValues)
+        {
+            return [$"There are too many combinations to name the best of each. {RangeOfTimes(study)}"];
+        }
+
+        return situations.Select(results => $"For {results.Key}, {CutOffWarning(results)}{Advice(study, advisedIndex, [.. results])}.");
     }
 
-    /// <summary>Comes first if the simulator's limits make up much of the failures, and so could decide.</summary>
-    private static string CutOff(IEnumerable<SettingResult> results)
+    /// <summary>A result's version and its values of the other settings, such as "V2 with outage 5 min and replicas 2".</summary>
+    private static string SituationOf(SettingResult result, SettingStudy study, int advisedIndex)
     {
-        var most = results.MaxBy(result => result.CutOff.All * result.NotRecoveredShare)!;
-        var share = most.CutOff.All * most.NotRecoveredShare;
-        return !most.CutOff.Matter(most.NotRecoveredShare) || results.All(most.IsSameAs) ? ""
-            : $"raise {most.CutOff.Key} first: it cut off up to {NumberText.Percent(share)} of the trials. If those count as failures, ";
+        List<string> otherValues = [];
+        foreach (var (index, setting) in study.Settings.Index())
+        {
+            if (index != advisedIndex)
+            {
+                otherValues.Add($"{setting.Name} {setting.Text(result.Values[index])}");
+            }
+        }
+
+        return otherValues.Count == 0 ? result.Version.Label : $"{result.Version.Label} with {string.Join(" and ", otherValues)}";
     }
 
-    private static string Range(SettingStudy study) =>
-        study.Results.Select(result => result.MeanRecoveryS).Where(double.IsFinite).Order().ToList() is [var least, .., var most]
-            ? $"The mean recovery time ranges from {NumberText.Duration(least)} to {NumberText.Duration(most)}."
-            : "Hardly any replica recovers.";
-
-    private static string Sentence(SettingStudy study, int at, List<SettingResult> results)
+    /// <summary>Empty unless the simulator's limits make up much of the failures, and so could decide.</summary>
+    private static string CutOffWarning(IEnumerable<SettingResult> results)
     {
-        var setting = study.Settings[at];
+        static double ShareCutOff(SettingResult result) => result.CutOff.All * result.NotRecoveredShare;
+
+        var worst = results.MaxBy(ShareCutOff)!;
+        if (!worst.CutOff.Matter(worst.NotRecoveredShare) || results.All(worst.IsSameAs))
+        {
+            return "";
+        }
+
+        var share = NumberText.Percent(ShareCutOff(worst));
+        return $"raise {worst.CutOff.Key} first: it cut off up to {share} of the trials. If those count as failures, ";
+    }
+
+    private static string RangeOfTimes(SettingStudy study)
+    {
+        var meansS = study.Results.Select(result => result.MeanRecoveryS).Where(double.IsFinite).Order().ToList();
+        if (meansS.Count < 2)
+        {
+            return "Hardly any replica recovers.";
+        }
+
+        return $"The mean recovery time ranges from {NumberText.Duration(meansS[0])} to {NumberText.Duration(meansS[^1])}.";
+    }
+
+    /// <summary>The advice for results that differ only in the advised setting.</summary>
+    private static string Advice(SettingStudy study, int advisedIndex, List<SettingResult> results)
+    {
+        var setting = study.Settings[advisedIndex];
         if (results.TrueForAll(results[0].IsSameAs))
         {
-            var keepsSameWal = results.DistinctBy(result => Measure.WalKept.Text(result.Sample[Measure.WalKept].Value)).Count() == 1;
-            return $"the {setting.Name} changes nothing{(keepsSameWal ? "" : " but the WAL kept")}";
+            var walTexts = results.Select(result => Measure.WalKept.Text(result.Sample[Measure.WalKept].Value));
+            var keepsSameWal = walTexts.Distinct().Count() == 1;
+            return keepsSameWal ? $"the {setting.Name} changes nothing" : $"the {setting.Name} changes nothing but the WAL kept";
         }
 
-        Alternative Named(double value) => new(value.ToString("R", CultureInfo.InvariantCulture), setting.Text(value));
-        var byValue = results.DistinctBy(result => result.Values[at]).ToDictionary(result => Named(result.Values[at]));
-        var isSize = setting.Definition.Unit == UnitKind.Size;
-        var verdict = new Verdict(
-            [.. byValue.Keys.OrderBy(one => byValue[one].Values[at])], (one, rival) => byValue[one].Against(byValue[rival], study.Modes),
-            cheapestFirst: isSize, setting.Definition.Default is ConstantSpec usual ? Named(usual.Value) : null);
-        verdict = (isSize ? verdict.ExplainingSize() : verdict).AgainstOneRival();
-        var values = VerdictText.Either(verdict.Equal.Select(one => one.Label));
-        var (advice, reason) = ($"set the {setting.Name} to {values}", VerdictText.OfValues(verdict));
+        var verdict = Judge(study, advisedIndex, results);
+        var values = VerdictText.Either(verdict.Equal.Select(value => value.Label));
+        var advice = $"set the {setting.Name} to {values}";
+        var reason = VerdictText.OfValues(verdict);
         return verdict.Kind switch
         {
             VerdictKind.TradeOff => $"the {setting.Name} is a trade-off: with {verdict.Choice.Label} it {reason}",
-            _ when reason.Length == 0 && isSize => $"{advice}: more does not clearly help",
+            _ when reason.Length == 0 && IsSize(setting) => $"{advice}: more does not clearly help",
             _ when reason.Length == 0 => $"no {setting.Name} is clearly better than another",
             VerdictKind.Tie => $"{advice}: with {verdict.Choice.Label} it {reason}",
             _ => $"{advice}: it then {reason}",
         };
     }
+
+    private static Verdict Judge(SettingStudy study, int advisedIndex, List<SettingResult> results)
+    {
+        var setting = study.Settings[advisedIndex];
+        double ValueOf(SettingResult result) => result.Values[advisedIndex];
+        Alternative AlternativeFor(double value) => new(value.ToString("R", CultureInfo.InvariantCulture), setting.Text(value));
+
+        var resultOf = results.DistinctBy(ValueOf).ToDictionary(result => AlternativeFor(ValueOf(result)));
+        IEnumerable<Contrast> Compare(Alternative value, Alternative rival) => resultOf[value].Against(resultOf[rival], study.Modes);
+
+        List<Alternative> ascending = [.. resultOf.Keys.OrderBy(value => ValueOf(resultOf[value]))];
+        var usual = setting.Definition.Default is ConstantSpec constant ? AlternativeFor(constant.Value) : null;
+        var verdict = new Verdict(ascending, Compare, cheapestFirst: IsSize(setting), usual);
+        if (IsSize(setting))
+        {
+            verdict = verdict.ExplainingSize();
+        }
+
+        return verdict.AgainstOneRival();
+    }
+
+    private static bool IsSize(ComparedSetting setting) => setting.Definition.Unit == UnitKind.Size;
 }

@@ -10,6 +10,7 @@ namespace WalSweep.Analysis.Settings;
 internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<double> values, int scenarios)
 {
     private const double _longQuantile = 0.99;
+    private const int _longQuantilePerMille = 990;
     private const double _leastDifferenceS = 1e-6;
 
     private int _copied;
@@ -66,7 +67,7 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
     internal double LostS => _lostS / scenarios;
 
     /// <summary>The share of scenarios that break a promise.</summary>
-    internal double ShareOf(Promise promise) => Sample[Measure.Of(promise)!].Value;
+    internal double ShareOf(Promise promise) => Sample[Measure.For(promise)!].Value;
 
     internal double UnavailableS => _unavailableS / scenarios;
 
@@ -83,74 +84,113 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         }
 
         CutOff = NotRecoveredShare < CutOffTrials.LeastShare ? default : CutOffTrials.Of(source, version, scenarios, stop);
-        double[] recovered = [.. Sample.RecoveryS.Where(time => !double.IsNaN(time)).Order()];
-        LongRecoveryS = recovered.Length == 0 ? double.NaN : recovered[(int)Math.Ceiling(_longQuantile * recovered.Length) - 1];
-        LongOrNeverS = new AllRecoveries(recovered.Length, _neverBack, scenarios).Quantile(990, rank => recovered[rank - 1]);
+
+        double[] ascendingS = [.. Sample.RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
+        double TimeAtRank(long rank) => ascendingS[rank - 1];
+
+        var longRank = (int)Math.Ceiling(_longQuantile * ascendingS.Length);
+        LongRecoveryS = ascendingS.Length == 0 ? double.NaN : TimeAtRank(longRank);
+        LongOrNeverS = new AllRecoveries(ascendingS.Length, _neverBack, scenarios).Quantile(_longQuantilePerMille, TimeAtRank);
     }
 
     /// <summary>Compares with the baseline: the result for the first value of the first setting.</summary>
-    internal void Compare(SettingResult first)
+    internal void Compare(SettingResult baseline)
     {
-        var pairs = Sample.RecoveryS.Zip(first.Sample.RecoveryS);
-        (SlowerS, SlowerIntervalS) = Sample.ExcessOver(first.Sample, Measure.Mean);
-        static bool IsSooner(double one, double other) => !double.IsNaN(one) && !(other <= one + _leastDifferenceS);
-        HowOften = (
-            (double)pairs.Count(pair => IsSooner(pair.First, pair.Second)) / scenarios,
-            (double)pairs.Count(pair => IsSooner(pair.Second, pair.First)) / scenarios);
-        var later = Sample.Against(first.Sample, Measure.Later);
-        HowOftenClearly = (later.RivalValue, later.Value);
+        (SlowerS, SlowerIntervalS) = Sample.ExcessOver(baseline.Sample, Measure.Mean);
+        HowOften = (Sooner: ShareSoonerThan(baseline), Later: baseline.ShareSoonerThan(this));
+        var clearlyLater = Sample.Against(baseline.Sample, Measure.Later);
+        HowOftenClearly = (Sooner: clearlyLater.RivalValue, Later: clearlyLater.Value);
     }
 
     /// <summary>Every measure against another value's result, on the same scenarios.</summary>
     internal IEnumerable<Contrast> Against(SettingResult rival, string modes)
     {
+        Contrast ContrastIn(Measure measure)
+        {
+            var contrast = Sample.Against(rival.Sample, measure);
+            return contrast with { Modes = measure.Topic == Topic.Safety ? modes : "" };
+        }
+
         // Only the mean stands for recovery times. The WAL is no price here, because the smallest size wins among equals.
         Measure[] unused = [Measure.TwoPrimariesPossible, Measure.Median, Measure.Later, Measure.Tail, Measure.CaughtUp, Measure.WalKept];
-        var twin = _unavailableS + rival._unavailableS > 0 ? Measure.Blocked : Measure.WithoutWrites;
-        return Measure.All.Except([.. unused, twin]).Where(measure => !measure.IsOfSafetyTest)
-            .Select(measure => Sample.Against(rival.Sample, measure) with { Modes = measure.Topic == Topic.Safety ? modes : "" });
+
+        // Where a primary is ever missing, the time without writes replaces the blocked time.
+        var losesPrimary = _unavailableS + rival._unavailableS > 0;
+        var unusedForWrites = losesPrimary ? Measure.Blocked : Measure.WithoutWrites;
+        var compared = Measure.All.Except([.. unused, unusedForWrites]).Where(measure => !measure.IsOfSafetyTest);
+        return compared.Select(ContrastIn);
     }
 
     /// <summary>Whether every scenario went the same way with another value.</summary>
     internal bool IsSameAs(SettingResult other) => _copied == other._copied && Sample.IsSameAs(other.Sample);
 
+    /// <summary>A time of NaN means no recovery, and any recovery is sooner than none.</summary>
+    private static bool IsSooner(double timeS, double thanS)
+    {
+        if (double.IsNaN(timeS))
+        {
+            return false;
+        }
+
+        return double.IsNaN(thanS) || thanS > timeS + _leastDifferenceS;
+    }
+
+    private double ShareSoonerThan(SettingResult other)
+    {
+        var sooner = Sample.RecoveryS.Zip(other.Sample.RecoveryS).Count(times => IsSooner(times.First, times.Second));
+        return (double)sooner / scenarios;
+    }
+
     private void Add(in Outcome outcome, in ScenarioParameters parameters)
     {
-        _copied += outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild ? 1 : 0;
-        _neverBack += double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap ? 1 : 0;
+        var isCopied = outcome.Path is RecoveryPath.Rebuild or RecoveryPath.CatchupThenRebuild;
+        var isNeverBack = double.IsNaN(outcome.RecoveryS) && outcome.Path != RecoveryPath.NoGap;
+        _copied += isCopied ? 1 : 0;
+        _neverBack += isNeverBack ? 1 : 0;
         _unavailableS += outcome.UnavailableS;
-        if (!double.IsNaN(outcome.BacklogEntries))
+        if (double.IsNaN(outcome.BacklogEntries))
         {
-            _backlogBytes += outcome.BacklogEntries * parameters.EntryBytes;
-            var replayTakesLongerS = ReplayMinusCopyS(outcome.BacklogEntries, in parameters);
-            _replayTakesLongerS += replayTakesLongerS;
-            _lostS += outcome.Path switch
-            {
-                RecoveryPath.Catchup => Math.Max(0, replayTakesLongerS),
-                RecoveryPath.Rebuild => Math.Max(0, -replayTakesLongerS),
-
-                // The replay before the copy was wasted.
-                RecoveryPath.CatchupThenRebuild => Math.Max(0, -replayTakesLongerS) + outcome.CatchupTimeS,
-                _ => 0,
-            };
+            return;
         }
+
+        _backlogBytes += outcome.BacklogEntries * parameters.EntryBytes;
+        var replayTakesLongerS = ReplayMinusCopyS(outcome.BacklogEntries, in parameters);
+        _replayTakesLongerS += replayTakesLongerS;
+        _lostS += outcome.Path switch
+        {
+            RecoveryPath.Catchup => Math.Max(0, replayTakesLongerS),
+            RecoveryPath.Rebuild => Math.Max(0, -replayTakesLongerS),
+
+            // The replay before the copy was wasted.
+            RecoveryPath.CatchupThenRebuild => Math.Max(0, -replayTakesLongerS) + outcome.CatchupTimeS,
+            _ => 0,
+        };
     }
 
     /// <summary>
     /// Replay time minus copy time, by formula: at the scenario's write rate, without waiting, and independent of the version.
     /// </summary>
-    private static double ReplayMinusCopyS(double backlogEntries, in ScenarioParameters p)
+    private static double ReplayMinusCopyS(double backlogEntries, in ScenarioParameters parameters)
     {
-        var gainsPerS = p.CatchupRatePerS - p.WriteRatePerS;
+        var gainsPerS = parameters.CatchupRatePerS - parameters.WriteRatePerS;
         if (gainsPerS <= 0)
         {
             // Replay never ends, and a copy ends only if live WAL is streamed alongside.
-            return p.StreamsBesideCopy ? double.PositiveInfinity : 0;
+            return parameters.StreamsBesideCopy ? double.PositiveInfinity : 0;
         }
 
-        var copyS = Math.Min(p.VolumeBytes, p.ChangedFraction * backlogEntries * p.EntryBytes) / p.CopyBytesPerS;
-        copyS = double.IsNaN(copyS) ? p.VolumeBytes / p.CopyBytesPerS : copyS;
-        var tailEntries = p.StreamsBesideCopy ? 0 : (p.SnapshotLagBytes / p.EntryBytes) + (p.WriteRatePerS * copyS);
-        return (backlogEntries / gainsPerS) - copyS - (tailEntries / gainsPerS);
+        var changedBytes = parameters.ChangedFraction * backlogEntries * parameters.EntryBytes;
+        var copyS = Math.Min(parameters.VolumeBytes, changedBytes) / parameters.CopyBytesPerS;
+        if (double.IsNaN(copyS))
+        {
+            copyS = parameters.VolumeBytes / parameters.CopyBytesPerS;
+        }
+
+        // Unless WAL is streamed, a copy is followed by a replay of all that was written since its snapshot.
+        var lagEntries = parameters.SnapshotLagBytes / parameters.EntryBytes;
+        var tailEntries = parameters.StreamsBesideCopy ? 0 : lagEntries + (parameters.WriteRatePerS * copyS);
+        var replayS = backlogEntries / gainsPerS;
+        var tailS = tailEntries / gainsPerS;
+        return replayS - copyS - tailS;
     }
 }

@@ -39,7 +39,7 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     /// <exception cref="ConfigException">The config offers no choice, or too many trials would be needed.</exception>
     public static SettingStudy Run(SweepConfig config, string path, int threads, CancellationToken stop = default)
     {
-        List<ComparedSetting> settings = [.. ComparedSetting.Of(config.Specs)];
+        List<ComparedSetting> settings = [.. ComparedSetting.FindAll(config.Specs)];
         if (settings.Count == 0)
         {
             throw Refusal(path, NothingToCompare);
@@ -55,24 +55,32 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
                     + $"at most {NumberText.Count(_mostCombinations)} can be compared");
         }
 
-        var most = _mostTrials / ((long)combinations * config.Protocols.Count);
-        if (config.Count > most)
+        var mostScenarios = _mostTrials / ((long)combinations * config.Protocols.Count);
+        if (config.Count > mostScenarios)
         {
             throw Refusal(
                 path,
                 $"count: with {NumberText.Counted((long)combinations, "combination")} of choices, at most "
-                    + $"{NumberText.Counted(most, "scenario")} fit into memory");
+                    + $"{NumberText.Counted(mostScenarios, "scenario")} fit into memory");
         }
 
-        SettingResult[] results =
-            [.. from version in config.Protocols
-                from combination in Enumerable.Range(0, (int)combinations)
-                select new SettingResult(version, ValuesOf(settings, combination), (int)config.Count)];
-        InParallel.For(results.Length, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, index =>
-            results[index].Run(With(config, settings, results[index]), stop));
+        List<SettingResult> results = [];
+        foreach (var version in config.Protocols)
+        {
+            for (var combination = 0; combination < combinations; combination++)
+            {
+                results.Add(new(version, ValuesOf(settings, combination), (int)config.Count));
+            }
+        }
+
+        var options = new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop };
+        InParallel.For(results.Count, options, index => results[index].Run(ScenariosFor(results[index], config, settings), stop));
+
+        // The first setting changes fastest, so each run of its values begins with their baseline.
         foreach (var (index, result) in results.Index())
         {
-            result.Compare(results[index - (index % settings[0].Values.Count)]);
+            var baseline = results[index - (index % settings[0].Values.Count)];
+            result.Compare(baseline);
         }
 
         return new(config, settings, results);
@@ -80,13 +88,16 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
 
     private static ConfigException Refusal(string path, string problem) => new([new ConfigError(new TextPlace(path), "", problem)]);
 
+    /// <summary>Reads the number of a combination as digits, one for each setting. The first setting has the lowest digit.</summary>
     private static double[] ValuesOf(List<ComparedSetting> settings, int combination)
     {
         var values = new double[settings.Count];
+        var digitsLeft = combination;
         for (var index = 0; index < values.Length; index++)
         {
-            (combination, var at) = Math.DivRem(combination, settings[index].Values.Count);
-            values[index] = settings[index].Values[at];
+            var choices = settings[index].Values;
+            values[index] = choices[digitsLeft % choices.Count];
+            digitsLeft /= choices.Count;
         }
 
         return values;
@@ -96,11 +107,16 @@ internal sealed record SettingStudy(SweepConfig Config, IReadOnlyList<ComparedSe
     /// The scenarios of a config with fixed values in place of its choices. Everything else is drawn as before, and a variant keeps its
     /// own settings.
     /// </summary>
-    private static ScenarioSource With(SweepConfig config, List<ComparedSetting> settings, SettingResult result)
+    private static ScenarioSource ScenariosFor(SettingResult result, SweepConfig config, List<ComparedSetting> settings)
     {
-        var values = settings.Zip(result.Values)
-            .ToDictionary(pair => pair.First.Definition, ParameterSpec (pair) => new ConstantSpec(pair.Second));
-        return new ScenarioSource(config.Specs.With(values).For(result.Version), config.Durability, config.Seed);
+        Dictionary<ParameterDefinition, ParameterSpec> fixedValues = [];
+        foreach (var (setting, value) in settings.Zip(result.Values))
+        {
+            fixedValues.Add(setting.Definition, new ConstantSpec(value));
+        }
+
+        var specs = config.Specs.With(fixedValues).For(result.Version);
+        return new ScenarioSource(specs, config.Durability, config.Seed);
     }
 }
 
@@ -112,11 +128,18 @@ internal sealed record ComparedSetting(ParameterDefinition Definition, IReadOnly
     internal string Text(double value) => SpecText.AsWritten(value, Definition.Unit);
 
     /// <summary>The choices among the parameters, plus the outage length. Other weather is drawn as in a sweep.</summary>
-    internal static IEnumerable<ComparedSetting> Of(SpaceSpecs specs) =>
-        from definition in ParameterSpace.All
-        where specs[definition] is ChoiceSpec { Values.Count: > 1 }
-            && (definition.Section == ParameterSection.Parameters || definition == WeatherParameters.Outage)
-        let values = ((ChoiceSpec)specs[definition]).Values
-        orderby values.Count descending
-        select new ComparedSetting(definition, [.. values.Order()]);
+    internal static IEnumerable<ComparedSetting> FindAll(SpaceSpecs specs)
+    {
+        List<ComparedSetting> settings = [];
+        foreach (var definition in ParameterSpace.All)
+        {
+            var canBeCompared = definition.Section == ParameterSection.Parameters || definition == WeatherParameters.Outage;
+            if (canBeCompared && specs[definition] is ChoiceSpec { Values.Count: > 1 } choice)
+            {
+                settings.Add(new(definition, [.. choice.Values.Order()]));
+            }
+        }
+
+        return settings.OrderByDescending(setting => setting.Values.Count);
+    }
 }

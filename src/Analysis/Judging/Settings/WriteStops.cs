@@ -31,7 +31,10 @@ internal sealed class WriteStops
 
     private WriteStops(SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
-        (_config, _version, _specs, _stop) = (config, version, config.Specs.For(version), stop);
+        _config = config;
+        _version = version;
+        _specs = config.Specs.For(version);
+        _stop = stop;
         Share = ShareStopped(_specs, config.Durability);
     }
 
@@ -69,7 +72,8 @@ internal sealed class WriteStops
         const string BestEffort = "set durability to best_effort, which can lose acknowledged writes";
         var lacksReplica = _specs.Support(VolumeParameters.Replicas).Min < _replicasForQuorum;
         var enoughReplicas = lacksReplica ? _specs.With(VolumeParameters.Replicas, new ConstantSpec(_replicasForQuorum)) : _specs;
-        if (ShareStopped(enoughReplicas, new(Durability.SyncQuorum)) >= _fewShare)
+        var stoppedWithQuorum = ShareStopped(enoughReplicas, new(Durability.SyncQuorum));
+        if (stoppedWithQuorum >= _fewShare)
         {
             return $"To keep writing, {BestEffort}.";
         }
@@ -86,7 +90,9 @@ internal sealed class WriteStops
     private double ShareStopped(SpaceSpecs specs, DurabilitySpec durability)
     {
         var trials = new VersionTrials(new ScenarioSource(specs, durability, _config.Seed), _version, _stop);
-        var (outages, stopped, events) = (0, 0, 0L);
+        var outages = 0;
+        var stopped = 0;
+        var events = 0L;
         for (var scenario = 0; scenario < _scenarios && events < _mostEvents; scenario++)
         {
             var outageS = trials.Drawn.Draw(scenario).Weather.FirstOutageS;

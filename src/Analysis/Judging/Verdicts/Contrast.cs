@@ -14,37 +14,54 @@ internal sealed record Contrast(Measure Measure, double Value, double RivalValue
     /// <summary>The other alternative. <see cref="Verdict"/> fills it in.</summary>
     internal Alternative Rival { get; init; } = new("", "");
 
-    /// <summary>The durability modes that it covers, in words; empty if a sentence need not name them.</summary>
+    /// <summary>The durability modes that the values cover, in words; empty if a sentence need not name them.</summary>
     internal string Modes { get; init; } = "";
 
-    /// <summary>Whether it is named for the scenarios in which the alternative does worse, even if it does better in more.</summary>
+    /// <summary>Whether a sentence names the scenarios in which the alternative does worse, even if it does better in more.</summary>
     internal bool IsCatch { get; init; }
 
     internal bool IsGain => Value < RivalValue && !IsCatch;
 
     /// <summary>Two values that people would see as equal never differ.</summary>
-    internal Weight Weight => IsSignificant && Measure.Text(Value) != Measure.Text(RivalValue)
-        ? Measure.Weigh(Math.Min(Value, RivalValue), Math.Max(Value, RivalValue))
-        : Weight.None;
+    internal Weight Weight
+    {
+        get
+        {
+            if (!IsSignificant || Measure.Text(Value) == Measure.Text(RivalValue))
+            {
+                return Weight.None;
+            }
+
+            return Measure.Weigh(Math.Min(Value, RivalValue), Math.Max(Value, RivalValue));
+        }
+    }
 
     /// <summary>
     /// Two counts in the same scenarios, compared by McNemar's exact test. If it is not known in how many scenarios
     /// <paramref name="both"/> have the event, 0 is the cautious choice.
     /// </summary>
-    internal static Contrast OfCounts(Measure measure, long count, long rivalCount, long scenarios, long both = 0) => new(
-        measure, (double)count / scenarios, (double)rivalCount / scenarios,
-        McNemar.PValue(count - both, rivalCount - both) < ChangeCounts.Significance);
+    internal static Contrast OfCounts(Measure measure, long count, long rivalCount, long scenarios, long both = 0)
+    {
+        var isSignificant = McNemar.PValue(count - both, rivalCount - both) < ChangeCounts.Significance;
+        return new(measure, (double)count / scenarios, (double)rivalCount / scenarios, isSignificant);
+    }
 
     /// <summary>Two values with intervals. That of their <paramref name="paired"/> difference is sharper, if there is one.</summary>
-    internal static Contrast OfEstimates(Measure measure, Measured one, Measured rival, Interval? paired = null)
+    internal static Contrast OfEstimates(Measure measure, Measured estimate, Measured rival, Interval? paired = null)
     {
         if (paired is { } difference)
         {
-            return new(measure, one.Value, rival.Value, one.Value < rival.Value ? difference.High < 0 : difference.Low > 0);
+            var excludesZero = estimate.Value < rival.Value ? difference.High < 0 : difference.Low > 0;
+            return new(measure, estimate.Value, rival.Value, IsSignificant: excludesZero);
         }
 
-        // A time that is always 0 has no interval of its own.
-        Interval Of(Measured value) => value.Value == 0 && measure.Statistic is not null ? Interval.At(0) : value.Interval;
-        return new(measure, one.Value, rival.Value, Of(one).IsBelow(Of(rival)) || Of(rival).IsBelow(Of(one)));
+        var interval = IntervalOf(measure, estimate);
+        var rivalInterval = IntervalOf(measure, rival);
+        var areApart = interval.IsBelow(rivalInterval) || rivalInterval.IsBelow(interval);
+        return new(measure, estimate.Value, rival.Value, IsSignificant: areApart);
     }
+
+    /// <summary>A time that is always 0 has no interval of its own.</summary>
+    private static Interval IntervalOf(Measure measure, Measured estimate) =>
+        estimate.Value == 0 && measure.Statistic is not null ? Interval.At(0) : estimate.Interval;
 }

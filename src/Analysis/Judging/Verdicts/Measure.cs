@@ -43,6 +43,9 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 {
     private const string _ifPrimaryFails = " if the primary fails too";
 
+    /// <summary>Except in safety, a difference is large only if one value is at least this many times the other.</summary>
+    private const int _timesForLarge = 2;
+
     internal static Measure Lost { get; } = new(
         "losses", "acknowledged writes lost", Topic.Safety, "loses acknowledged writes less often", "loses acknowledged writes more often")
     { InTrial = trial => trial.Breaks(Promise.Lost) };
@@ -164,7 +167,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     internal bool IsRecoveryTime => Topic == Topic.Time && this != CaughtUp;
 
     /// <summary>How often a promise is broken; null for a missing primary, which counts as time without writes.</summary>
-    internal static Measure? Of(Promise promise, bool isInSafetyTest = false) => promise switch
+    internal static Measure? For(Promise promise, bool isInSafetyTest = false) => promise switch
     {
         Promise.Lost => isInSafetyTest ? LostInTest : Lost,
         Promise.CameBack => isInSafetyTest ? LeakedInTest : Leaked,
@@ -180,7 +183,12 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     {
         if (this == TwoPrimariesPossible)
         {
-            return double.IsNaN(value) ? "undecided" : value > 0 ? "yes" : "no";
+            return value switch
+            {
+                double.NaN => "undecided",
+                > 0 => "yes",
+                _ => "no",
+            };
         }
 
         if (Topic == Topic.Wal)
@@ -199,10 +207,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The weight of a difference that is not due to chance. More scenarios do not change it.</summary>
     internal Weight Weigh(double less, double more)
     {
-        // A time of "never" is left to the share that does not recover.
-        var isClear = Statistic is null ? Clearly.IsMoreOften(more, less) : double.IsFinite(more) && Clearly.IsLonger(more, less);
         var gap = more - less;
-        if (!isClear || gap < Gaps.Least)
+        if (!IsClearlyMore(more, less) || gap < Gaps.Least)
         {
             return Weight.None;
         }
@@ -218,7 +224,24 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         }
 
         // WAL only takes space on a device that is already there, so it weighs one step less than time.
-        var (large, small) = Topic == Topic.Wal ? (Weight.Small, Weight.TieBreak) : (Weight.Large, Weight.Small);
-        return gap >= Gaps.Large && more >= 2 * less ? large : small;
+        var isLarge = gap >= Gaps.Large && more >= _timesForLarge * less;
+        if (Topic == Topic.Wal)
+        {
+            return isLarge ? Weight.Small : Weight.TieBreak;
+        }
+
+        return isLarge ? Weight.Large : Weight.Small;
+    }
+
+    private bool IsClearlyMore(double more, double less)
+    {
+        var isShare = Statistic is null;
+        if (isShare)
+        {
+            return Clearly.IsMoreOften(more, less);
+        }
+
+        // A time of "never" is left to the share that does not recover.
+        return double.IsFinite(more) && Clearly.IsLonger(more, less);
     }
 }

@@ -11,10 +11,12 @@ namespace WalSweep.Analysis.Verdicts;
 internal static class TradeOffSetting
 {
     private const int _scenarios = 1_000;
-    private const double _factor = 4;
 
     /// <summary>A setting must remove at least this part of one side's advantage.</summary>
     private const double _leastEffect = 0.5;
+
+    /// <summary>Each setting is tried at four times its value, and then at a quarter of it.</summary>
+    private static readonly double[] _factors = [4, 0.25];
 
     /// <summary>The protocols' own settings come first, then those that need other hardware. The first that works is named.</summary>
     private static readonly ParameterDefinition[] _candidates =
@@ -24,66 +26,115 @@ internal static class TradeOffSetting
     ];
 
     /// <summary>Null if no single setting moves it, or this program cannot simulate both versions.</summary>
-    /// <param name="one">A version.</param>
-    /// <param name="other">Its rival.</param>
+    /// <param name="version">The version that the contrasts speak of.</param>
+    /// <param name="rival">Its rival.</param>
     /// <param name="sides">What is traded, each with the scenarios that it was measured in.</param>
     /// <param name="stop">Cancels the search.</param>
     internal static ParameterDefinition? Find(
-        ProtocolVersion one, ProtocolVersion other, IReadOnlyList<(Contrast Contrast, SweepConfig Sweep)> sides, CancellationToken stop)
+        ProtocolVersion version, ProtocolVersion rival, IReadOnlyList<(Contrast Contrast, SweepConfig Sweep)> sides, CancellationToken stop)
     {
-        if (one.Record is not null || other.Record is not null || sides.Any(side => side.Sweep.ModelVersion != Simulation.ModelVersion))
+        var isOfOtherModel = sides.Any(side => side.Sweep.ModelVersion != Simulation.ModelVersion);
+        if (version.Record is not null || rival.Record is not null || isOfOtherModel)
         {
             return null;
         }
 
-        var gaps = new List<Gap>();
+        List<Gap> gaps = [];
         foreach (var (contrast, sweep) in sides)
         {
-            ProtocolVersion[] versions = contrast.IsGain ? [other, one] : [one, other];
-            var trials = InParallel.Map(versions, version => Run(sweep, version, MinWriteShare, 1, stop), stop);
-
-            // In a sample that does not show the difference, any setting could halve it by chance.
-            if (trials is [{ } worse, { } better] && Matters(contrast.Measure, worse, better))
+            var (worse, better) = contrast.IsGain ? (rival, version) : (version, rival);
+            var gap = SimulateGap(contrast.Measure, sweep, worse, better, stop);
+            if (gap is not null)
             {
-                gaps.Add(new(contrast.Measure, sweep, versions[0], versions[1], worse, better));
+                gaps.Add(gap);
             }
         }
 
-        return _candidates.FirstOrDefault(setting =>
-            gaps.Exists(gap => Closes(gap, setting, _factor, stop) || Closes(gap, setting, 1 / _factor, stop)));
+        return FirstThatCloses(gaps, stop);
+    }
+
+    /// <summary>Null if the sample does not show the difference. Any setting could then halve it by chance.</summary>
+    private static Gap? SimulateGap(
+        Measure measure, SweepConfig sweep, ProtocolVersion worse, ProtocolVersion better, CancellationToken stop)
+    {
+        // With a factor of 1, any setting stays as it is.
+        ProtocolVersion[] versions = [worse, better];
+        var samples = InParallel.Map(versions, version => Simulate(sweep, version, MinWriteShare, factor: 1, stop), stop);
+        var worseTrials = samples[0];
+        var betterTrials = samples[1];
+        if (worseTrials is null || betterTrials is null)
+        {
+            return null;
+        }
+
+        var contrast = worseTrials.Against(betterTrials, measure);
+        var matters = measure.Weigh(contrast.RivalValue, contrast.Value) > Weight.None;
+        return matters ? new(measure, sweep, worse, better, worseTrials, betterTrials) : null;
+    }
+
+    private static ParameterDefinition? FirstThatCloses(List<Gap> gaps, CancellationToken stop)
+    {
+        foreach (var setting in _candidates)
+        {
+            foreach (var gap in gaps)
+            {
+                foreach (var factor in _factors)
+                {
+                    var closes = TryToClose(gap, setting, factor, stop);
+                    if (closes)
+                    {
+                        return setting;
+                    }
+                }
+            }
+        }
+
+        return null;
     }
 
     /// <summary>
     /// Whether a setting lets the version that is behind make up half the gap. It does not count if the gap closes only because the
     /// other version gets worse, which nobody would choose.
     /// </summary>
-    private static bool Closes(Gap gap, ParameterDefinition setting, double factor, CancellationToken stop)
+    private static bool TryToClose(Gap gap, ParameterDefinition setting, double factor, CancellationToken stop)
     {
-        double Between(TrialSample worse, TrialSample better)
+        double GapBetween(TrialSample worse, TrialSample better)
         {
             var contrast = worse.Against(better, gap.Measure);
             return contrast.Value - contrast.RivalValue;
         }
 
-        var most = (1 - _leastEffect) * Between(gap.WorseTrials, gap.BetterTrials);
-        return Run(gap.Sweep, gap.Worse, setting, factor, stop) is { } worse && Between(worse, gap.BetterTrials) <= most
-            && Run(gap.Sweep, gap.Better, setting, factor, stop) is { } better && Between(worse, better) <= most;
+        var mostLeft = (1 - _leastEffect) * GapBetween(gap.WorseTrials, gap.BetterTrials);
+        var changedWorse = Simulate(gap.Sweep, gap.Worse, setting, factor, stop);
+        if (changedWorse is null)
+        {
+            return false;
+        }
+
+        var improvesEnough = GapBetween(changedWorse, gap.BetterTrials) <= mostLeft;
+        if (!improvesEnough)
+        {
+            return false;
+        }
+
+        // The better version may gain from the setting too, and keep its lead.
+        var changedBetter = Simulate(gap.Sweep, gap.Better, setting, factor, stop);
+        return changedBetter is not null && GapBetween(changedWorse, changedBetter) <= mostLeft;
     }
 
-    private static bool Matters(Measure measure, TrialSample worse, TrialSample better) =>
-        worse.Against(better, measure) is var contrast && measure.Weigh(contrast.RivalValue, contrast.Value) > Weight.None;
-
     /// <summary>The first scenarios with one setting multiplied; null if that makes one of them invalid.</summary>
-    private static TrialSample? Run(
+    private static TrialSample? Simulate(
         SweepConfig sweep, ProtocolVersion version, ParameterDefinition setting, double factor, CancellationToken stop)
     {
-        var (trials, field) = (new VersionTrials(sweep, version, stop), setting.Field!.Value);
+        var trials = new VersionTrials(sweep, version, stop);
+        var field = setting.Field!.Value;
         var count = (int)Math.Min(sweep.Count, _scenarios);
         var sample = new TrialSample(count, skipsBestEffort: sweep.Durability.Modes.Count > 1);
         for (var index = 0; index < count; index++)
         {
             ref var parameters = ref trials.Drawn.Draw(index).Parameters;
-            field.Set(ref parameters, Multiplied(setting, field.Get(ref parameters), factor));
+            var changed = Multiplied(setting, field.Get(ref parameters), factor);
+            field.Set(ref parameters, changed);
             if (trials.Drawn.Scenario.Validate().Count > 0)
             {
                 return null;
@@ -95,6 +146,7 @@ internal static class TradeOffSetting
         return sample;
     }
 
+    /// <summary>The result stays within the setting's range. The share of writes is tried at the ends of its range instead.</summary>
     private static double Multiplied(ParameterDefinition setting, double value, double factor)
     {
         if (setting == MinWriteShare && factor != 1)

@@ -27,6 +27,11 @@ internal readonly ref struct FinishedTrial(in TrialState state)
 /// <param name="further">Measures besides <see cref="Measure.All"/>.</param>
 internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Measure[] further)
 {
+    private const int _bitsPerWord = 64;
+
+    /// <summary>About half of a 95 % interval, in standard errors.</summary>
+    private const int _standardErrors = 2;
+
     private readonly Column[] _columns = [.. Measure.OfTrials.Union(further).Select(measure => new Column(measure, scenarios))];
 
     private readonly Fate[] _fates = new Fate[scenarios];
@@ -57,9 +62,10 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         return this;
     }
 
-    public TrialSample Fill(VersionTrials trials, IEnumerable<long> some)
+    /// <summary>Simulates the scenarios with these numbers.</summary>
+    public TrialSample Fill(VersionTrials trials, IEnumerable<long> numbers)
     {
-        foreach (var scenario in some)
+        foreach (var scenario in numbers)
         {
             Add(in trials.Run(scenario));
         }
@@ -79,14 +85,20 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
             }
         }
 
-        (_fates[_added], RecoveryS[_added], _blockedS[_added]) = (trial.Fate, trial.Outcome.RecoveryS, (float)trial.Outcome.BlockedS);
+        _fates[_added] = trial.Fate;
+        RecoveryS[_added] = trial.Outcome.RecoveryS;
+        _blockedS[_added] = (float)trial.Outcome.BlockedS;
         _added++;
     }
 
     public double ShareOf(params Fate[] fates) => (double)_fates.Count(fates.Contains) / scenarios;
 
     /// <summary>The trials that have a share's event, and all that count for it.</summary>
-    public (long Count, long Trials) CountOf(Measure share) => ((long)ColumnOf(share).Sums.Sum, (long)ColumnOf(share).Sums.Count);
+    public (long Count, long Trials) CountOf(Measure share)
+    {
+        var sums = SumsOf(share);
+        return ((long)sums.Sum, (long)sums.Count);
+    }
 
     public MeanSums SumsOf(Measure measure) => ColumnOf(measure).Sums;
 
@@ -95,38 +107,51 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     {
         var bits = ColumnOf(share).Bits;
         var word = bits.AsSpan().IndexOfAnyExcept(0UL);
-        return word < 0 ? null : (64 * word) + BitOperations.TrailingZeroCount(bits[word]);
+        return word < 0 ? null : (_bitsPerWord * word) + BitOperations.TrailingZeroCount(bits[word]);
     }
 
     /// <summary>Whether every scenario went the same way. The WAL that was kept may differ.</summary>
-    public bool IsSameAs(TrialSample other) => _fates.SequenceEqual(other._fates) && RecoveryS.SequenceEqual(other.RecoveryS)
-        && _blockedS.SequenceEqual(other._blockedS) && HasSameFailoversAs(other);
+    public bool IsSameAs(TrialSample other) =>
+        _fates.SequenceEqual(other._fates)
+        && RecoveryS.SequenceEqual(other.RecoveryS)
+        && _blockedS.SequenceEqual(other._blockedS)
+        && HasSameFailoversAs(other);
 
-    public bool HasSameFailoversAs(TrialSample other) => _columns.Zip(other._columns).Where(pair => pair.First.IsOfFailovers)
-        .All(pair => pair.First.Sums == pair.Second.Sums && pair.First.Bits.SequenceEqual(pair.Second.Bits));
+    public bool HasSameFailoversAs(TrialSample other)
+    {
+        foreach (var (column, otherColumn) in _columns.Zip(other._columns))
+        {
+            if (column.IsOfFailovers && !column.IsSameAs(otherColumn))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     public Contrast Against(TrialSample rival, Measure measure)
     {
         if (measure == Measure.Later)
         {
-            return Contrast.OfCounts(measure, LaterThan(rival), rival.LaterThan(this), scenarios);
+            return Contrast.OfCounts(measure, CountLaterThan(rival), rival.CountLaterThan(this), scenarios);
         }
 
         if (measure.Statistic is null)
         {
             var (count, trials) = CountOf(measure);
-            var both = ColumnOf(measure).SharedWith(rival.ColumnOf(measure));
-            return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials, both);
+            return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials, CountInBoth(rival, measure));
         }
 
-        var isPaired = measure == Measure.Mean || measure == Measure.Blocked;
-        return Contrast.OfEstimates(measure, this[measure], rival[measure], isPaired ? ExcessOver(rival, measure).Interval : null);
+        Interval? paired = IsKeptPerTrial(measure) ? ExcessOver(rival, measure).Interval : null;
+        return Contrast.OfEstimates(measure, this[measure], rival[measure], paired);
     }
 
     /// <summary>The mean difference in recovery time or blocked time, in the scenarios where both have one.</summary>
     public Measured ExcessOver(TrialSample rival, Measure measure)
     {
-        var (sums, isBlocked) = (default(MeanSums), measure == Measure.Blocked);
+        var sums = default(MeanSums);
+        var isBlocked = measure == Measure.Blocked;
         for (var index = 0; index < scenarios; index++)
         {
             sums.Add(isBlocked ? (double)_blockedS[index] - rival._blockedS[index] : RecoveryS[index] - rival.RecoveryS[index]);
@@ -138,16 +163,21 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     /// <summary>Both mean recovery times, over the scenarios in which both have one.</summary>
     public (double Own, double Rival) MeansWhereBothRecover(TrialSample rival)
     {
-        var (ownS, rivalS, count) = (0.0, 0.0, 0);
+        var sumS = 0.0;
+        var rivalSumS = 0.0;
+        var count = 0;
         for (var index = 0; index < scenarios; index++)
         {
-            if (double.IsFinite(RecoveryS[index] + rival.RecoveryS[index]))
+            var bothRecover = double.IsFinite(RecoveryS[index] + rival.RecoveryS[index]);
+            if (bothRecover)
             {
-                (ownS, rivalS, count) = (ownS + RecoveryS[index], rivalS + rival.RecoveryS[index], count + 1);
+                sumS += RecoveryS[index];
+                rivalSumS += rival.RecoveryS[index];
+                count++;
             }
         }
 
-        return (ownS / count, rivalS / count);
+        return (sumS / count, rivalSumS / count);
     }
 
     /// <summary>How far chance can move the difference from a rival: about half of its 95 % interval.</summary>
@@ -155,25 +185,33 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
     {
         if (measure.Statistic is null)
         {
-            var inOnlyOne =
-                CountOf(measure).Count + rival.CountOf(measure).Count - (2 * ColumnOf(measure).SharedWith(rival.ColumnOf(measure)));
-            return 2 * Math.Sqrt(inOnlyOne) / scenarios;
+            var inOnlyOne = CountOf(measure).Count + rival.CountOf(measure).Count - (2 * CountInBoth(rival, measure));
+            return _standardErrors * Math.Sqrt(inOnlyOne) / scenarios;
         }
 
-        // Values that are close come from nearly the same trials, so most of their errors cancel.
-        var (own, its) = (this[measure], rival[measure]);
-        var error = measure == Measure.Mean || measure == Measure.Blocked
-            ? ExcessOver(rival, measure).Interval.HalfWidth
-            : Math.Min(Math.Max(own.Interval.HalfWidth, its.Interval.HalfWidth), Math.Abs(own.Value - its.Value));
+        var error = IsKeptPerTrial(measure) ? ExcessOver(rival, measure).Interval.HalfWidth : UnpairedError(this[measure], rival[measure]);
         return double.IsNaN(error) ? 0 : error;
     }
+
+    /// <summary>Whether a sample keeps each trial's time, so that two samples can be compared in pairs.</summary>
+    private static bool IsKeptPerTrial(Measure measure) => measure == Measure.Mean || measure == Measure.Blocked;
+
+    private static double UnpairedError(Measured estimate, Measured rival)
+    {
+        // Values that are close come from nearly the same trials, so most of their errors cancel.
+        var largerError = Math.Max(estimate.Interval.HalfWidth, rival.Interval.HalfWidth);
+        return Math.Min(largerError, Math.Abs(estimate.Value - rival.Value));
+    }
+
+    /// <summary>The trials that have a share's event in both samples.</summary>
+    private int CountInBoth(TrialSample rival, Measure share) => ColumnOf(share).SharedWith(rival.ColumnOf(share));
 
     private Column ColumnOf(Measure measure) => Array.Find(_columns, column => column.InTrial == measure.InTrial)
         ?? throw new ArgumentException($"a sample does not measure {measure.Name}", nameof(measure));
 
     private double TimeAt(int index) => Timings.TimeOf(RecoveryS[index], _fates[index]);
 
-    private int LaterThan(TrialSample rival)
+    private int CountLaterThan(TrialSample rival)
     {
         var count = 0;
         for (var index = 0; index < scenarios; index++)
@@ -184,8 +222,8 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         return count;
     }
 
-    /// <summary>They come from a histogram, as a sweep's do, so that both give the same number.</summary>
-    private (Measured, Measured) FindQuantiles()
+    /// <summary>The quantiles come from a histogram, as a sweep's do, so that both give the same number.</summary>
+    private (Measured Median, Measured Tail) FindQuantiles()
     {
         var times = new LogHistogram();
         times.AddEvery(1, RecoveryS);
@@ -194,7 +232,7 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
             WithoutTime = Enumerable.Range(0, scenarios).Count(index => double.IsPositiveInfinity(TimeAt(index))),
         };
         Measured Quantile(int perMille) => new(all.Quantile(perMille, times), all.QuantileInterval(perMille, times));
-        return (Quantile(500), Quantile(990));
+        return (Quantile(perMille: 500), Quantile(perMille: 990));
     }
 
     /// <summary>The sums of one measure. A share also has a bit for each trial.</summary>
@@ -206,7 +244,7 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
 
         public bool IsOfFailovers { get; } = measure.IsOfFailovers;
 
-        public ulong[] Bits { get; } = new ulong[measure.Statistic is null ? (scenarios + 63) / 64 : 0];
+        public ulong[] Bits { get; } = new ulong[measure.Statistic is null ? (scenarios + _bitsPerWord - 1) / _bitsPerWord : 0];
 
         public MeanSums Sums => _sums;
 
@@ -215,10 +253,12 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
             _sums.Add(value);
             if (Bits.Length > 0)
             {
-                Bits[index / 64] |= (value > 0 ? 1UL : 0) << (index % 64);
+                Bits[index / _bitsPerWord] |= (value > 0 ? 1UL : 0) << (index % _bitsPerWord);
             }
         }
 
-        public int SharedWith(Column other) => Bits.Zip(other.Bits, (own, its) => BitOperations.PopCount(own & its)).Sum();
+        public bool IsSameAs(Column other) => Sums == other.Sums && Bits.SequenceEqual(other.Bits);
+
+        public int SharedWith(Column other) => Bits.Zip(other.Bits, (word, otherWord) => BitOperations.PopCount(word & otherWord)).Sum();
     }
 }

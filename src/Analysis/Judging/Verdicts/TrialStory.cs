@@ -12,50 +12,54 @@ namespace WalSweep.Analysis.Verdicts;
 /// </summary>
 internal static class TrialStory
 {
-    /// <summary>The story of a scenario that is replayed.</summary>
-    internal static List<string> Of(ReplaySource source, IEnumerable<ProtocolVersion> versions) =>
-        Of([.. versions.Select(version => (version.Label, source.Row(version)))], source.Parameters.Durability);
-
     /// <summary>A shorter stop of writes is not worth a sentence.</summary>
     private const double _leastBlockedS = 1;
 
     private const string _failedOver = "failed over";
+
+    /// <summary>The story of a scenario that is replayed.</summary>
+    internal static List<string> For(ReplaySource source, IEnumerable<ProtocolVersion> versions) =>
+        For([.. versions.Select(version => (version.Label, source.Row(version)))], source.Parameters.Durability);
 
     /// <param name="trials">The scenario under each version.</param>
     /// <param name="mode">Its durability mode, if the caller knows it.</param>
     /// <param name="absent">
     /// The nodes that are down or cut off after its last fault; null if that is not known. A row cannot tell them from slow ones.
     /// </param>
-    internal static List<string> Of(
+    internal static List<string> For(
         IReadOnlyList<(string Label, TrialRow Row)> trials, Durability? mode = null, IReadOnlyList<int>? absent = null)
     {
-        // Versions with the same amount share a clause.
-        IEnumerable<(string Who, string Amount)> Having(RowColumn column, double least, Func<double, string> text) =>
-            from trial in trials
-            where trial.Row[column] >= least
-            group trial.Label by text(trial.Row[column]) into same
-            select (DisplayText.Listed(same), same.Key);
-        static string[] Sentence(string start, IEnumerable<string> clauses) =>
-            clauses.Any() ? [$"{start}{string.Join("; ", clauses)}."] : [];
+        List<string> story = [];
+        void AddSentence(string start, List<string> clauses)
+        {
+            if (clauses.Count > 0)
+            {
+                story.Add($"{start}{string.Join("; ", clauses)}.");
+            }
+        }
 
-        var losses = Having(RowColumns.LostEntries, 1, count => NumberText.Counted((long)count, "acknowledged write"))
-            .Select(one => $"{one.Who} lost {one.Amount}");
-        var leaks = Having(RowColumns.LeakedEntries, 1, count => NumberText.Counted((long)count, "discarded write"))
-            .Select(one => $"{one.Who} brought back {one.Amount}");
-        var doubled = trials.Where(trial => trial.Row.HadTwoPrimaries).Select(trial => trial.Label).ToList();
-        var ways = from trial in trials
-                   group trial by (Way: WayOf(trial.Row), Why: WhyOf(trial.Row, absent)) into same
-                   let who = DisplayText.Listed(same.Select(trial => trial.Label))
-                   select $"{who} {same.Key.Way}{Times(same.Select(trial => trial.Row))}{same.Key.Why}.";
-        IEnumerable<string> Stops(RowColumn column) =>
-            Having(column, _leastBlockedS, NumberText.Duration).Select(one => $"for {one.Amount} under {one.Who}");
-        return
-        [
-            .. Sentence(mode is { } known ? $"Under {Spelling.Of(known)}, " : "", losses.Concat(leaks)),
-            .. Sentence("Two primaries served at once under ", doubled.Count > 0 ? [DisplayText.Listed(doubled)] : []), .. ways,
-            .. Sentence("There was no primary ", Stops(RowColumns.UnavailableS)),
-            .. Sentence("Writes were blocked ", Stops(RowColumns.BlockedS)),
-        ];
+        var losses = HarmClauses(trials, RowColumns.LostEntries, "lost", "acknowledged write");
+        var leaks = HarmClauses(trials, RowColumns.LeakedEntries, "brought back", "discarded write");
+        var underMode = mode is null ? "" : $"Under {Spelling.Of(mode.Value)}, ";
+        AddSentence(underMode, [.. losses, .. leaks]);
+
+        var withTwoPrimaries = trials.Where(trial => trial.Row.HadTwoPrimaries).Select(trial => trial.Label).ToList();
+        if (withTwoPrimaries.Count > 0)
+        {
+            story.Add($"Two primaries served at once under {DisplayText.Listed(withTwoPrimaries)}.");
+        }
+
+        // Versions that went the same way for the same reason share a sentence.
+        foreach (var alike in trials.GroupBy(trial => (Way: WayOf(trial.Row), Why: WhyOf(trial.Row, absent))))
+        {
+            var versions = DisplayText.Listed(alike.Select(trial => trial.Label));
+            var times = RecoveryTimes(alike.Select(trial => trial.Row));
+            story.Add($"{versions} {alike.Key.Way}{times}{alike.Key.Why}.");
+        }
+
+        AddSentence("There was no primary ", StopClauses(trials, RowColumns.UnavailableS));
+        AddSentence("Writes were blocked ", StopClauses(trials, RowColumns.BlockedS));
+        return story;
     }
 
     /// <summary>The outcome in a word or two, for a table. "Caught up" would hide a loss or a failover.</summary>
@@ -77,44 +81,82 @@ internal static class TrialStory
     /// <summary>Whether the reason is <c>recovered</c> although the trial did not recover: a reason is about the first recovery.</summary>
     internal static bool FailedLater(TrialRow row) => Fates.Of(row) == Fate.NotRecovered && ReasonOf(row) == Cause.Recovered;
 
-    private static Cause ReasonOf(TrialRow row) => Causes.Reasons.First(one => Causes.NumberOf(one) == (int)row[RowColumns.Reason]);
+    /// <summary>Such as "V1 and V1.5 lost 3 acknowledged writes". Versions with the same count share a clause.</summary>
+    private static List<string> HarmClauses(IReadOnlyList<(string Label, TrialRow Row)> trials, RowColumn column, string verb, string noun)
+    {
+        var harmed = trials.Where(trial => trial.Row[column] >= 1);
+        var labelsByCount = harmed.GroupBy(trial => NumberText.Counted((long)trial.Row[column], noun), trial => trial.Label);
+        return [.. labelsByCount.Select(labels => $"{DisplayText.Listed(labels)} {verb} {labels.Key}")];
+    }
 
+    /// <summary>Such as "for 5 s under V1 and V1.5". Versions with the same time share a clause.</summary>
+    private static List<string> StopClauses(IReadOnlyList<(string Label, TrialRow Row)> trials, RowColumn column)
+    {
+        var stopped = trials.Where(trial => trial.Row[column] >= _leastBlockedS);
+        var labelsByTime = stopped.GroupBy(trial => NumberText.Duration(trial.Row[column]), trial => trial.Label);
+        return [.. labelsByTime.Select(labels => $"for {labels.Key} under {DisplayText.Listed(labels)}")];
+    }
+
+    private static Cause ReasonOf(TrialRow row) => Causes.Reasons.First(cause => Causes.NumberOf(cause) == (int)row[RowColumns.Reason]);
+
+    private static Ending EndingOf(TrialRow row) => (Ending)(int)row[RowColumns.Ended];
+
+    /// <summary>What a version did, as the words that follow its name.</summary>
     private static string WayOf(TrialRow row)
     {
-        var failover = row[RowColumns.Promotions] > 0 ? "failed over and " : "";
-        return ((Ending)(int)row[RowColumns.Ended], (RecoveryPath)(int)row[RowColumns.Path]) switch
+        var ending = EndingOf(row);
+        if (ending == Ending.EventBudget)
         {
-            (Ending.EventBudget, _) => "ran into the simulator's event_budget, so the outcome is unknown",
-            (Ending.Unavailable, _) => "ended without a primary",
-            _ when Fates.Of(row) == Fate.NotRecovered => $"{failover}did not recover",
-            (_, RecoveryPath.Rebuild) => $"{failover}rebuilt a replica",
-            (_, RecoveryPath.CatchupThenRebuild) => $"{failover}gave up a catch-up and rebuilt a replica",
-            (_, RecoveryPath.Catchup) => $"{failover}caught up",
-            _ when failover.Length > 0 => _failedOver,
-            _ => double.IsNaN(row[RowColumns.RecoveryS]) ? "kept every replica in sync" : "had nothing to replay and took the replica back",
+            return "ran into the simulator's event_budget, so the outcome is unknown";
+        }
+
+        if (ending == Ending.Unavailable)
+        {
+            return "ended without a primary";
+        }
+
+        var didFailOver = row[RowColumns.Promotions] > 0;
+        var failover = didFailOver ? "failed over and " : "";
+        if (Fates.Of(row) == Fate.NotRecovered)
+        {
+            return $"{failover}did not recover";
+        }
+
+        var path = (RecoveryPath)(int)row[RowColumns.Path];
+        return path switch
+        {
+            RecoveryPath.Rebuild => $"{failover}rebuilt a replica",
+            RecoveryPath.CatchupThenRebuild => $"{failover}gave up a catch-up and rebuilt a replica",
+            RecoveryPath.Catchup => $"{failover}caught up",
+            _ when didFailOver => _failedOver,
+            _ when double.IsNaN(row[RowColumns.RecoveryS]) => "kept every replica in sync",
+            _ => "had nothing to replay and took the replica back",
         };
     }
 
-    /// <summary>A row's reason is about the first recovery, so it does not explain a later failure.</summary>
+    /// <summary>The end of a version's sentence, which explains its way; empty if there is nothing to explain.</summary>
     private static string WhyOf(TrialRow row, IReadOnlyList<int>? absent)
     {
-        var (reason, fate) = (ReasonOf(row), Fates.Of(row));
-        if ((Ending)(int)row[RowColumns.Ended] is Ending.EventBudget or Ending.Unavailable || WayOf(row) == _failedOver)
+        var reason = ReasonOf(row);
+        var fate = Fates.Of(row);
+        if (EndingOf(row) is Ending.EventBudget or Ending.Unavailable || WayOf(row) == _failedOver)
         {
             return "";
         }
 
         if (fate == Fate.CaughtUp)
         {
-            return row[RowColumns.StaleAddressRetries] > 0 ? ", after trying the replica's old address"
-                : row[RowColumns.HoldS] > 0 ? $", once the replica had kept up for {NumberText.Duration(row[RowColumns.HoldS])}" : "";
+            return WhatDelayedCatchup(row);
         }
 
+        // A row's reason is about the first recovery, so it does not explain a later failure.
         var didRecoverFirst = !double.IsNaN(row[RowColumns.RecoveryS]);
-        if (fate == Fate.NotRecovered && absent is [_, ..] && (didRecoverFirst || reason is Cause.Recovered or Cause.Horizon))
+        var isUnexplained = didRecoverFirst || reason is Cause.Recovered or Cause.Horizon;
+        if (fate == Fate.NotRecovered && isUnexplained && absent is { Count: > 0 })
         {
+            var noun = absent.Count == 1 ? "node" : "nodes";
             var nodes = DisplayText.Listed(absent.Select(node => NumberText.Count(node)));
-            return $", because node{(absent.Count == 1 ? "" : "s")} {nodes} never came back";
+            return $", because {noun} {nodes} never came back";
         }
 
         if (fate == Fate.NotRecovered && didRecoverFirst)
@@ -122,23 +164,36 @@ internal static class TrialStory
             return ", although the first recovery succeeded";
         }
 
+        var state = absent is null ? "down or behind" : "behind";
         return reason switch
         {
             Cause.Recovered when fate != Fate.NotRecovered => "",
-            Cause.Recovered or Cause.Horizon => $": a replica was still {(absent is null ? "down or " : "")}behind when the trial ended",
+            Cause.Recovered or Cause.Horizon => $": a replica was still {state} when the trial ended",
             _ => $", because {CauseWords.Of(reason)}",
         };
     }
 
-    /// <summary>Several different times become a range.</summary>
-    private static string Times(IEnumerable<TrialRow> rows)
+    private static string WhatDelayedCatchup(TrialRow row)
     {
-        var timesS = rows.Where(row => Fates.Of(row) != Fate.NotRecovered && WayOf(row) != _failedOver)
-            .Select(row => row[RowColumns.RecoveryS]).Where(double.IsFinite).ToList();
-        return timesS.Select(NumberText.Duration).Distinct().ToList() switch
+        if (row[RowColumns.StaleAddressRetries] > 0)
         {
-            [] => "",
-            [var same] => $" in {same}",
+            return ", after trying the replica's old address";
+        }
+
+        var holdS = row[RowColumns.HoldS];
+        return holdS > 0 ? $", once the replica had kept up for {NumberText.Duration(holdS)}" : "";
+    }
+
+    /// <summary>Such as " in 5 s". Several different times become a range.</summary>
+    private static string RecoveryTimes(IEnumerable<TrialRow> rows)
+    {
+        var recovered = rows.Where(row => Fates.Of(row) != Fate.NotRecovered && WayOf(row) != _failedOver);
+        var timesS = recovered.Select(row => row[RowColumns.RecoveryS]).Where(double.IsFinite).ToList();
+        var texts = timesS.Select(NumberText.Duration).Distinct().ToList();
+        return texts.Count switch
+        {
+            0 => "",
+            1 => $" in {texts[0]}",
             _ => $" in {NumberText.Duration(timesS.Min())} to {NumberText.Duration(timesS.Max())}",
         };
     }

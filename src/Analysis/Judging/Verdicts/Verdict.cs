@@ -33,22 +33,30 @@ internal sealed class Verdict
         IReadOnlyList<Alternative> alternatives, Func<Alternative, Alternative, IEnumerable<Contrast>> compare, bool cheapestFirst = false,
         Alternative? usual = null, IReadOnlyList<Alternative>? eligible = null)
     {
-        (Alternatives, _compare) = (alternatives, compare);
+        Alternatives = alternatives;
+        _compare = compare;
         var unbeaten = Unbeaten(eligible ?? alternatives);
         Choice = cheapestFirst ? unbeaten[0] : Leader(unbeaten);
-        var contenders = cheapestFirst ? [Choice] : unbeaten.FindAll(one => !Beats(Choice, one));
-        Equal = contenders.FindAll(one => Differences(Choice, one).Count == 0);
+
+        // A contender could have been chosen too. If one of them does something better than the choice, the verdict is a trade-off.
+        var contenders = cheapestFirst ? [Choice] : unbeaten.FindAll(alternative => !Beats(Choice, alternative));
+        Equal = contenders.FindAll(contender => Differences(Choice, contender).Count == 0);
         Prices = PricesOf(Choice, alternatives);
-        if (PricesOf(Choice, contenders) is [var heaviest, ..])
+        var pricesAgainstContenders = PricesOf(Choice, contenders);
+        if (pricesAgainstContenders.Count > 0)
         {
+            Kind = VerdictKind.TradeOff;
+            Rival = pricesAgainstContenders[0].Rival;
+
             // What the other side does better comes first.
-            (Kind, Rival) = (VerdictKind.TradeOff, heaviest.Rival);
-            var otherSide = PricesOf(Choice, Rival);
-            Prices = [.. otherSide, .. Prices.Where(price => !otherSide.Exists(named => Covers(named, price)))];
+            var pricesAgainstRival = PricesOf(Choice, Rival);
+            var furtherPrices = Prices.FindAll(price => !pricesAgainstRival.Exists(named => Covers(named, price)));
+            Prices = [.. pricesAgainstRival, .. furtherPrices];
         }
         else
         {
-            (Kind, Rival) = (Equal.Count > 1 ? VerdictKind.Tie : VerdictKind.Winner, RivalToName(cheapestFirst, usual));
+            Kind = Equal.Count > 1 ? VerdictKind.Tie : VerdictKind.Winner;
+            Rival = RivalToName(cheapestFirst, usual);
         }
 
         Gains = Rival is null ? [] : GainsOf(Choice, Rival);
@@ -77,17 +85,24 @@ internal sealed class Verdict
     internal IEnumerable<Contrast> Named => Gains.Take(1).Concat(Prices);
 
     /// <summary>What a gain in recovery time would hide: a longer median, or many scenarios that recover later. Null if nothing.</summary>
-    internal Contrast? CatchOf(Alternative one, Contrast gain)
+    internal Contrast? CatchOf(Alternative alternative, Contrast gain)
     {
-        var worse = Differences(one, gain.Rival)
-            .Find(found => !found.IsGain && (found.Measure == Measure.Median || found.Measure == Measure.Later));
-        if (worse is not null || gain.Measure != Measure.Median)
+        var prices = Differences(alternative, gain.Rival).Where(contrast => !contrast.IsGain);
+        var slower = prices.FirstOrDefault(price => price.Measure == Measure.Median || price.Measure == Measure.Later);
+        if (slower is not null)
         {
-            return gain.Measure.IsRecoveryTime ? worse : null;
+            return gain.Measure.IsRecoveryTime ? slower : null;
         }
 
-        return _compare(one, gain.Rival).Where(found => found.Measure == Measure.Later && found.Value >= _manyLater)
-            .Select(later => later with { Rival = gain.Rival, IsCatch = true }).FirstOrDefault();
+        if (gain.Measure != Measure.Median)
+        {
+            return null;
+        }
+
+        // Many later recoveries are a catch to a shorter median, even if still more scenarios recover sooner.
+        var contrasts = _compare(alternative, gain.Rival);
+        var later = contrasts.FirstOrDefault(contrast => contrast.Measure == Measure.Later && contrast.Value >= _manyLater);
+        return later is null ? null : later with { Rival = gain.Rival, IsCatch = true };
     }
 
     /// <summary>
@@ -97,19 +112,27 @@ internal sealed class Verdict
     internal Verdict ExplainingSize()
     {
         List<Alternative> smaller = [.. Alternatives.TakeWhile(size => size != Choice)];
-        var next = smaller.Contains(Rival!) ? smaller.FindLast(size => Beats(Choice, size)) : null;
-        var gains = next is null ? [] : Differences(Choice, next).FindAll(found => found.IsGain);
-        if (gains.Count == 0 || gains.Exists(gain => gain.Measure == Gains[0].Measure))
+        if (!smaller.Contains(Rival!))
+        {
+            return this;
+        }
+
+        var nextSmaller = smaller.FindLast(size => Beats(Choice, size));
+        if (nextSmaller is null)
+        {
+            return this;
+        }
+
+        var gains = Differences(Choice, nextSmaller).FindAll(contrast => contrast.IsGain);
+        var isExplainedAlready = gains.Exists(gain => gain.Measure == Gains[0].Measure);
+        if (gains.Count == 0 || isExplainedAlready)
         {
             return this;
         }
 
         // A size is there to let replicas catch up, so that is the plainest reason, unless another size does it better.
-        var explained = (Verdict)MemberwiseClone();
         var plainest = gains.Where(gain => gain.Measure == Measure.CaughtUp && Prices.Count == 0);
-        explained.Rival = next;
-        explained.Gains = [.. plainest.Union(Heaviest(gains))];
-        return explained;
+        return WithRival(nextSmaller, [.. plainest.Union(Heaviest(gains))]);
     }
 
     /// <summary>
@@ -118,86 +141,145 @@ internal sealed class Verdict
     /// </summary>
     internal Verdict AgainstOneRival()
     {
-        if ((Gains, Prices) is not ([var gain, ..], [var price, ..]) || GainsOf(Choice, price.Rival) is not [var its, ..] gains
-            || its.Measure != gain.Measure || its.Weight < gain.Weight)
+        if (Gains.Count == 0 || Prices.Count == 0)
         {
             return this;
         }
 
-        var simpler = (Verdict)MemberwiseClone();
-        (simpler.Rival, simpler.Gains) = (price.Rival, gains);
-        return simpler;
+        var deciding = Gains[0];
+        var rivalOfPrice = Prices[0].Rival;
+        var gains = GainsOf(Choice, rivalOfPrice);
+        var losesAsMuch = gains.Count > 0 && gains[0].Measure == deciding.Measure && gains[0].Weight >= deciding.Weight;
+        return losesAsMuch ? WithRival(rivalOfPrice, gains) : this;
     }
 
     /// <summary>What one alternative does better than some rivals: the heaviest difference of each topic, heaviest first.</summary>
-    internal List<Contrast> GainsOf(Alternative one, params IEnumerable<Alternative> rivals) =>
-        Heaviest(rivals.SelectMany(rival => Differences(one, rival)).Where(found => found.IsGain));
+    internal List<Contrast> GainsOf(Alternative alternative, params IEnumerable<Alternative> rivals) =>
+        Heaviest(rivals.SelectMany(rival => Differences(alternative, rival)).Where(contrast => contrast.IsGain));
 
-    /// <summary>What it does worse, in the same form.</summary>
-    internal List<Contrast> PricesOf(Alternative one, params IEnumerable<Alternative> rivals) =>
-        Heaviest(rivals.SelectMany(rival => Differences(one, rival)).Where(found => !found.IsGain));
+    /// <summary>What an alternative does worse than some rivals, in the same form.</summary>
+    internal List<Contrast> PricesOf(Alternative alternative, params IEnumerable<Alternative> rivals) =>
+        Heaviest(rivals.SelectMany(rival => Differences(alternative, rival)).Where(contrast => !contrast.IsGain));
 
-    internal bool Beats(Alternative one, Alternative rival)
+    /// <summary>The heaviest gain must outweigh the heaviest price. Only a large gain in safety excuses a price in safety.</summary>
+    internal bool Beats(Alternative alternative, Alternative rival)
     {
-        var (gain, price, isLessSafe) = (Weight.None, Weight.None, false);
-        foreach (var found in Differences(one, rival))
+        var heaviestGain = Weight.None;
+        var heaviestPrice = Weight.None;
+        var isLessSafe = false;
+        foreach (var contrast in Differences(alternative, rival))
         {
-            ref var side = ref found.IsGain ? ref gain : ref price;
-            side = found.Weight > side ? found.Weight : side;
-            isLessSafe |= !found.IsGain && found.Measure.Topic == Topic.Safety;
+            if (contrast.IsGain)
+            {
+                heaviestGain = Heavier(heaviestGain, contrast.Weight);
+            }
+            else
+            {
+                heaviestPrice = Heavier(heaviestPrice, contrast.Weight);
+                isLessSafe |= contrast.Measure.Topic == Topic.Safety;
+            }
         }
 
-        return gain > price && (gain == Weight.Safety || !isLessSafe);
+        return heaviestGain > heaviestPrice && (heaviestGain == Weight.Safety || !isLessSafe);
     }
 
-    private static List<Contrast> Heaviest(IEnumerable<Contrast> differences) =>
-    [
-        .. differences.OrderByDescending(one => one.Weight).ThenBy(one => Measure.All.IndexOf(one.Measure))
-            .ThenByDescending(one => Math.Abs(one.Value - one.RivalValue)).DistinctBy(one => one.Measure.Topic),
-    ];
+    /// <summary>The differences between two alternatives that matter.</summary>
+    internal List<Contrast> Differences(Alternative alternative, Alternative rival)
+    {
+        if (_differences.TryGetValue((alternative, rival), out var known))
+        {
+            return known;
+        }
 
+        var contrasts = alternative == rival ? [] : _compare(alternative, rival);
+        var weighty = contrasts.Where(contrast => contrast.Weight > Weight.None);
+        List<Contrast> differences = [.. weighty.Select(contrast => contrast with { Rival = rival })];
+        _differences.Add((alternative, rival), differences);
+        return differences;
+    }
+
+    private static Weight Heavier(Weight first, Weight second) => second > first ? second : first;
+
+    /// <summary>One difference for each topic. At equal weight, the more important measure comes first, and then the wider gap.</summary>
+    private static List<Contrast> Heaviest(IEnumerable<Contrast> differences)
+    {
+        var heaviestFirst = differences
+            .OrderByDescending(contrast => contrast.Weight)
+            .ThenBy(ImportanceRank)
+            .ThenByDescending(contrast => Math.Abs(contrast.Value - contrast.RivalValue));
+        return [.. heaviestFirst.DistinctBy(contrast => contrast.Measure.Topic)];
+    }
+
+    /// <summary>0 for the most important measure.</summary>
+    private static int ImportanceRank(Contrast contrast) => Measure.All.IndexOf(contrast.Measure);
+
+    /// <summary>Whether a price that a sentence names makes another not worth naming.</summary>
     private static bool Covers(Contrast named, Contrast other) =>
         named.Measure.Topic == other.Measure.Topic && named.Weight >= other.Weight;
 
-    /// <summary>The differences between two alternatives that matter.</summary>
-    internal List<Contrast> Differences(Alternative one, Alternative rival)
+    private Verdict WithRival(Alternative rival, List<Contrast> gains)
     {
-        if (!_differences.TryGetValue((one, rival), out var found))
-        {
-            var all = one == rival ? [] : _compare(one, rival);
-            found = [.. all.Where(contrast => contrast.Weight > Weight.None).Select(contrast => contrast with { Rival = rival })];
-            _differences.Add((one, rival), found);
-        }
-
-        return found;
+        var copy = (Verdict)MemberwiseClone();
+        copy.Rival = rival;
+        copy.Gains = gains;
+        return copy;
     }
 
     /// <summary>The default if the choice clearly beats it. Otherwise the runner-up, or for sizes the one that does worst.</summary>
     private Alternative? RivalToName(bool cheapestFirst, Alternative? usual)
     {
         List<Alternative> beaten = [.. Alternatives.Where(rival => Beats(Choice, rival))];
-        if (GainsOf(Choice, beaten) is not [var heaviest, ..])
+        var gains = GainsOf(Choice, beaten);
+        if (gains.Count == 0)
         {
             return null;
         }
 
-        if (usual is not null && beaten.Contains(usual)
-            && (GainsOf(Choice, usual)[0].Weight > Weight.TieBreak || heaviest.Weight == Weight.TieBreak))
+        var heaviest = gains[0];
+        if (usual is not null && beaten.Contains(usual))
         {
-            return usual;
+            var beatsDefaultClearly = GainsOf(Choice, usual)[0].Weight > Weight.TieBreak;
+            var beatsNoneClearly = heaviest.Weight == Weight.TieBreak;
+            if (beatsDefaultClearly || beatsNoneClearly)
+            {
+                return usual;
+            }
+        }
+
+        if (cheapestFirst)
+        {
+            return heaviest.Rival;
         }
 
         // Keeping less WAL than one version does not explain why it is worth keeping more than another.
         var paysInWal = Prices.Exists(price => price.Measure.Topic == Topic.Wal);
-        var telling = beaten.FindAll(rival => !paysInWal || GainsOf(Choice, rival)[0].Measure.Topic != Topic.Wal);
-        return cheapestFirst ? heaviest.Rival : Leader(Unbeaten(telling.Count > 0 ? telling : beaten));
+        var worthNaming = beaten.FindAll(rival => !paysInWal || GainsOf(Choice, rival)[0].Measure.Topic != Topic.Wal);
+        var candidates = worthNaming.Count > 0 ? worthNaming : beaten;
+        return Leader(Unbeaten(candidates));
     }
 
-    /// <summary>Those that no other beats. If they beat each other in a circle, those that are beaten least often.</summary>
-    private List<Alternative> Unbeaten(IReadOnlyList<Alternative> among) =>
-        [.. among.GroupBy(one => among.Count(rival => Beats(rival, one))).MinBy(defeats => defeats.Key)!];
+    /// <summary>The alternatives that no other beats. If they beat each other in a circle, those that are beaten least often.</summary>
+    private List<Alternative> Unbeaten(IReadOnlyList<Alternative> among)
+    {
+        int DefeatsOf(Alternative alternative) => among.Count(rival => Beats(rival, alternative));
+
+        var leastDefeated = among.GroupBy(DefeatsOf).MinBy(sameDefeats => sameDefeats.Key)!;
+        return [.. leastDefeated];
+    }
 
     /// <summary>Among alternatives of which none beats another, the one that leads in the most important measure.</summary>
-    private Alternative Leader(List<Alternative> among) => among.Aggregate((leader, next) =>
-        Differences(next, leader).MinBy(found => Measure.All.IndexOf(found.Measure)) is { IsGain: true } ? next : leader);
+    private Alternative Leader(List<Alternative> among)
+    {
+        var leader = among[0];
+        foreach (var challenger in among.Skip(1))
+        {
+            var mostImportant = Differences(challenger, leader).MinBy(ImportanceRank);
+            if (mostImportant is { IsGain: true })
+            {
+                leader = challenger;
+            }
+        }
+
+        return leader;
+    }
 }

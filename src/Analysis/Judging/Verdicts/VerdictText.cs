@@ -11,7 +11,8 @@ internal static class VerdictText
     internal static string OfValues(Verdict verdict)
     {
         const string With = "with ";
-        var (gain, prices) = (Clauses(verdict.Gains.Take(1), With), Clauses(verdict.Prices, With, verdict.Rival));
+        var gain = Clauses(verdict.Gains.Take(1), With);
+        var prices = Clauses(verdict.Prices, With, verdict.Rival);
         return (verdict.Gains, verdict.Prices) switch
         {
             ([], []) => "",
@@ -23,14 +24,24 @@ internal static class VerdictText
     }
 
     /// <summary>Differences against a rival that needs no name, such as "recovers faster (median 1 s vs 4 s)".</summary>
-    internal static string Clauses(IEnumerable<Contrast> differences) => DisplayText.Listed(differences.Select(one => Clause(one, "")));
+    internal static string Clauses(IEnumerable<Contrast> differences) =>
+        DisplayText.Listed(differences.Select(contrast => Clause(contrast, than: "")));
 
     /// <summary>Both values, such as "median 1 s vs 4 s".</summary>
-    internal static string Values(Contrast one) =>
-        $"{one.Measure.Statistic} {Text(one.Measure, one.Value)} vs {Text(one.Measure, one.RivalValue)}{Under(one)}".TrimStart();
+    internal static string Values(Contrast contrast)
+    {
+        var measure = contrast.Measure;
+        var values = $"{Text(measure, contrast.Value)} vs {Text(measure, contrast.RivalValue)}";
+        var modes = contrast.Modes.Length == 0 ? "" : $" under {contrast.Modes}";
+        return $"{measure.Statistic} {values}{modes}".TrimStart();
+    }
 
-    internal static string Either(IEnumerable<string> labels) =>
-        labels.ToList() is [.. var first, var last] && first.Count > 0 ? $"{string.Join(", ", first)} or {last}" : labels.First();
+    /// <summary>Such as "1, 2 or 4". There must be at least one label.</summary>
+    internal static string Either(IEnumerable<string> labels)
+    {
+        var all = labels.ToList();
+        return all.Count == 1 ? all[0] : $"{string.Join(", ", all.SkipLast(1))} or {all[^1]}";
+    }
 
     internal static JsonObject Json(Verdict verdict) => new()
     {
@@ -42,48 +53,57 @@ internal static class VerdictText
         ["prices"] = Json(verdict.Prices),
     };
 
-    internal static JsonArray Json(IEnumerable<Contrast> differences) => new(
-    [
-        .. differences.Select(one => new JsonObject
-        {
-            ["measure"] = one.Measure.Name,
-            ["value"] = one.Measure.Shown(one.Value),
-            ["rival"] = one.Rival.Name,
-            ["rival_value"] = one.Measure.Shown(one.RivalValue),
-            ["weight"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(one.Weight.ToString()),
-        }),
-    ]);
-
-    private static JsonArray Names(IEnumerable<Alternative> some) => new([.. some.Select(one => (JsonNode)one.Name)]);
+    internal static JsonArray Json(IEnumerable<Contrast> differences) => new([.. differences.Select(ContrastJson)]);
 
     /// <summary>Two clauses to a sentence. A rival that was just <paramref name="named"/> is not named again.</summary>
     internal static string Clauses(IEnumerable<Contrast> differences, string with, Alternative? named = null)
     {
-        var clauses = new List<string>();
-        foreach (var one in differences)
+        List<string> clauses = [];
+        var namesRivals = named is null;
+        foreach (var contrast in differences)
         {
-            named = one.Rival == named ? named : null;
-            clauses.Add(Clause(one, named is null ? $" than {with}{one.Rival.Label}" : ""));
+            // Once another rival has come up, every clause names its own.
+            namesRivals |= contrast.Rival != named;
+            var than = namesRivals ? $" than {with}{contrast.Rival.Label}" : "";
+            clauses.Add(Clause(contrast, than));
         }
 
         return string.Join(". It also ", clauses.Chunk(2).Select(DisplayText.Listed));
     }
 
-    private static string Clause(Contrast one, string than)
+    private static JsonObject ContrastJson(Contrast contrast) => new()
     {
-        var (measure, verb) = (one.Measure, one.IsGain ? one.Measure.Less : one.Measure.More);
+        ["measure"] = contrast.Measure.Name,
+        ["value"] = contrast.Measure.Shown(contrast.Value),
+        ["rival"] = contrast.Rival.Name,
+        ["rival_value"] = contrast.Measure.Shown(contrast.RivalValue),
+        ["weight"] = JsonNamingPolicy.SnakeCaseLower.ConvertName(contrast.Weight.ToString()),
+    };
+
+    private static JsonArray Names(IEnumerable<Alternative> alternatives) =>
+        new([.. alternatives.Select(alternative => (JsonNode)alternative.Name)]);
+
+    private static string Clause(Contrast contrast, string than)
+    {
+        var measure = contrast.Measure;
+        var verb = contrast.IsGain ? measure.Less : measure.More;
         if (measure == Measure.Later)
         {
-            var (share, reverse, other) = one.IsGain ? (one.RivalValue, "later", one.Value) : (one.Value, "sooner", one.RivalValue);
-            return $"{verb}{than} in {measure.Text(share)} of the scenarios ({reverse} in {measure.Text(other)})";
+            // The alternative recovers sooner in the scenarios in which its rival recovers later.
+            var later = measure.Text(contrast.Value);
+            var sooner = measure.Text(contrast.RivalValue);
+            return contrast.IsGain
+                ? $"{verb}{than} in {sooner} of the scenarios (later in {later})"
+                : $"{verb}{than} in {later} of the scenarios (sooner in {sooner})";
         }
 
-        return measure == Measure.TwoPrimariesPossible
-            ? $"{verb}{(than.Length == 0 ? "" : $" (unlike {one.Rival.Label})")}"
-            : $"{verb}{than}{measure.Condition} ({Values(one)})";
-    }
+        if (measure == Measure.TwoPrimariesPossible)
+        {
+            return than.Length == 0 ? verb : $"{verb} (unlike {contrast.Rival.Label})";
+        }
 
-    private static string Under(Contrast one) => one.Modes.Length == 0 ? "" : $" under {one.Modes}";
+        return $"{verb}{than}{measure.Condition} ({Values(contrast)})";
+    }
 
     /// <summary>None in a sample does not mean never.</summary>
     private static string Text(Measure measure, double value) =>

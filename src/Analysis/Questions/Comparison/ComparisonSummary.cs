@@ -69,7 +69,7 @@ public static class ComparisonSummary
         comparison.Results.Select(result => TrialStory.Outcome(result.Row));
 
     /// <summary>What happened, in a few sentences.</summary>
-    internal static List<string> Story(ScenarioComparison comparison) => TrialStory.Of(
+    internal static List<string> Story(ScenarioComparison comparison) => TrialStory.For(
         [.. comparison.Results.Select(result => (result.Version.Label, result.Row))], comparison.Scenario.Parameters.Durability,
         Absent([.. comparison.Scenario.Timeline]));
 

@@ -161,7 +161,7 @@ internal sealed class Explorer(
         if (cluster is not null && PointOf(cluster, request) is var (across, up))
         {
             var replay = SweepReplay.OfPoint(cluster.ScenarioAt(across, up), word);
-            var story = TrialStory.Of(replay, replay.Protocols);
+            var story = TrialStory.For(replay, replay.Protocols);
             frame["marked"] = new JsonArray(cluster.Across.Axis.FractionOf(across), cluster.Up.Axis.FractionOf(up));
             frame["sentence"] = $"With {cluster.Across.Words(across)} and {cluster.Up.Words(up)}: {string.Join(' ', story)}";
             frame["replay"] = command(

@@ -117,7 +117,7 @@ internal sealed class GrowingSample
         string place = string.Join(", ", new[] { x, y }.Where(axis => axis.Key.Length > 0).Select(axis => axis.Words(batch)));
         int outages = _workers[0].OutagesOfFirst;
         var replay = SweepReplay.Draw(Config, scenario, Config.Name);
-        var story = TrialStory.Of(replay, Config.Protocols);
+        var story = TrialStory.For(replay, Config.Protocols);
         return (dot, string.Create(CultureInfo.InvariantCulture, $"Scenario {scenario}{(place.Length > 0 ? $" ({place})" : "")}: ")
             + string.Join(' ', story)
             + (outages > 1 ? $" The recovery times are those of the first of {NumberText.Counted(outages, "outage")}." : ""));

@@ -39,7 +39,7 @@ internal sealed class DesignSample
 
     public long? FirstThatBreaks(Promise promise) => _first + SampleOf(ShareOf(promise)).FirstWith(ShareOf(promise));
 
-    public Measure? MeasureOf(Promise promise) => Measure.Of(promise, IsTested);
+    public Measure? MeasureOf(Promise promise) => Measure.For(promise, IsTested);
 
     /// <summary>Whether every scenario went the same way.</summary>
     public bool IsSameAs(DesignSample other) => Own.IsSameAs(other.Own) && _withFailover.HasSameFailoversAs(other._withFailover);
@@ -54,7 +54,7 @@ internal sealed class DesignSample
             .Select(measure => SampleOf(measure).Against(rival.SampleOf(measure), measure));
     }
 
-    private static Measure ShareOf(Promise promise) => Measure.Of(promise) ?? _noPrimary;
+    private static Measure ShareOf(Promise promise) => Measure.For(promise) ?? _noPrimary;
 
     private static TrialSample Run(SweepConfig config, long first, int count, CancellationToken stop) =>
         new TrialSample(count, config.Durability.Modes.Count > 1, _noPrimary).Fill(new(config, config.Protocols[0], stop), first);

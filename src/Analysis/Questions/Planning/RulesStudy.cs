@@ -119,7 +119,7 @@ internal sealed class RulesStudy
     private List<(ParameterDefinition, Move?, Effect?)> FindLimits()
     {
         var v2 = Design.Of(ProtocolVersion.V2);
-        var study = LimitStudy.Of(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
+        var study = LimitStudy.For(_question.Config.With([ProtocolVersion.V2]).EndingAt(_question.Scenarios), new(), _stop)!;
         Effect? EffectOf(LimitFinding found) =>
             study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
         V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];

@@ -39,7 +39,7 @@ public sealed class QuestionTests
         Assert.InRange(BlockedS(ProtocolVersion.V15, 57), 1, 30);
         Assert.True(BlockedS(ProtocolVersion.V15, 58) > _minute);
         Assert.InRange(BlockedS(ProtocolVersion.V2, 64), 0, 0.01);
-        var advice = SettingAdvice.Of(study).First();
+        var advice = SettingAdvice.For(study).First();
         MessageAssert.InOrder(advice, "For V1.5", "blocks writes for less time than with 58", "but recovers more slowly (");
     }
 

@@ -36,7 +36,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         }
 
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
-        var sides = RatioCurves.Of(study, kind, [design, design.With(limit.Lift), design.With(ThreeChoices.All)], saved, stop);
+        var sides = RatioCurves.Simulate(study, kind, [design, design.With(limit.Lift), design.With(ThreeChoices.All)], saved, stop);
         var (with, without) = (sides[0], sides[1]);
         var gains = found.Buys.Take(limit == V2Limit.Progress ? 2 : 1)
             .Select(one => one == Measure.Blocked ? Measure.HeldBack : one).ToList();
@@ -95,7 +95,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             return null;
         }
 
-        var lines = RatioCurves.Of(study, BoundaryKind.ReplayRate, versions.ConvertAll(Design.Of), saved, stop);
+        var lines = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, versions.ConvertAll(Design.Of), saved, stop);
         if (lines[0] is not { Count: >= _leastPoints } first || first[^1].At < 1)
         {
             return null;
@@ -131,7 +131,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         var (design, stranded, name) = (Design.Of(study.Version), Measure.NotRecovered, study.Version.Label);
         var chosen = design.With(ThreeChoices.All);
         List<Design> designs = [chosen, chosen.With(ThreeChoices.StreamOnSharedLink), design.With(V2Limit.Rounds.Lift)];
-        var results = RatioCurves.Of(study, BoundaryKind.ReplayRate, designs, saved, stop);
+        var results = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, designs, saved, stop);
         var (streamed, shared, unlimited) = (results[0], results[1], results[2]);
         string Share(StudyPoint point) => stranded.Text(point[stranded]);
 

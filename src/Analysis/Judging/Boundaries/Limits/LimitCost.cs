@@ -13,28 +13,49 @@ internal static class LimitCost
     public static List<Measure> Measures { get; } =
         [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Mean, Measure.Tail];
 
-    /// <summary>The first measure in which a sample is worse than allowed; null if it passes.</summary>
-    public static Measure? Find(TrialSample sample, TrialSample reference, double allowance) =>
+    /// <summary>The most important measure in which a sample is worse than allowed; null if it passes.</summary>
+    public static Measure? FindFlaw(TrialSample sample, TrialSample reference, double allowance) =>
         Measures.Find(measure => IsWorse(sample, reference, measure, allowance));
 
-    /// <summary>Whether a sample wins in the first measure in which the two differ.</summary>
+    /// <summary>Whether a sample is clearly worse, in any measure, than the config as it is <paramref name="now"/>.</summary>
+    public static bool DoesClearHarm(TrialSample sample, TrialSample now) => FindFlaw(sample, now, ClearHarm) is not null;
+
+    /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
     public static bool IsBetter(TrialSample sample, TrialSample rival)
     {
-        var gain = Find(rival, sample, LimitSearch.OtherAllowance);
-        var loss = Find(sample, rival, LimitSearch.OtherAllowance);
-        return gain is not null && (loss is null || Measures.IndexOf(gain) < Measures.IndexOf(loss));
-    }
-
-    public static bool IsWorse(TrialSample sample, TrialSample reference, Measure measure, double allowance)
-    {
-        // Mean times are compared only where both recover. Otherwise stranding the slowest replicas would look like a gain.
-        var (value, wanted) = measure == Measure.Mean ? sample.MeansWhereBothRecover(reference)
-            : (sample[measure].Value, reference[measure].Value);
-        if (measure.Topic == Topic.Safety)
+        var gain = FindFlaw(rival, sample, LimitSearch.OtherAllowance);
+        var loss = FindFlaw(sample, rival, LimitSearch.OtherAllowance);
+        if (gain is null)
         {
-            return value - wanted > sample.ErrorAgainst(reference, measure);
+            return false;
         }
 
-        return Clearly.InAdvice.IsWorse(value, wanted, StudyPoint.FloorOf(measure), allowance);
+        return loss is null || Measures.IndexOf(gain) < Measures.IndexOf(loss);
+    }
+
+    /// <summary>
+    /// A measure may exceed the reference by the part <paramref name="allowance"/>, plus a floor. A measure of safety gets neither, and
+    /// may differ only by sampling error.
+    /// </summary>
+    public static bool IsWorse(TrialSample sample, TrialSample reference, Measure measure, double allowance)
+    {
+        var (value, referenceValue) = ValuesToCompare(sample, reference, measure);
+        if (measure.Topic == Topic.Safety)
+        {
+            return value - referenceValue > sample.ErrorAgainst(reference, measure);
+        }
+
+        return Clearly.InAdvice.IsWorse(value, referenceValue, StudyPoint.FloorOf(measure), allowance);
+    }
+
+    private static (double Value, double ReferenceValue) ValuesToCompare(TrialSample sample, TrialSample reference, Measure measure)
+    {
+        // Mean times are compared only where both recover. Otherwise stranding the slowest replicas would look like a gain.
+        if (measure == Measure.Mean)
+        {
+            return sample.MeansWhereBothRecover(reference);
+        }
+
+        return (sample[measure].Value, reference[measure].Value);
     }
 }

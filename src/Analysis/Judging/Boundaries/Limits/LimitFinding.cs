@@ -9,72 +9,111 @@ internal enum LimitAdvice
     Keep,
     Raise,
     Lower,
+
+    /// <summary>A rule has a cost that its gains do not outweigh.</summary>
     TradeOff,
+
+    /// <summary>The limit decides too few scenarios to be judged, or is a number that the study may not change.</summary>
     NotReached,
 }
 
-/// <summary>
-/// How many replicas recover only without a limit, and how many of those also would without bursts of writes. The logarithms are of the
-/// longest recovery, where both sides recover.
-/// </summary>
+/// <summary>Compares each scenario with a limit and without it.</summary>
+/// <param name="Stranded">How many scenarios recover only without the limit.</param>
+/// <param name="StrandedByBursts">How many of those would recover with the limit too, if there were no bursts of writes.</param>
+/// <param name="LogsWith">The logarithms of the longest recovery with the limit, in the scenarios where both sides recover.</param>
+/// <param name="LogsWithout">The same without the limit.</param>
 internal readonly record struct TrialPairs(int Stranded, int StrandedByBursts, MeanSums LogsWith, MeanSums LogsWithout);
 
-/// <summary>
-/// What one limit does in the scenarios that it decides, of those <c>Studied</c>. The most important measures come first.
-/// </summary>
+/// <summary>What one limit does in the scenarios that it decides: those that take another course if it is lifted.</summary>
+/// <param name="Limit">A number or a rule.</param>
+/// <param name="Studied">How many scenarios were searched for those that it decides.</param>
+/// <param name="With">The results of the decided scenarios with the limit.</param>
+/// <param name="Without">Their results without it.</param>
+/// <param name="Buys">The measures that the limit improves, the most important first.</param>
+/// <param name="Costs">The measures that it makes worse, in the same order.</param>
 internal sealed record LimitFinding(
     V2Limit Limit, int Studied, StudyPoint With, StudyPoint Without, List<Measure> Buys, List<Measure> Costs)
 {
     /// <summary>A rule that decides fewer scenarios counts as not reached.</summary>
     private const int _leastDecidedByRule = 30;
 
+    /// <summary>A rule that has a cost must at least halve some other measure.</summary>
+    private const int _leastGainFactor = 2;
+
+    /// <summary>Unless a rule protects writes, it must strand a replica in fewer than one of this many scenarios.</summary>
+    private const int _scenariosPerStranded = 5;
+
+    /// <summary>Recovery times can be compared only if the same replicas recover: the shares must differ by less than this.</summary>
+    private const double _mostGapInNotRecovered = 0.01;
+
     public TrialPairs Pairs { get; init; }
 
     /// <summary>Null for a rule, and for a number that is not reached.</summary>
     public ValueCurve? Curve { get; init; }
 
-    /// <summary>Its part of the advice; null if it stays.</summary>
+    /// <summary>The advised change of this limit; null if it stays.</summary>
     public Move? Move { get; init; }
 
-    public LimitAdvice Advice => this switch
+    /// <summary>The search decides which limits move. A rule that it leaves alone is judged by what it buys and costs.</summary>
+    public LimitAdvice Advice
     {
-        { Move: not null } => Move.Value < (Curve?.Worst?.At ?? Curve?.Own.Min) ? LimitAdvice.Lower : LimitAdvice.Raise,
-        { Curve: not null } => LimitAdvice.Keep,
-        _ when Limit.Setting is not null || With.Scenarios < _leastDecidedByRule => LimitAdvice.NotReached,
-        _ => Costs.Count == 0 || IsWorthItsCost ? LimitAdvice.Keep : LimitAdvice.TradeOff,
-    };
+        get
+        {
+            if (Move is not null)
+            {
+                // A config may have several values. The direction is seen from the one that does worst.
+                var configured = Curve?.Worst?.At ?? Curve?.Own.Min;
+                return Move.Value < configured ? LimitAdvice.Lower : LimitAdvice.Raise;
+            }
 
-    /// <summary>
-    /// A rule must halve something, and cost no safety. Unless it protects writes, it may strand only one replica in five.
-    /// </summary>
-    private bool IsWorthItsCost => Buys.Exists(measure => Without[measure] >= 2 * With[measure]) && Costs[0].Topic != Topic.Safety
-        && (Buys[0].Topic is Topic.Safety or Topic.Writes || 5 * Pairs.Stranded < With.Scenarios);
+            if (Curve is not null)
+            {
+                return LimitAdvice.Keep;
+            }
 
-    public static LimitFinding Of(V2Limit limit, int studied, TrialSample with, TrialSample without)
+            var isNumber = Limit.Setting is not null;
+            if (isNumber || With.Scenarios < _leastDecidedByRule)
+            {
+                return LimitAdvice.NotReached;
+            }
+
+            return Costs.Count == 0 || IsWorthItsCost() ? LimitAdvice.Keep : LimitAdvice.TradeOff;
+        }
+    }
+
+    public static LimitFinding FromSamples(V2Limit limit, int studied, TrialSample with, TrialSample without)
     {
-        var (limited, free) = (StudyPoint.Of(with), StudyPoint.Of(without));
-        Measure[] judged = [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Sent, Measure.WalKept, Measure.Mean];
+        bool IsWorse(StudyPoint side, StudyPoint otherSide, Measure measure)
+        {
+            var isBeyondChance = side[measure] - otherSide[measure] > with.ErrorAgainst(without, measure);
 
-        // Recovery times can be compared only if the same replicas recover. A share of replicas needs no margin.
-        List<Measure> Differences(StudyPoint worse, StudyPoint better) =>
-        [
-            .. from measure in judged
-               where worse[measure] - better[measure] > with.ErrorAgainst(without, measure)
-               where measure == Measure.NotRecovered || worse.IsWorseThan(better, measure)
-               where measure != Measure.Mean || Math.Abs(worse[Measure.NotRecovered] - better[Measure.NotRecovered]) < 0.01
-               select measure,
-        ];
-        return new(limit, studied, limited, free, Differences(free, limited), Differences(limited, free));
+            // A share of replicas needs no margin.
+            var isLargeEnough = measure == Measure.NotRecovered || side.IsWorseThan(otherSide, measure);
+            var gapInNotRecovered = Math.Abs(side[Measure.NotRecovered] - otherSide[Measure.NotRecovered]);
+            var isComparable = measure != Measure.Mean || gapInNotRecovered < _mostGapInNotRecovered;
+            return isBeyondChance && isLargeEnough && isComparable;
+        }
+
+        var limited = StudyPoint.FromSample(with);
+        var free = StudyPoint.FromSample(without);
+        List<Measure> judged = [.. StudyPoint.OfSafety, Measure.NotRecovered, Measure.Blocked, Measure.Sent, Measure.WalKept, Measure.Mean];
+        var buys = judged.FindAll(measure => IsWorse(free, limited, measure));
+        var costs = judged.FindAll(measure => IsWorse(limited, free, measure));
+        return new(limit, studied, limited, free, buys, costs);
     }
 
     public static LimitFinding Read(BinaryReader reader, V2Limit limit)
     {
-        List<Measure> Measures() => reader.ReadEach(_ => StudyPoint.Measures[reader.ReadInt32()]);
+        List<Measure> ReadMeasures() => reader.ReadEach(_ => StudyPoint.Measures[reader.ReadInt32()]);
+
         var sides = StudyPoint.ReadAll(reader);
-        return new(limit, reader.ReadInt32(), sides[0], sides[1], Measures(), Measures())
+        var studied = reader.ReadInt32();
+        var buys = ReadMeasures();
+        var costs = ReadMeasures();
+        return new(limit, studied, With: sides[0], Without: sides[1], buys, costs)
         {
             Pairs = reader.ReadAll<TrialPairs>()[0],
-            Move = Move.ReadAll(reader).FirstOrDefault(),
+            Move = Move.ReadOptional(reader),
             Curve = reader.ReadBoolean() ? ValueCurve.Read(reader, limit.Setting!) : null,
         };
     }
@@ -86,8 +125,22 @@ internal sealed record LimitFinding(
         writer.WriteEach(Buys, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
         writer.WriteEach(Costs, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
         writer.WriteAll([Pairs]);
-        Move.WriteAll(writer, Move is null ? [] : [Move]);
+        Move.WriteOptional(writer, Move);
         writer.Write(Curve is not null);
         Curve?.Write(writer);
+    }
+
+    private bool IsWorthItsCost()
+    {
+        var halvesSomething = Buys.Exists(measure => Without[measure] >= _leastGainFactor * With[measure]);
+        var costsSafety = Costs[0].Topic == Topic.Safety;
+        if (!halvesSomething || costsSafety)
+        {
+            return false;
+        }
+
+        var protectsWrites = Buys[0].Topic is Topic.Safety or Topic.Writes;
+        var strandsFew = _scenariosPerStranded * Pairs.Stranded < With.Scenarios;
+        return protectsWrites || strandsFew;
     }
 }

@@ -8,15 +8,37 @@ using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Boundaries;
 
-/// <summary>Finds what each of V2's limits does, and which value it should have. Every change that it advises has been simulated.</summary>
+/// <summary>
+/// Finds what each of V2's limits does, and which value it should have. Every change that it advises has been simulated.
+/// <para>
+/// <see cref="Advise"/> lets a <see cref="LimitSearch"/> choose one set of changes, and confirms that set on other scenarios. Then
+/// <see cref="Run"/> makes a <see cref="LimitFinding"/> for each limit, which shows why it should change or stay.
+/// </para>
+/// </summary>
 /// <param name="Config">The scenarios that it may use: the sweep's first.</param>
 /// <param name="Version">V2, or the version that the sweep has in its place.</param>
 /// <param name="Scenarios">How many of them an experiment usually takes.</param>
 internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, int Scenarios)
 {
     private const string _name = "V2's limits";
-    private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000, _sweptPerStudied = 200;
+
+    /// <summary>A study wants as many scenarios as its sweep, from the fewest to the usual number. A long sweep gets more.</summary>
+    private const int _fewestScenarios = 2_000, _usualScenarios = 20_000, _mostScenarios = 200_000;
+
+    /// <summary>A long sweep gets one studied scenario for this many of its own.</summary>
+    private const int _sweptPerStudied = 200;
+
+    /// <summary>The charts of ratios pick their scenarios from up to this many times the <see cref="Scenarios"/>.</summary>
+    private const long _usablePerStudied = 5;
+
+    /// <summary>The smaller samples of the experiments that follow the search.</summary>
     private const int _scenariosForDefaults = 500, _scenariosForCure = 2_000, _leastScenariosForCurves = 5_000;
+
+    /// <summary>In a long study, a curve gets one scenario for this many of the study's.</summary>
+    private const int _studiedPerScenarioOfCurve = 4;
+
+    /// <summary>How much of the progress shown is done once the advice is found.</summary>
+    private const double _progressOfAdvice = 0.5;
 
     /// <summary>About how many trials the study and its charts take for each of the <see cref="Scenarios"/>.</summary>
     private const int _trialsPerScenario = 30;
@@ -24,7 +46,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>A number gets a curve if it decides this many scenarios.</summary>
     internal const int LeastDecided = 5;
 
-    /// <summary>Empty unless the version has V2's rules.</summary>
+    /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
     public List<LimitFinding> Limits { get; private init; } = [];
 
     /// <summary>The advice: one set of changes.</summary>
@@ -33,7 +55,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>Now, as advised and without limits, on scenarios that had no part in the search. Empty if there was no search.</summary>
     public List<StudyPoint> Confirmed { get; private init; } = [];
 
-    /// <summary>What the search's changes made clearly worse on those scenarios. Unless it is null, no change is advised.</summary>
+    /// <summary>What the search's changes made clearly worse when they were confirmed. Unless it is null, no change is advised.</summary>
     public Measure? Objection { get; private init; }
 
     /// <summary>The best of the retentions that the config compares; null unless the advice is none of them.</summary>
@@ -45,85 +67,158 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>The config's defaults that change the advised retention if they are multiplied by these values.</summary>
     public List<Move> DecisiveDefaults { get; private init; } = [];
 
-    public bool RecoversMore =>
-        Cure?.Moves.Count > 0 || (Confirmed is [var now, var advised, _] && now.IsWorseThan(advised, Measure.NotRecovered));
-
-    public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * WantedOf(sweep);
-
-    /// <summary>Null if another program defines the version.</summary>
-    public static LimitStudy? Of(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+    /// <summary>Whether the cure or the advice saves replicas that are stranded now.</summary>
+    public bool RecoversMore
     {
-        var version = sweep.Protocols.Where(one => one.Base == ProtocolVersion.V2).MinBy(one => one.IsVariant)
-            ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
-        var wanted = WantedOf(sweep);
-        LimitStudy Begin(int scenarios) => new(sweep.EndingAt(Math.Clamp(sweep.Count, scenarios, 5L * scenarios)), version, scenarios);
-        void Simulate(BinaryWriter writer)
+        get
         {
-            var events = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
-            Begin(WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, events, stop))
-                .Run(share => saved.NoteProgress(_name, share), stop).Write(writer);
+            if (Cure is not null && Cure.Moves.Count > 0)
+            {
+                return true;
+            }
+
+            return Confirmed is [var now, var advised, _] && now.IsWorseThan(advised, Measure.NotRecovered);
+        }
+    }
+
+    public static long TrialsFor(SweepConfig sweep) => (long)_trialsPerScenario * ScenariosWanted(sweep);
+
+    /// <summary>Runs a sweep's study, unless it is saved. Null if another program defines the version.</summary>
+    public static LimitStudy? For(SweepConfig sweep, SavedTrials saved, CancellationToken stop)
+    {
+        var version = VersionToStudy(sweep);
+        if (version.Rules is null)
+        {
+            return null;
         }
 
-        return version.Rules is null ? null
-            : saved.Of(_name, sweep, $"{wanted} {Begin(wanted).Config.Count}", Simulate, reader => Begin(reader.ReadInt32()).Read(reader));
+        var wanted = ScenariosWanted(sweep);
+        void RunAndWrite(BinaryWriter writer)
+        {
+            // The budget is for the usual number of scenarios, and grows with a longer study.
+            var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
+            var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
+            var study = Begin(sweep, version, affordable).Run(share => saved.NoteProgress(_name, share), stop);
+            study.Write(writer);
+        }
+
+        LimitStudy ReadSaved(BinaryReader reader)
+        {
+            var scenarios = reader.ReadInt32();
+            return Begin(sweep, version, scenarios).Read(reader);
+        }
+
+        var usable = Begin(sweep, version, wanted).Config.Count;
+        return saved.Of(_name, sweep, $"{wanted} {usable}", RunAndWrite, ReadSaved);
     }
 
-    /// <summary>The change of a limit's setting, and then the other changes that go with it.</summary>
-    public List<Move> MovesOf(LimitFinding found)
+    /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
+    public List<Move> MovesOf(LimitFinding finding)
     {
-        List<Move> moves = found.Limit == V2Limit.Grant && Cure is not null ? [.. Cure.Moves.UnionBy(Moves, move => move.Setting)] : Moves;
-        return moves.Find(move => move.Setting == found.Limit.MovedBy) is { } own ? [own, .. moves.Except([own])] : [];
+        // The rule that a copy must fit is moved by a larger device, which only the cure can contain.
+        var moves = Moves;
+        if (finding.Limit == V2Limit.Grant && Cure is not null)
+        {
+            moves = [.. Cure.Moves.UnionBy(Moves, move => move.Setting)];
+        }
+
+        var moveOfLimit = moves.Find(move => move.Setting == finding.Limit.MovedBy);
+        return moveOfLimit is null ? [] : [moveOfLimit, .. moves.Except([moveOfLimit])];
     }
 
-    private static int WantedOf(SweepConfig sweep) =>
-        (int)Math.Clamp(sweep.Count, _fewestScenarios, Math.Clamp(sweep.Count / _sweptPerStudied, _usualScenarios, _mostScenarios));
+    /// <summary>V2 itself, or else its first variant, or else the version that the sweep compares the others with.</summary>
+    private static ProtocolVersion VersionToStudy(SweepConfig sweep)
+    {
+        var likeV2 = sweep.Protocols.Where(version => version.Base == ProtocolVersion.V2);
+        return likeV2.MinBy(version => version.IsVariant) ?? sweep.Protocols[ProtocolPair.ReferenceOf(sweep.Protocols)];
+    }
 
-    private static ParameterSpec Scaled(ParameterSpec spec, double factor) => spec is RelativeSpec multiple
-        ? new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor))
-        : new ConstantSpec(((ConstantSpec)spec).Value * factor);
+    private static int ScenariosWanted(SweepConfig sweep)
+    {
+        var most = Math.Clamp(sweep.Count / _sweptPerStudied, _usualScenarios, _mostScenarios);
+        return (int)Math.Clamp(sweep.Count, _fewestScenarios, most);
+    }
+
+    /// <summary>A study without results.</summary>
+    private static LimitStudy Begin(SweepConfig sweep, ProtocolVersion version, int scenarios)
+    {
+        var usable = Math.Clamp(sweep.Count, scenarios, _usablePerStudied * scenarios);
+        return new(sweep.EndingAt(usable), version, scenarios);
+    }
+
+    private static ParameterSpec Scaled(ParameterSpec spec, double factor)
+    {
+        if (spec is RelativeSpec multiple)
+        {
+            return new RelativeSpec(multiple.BaseParameter, Scaled(multiple.Ratio, factor));
+        }
+
+        return new ConstantSpec(((ConstantSpec)spec).Value * factor);
+    }
 
     private LimitStudy Run(Action<double> progress, CancellationToken stop)
     {
-        var all = new LimitTrials(Config, Design.Of(Version), Scenarios, stop);
-        List<ParameterDefinition> settings =
-            [.. V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]).Select(limit => limit.MovedBy!).Where(CanAdvise)];
-        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(all.IsRaise)];
-        var trials = all.AffordableWith(lifts);
+        var onAllScenarios = new LimitTrials(Config, Design.Of(Version), Scenarios, stop);
+        var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
+        List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.MovedBy!).Where(CanAdvise)];
+        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onAllScenarios.IsRaise)];
+        var trials = onAllScenarios.AffordableWith(lifts);
         if (Version.Base != ProtocolVersion.V2)
         {
             return AdviseIfStranding(trials, settings);
         }
 
         var study = Advise(trials, settings);
-        var forCurves = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / 4));
-        List<LimitFinding> limits = [];
+        var forCurves = trials.OnFirst(Math.Max(_leastScenariosForCurves, Scenarios / _studiedPerScenarioOfCurve));
+        List<LimitFinding> findings = [];
         foreach (var limit in V2Limit.All)
         {
-            progress(0.5 + (0.5 * limits.Count / V2Limit.All.Count));
-            var found = all.Lift(limit) with { Move = study.Moves.Find(move => move.Setting == limit.MovedBy) };
+            progress(_progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
+            var advisedMove = study.Moves.Find(move => move.Setting == limit.MovedBy);
+            var finding = onAllScenarios.CompareWithLifted(limit) with { Move = advisedMove };
             if (limit.Setting is not null && settings.Contains(limit.Setting))
             {
-                found = study.WithCurve(found, forCurves, lifts);
+                finding = study.WithCurveIfReached(finding, forCurves, lifts);
             }
 
-            limits.Add(found);
+            findings.Add(finding);
         }
 
-        return study with { Limits = limits, DecisiveDefaults = [.. FindDecisiveDefaults(settings, stop)] };
+        return study with { Limits = findings, DecisiveDefaults = FindDecisiveDefaults(settings, stop) };
     }
 
-    /// <summary>A limit that other limits or the hardware hide today gets a curve too.</summary>
-    private LimitFinding WithCurve(LimitFinding found, LimitTrials trials, List<Move> lifts)
+    /// <summary>Searches for values of the settings, and confirms them. Adds the cure and the pick where they apply.</summary>
+    private LimitStudy Advise(LimitTrials trials, List<ParameterDefinition> settings)
     {
-        List<Move> uncovering =
-            Cure is null ? [.. lifts.Where(lift => lift.Setting != RetentionBytes), .. Moves] : [.. Cure.Moves, .. lifts];
-        var onceUncovered = trials.CountDecided(found.Limit, uncovering);
-        if (found.Move is null && Math.Max(found.With.Scenarios, onceUncovered) < LeastDecided)
+        var search = new LimitSearch(trials, settings);
+        var bestCase = search.FindBestCase();
+        var proposed = search.Tighten(bestCase);
+
+        // The search may have fitted its own scenarios, so other ones decide whether the changes are advised: all of them, or none.
+        var confirming = trials.OnOtherScenarios();
+        var asProposed = confirming.Simulate(proposed);
+        var asConfigured = confirming.Simulate([]);
+        var objection = LimitCost.FindFlaw(asProposed, asConfigured, LimitCost.ClearHarm);
+        var moves = objection is null ? proposed : [];
+
+        var now = StudyPoint.FromSample(asConfigured);
+        var advised = StudyPoint.FromSample(confirming.Simulate(moves));
+        var best = StudyPoint.FromSample(confirming.Simulate(bestCase));
+        var study = this with { Moves = moves, Confirmed = [now, advised, best], Objection = objection };
+        if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
         {
-            return found;
+            study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
         }
 
-        return found with { Curve = ValueCurve.Simulate(trials, found.Limit, Moves) };
+        var listedSizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
+        var advisesListedSize = listedSizes.Any(size => moves.Contains(new(RetentionBytes, size)));
+        var canRetentionMatter = Version.Retention != RetentionRule.CheckpointOnly && now[Measure.NotRecovered] < 1;
+        if (listedSizes.Count > 1 && !advisesListedSize && canRetentionMatter)
+        {
+            study = study with { Pick = search.PickRetention(listedSizes) };
+        }
+
+        return study;
     }
 
     /// <summary>A version other than V2 gets advice only to save its stranded replicas.</summary>
@@ -139,97 +234,102 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return study.RecoversMore ? study : this;
     }
 
-    private LimitStudy Advise(LimitTrials trials, List<ParameterDefinition> settings)
-    {
-        var search = new LimitSearch(trials, settings);
-        var bestCase = search.FindBestCase();
-        var moves = search.Tighten(bestCase);
-
-        var others = trials.OnOtherScenarios();
-        var objection = LimitCost.Find(others.Simulate(moves), others.Simulate([]), LimitCost.ClearHarm);
-        moves = objection is null ? moves : [];
-        StudyPoint Confirm(List<Move> changes) => StudyPoint.Of(others.Simulate(changes));
-        var (now, advised, best) = (Confirm([]), Confirm(moves), Confirm(bestCase));
-        var study = this with { Moves = moves, Confirmed = [now, advised, best], Objection = objection };
-        if (best[Measure.NotRecovered] > StrandingCure.AcceptedShare)
-        {
-            study = study with { Cure = StrandingCure.Find(trials.OnFirst(_scenariosForCure), moves, bestCase) };
-        }
-
-        var sizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
-        var isOneAdvised = sizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        if (sizes.Count > 1 && Version.Retention != RetentionRule.CheckpointOnly && !isOneAdvised && now[Measure.NotRecovered] < 1)
-        {
-            study = study with { Pick = search.PickRetention(sizes) };
-        }
-
-        return study;
-    }
-
-    /// <summary>If the config's variants differ in a setting, the verdict on the versions chooses its value.</summary>
+    /// <summary>Whether the search may change a setting.</summary>
     private bool CanAdvise(ParameterDefinition setting)
     {
+        // If the config's variants differ in a setting, the verdict on the versions chooses its value.
+        var variants = Config.Protocols.OfType<Variant>();
+        if (variants.Count(variant => variant.Base == Version.Base && variant.Settings.ContainsKey(setting)) > 1)
+        {
+            return false;
+        }
+
         var specs = Config.Specs.For(Version);
         var (least, most) = specs.Support(setting);
+        var movesDevice = specs[WalCapacityBytes] is RelativeSpec device && device.BaseParameter == setting;
+        var hasNumber = specs[setting] is not AutoSpec && double.IsFinite(least);
         bool Suits(double value) => Design.Of(Version).With(new Move(setting, value).Change).Suits(Config.Specs);
-        var variants = Config.Protocols.OfType<Variant>().Count(one => one.Base == Version.Base && one.Settings.ContainsKey(setting));
-        var movesDevice = (specs[WalCapacityBytes] as RelativeSpec)?.BaseParameter == setting;
-        return variants <= 1 && !movesDevice && specs[setting] is not AutoSpec && double.IsFinite(least) && Suits(least) && Suits(most);
+        return !movesDevice && hasNumber && Suits(least) && Suits(most);
     }
 
-    /// <summary>These three decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.</summary>
-    private IEnumerable<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, CancellationToken stop)
+    /// <summary>
+    /// A number gets a curve if it should change, or if it decides enough scenarios. A limit that other limits or the hardware hide today
+    /// gets one too, so its scenarios are also counted with those out of the way.
+    /// </summary>
+    private LimitFinding WithCurveIfReached(LimitFinding finding, LimitTrials trials, List<Move> lifts)
+    {
+        var liftsExceptRetention = lifts.Where(lift => lift.Setting != RetentionBytes);
+        List<Move> uncovering = Cure is null ? [.. liftsExceptRetention, .. Moves] : [.. Cure.Moves, .. lifts];
+        var decidedOnceUncovered = trials.CountDecided(finding.Limit, uncovering);
+        var decided = Math.Max(finding.With.Scenarios, decidedOnceUncovered);
+        if (finding.Move is null && decided < LeastDecided)
+        {
+            return finding;
+        }
+
+        return finding with { Curve = ValueCurve.Simulate(trials, finding.Limit, Moves) };
+    }
+
+    /// <summary>Repeats the search on a small sample, with one of the config's defaults changed at a time.</summary>
+    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, CancellationToken stop)
     {
         Move? AdviseRetention(Design design)
         {
-            var search = new LimitSearch(new(Config, design, Math.Min(Scenarios, _scenariosForDefaults), stop), settings);
-            return search.Tighten(search.FindBestCase()).Find(move => move.Setting == RetentionBytes);
+            var trials = new LimitTrials(Config, design, Math.Min(Scenarios, _scenariosForDefaults), stop);
+            var search = new LimitSearch(trials, settings);
+            var moves = search.Tighten(search.FindBestCase());
+            return moves.Find(move => move.Setting == RetentionBytes);
         }
 
-        var usual = AdviseRetention(Design.Of(Version));
-        foreach (var (setting, factor) in new Move[] { new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1) })
+        // These three settings decide whether a replay beats a copy. Each is changed tenfold, in the replay's favour.
+        Move[] factors = [new(CatchupRate, 10), new(VolumeBytes, 10), new(RebuildRate, 0.1)];
+        var usualRetention = AdviseRetention(Design.Of(Version));
+        List<Move> decisive = [];
+        foreach (var (setting, factor) in factors)
         {
-            var own = ConfigLock.Write(Config.Specs.For(Version)[setting], setting.Unit);
             var design = Design.Of(Version).With(Change.Tuning("", (setting, Scaled(setting.Default, factor))));
-            if (own != ConfigLock.Write(setting.Default, setting.Unit) || !design.Suits(Config.Specs))
+            if (!HasDefault(setting) || !design.Suits(Config.Specs))
             {
                 continue;
             }
 
-            var advised = AdviseRetention(design);
-            if (advised != usual)
+            var retention = AdviseRetention(design);
+            if (retention != usualRetention)
             {
-                yield return new(setting, factor);
+                decisive.Add(new(setting, factor));
             }
         }
+
+        return decisive;
+    }
+
+    private bool HasDefault(ParameterDefinition setting)
+    {
+        var configured = Config.Specs.For(Version)[setting];
+        return ConfigLock.Write(configured, setting.Unit) == ConfigLock.Write(setting.Default, setting.Unit);
     }
 
     private LimitStudy Read(BinaryReader reader) => this with
     {
-        Limits = reader.ReadEach(at => LimitFinding.Read(reader, V2Limit.All[at])),
+        Limits = reader.ReadEach(index => LimitFinding.Read(reader, V2Limit.All[index])),
         Moves = Move.ReadAll(reader),
         Confirmed = StudyPoint.ReadAll(reader),
         Objection = LimitCost.Measures.ElementAtOrDefault(reader.ReadInt32()),
-        Pick = Move.ReadAll(reader).FirstOrDefault(),
+        Pick = Move.ReadOptional(reader),
         DecisiveDefaults = Move.ReadAll(reader),
-        Cure = reader.ReadBoolean() ? new(Move.ReadAll(reader), reader.ReadDouble(), reader.ReadDouble()) : null,
+        Cure = reader.ReadBoolean() ? StrandingCure.Read(reader) : null,
     };
 
     private void Write(BinaryWriter writer)
     {
         writer.Write(Scenarios);
-        writer.WriteEach(Limits, found => found.Write(writer));
+        writer.WriteEach(Limits, finding => finding.Write(writer));
         Move.WriteAll(writer, Moves);
         StudyPoint.WriteAll(writer, Confirmed);
         writer.Write(LimitCost.Measures.IndexOf(Objection!));
-        Move.WriteAll(writer, Pick is null ? [] : [Pick]);
+        Move.WriteOptional(writer, Pick);
         Move.WriteAll(writer, DecisiveDefaults);
         writer.Write(Cure is not null);
-        if (Cure is not null)
-        {
-            Move.WriteAll(writer, Cure.Moves);
-            writer.Write(Cure.WithMoves);
-            writer.Write(Cure.WithStreaming);
-        }
+        Cure?.Write(writer);
     }
 }

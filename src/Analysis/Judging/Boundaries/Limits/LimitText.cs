@@ -8,50 +8,105 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>A <see cref="LimitStudy"/> in words, for the terminal, the page and the slides.</summary>
 internal static class LimitText
 {
+    /// <summary>Bursts of writes get the blame if at least four fifths of the stranded replicas recover without them.</summary>
+    private const int _leastFifthsByBursts = 4, _fifths = 5;
+
+    /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
+    private const int _tooLongForExactSize = 8;
+
     /// <summary>The verdict on a limit in one line.</summary>
-    public static string Title(LimitStudy study, LimitFinding found) => found switch
+    public static string Title(LimitStudy study, LimitFinding finding)
     {
-        { Curve: { } curve } => Title(study.Version, curve, isChange: found.Move is not null),
-        { Move: not null, Costs: [] } => $"{Subject(found.Limit)} does harm once the other limits are as advised",
-        { Limit.Setting: { } setting } when study.Config.Specs.For(study.Version)[setting] is AutoSpec =>
-            $"{Subject(found.Limit)} follows from the WAL device",
-        { Limit.Setting: not null, With.Scenarios: >= LimitStudy.LeastDecided } =>
-            $"{Subject(found.Limit)} is left to the config",
-        { Advice: LimitAdvice.NotReached } =>
-            $"{Subject(found.Limit)} decides {(found.With.Scenarios == 0 ? "no scenario" : "too few scenarios to judge")}",
-        { Buys: [], Costs: [] } => $"{Subject(found.Limit)} makes no clear difference",
-        { Buys: [] } => $"{Subject(found.Limit)} {Harm(found)}",
-        { Costs: [] } => Benefit(found),
-        _ => $"{Benefit(found)}, but {Harm(found)}",
-    };
-
-    public static string Benefit(LimitFinding found) =>
-        $"{Subject(found.Limit)} {(found.Buys[0] == Measure.Blocked ? "protects writes" : found.Buys[0].Less)}";
-
-    /// <summary>Such as "raise to 512".</summary>
-    public static string Advice(LimitFinding found) => found switch
-    {
-        { Move.Value: double.PositiveInfinity } => "remove",
-        { Move: { } move } => $"{(found.Curve?.Own.Min < found.Curve?.Own.Max ? "set" : Spelling.Of(found.Advice))} to {ValueOf(move)}",
-        { Curve: { Own: var (least, most) } curve } when least == most => $"keep {ValueOf(new(curve.Setting, least))}",
-        { Advice: LimitAdvice.TradeOff } => found.Buys is [] || found.Costs[0].Topic == Topic.Safety ? "does harm" : "trade-off",
-        _ => found.Advice == LimitAdvice.Keep ? "keep" : "not reached",
-    };
-
-    /// <summary>The reason for the advice, in a few words.</summary>
-    public static string Reason(LimitFinding found)
-    {
-        if (found.Curve is not { } curve)
+        if (finding.Curve is not null)
         {
-            var share = $"{NumberText.Percent((double)found.With.Scenarios / Math.Max(1, found.Studied))} of scenarios";
-            var changes = found.Buys.Take(found.Move is null ? 1 : 0).Concat(found.Costs.Take(1)).OrderBy(one => one.Topic != Topic.Safety)
-                .Select(one => $"{Noun(one)}: {one.Text(found.With[one])} with it, {one.Text(found.Without[one])} without ({share})");
-            return changes.FirstOrDefault(found.Move is null ? "it makes no clear difference" : "it stops replays that could now finish");
+            return CurveTitle(study.Version, finding.Curve, isChange: finding.Move is not null);
         }
 
-        if (found.Move is not null)
+        var subject = Subject(finding.Limit);
+        if (finding.Move is not null && finding.Costs.Count == 0)
         {
-            return Values(curve, curve.FlawOf(curve.Worst) ?? Measure.Mean, curve.Worst ?? curve.OwnPoints[0], curve.Advised);
+            return $"{subject} does harm once the other limits are as advised";
+        }
+
+        var setting = finding.Limit.Setting;
+        if (setting is not null && study.Config.Specs.For(study.Version)[setting] is AutoSpec)
+        {
+            return $"{subject} follows from the WAL device";
+        }
+
+        // A number that decides this many scenarios lacks a curve only if the study may not change it.
+        var decided = finding.With.Scenarios;
+        if (setting is not null && decided >= LimitStudy.LeastDecided)
+        {
+            return $"{subject} is left to the config";
+        }
+
+        if (finding.Advice == LimitAdvice.NotReached)
+        {
+            return decided == 0 ? $"{subject} decides no scenario" : $"{subject} decides too few scenarios to judge";
+        }
+
+        return finding switch
+        {
+            { Buys: [], Costs: [] } => $"{subject} makes no clear difference",
+            { Buys: [] } => $"{subject} {Harm(finding)}",
+            { Costs: [] } => Benefit(finding),
+            _ => $"{Benefit(finding)}, but {Harm(finding)}",
+        };
+    }
+
+    public static string Benefit(LimitFinding finding)
+    {
+        var gain = finding.Buys[0];
+        var effect = gain == Measure.Blocked ? "protects writes" : gain.Less;
+        return $"{Subject(finding.Limit)} {effect}";
+    }
+
+    /// <summary>Such as "raise to 512".</summary>
+    public static string Advice(LimitFinding finding)
+    {
+        var curve = finding.Curve;
+        if (finding.Move is { } move)
+        {
+            if (double.IsPositiveInfinity(move.Value))
+            {
+                return "remove";
+            }
+
+            var hasSeveralValues = curve is not null && curve.Own.Min < curve.Own.Max;
+            var verb = hasSeveralValues ? "set" : Spelling.Of(finding.Advice);
+            return $"{verb} to {ValueOf(move)}";
+        }
+
+        if (curve is not null && curve.Own.Min == curve.Own.Max)
+        {
+            return $"keep {ValueOf(new(curve.Setting, curve.Own.Min))}";
+        }
+
+        return finding.Advice switch
+        {
+            LimitAdvice.TradeOff when finding.Buys.Count == 0 || finding.Costs[0].Topic == Topic.Safety => "does harm",
+            LimitAdvice.TradeOff => "trade-off",
+            LimitAdvice.Keep => "keep",
+            _ => "not reached",
+        };
+    }
+
+    /// <summary>The reason for the advice, in a few words.</summary>
+    public static string Reason(LimitFinding finding)
+    {
+        var curve = finding.Curve;
+        if (curve is null)
+        {
+            return ReasonWithoutCurve(finding);
+        }
+
+        if (finding.Move is not null)
+        {
+            var worst = curve.Worst;
+            var measure = curve.FlawOf(worst) ?? Measure.Mean;
+            var configured = worst ?? curve.OwnPoints[0];
+            return Values(curve, measure, configured, curve.Advised);
         }
 
         var flawed = curve.TooHigh ?? curve.TooLow;
@@ -71,23 +126,44 @@ internal static class LimitText
     }
 
     /// <summary>What a rule does in the scenarios that it decides.</summary>
-    public static string Evidence(LimitFinding found)
+    public static string Evidence(LimitFinding finding)
     {
-        var (stranded, byBursts) = (found.Pairs.Stranded, found.Pairs.StrandedByBursts);
-        var changes = Changes(found.With, found.Without, found.Buys.Concat(found.Costs));
-        return $"It decides {NumberText.Count(found.With.Scenarios)} of {NumberText.Counted(found.Studied, "scenario")}."
-            + (changes.Length == 0 ? "" : $" Removing it changes their results: {changes}.")
-            + (IsHarmedByBursts(found) ? $" It strands a replica in {stranded} of them; {byBursts} would recover without bursts." : "");
+        var text = $"It decides {NumberText.Count(finding.With.Scenarios)} of {NumberText.Counted(finding.Studied, "scenario")}.";
+        var changes = Changes(finding.With, finding.Without, finding.Buys.Concat(finding.Costs));
+        if (changes.Length > 0)
+        {
+            text += $" Removing it changes their results: {changes}.";
+        }
+
+        if (IsHarmedByBursts(finding))
+        {
+            var pairs = finding.Pairs;
+            text += $" It strands a replica in {pairs.Stranded} of them; {pairs.StrandedByBursts} would recover without bursts.";
+        }
+
+        return text;
     }
 
     /// <summary>Such as "set the retention to 16 GiB, and remove the progress check".</summary>
     public static string Instruction(List<Move> moves)
     {
         static string Name(Move move) => move.Setting == V2Limit.Progress.MovedBy ? V2Limit.Progress.Label : SettingNames.Of(move.Setting);
-        var byEnd = moves.ToLookup(move => double.IsFinite(move.Value));
-        var parts = byEnd.OrderBy(same => !same.Key).Select(same => same.Key
-            ? $"set {DisplayText.Listed(same.Select(move => $"the {Name(move)} to {ValueOf(move)}"))}"
-            : $"remove {DisplayText.Listed(same.Select(move => $"the {Name(move)}"))}");
+
+        List<string> parts = [];
+        var toSet = moves.FindAll(move => double.IsFinite(move.Value));
+        if (toSet.Count > 0)
+        {
+            var namesWithValues = toSet.Select(move => $"the {Name(move)} to {ValueOf(move)}");
+            parts.Add($"set {DisplayText.Listed(namesWithValues)}");
+        }
+
+        var toRemove = moves.FindAll(move => !double.IsFinite(move.Value));
+        if (toRemove.Count > 0)
+        {
+            var names = toRemove.Select(move => $"the {Name(move)}");
+            parts.Add($"remove {DisplayText.Listed(names)}");
+        }
+
         return string.Join(", and ", parts);
     }
 
@@ -101,43 +177,106 @@ internal static class LimitText
     public static string SettingOf(Move move) =>
         double.IsInfinity(move.Value) ? $"no {SettingNames.Of(move.Setting)}" : $"a {SettingNames.Of(move.Setting)} of {ValueOf(move)}";
 
-    public static string ValueOf(Move move) => double.IsInfinity(move.Value) ? "none"
-        : move.Setting.Unit == UnitKind.Count ? NumberText.Count((long)move.Value)
-        : move.Setting.Unit == UnitKind.Size && SpecText.AsWritten(move.Value, UnitKind.Size) is { Length: < 8 } written ? written
-        : NumberText.Value(move.Value, MapPlan.UnitOf(move.Setting.Unit));
+    public static string ValueOf(Move move)
+    {
+        if (double.IsInfinity(move.Value))
+        {
+            return "none";
+        }
+
+        var unit = move.Setting.Unit;
+        if (unit == UnitKind.Count)
+        {
+            return NumberText.Count((long)move.Value);
+        }
+
+        if (unit == UnitKind.Size)
+        {
+            var exact = SpecText.AsWritten(move.Value, UnitKind.Size);
+            if (exact.Length < _tooLongForExactSize)
+            {
+                return exact;
+            }
+        }
+
+        return NumberText.Value(move.Value, MapPlan.UnitOf(unit));
+    }
 
     /// <summary>A measure's heading without its comma, for sentences.</summary>
-    public static string Noun(Measure measure) =>
-        measure.Heading.Split(", ") is [var what, var statistic]
-            ? (measure.IsRecoveryTime ? $"{statistic} {what}" : what)
-            : measure.Heading;
+    public static string Noun(Measure measure)
+    {
+        if (measure.Heading.Split(", ") is not [var quantity, var statistic])
+        {
+            return measure.Heading;
+        }
 
-    /// <summary>The same after a verb.</summary>
-    public static string Amount(Measure measure) => measure == Measure.Blocked ? "the time that writes are blocked"
-        : measure == Measure.HeldBack ? "the writes held back"
-        : measure == Measure.WalKept ? "the WAL"
-        : measure == Measure.NotRecovered ? "the share not recovered"
-        : measure.Statistic is null ? $"the share with \"{measure.Heading}\"" : $"the {Noun(measure)}";
+        return measure.IsRecoveryTime ? $"{statistic} {quantity}" : quantity;
+    }
 
-    public static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures) =>
-        string.Join(", ", measures.Select(one => $"{Noun(one)} {one.Text(before[one])} → {one.Text(after[one])}"));
+    /// <summary>A measure as the object of a verb.</summary>
+    public static string Amount(Measure measure) => measure switch
+    {
+        _ when measure == Measure.Blocked => "the time that writes are blocked",
+        _ when measure == Measure.HeldBack => "the writes held back",
+        _ when measure == Measure.WalKept => "the WAL",
+        _ when measure == Measure.NotRecovered => "the share not recovered",
+        { Statistic: null } => $"the share with \"{measure.Heading}\"",
+        _ => $"the {Noun(measure)}",
+    };
+
+    public static string Changes(StudyPoint before, StudyPoint after, IEnumerable<Measure> measures)
+    {
+        var changes = measures.Select(measure => $"{Noun(measure)} {measure.Text(before[measure])} → {measure.Text(after[measure])}");
+        return string.Join(", ", changes);
+    }
 
     /// <summary>Compares the advised value with the one that shows best why it is advised.</summary>
-    private static string Title(ProtocolVersion version, ValueCurve curve, bool isChange)
+    private static string CurveTitle(ProtocolVersion version, ValueCurve curve, bool isChange)
     {
-        var isTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
-        if ((isTooHigh ? curve.TooHigh : curve.TooLow) is not { } other)
+        // If values on both sides do worse, the lower one is shown, unless the config's own mistake is a value that is too high.
+        var showsTooHigh = curve.TooHigh is not null && (curve.TooLow is null || curve.Worst?.At > curve.Value);
+        var flawed = showsTooHigh ? curve.TooHigh : curve.TooLow;
+        if (flawed is null)
         {
             return $"The exact {SettingNames.Of(curve.Setting)} hardly matters";
         }
 
         // Catch-ups are what a retention is for, and its first chart shows them.
-        var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && other.IsWorseThan(curve.Advised, Measure.CaughtUp);
-        var measure = losesCatchups && !isTooHigh ? Measure.CaughtUp : curve.FlawOf(other)!;
-        var atOther = double.IsInfinity(other.At) ? "without one" : $"with {ValueOf(new(curve.Setting, other.At))}";
-        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}, against {measure.Text(other[measure])} {atOther}";
+        var losesCatchups = curve.Setting == VolumeParameters.RetentionBytes && flawed.IsWorseThan(curve.Advised, Measure.CaughtUp);
+        var measure = losesCatchups && !showsTooHigh ? Measure.CaughtUp : curve.FlawOf(flawed)!;
+        var withFlawed = double.IsInfinity(flawed.At) ? "without one" : $"with {ValueOf(new(curve.Setting, flawed.At))}";
+        var effect = $"{VerbOf(measure)} {measure.Text(curve.Advised[measure])}, against {measure.Text(flawed[measure])} {withFlawed}";
         var setting = SettingOf(new(curve.Setting, curve.Value));
         return isChange ? $"Use {setting}: {version.Label} then {effect}" : $"With {setting}, {version.Label} {effect}";
+    }
+
+    private static string ReasonWithoutCurve(LimitFinding finding)
+    {
+        var measure = MeasureToQuote(finding);
+        if (measure is null)
+        {
+            return finding.Move is null ? "it makes no clear difference" : "it stops replays that could now finish";
+        }
+
+        var with = measure.Text(finding.With[measure]);
+        var without = measure.Text(finding.Without[measure]);
+        var share = NumberText.Percent((double)finding.With.Scenarios / Math.Max(1, finding.Studied));
+        return $"{Noun(measure)}: {with} with it, {without} without ({share} of scenarios)";
+    }
+
+    /// <summary>
+    /// The main gain of a limit that stays, and otherwise its main cost. A cost in safety comes before a gain in anything else.
+    /// </summary>
+    private static Measure? MeasureToQuote(LimitFinding finding)
+    {
+        var cost = finding.Costs.FirstOrDefault();
+        if (finding.Move is not null || finding.Buys.Count == 0)
+        {
+            return cost;
+        }
+
+        var gain = finding.Buys[0];
+        return cost?.Topic == Topic.Safety && gain.Topic != Topic.Safety ? cost : gain;
     }
 
     /// <summary>The words between a version and a measure's value, as in "V2 catches up in 83 %".</summary>
@@ -151,14 +290,27 @@ internal static class LimitText
         _ => $"has a {Noun(measure)} of",
     };
 
-    private static bool IsHarmedByBursts(LimitFinding found) =>
-        found.Costs.Contains(Measure.NotRecovered) && 5 * found.Pairs.StrandedByBursts >= 4 * found.Pairs.Stranded;
+    private static bool IsHarmedByBursts(LimitFinding finding)
+    {
+        var isMostlyBursts = _fifths * finding.Pairs.StrandedByBursts >= _leastFifthsByBursts * finding.Pairs.Stranded;
+        return finding.Costs.Contains(Measure.NotRecovered) && isMostlyBursts;
+    }
 
-    private static string Harm(LimitFinding found) => found.Costs[0] != Measure.NotRecovered ? found.Costs[0].More
-        : IsHarmedByBursts(found) ? "strands replicas in bursts of writes"
-        : "strands replicas";
+    private static string Harm(LimitFinding finding)
+    {
+        var cost = finding.Costs[0];
+        if (cost != Measure.NotRecovered)
+        {
+            return cost.More;
+        }
 
-    private static string Subject(V2Limit limit) => limit == V2Limit.Grant ? "Refusing a copy that cannot fit"
-        : limit == V2Limit.FullDevice ? "Giving up on a replica when the WAL device is full"
-        : $"The {limit.Label}";
+        return IsHarmedByBursts(finding) ? "strands replicas in bursts of writes" : "strands replicas";
+    }
+
+    private static string Subject(V2Limit limit) => limit switch
+    {
+        _ when limit == V2Limit.Grant => "Refusing a copy that cannot fit",
+        _ when limit == V2Limit.FullDevice => "Giving up on a replica when the WAL device is full",
+        _ => $"The {limit.Label}",
+    };
 }

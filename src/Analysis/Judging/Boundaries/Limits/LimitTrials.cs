@@ -9,150 +9,213 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>Runs the experiments of a <see cref="LimitStudy"/>: a config's own design with changes, on consecutive scenarios.</summary>
-internal sealed class LimitTrials(SweepConfig config, Design own, int scenarios, CancellationToken stop)
+internal sealed class LimitTrials(SweepConfig config, Design configured, int scenarios, CancellationToken stop)
 {
+    private const long _mostEventsPerScenario = 500;
+
+    /// <summary>The search for a limit's scenarios may take this many times the events while it has found only a few.</summary>
+    private const int _budgetsForRareLimit = 10;
+
+    /// <summary>A decided scenario runs this often without the limit: to find it, for its sample, and for its pair.</summary>
+    private const long _runsPerCase = 3;
+
     /// <summary>Without a limit, a trial can take a hundred times the events. An experiment stops growing at this many.</summary>
-    private readonly long _mostEvents = Math.Max(WorkBudget.Events / 10, 500L * scenarios);
+    private readonly long _mostEvents = Math.Max(WorkBudget.Events / 10, _mostEventsPerScenario * scenarios);
 
     private readonly ConcurrentDictionary<Design, TrialSample> _samples = [];
+
+    /// <summary>The causes that each scenario saw under a design, so that limits with the same design need only one run of it.</summary>
     private readonly Dictionary<Design, List<ulong>> _causesSeen = [];
 
-    public SpaceSpecs Specs { get; } = config.Specs.With(own.Settings);
+    /// <summary>The config's parameters, with the version's own settings.</summary>
+    public SpaceSpecs Specs { get; } = config.Specs.With(configured.Settings);
 
-    private long First { get; init; }
+    private long FirstScenario { get; init; }
 
-    public LimitTrials OnFirst(int count) => new(config, own, Math.Min(count, scenarios), stop);
+    public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), stop);
 
-    public LimitTrials OnOtherScenarios() => new(config, own, scenarios, stop) { First = config.Count };
+    /// <summary>As many scenarios again, which follow the config's last.</summary>
+    public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, stop) { FirstScenario = config.Count };
 
     /// <summary>Fewer scenarios, if these moves make trials very long. A twentieth of the scenarios shows that.</summary>
     public LimitTrials AffordableWith(List<Move> moves)
     {
         const int ScenariosPerProbe = 20;
-        var (trials, probes) = (TrialsOf(With(moves)), 0);
-        for (var events = 0L; ScenariosPerProbe * probes < scenarios && ScenariosPerProbe * events < _mostEvents; probes++)
+        var trials = TrialsOf(DesignWith(moves));
+        var probes = 0;
+        var events = 0L;
+        while (ScenariosPerProbe * probes < scenarios && ScenariosPerProbe * events < _mostEvents)
         {
             events += trials.Run(probes).Result.Events;
+            probes++;
         }
 
         return OnFirst(ScenariosPerProbe * probes);
     }
 
-    public bool Suits(List<Move> moves) => With(moves).Suits(config.Specs);
+    /// <summary>Whether the config is still valid with these moves.</summary>
+    public bool Suits(List<Move> moves) => DesignWith(moves).Suits(config.Specs);
 
+    /// <summary>Whether a move is valid, and above the config's lowest value.</summary>
     public bool IsRaise(Move move) => move.Value > Specs.Support(move.Setting).Min && Suits([move]);
 
+    /// <summary>The valid values to try for a setting, in ascending order.</summary>
     public List<double> ValuesOf(ParameterDefinition setting) =>
         V2Limit.ValuesOf(setting, Specs).FindAll(value => Suits([new(setting, value)]));
 
-    /// <summary>Each design is simulated only once. Several threads may call this.</summary>
-    public TrialSample Simulate(List<Move> moves) =>
-        _samples.GetOrAdd(With(moves), design => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(TrialsOf(design), First));
+    /// <summary>Without moves, this is the config as it is. Each design is simulated only once. Several threads may call this.</summary>
+    public TrialSample Simulate(List<Move> moves) => _samples.GetOrAdd(DesignWith(moves), SimulateDesign);
 
-    /// <summary>The design with a limit and without it, in the scenarios that it decides.</summary>
-    public LimitFinding Lift(V2Limit limit)
+    /// <summary>Compares the design with a limit and without it, in the scenarios that the limit decides.</summary>
+    public LimitFinding CompareWithLifted(V2Limit limit)
     {
-        var design = own.With(limit.Setup);
-        var (cases, studied) = Decided(limit, design);
-        TrialSample SampleOf(Design side) =>
-            cases.Count == 0 ? StudyPoint.NewSample(0) : StudyPoint.NewSample(cases.Count).Fill(TrialsOf(side), cases);
-        var (with, without) = (SampleOf(design), SampleOf(design.With(limit.Lift)));
-        return LimitFinding.Of(limit, studied, with, without) with { Pairs = cases.Count == 0 ? default : Pair(limit, design, cases) };
+        var design = configured.With(limit.Setup);
+        var (cases, studied) = FindDecided(limit, design);
+        if (cases.Count == 0)
+        {
+            return LimitFinding.FromSamples(limit, studied, StudyPoint.NewSample(0), StudyPoint.NewSample(0));
+        }
+
+        var with = StudyPoint.NewSample(cases.Count).Fill(TrialsOf(design), cases);
+        var without = StudyPoint.NewSample(cases.Count).Fill(TrialsOf(design.With(limit.Lift)), cases);
+        var finding = LimitFinding.FromSamples(limit, studied, with, without);
+        return finding with { Pairs = SimulatePairs(limit, design, cases) };
     }
 
     /// <summary>How many scenarios a limit decides once the other settings have these values.</summary>
-    public int CountDecided(V2Limit limit, IEnumerable<Move> moves) =>
-        Decided(limit, With(moves.Where(move => move.Setting != limit.Setting))).Cases.Count;
-
-    public List<TrialSample> SimulateValues(V2Limit limit, List<double> values, IEnumerable<Change> others)
+    public int CountDecided(V2Limit limit, IEnumerable<Move> moves)
     {
-        var trials = values.ConvertAll(value => TrialsOf(own.With([.. others, new Move(limit.Setting!, value).Change])));
+        var design = DesignWith(moves.Where(move => move.Setting != limit.Setting));
+        return FindDecided(limit, design).Cases.Count;
+    }
+
+    /// <summary>A sample for each value of a limit, with the other changes made. The values must ascend.</summary>
+    public List<TrialSample> SimulateValues(V2Limit limit, List<double> values, List<Change> otherChanges)
+    {
+        Design DesignAt(double value) => configured.With([.. otherChanges, new Move(limit.Setting!, value).Change]);
+
+        var trials = values.ConvertAll(value => TrialsOf(DesignAt(value)));
         var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, skipsBestEffort: true));
 
         // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
-        var canReuse = limit != V2Limit.Retention
-            && !ParameterSpace.All.Any(one => (Specs[one] as RelativeSpec)?.BaseParameter == limit.Setting);
+        var canReuse = limit != V2Limit.Retention && !IsBaseOfAnother(limit.Setting);
         for (var scenario = 0; scenario < scenarios; scenario++)
         {
             ref readonly var trial = ref trials[0].Run(scenario);
-            for (var at = 0; at < values.Count; at++)
+            samples[0].Add(in trial);
+            for (var index = 1; index < values.Count; index++)
             {
-                if (at > 0 && (!canReuse || limit.IsAmong(trial.CausesSeen)))
+                if (!canReuse || limit.IsAmong(trial.CausesSeen))
                 {
-                    trial = ref trials[at].Run(scenario);
+                    trial = ref trials[index].Run(scenario);
                 }
 
-                samples[at].Add(in trial);
+                samples[index].Add(in trial);
             }
         }
 
         return samples;
     }
 
-    /// <summary>The decisions in a trial.</summary>
-    internal static (bool, int, int) CourseOf(in Outcome outcome) => (outcome.Ended == Ending.Completed, outcome.Rebuilds, outcome.Aborts);
+    /// <summary>The course of a trial. A limit decides a scenario if lifting it changes this.</summary>
+    internal static (bool Recovers, int Rebuilds, int Aborts) CourseOf(in Outcome outcome) =>
+        (outcome.Ended == Ending.Completed, outcome.Rebuilds, outcome.Aborts);
 
-    private Design With(IEnumerable<Move> moves) => own.With(moves.Select(move => move.Change));
+    private Design DesignWith(IEnumerable<Move> moves) => configured.With(moves.Select(move => move.Change));
 
     private VersionTrials TrialsOf(Design design) => new(config, design.AsVariant(), stop);
 
-    private (List<long> Cases, int Studied) Decided(V2Limit limit, Design design)
+    private TrialSample SimulateDesign(Design design) =>
+        StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(TrialsOf(design), FirstScenario);
+
+    /// <summary>Whether the config gives another parameter as a multiple of this one.</summary>
+    private bool IsBaseOfAnother(ParameterDefinition? setting) =>
+        ParameterSpace.All.Any(parameter => (Specs[parameter] as RelativeSpec)?.BaseParameter == setting);
+
+    /// <summary>Whether the config has "auto" or "none" for a number, so that there is nothing to lift.</summary>
+    private bool IsUnset(ParameterDefinition setting) => Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min);
+
+    private long MostEventsAfter(int cases) => cases < Sample.Least ? _budgetsForRareLimit * _mostEvents : _mostEvents;
+
+    /// <summary>The scenarios that a limit decides, and how many scenarios were searched for them before the events ran out.</summary>
+    private (List<long> Cases, int Studied) FindDecided(V2Limit limit, Design design)
     {
         var lifted = design.With(limit.Lift);
-        var isUnset = limit.Setting is { } setting && (Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min));
+        var isUnset = limit.Setting is not null && IsUnset(limit.Setting);
         if (isUnset || !design.Suits(config.Specs) || !lifted.Suits(config.Specs))
         {
             return ([], scenarios);
         }
 
-        // Only the side that blocks writes notes a full device.
-        var (with, without) = (TrialsOf(design), TrialsOf(lifted));
-        var (watched, watcher) = limit == V2Limit.FullDevice ? (lifted, without) : (design, with);
-        _causesSeen.TryAdd(watched, []);
-        var (seen, cases, scenario) = (_causesSeen[watched], new List<long>(), 0);
-        for (var events = 0L; scenario < scenarios && events < _mostEvents * (cases.Count < Sample.Least ? 10 : 1); scenario++)
+        var with = TrialsOf(design);
+        var without = TrialsOf(lifted);
+
+        // One side shows whether a scenario meets the limit at all. A full device is noted only by the side that blocks writes.
+        var watchesLifted = limit == V2Limit.FullDevice;
+        var watchedDesign = watchesLifted ? lifted : design;
+        var watchedTrials = watchesLifted ? without : with;
+        _causesSeen.TryAdd(watchedDesign, []);
+        var causesSeen = _causesSeen[watchedDesign];
+
+        List<long> cases = [];
+        var events = 0L;
+        var scenario = 0;
+        for (; scenario < scenarios && events < MostEventsAfter(cases.Count); scenario++)
         {
-            if (scenario == seen.Count)
+            if (scenario == causesSeen.Count)
             {
-                seen.Add(watcher.Run(scenario).CausesSeen);
+                causesSeen.Add(watchedTrials.Run(scenario).CausesSeen);
             }
 
-            if (limit.IsAmong(seen[scenario]))
+            if (!limit.IsAmong(causesSeen[scenario]))
             {
-                ref readonly var free = ref without.Run(scenario).Result;
-                events += 3L * free.Events;
-                ref readonly var limited = ref with.Run(scenario).Result;
-                if (CourseOf(in free) != CourseOf(in limited))
-                {
-                    cases.Add(scenario);
-                }
+                continue;
+            }
+
+            ref readonly var free = ref without.Run(scenario).Result;
+            ref readonly var limited = ref with.Run(scenario).Result;
+            events += _runsPerCase * free.Events;
+            if (CourseOf(in free) != CourseOf(in limited))
+            {
+                cases.Add(scenario);
             }
         }
 
-        return (cases, scenario);
+        return (cases, Studied: scenario);
     }
 
-    private TrialPairs Pair(V2Limit limit, Design design, List<long> cases)
+    private TrialPairs SimulatePairs(V2Limit limit, Design design, List<long> cases)
     {
         var noBursts = Change.Tuning("", (WeatherParameters.BurstProbability, new ConstantSpec(0)));
-        var (with, without, calm) = (TrialsOf(design), TrialsOf(design.With(limit.Lift)), TrialsOf(design.With(noBursts)));
-        var (logsWith, logsWithout, stranded, byBursts) = (default(MeanSums), default(MeanSums), 0, 0);
+        var with = TrialsOf(design);
+        var without = TrialsOf(design.With(limit.Lift));
+        var withoutBursts = TrialsOf(design.With(noBursts));
+        var logsWith = default(MeanSums);
+        var logsWithout = default(MeanSums);
+        var stranded = 0;
+        var strandedByBursts = 0;
         foreach (var scenario in cases)
         {
-            var (limited, free) = (with.Run(scenario).Result, without.Run(scenario).Result);
-            if (free.Ended == Ending.Completed && limited.Ended != Ending.Completed)
+            ref readonly var limited = ref with.Run(scenario).Result;
+            ref readonly var free = ref without.Run(scenario).Result;
+            if (free.Ended != Ending.Completed)
+            {
+                continue;
+            }
+
+            if (limited.Ended != Ending.Completed)
             {
                 stranded++;
-                var withoutBursts = calm.Run(scenario).Result;
-                byBursts += withoutBursts.Ended == Ending.Completed ? 1 : 0;
+                ref readonly var calm = ref withoutBursts.Run(scenario).Result;
+                strandedByBursts += calm.Ended == Ending.Completed ? 1 : 0;
             }
-            else if (free is { Ended: Ending.Completed, WorstRecoveryS: > 0 } && limited.WorstRecoveryS > 0)
+            else if (free.WorstRecoveryS > 0 && limited.WorstRecoveryS > 0)
             {
                 logsWith.Add(DeterministicMath.Log(limited.WorstRecoveryS));
                 logsWithout.Add(DeterministicMath.Log(free.WorstRecoveryS));
             }
         }
 
-        return new(stranded, byBursts, logsWith, logsWithout);
+        return new(stranded, strandedByBursts, logsWith, logsWithout);
     }
 }

@@ -15,21 +15,26 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
 
     public static StrandingCure Find(LimitTrials trials, List<Move> advice, List<Move> bestCase)
     {
-        double Stranded(IEnumerable<Move> more) => trials.Simulate([.. advice, .. more])[Measure.NotRecovered].Value;
-        List<Move> Raises(ParameterDefinition setting) =>
-            [.. trials.ValuesOf(setting).Select(value => new Move(setting, value)).Where(trials.IsRaise)];
+        double SimulateStranded(List<Move> furtherMoves)
+        {
+            var sample = trials.Simulate([.. advice, .. furtherMoves]);
+            return sample[Measure.NotRecovered].Value;
+        }
 
         // Start with the most of everything, and take away what is not needed. Hardware costs money, so it goes first.
+        var fastestReplay = RaisesOf(CatchupRate, trials).TakeLast(1);
+        var largestDevice = RaisesOf(WalCapacityBytes, trials).TakeLast(1);
         var lifts = bestCase.Except(advice).Where(move => move.Setting != RetentionBytes);
-        List<Move> moves = [.. Raises(CatchupRate).TakeLast(1), .. Raises(WalCapacityBytes).TakeLast(1), .. lifts];
-        var enough = Stranded(moves) + StudyPoint.FloorOf(Measure.NotRecovered);
-        foreach (var setting in moves.ConvertAll(move => move.Setting))
+        List<Move> mostOfEverything = [.. fastestReplay, .. largestDevice, .. lifts];
+        var mostStranded = SimulateStranded(mostOfEverything) + StudyPoint.FloorOf(Measure.NotRecovered);
+
+        var moves = mostOfEverything;
+        foreach (var generous in mostOfEverything)
         {
-            var others = moves.FindAll(move => move.Setting != setting);
-            foreach (var choice in Raises(setting).Select(List<Move> (move) => [.. others, move]).Prepend(others))
+            foreach (var choice in CheapestFirst(generous.Setting, moves, trials))
             {
-                var stranded = Stranded(choice);
-                if (stranded <= enough)
+                var stranded = SimulateStranded(choice);
+                if (stranded <= mostStranded)
                 {
                     moves = choice;
                     break;
@@ -37,10 +42,38 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
             }
         }
 
-        var (before, after) = (Stranded([]), Stranded(moves));
-        return new(Helps(before, after) ? moves : [], after, Stranded([ThreeChoices.Streaming]));
+        var withAdviceAlone = SimulateStranded([]);
+        var withMoves = SimulateStranded(moves);
+        var withStreaming = SimulateStranded([ThreeChoices.Streaming]);
+        return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves, withStreaming);
     }
 
     /// <summary>A cure must save at least half of the stranded replicas.</summary>
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= strandedBefore / 2;
+
+    public static StrandingCure Read(BinaryReader reader) => new(Move.ReadAll(reader), reader.ReadDouble(), reader.ReadDouble());
+
+    public void Write(BinaryWriter writer)
+    {
+        Move.WriteAll(writer, Moves);
+        writer.Write(WithMoves);
+        writer.Write(WithStreaming);
+    }
+
+    /// <summary>The moves without one setting, and then with each of its raises.</summary>
+    private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, LimitTrials trials)
+    {
+        var otherMoves = moves.FindAll(move => move.Setting != setting);
+        List<List<Move>> choices = [otherMoves];
+        foreach (var raise in RaisesOf(setting, trials))
+        {
+            choices.Add([.. otherMoves, raise]);
+        }
+
+        return choices;
+    }
+
+    /// <summary>The values above the config's lowest, in ascending order.</summary>
+    private static List<Move> RaisesOf(ParameterDefinition setting, LimitTrials trials) =>
+        [.. trials.ValuesOf(setting).Select(value => new Move(setting, value)).Where(trials.IsRaise)];
 }

@@ -7,7 +7,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>The results of a <see cref="TrialSample"/>, small enough to save. <c>At</c> is a setting's value, or a ratio.</summary>
 internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 {
-    public static List<Measure> OfSafety { get; } = [.. Measure.OfTrials.Where(one => one.Topic == Topic.Safety)];
+    public static List<Measure> OfSafety { get; } = [.. Measure.OfTrials.Where(measure => measure.Topic == Topic.Safety)];
 
     /// <summary>The most important first.</summary>
     public static List<Measure> Measures { get; } =
@@ -24,7 +24,7 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
     public static TrialSample NewSample(int scenarios, bool skipsBestEffort = false) =>
         new(scenarios, skipsBestEffort, Measure.Sent, Measure.HeldBack);
 
-    public static StudyPoint Of(TrialSample sample, double at = 0) =>
+    public static StudyPoint FromSample(TrialSample sample, double at = 0) =>
         new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);
 
     public static List<StudyPoint> ReadAll(BinaryReader reader) =>
@@ -41,7 +41,7 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 
     public bool IsWorseThan(StudyPoint other, Measure measure) => Clearly.InAdvice.IsWorse(this[measure], other[measure], FloorOf(measure));
 
-    /// <summary>A smaller difference never matters.</summary>
+    /// <summary>The least difference in a measure that can matter.</summary>
     public static double FloorOf(Measure measure) => measure.Topic switch
     {
         Topic.Safety => 0,

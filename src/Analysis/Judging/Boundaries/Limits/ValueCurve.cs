@@ -9,20 +9,22 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="Own">The config's lowest and highest value.</param>
 /// <param name="Value">The advised value, or the config's highest if that stays.</param>
 /// <param name="Points">By ascending value.</param>
-/// <param name="WithChoices">The same with <see cref="ThreeChoices"/>.</param>
+/// <param name="WithChoices">The same points with <see cref="ThreeChoices"/>.</param>
 /// <param name="Flaws">For each point, the first measure in which it is worse than the advised one; null for none.</param>
 internal sealed record ValueCurve(
     ParameterDefinition Setting, (double Min, double Max) Own, double Value, List<StudyPoint> Points, List<StudyPoint> WithChoices,
     List<Measure?> Flaws)
 {
+    /// <summary>The points within the config's values.</summary>
     public List<StudyPoint> OwnPoints => Points.FindAll(point => point.At >= Own.Min && point.At <= Own.Max);
 
     public StudyPoint Advised => Points.Find(point => point.At == Value)!;
 
     /// <summary>The value that shows why less will not do: the config's own, or else the nearest. Null if there is none.</summary>
-    public StudyPoint? TooLow => OwnPoints.Concat(Enumerable.Reverse(Points)).FirstOrDefault(point => point.At < Value && HasFlaw(point));
+    public StudyPoint? TooLow => OwnPoints.Find(IsTooLow) ?? Points.FindLast(IsTooLow);
 
-    public StudyPoint? TooHigh => Enumerable.Reverse(OwnPoints).Concat(Points).FirstOrDefault(point => point.At > Value && HasFlaw(point));
+    /// <summary>The value that shows why more is not better, chosen in the same way.</summary>
+    public StudyPoint? TooHigh => OwnPoints.FindLast(IsTooHigh) ?? Points.Find(IsTooHigh);
 
     /// <summary>The config's own value with the most important flaw; null if none has one.</summary>
     public StudyPoint? Worst => OwnPoints.Where(HasFlaw).MinBy(point => StudyPoint.Measures.IndexOf(FlawOf(point)!));
@@ -30,32 +32,57 @@ internal sealed record ValueCurve(
     public static ValueCurve Simulate(LimitTrials trials, V2Limit limit, List<Move> advice)
     {
         var setting = limit.Setting!;
-        var own = trials.Specs.Support(setting);
-        var value = advice.Find(move => move.Setting == setting)?.Value ?? own.Max;
-        List<double> values = [.. trials.ValuesOf(setting).Union([value]).Order()];
-        var samples = trials.SimulateValues(limit, values, advice.Select(move => move.Change));
-        var withChoices = trials.SimulateValues(limit, values, [.. advice.Select(move => move.Change), .. ThreeChoices.All]);
+        var configured = trials.Specs.Support(setting);
+        var advisedMove = advice.Find(move => move.Setting == setting);
+        var advisedValue = advisedMove?.Value ?? configured.Max;
+        List<double> values = [.. trials.ValuesOf(setting).Union([advisedValue]).Order()];
 
-        var advised = samples[values.IndexOf(value)];
-        Measure[] judged = [.. LimitCost.Measures, Measure.WalKept];
-        var flaws = samples.ConvertAll(sample =>
-            Array.Find(judged, measure => LimitCost.IsWorse(sample, advised, measure, LimitSearch.OtherAllowance)));
-        return new(setting, own, value, [.. samples.Zip(values, StudyPoint.Of)], [.. withChoices.Zip(values, StudyPoint.Of)], flaws);
+        var changes = advice.ConvertAll(move => move.Change);
+        var samples = trials.SimulateValues(limit, values, changes);
+        var samplesWithChoices = trials.SimulateValues(limit, values, [.. changes, .. ThreeChoices.All]);
+
+        var advised = samples[values.IndexOf(advisedValue)];
+        var flaws = samples.ConvertAll(sample => FindFlaw(sample, advised));
+        List<StudyPoint> points = [.. samples.Zip(values, StudyPoint.FromSample)];
+        List<StudyPoint> pointsWithChoices = [.. samplesWithChoices.Zip(values, StudyPoint.FromSample)];
+        return new(setting, configured, advisedValue, points, pointsWithChoices, flaws);
     }
 
-    public static ValueCurve Read(BinaryReader reader, ParameterDefinition setting) => new(
-        setting, (reader.ReadDouble(), reader.ReadDouble()), reader.ReadDouble(), StudyPoint.ReadAll(reader), StudyPoint.ReadAll(reader),
-        reader.ReadEach(_ => StudyPoint.Measures.ElementAtOrDefault(reader.ReadInt32())));
+    public static ValueCurve Read(BinaryReader reader, ParameterDefinition setting)
+    {
+        var least = reader.ReadDouble();
+        var most = reader.ReadDouble();
+        var advisedValue = reader.ReadDouble();
+        var points = StudyPoint.ReadAll(reader);
+        var pointsWithChoices = StudyPoint.ReadAll(reader);
+        var flaws = reader.ReadEach(_ => StudyPoint.Measures.ElementAtOrDefault(reader.ReadInt32()));
+        return new(setting, (least, most), advisedValue, points, pointsWithChoices, flaws);
+    }
 
     public void Write(BinaryWriter writer)
     {
-        Array.ForEach([Own.Min, Own.Max, Value], writer.Write);
+        writer.Write(Own.Min);
+        writer.Write(Own.Max);
+        writer.Write(Value);
         StudyPoint.WriteAll(writer, Points);
         StudyPoint.WriteAll(writer, WithChoices);
+
+        // No flaw is written as -1.
         writer.WriteEach(Flaws, flaw => writer.Write(StudyPoint.Measures.IndexOf(flaw!)));
     }
 
     public Measure? FlawOf(StudyPoint? point) => point is null ? null : Flaws[Points.IndexOf(point)];
 
+    /// <summary>Unlike the search, a curve also counts the WAL that a value keeps.</summary>
+    private static Measure? FindFlaw(TrialSample sample, TrialSample advised)
+    {
+        List<Measure> judged = [.. LimitCost.Measures, Measure.WalKept];
+        return judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, LimitSearch.OtherAllowance));
+    }
+
     private bool HasFlaw(StudyPoint point) => FlawOf(point) is not null;
+
+    private bool IsTooLow(StudyPoint point) => point.At < Value && HasFlaw(point);
+
+    private bool IsTooHigh(StudyPoint point) => point.At > Value && HasFlaw(point);
 }

@@ -50,7 +50,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         return (study, [.. faults.Select(fault => $"seed {seed}, {string.Join(' ', study.Moves)}: {fault}")]);
     }
 
-    private static LimitStudy StudyOf(JsonNode config) => LimitStudy.Of(Configs.Parse(config.ToJsonString()), new(), default)!;
+    private static LimitStudy StudyOf(JsonNode config) => LimitStudy.For(Configs.Parse(config.ToJsonString()), new(), default)!;
 
     private static IEnumerable<string> FurtherRaises(JsonObject config, LimitStudy study)
     {

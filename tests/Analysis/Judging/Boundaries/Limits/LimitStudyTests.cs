@@ -38,7 +38,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     [Heavy]
     public void The_retention_saves_space_and_the_rule_for_a_full_device_protects_writes()
     {
-        var study = LimitStudy.Of(Shipped("boundaries", "count=20000"), new(), default)!;
+        var study = LimitStudy.For(Shipped("boundaries", "count=20000"), new(), default)!;
         Assert.Equal([Measure.WalKept], Of(study, V2Limit.Retention).Buys);
         Assert.Equal(Measure.Blocked, Of(study, V2Limit.FullDevice).Buys[0]);
         MessageAssert.InOrder(LimitText.Title(study, Of(study, V2Limit.Progress)), "saves traffic", "in bursts of writes");
@@ -49,7 +49,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     [Heavy]
     public void No_saving_outweighs_lost_writes()
     {
-        var found = Of(LimitStudy.Of(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
+        var found = Of(LimitStudy.For(Shipped("disks", "count=5000"), new(), default)!, V2Limit.Progress);
         Assert.Equal((Measure.Lost, 0, "remove"), (found.Costs[0], found.Without[Measure.Lost], LimitText.Advice(found)));
     }
 
@@ -119,7 +119,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     [Heavy]
     public void Limits_that_hide_each_other_are_all_raised()
     {
-        var study = LimitStudy.Of(
+        var study = LimitStudy.For(
             Configs.With("""
                 "parameters": { "write_rate": "1k/s", "catchup_rate": "8k/s", "volume_bytes": "4TiB", "wal_capacity_bytes": "256GiB" },
                 "weather": { "outage": "5min", "burst_probability": 1, "burst_factor": 9, "burst_duration": "20min", "burst_delay": "0s" }
@@ -181,7 +181,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
             "protocols": ["v1_5", { "name": "ours", "of": "v2", "parameters": { "max_rounds": 3 } }],
             "parameters": { "catchup_rate": "2k/s" }, "weather": { "outage": "6s" }
             """);
-        Assert.Equal("raise to 32", LimitText.Advice(Of(LimitStudy.Of(config, new(), default)!, V2Limit.Rounds)));
+        Assert.Equal("raise to 32", LimitText.Advice(Of(LimitStudy.For(config, new(), default)!, V2Limit.Rounds)));
     }
 
     [Fact]
@@ -189,7 +189,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void Other_seeds_agree_to_within_one_step()
     {
         var reached = Enumerable.Range(101, TestSample.Size(small: 2, full: 10))
-            .SelectMany(seed => LimitStudy.Of(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
+            .SelectMany(seed => LimitStudy.For(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
             .Where(found => found.Advice != LimitAdvice.NotReached);
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
         {
@@ -212,5 +212,5 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     private static SweepConfig ConfigOf(string parameters, string outage) =>
         Configs.With($$""" "parameters": { "write_rate": "1k/s", {{parameters}} }, "weather": { "outage": {{outage}} } """);
 
-    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.Of(ConfigOf(parameters, outage), new(), default)!;
+    private static LimitStudy StudyOf(string parameters, string outage) => LimitStudy.For(ConfigOf(parameters, outage), new(), default)!;
 }
