@@ -17,7 +17,7 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
     internal static InPlaceLoss? Of(SweepFindings findings, VersionResult found)
     {
         var example = found.Shortest[(int)Promise.Lost];
-        bool[] ofSearch = example is { LosesDisk: true } ? [SettingFix.Of(example) is not null] : [];
+        bool[] ofSearch = example is { LosesDisk: true } ? [SettingFix.Find(example) is not null] : [];
         var ofSample = found.BrokenInSample.ContainsKey(Promise.Lost) ? InSample(findings, found.Version) : [];
         var tried = ofSearch.Concat(ofSample).Take(_mostTried).ToList();
         return tried.Contains(true) ? new(found.Version, tried.Count, tried.Count(isRemoved => isRemoved)) : null;

@@ -67,7 +67,7 @@ internal sealed record SafetyCase
     private static SafetyCase WithSample(SweepFindings findings, CheckResult check)
     {
         check = check with { Versions = [.. check.Versions.Select(one => one with { BrokenInSample = BrokenIn(findings, one) })] };
-        var shortest = LossStory.Of(check);
+        var shortest = LossStory.FindShortest(check);
         var loss = CommonestLoss(findings, check, shortest?.Loser.Version) ?? shortest;
         var inPlace = check.Versions.Select(one => InPlaceLoss.Of(findings, one)).OfType<InPlaceLoss>().ToList();
         findings.Extra.Stop.ThrowIfCancellationRequested();

@@ -1,27 +1,26 @@
 using System.Text.Json.Nodes;
-using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>A check's result for programs (docs/check.md, "JSON").</summary>
 internal static class CheckJson
 {
-    public static string Text(CheckResult result) => Example.Indented(Of(result));
+    public static string Text(CheckResult result) => Example.Indented(ToJson(result));
 
-    private static JsonObject Of(CheckResult result) => new()
+    private static JsonObject ToJson(CheckResult result) => new()
     {
         ["faults"] = result.Faults,
         ["interrupted"] = result.IsInterrupted,
         ["kinds"] = new JsonArray([.. KindsIn(result.Plan.Kinds).Select(kind => (JsonNode)Spelling.Of(kind))]),
         ["lost_disks"] = result.Plan.LostDisks,
         ["clusters"] = new JsonArray([.. result.Clusters.Select(cluster => cluster.Scenario.ParametersToJson())]),
-        ["results"] = new JsonArray([.. result.Versions.Select(Of)]),
+        ["results"] = new JsonArray([.. result.Versions.Select(ToJson)]),
     };
 
     public static IEnumerable<StepKinds> KindsIn(StepKinds kinds) =>
         Enum.GetValues<StepKinds>().Where(kind => kind != StepKinds.All && kinds.HasFlag(kind));
 
-    public static JsonObject Of(Counterexample shortest) => new()
+    public static JsonObject ToJson(Counterexample shortest) => new()
     {
         ["cluster"] = shortest.Cluster.Number,
         ["faults"] = shortest.Steps.Length,
@@ -31,25 +30,44 @@ internal static class CheckJson
         ["scenario"] = shortest.Cluster.SweepScenario,
     };
 
-    private static JsonObject Of(VersionResult found) => new()
+    private static JsonObject ToJson(VersionResult result) => new()
     {
-        ["protocol"] = found.Version.Name,
-        ["durability"] = Spelling.Of(found.Mode),
-        ["sequences"] = found.Counts.Sequences,
-        ["undecided"] = found.Counts.Undecided,
-        ["random_sequences"] = found.RandomCounts.Sequences,
-        ["random_undecided"] = found.RandomCounts.Undecided,
-        ["scenarios"] = found.SweepCounts.Sequences,
-        ["scenarios_undecided"] = found.SweepCounts.Undecided,
-        ["promises"] = new JsonObject(Enum.GetValues<Promise>().Select(promise => KeyValuePair.Create(
-            Spelling.Of(promise), (JsonNode?)Of(found.Shortest[(int)promise], found.Keeps(promise) == Kept.Undecided)))),
+        ["protocol"] = result.Version.Name,
+        ["durability"] = Spelling.Of(result.Mode),
+        ["sequences"] = result.Counts.Sequences,
+        ["undecided"] = result.Counts.Undecided,
+        ["random_sequences"] = result.RandomCounts.Sequences,
+        ["random_undecided"] = result.RandomCounts.Undecided,
+        ["scenarios"] = result.SweepCounts.Sequences,
+        ["scenarios_undecided"] = result.SweepCounts.Undecided,
+        ["promises"] = PromisesToJson(result),
     };
 
-    private static JsonObject Of(Counterexample? shortest, bool isUndecided) => ConfigLock.WithoutNulls(
-        ("result", shortest is not null ? "broken" : isUndecided ? "undecided" : "holds"),
-        ("shortest", shortest is null ? null : Of(shortest)),
-        ("fixed_by", shortest is null ? null : Of(SettingFix.Of(shortest))));
+    private static JsonObject PromisesToJson(VersionResult result)
+    {
+        var promises = new JsonObject();
+        foreach (var promise in Enum.GetValues<Promise>())
+        {
+            promises[Spelling.Of(promise)] = PromiseToJson(result, promise);
+        }
 
-    private static JsonObject? Of(SettingFix? fix) =>
-        fix is null ? null : new() { [fix.Parameter.Key] = Example.ToJson(fix.Value, fix.Parameter.Unit) };
+        return promises;
+    }
+
+    private static JsonObject PromiseToJson(VersionResult result, Promise promise)
+    {
+        if (result.Shortest[(int)promise] is not { } shortest)
+        {
+            return new() { ["result"] = result.Keeps(promise) == Kept.Undecided ? "undecided" : "holds" };
+        }
+
+        var broken = new JsonObject { ["result"] = "broken", ["shortest"] = ToJson(shortest) };
+        var fix = SettingFix.Find(shortest);
+        if (fix is not null)
+        {
+            broken["fixed_by"] = new JsonObject { [fix.Parameter.Key] = Example.ToJson(fix.Value, fix.Parameter.Unit) };
+        }
+
+        return broken;
+    }
 }

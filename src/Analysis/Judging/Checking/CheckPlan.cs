@@ -18,6 +18,8 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
 
     private const int _lostDiskSequencesPerRandom = 8, _mostSetbackSequences = 1024;
 
+    private const StepKinds _kindsOfRandomOnly = StepKinds.Burst | StepKinds.Slow | StepKinds.Payload;
+
     public IReadOnlyList<CheckCluster> Clusters { get; init; } = ClusterSpace.Fitted;
 
     public int Faults { get; init; } = DefaultFaults;
@@ -47,33 +49,58 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     public SequenceShape Shape { get; private init; }
 
     /// <summary>The kinds of fault that can occur.</summary>
-    public StepKinds TriedKinds =>
-        Kinds & ~(LostDisks == 0 ? StepKinds.Disk : 0) & ~(ClusterSpace.HasPayloadsOutsideWal ? 0 : StepKinds.Payload)
-        & ~(Random == 0 ? StepKinds.Burst | StepKinds.Slow | StepKinds.Payload : 0);
+    public StepKinds TriedKinds
+    {
+        get
+        {
+            var kinds = Kinds;
+            if (LostDisks == 0)
+            {
+                kinds &= ~StepKinds.Disk;
+            }
+
+            if (!ClusterSpace.HasPayloadsOutsideWal)
+            {
+                kinds &= ~StepKinds.Payload;
+            }
+
+            if (Random == 0)
+            {
+                kinds &= ~_kindsOfRandomOnly;
+            }
+
+            return kinds;
+        }
+    }
 
     /// <summary>Whether the search goes on for a promise until it has an example that loses no disk.</summary>
     public bool WantsExamplesWithoutLostDisk { get; init; }
 
+    /// <summary>The default budget. Without versions, it checks the config's; if that lists none, the three generations and V2.3.</summary>
     public static CheckPlan Of(SweepConfig config, IReadOnlyList<ProtocolVersion>? versions = null)
     {
         var listsNone = config.Protocols == ProtocolVersion.Generations;
         versions ??= listsNone ? [.. config.Protocols, ProtocolVersion.V23] : [.. config.Shown.OrderBy(ProtocolList.ReadingPlaceOf)];
-        return new(versions, config.Durability.Modes, new(config, versions));
+        return new(versions, config.Durability.Modes, new ClusterSpace(config, versions));
     }
 
     /// <summary>What a report can afford: every sequence of two steps, those of three that spare replicas, and a few random ones.</summary>
     public static CheckPlan OfReport(SweepConfig config, IReadOnlyList<ProtocolVersion> versions, Durability mode)
     {
-        static double EventsIn(SequenceSpace space) =>
-            Simulation.Run(space.Version, new(in space.Parameters, space.TimelineOf([new(space.StartS, FaultKind.DiskLoss, 0)]))).Events;
-        var plan = new CheckPlan(versions, [mode], new(config, versions, isAsLocked: true));
-        var events = versions.SelectMany(version => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster)))
-            .Average(EventsIn);
+        var plan = new CheckPlan(versions, [mode], new ClusterSpace(config, versions, isAsLocked: true));
+        var spaces = versions.SelectMany(version => plan.Clusters.Select(cluster => plan.SpaceOf(version, mode, cluster)));
+        var events = spaces.Average(CountEventsOfUsualTrial);
+        var randomShare = Math.Min(1, _eventsForAllRandom / events);
         return plan with
         {
-            Faults = events switch { <= _eventsForThreeSteps => 3, <= _eventsForTwoSteps => 2, _ => 1 },
+            Faults = events switch
+            {
+                <= _eventsForThreeSteps => 3,
+                <= _eventsForTwoSteps => 2,
+                _ => 1,
+            },
             FaultsOnAnyNode = 2,
-            Random = (long)(RandomSearch.FewestOf(plan) * Math.Min(1, _eventsForAllRandom / events)),
+            Random = (long)(RandomSearch.FewestByDefault(plan) * randomShare),
             WantsExamplesWithoutLostDisk = true,
         };
     }
@@ -102,11 +129,26 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     }
 
     /// <summary>Random sequences of <see cref="Setbacks"/>. Null if this plan rules them out.</summary>
-    public CheckPlan? SetbackPlan() => Random == 0 || (Kinds & (StepKinds.Link | StepKinds.Crash)) == 0
-        ? null
-        : this with { Random = Math.Min(Random ?? long.MaxValue, _mostSetbackSequences), Shape = SequenceShape.Setbacks };
+    public CheckPlan? SetbackPlan()
+    {
+        var allowsOutages = (Kinds & (StepKinds.Link | StepKinds.Crash)) != 0;
+        if (Random == 0 || !allowsOutages)
+        {
+            return null;
+        }
+
+        var count = Math.Min(Random ?? _mostSetbackSequences, _mostSetbackSequences);
+        return this with { Random = count, Shape = SequenceShape.Setbacks };
+    }
 
     /// <summary>The space of the sequences of one length.</summary>
     public SequenceSpace SpaceOf(ProtocolVersion version, Durability mode, CheckCluster cluster, int length = 1) =>
         new(version.Base, cluster.ParametersOf(version, mode), Kinds, LostDisks) { SparesReplicas = length > FaultsOnAnyNode };
+
+    /// <summary>Simulates a trial in which the primary loses its disk.</summary>
+    private static double CountEventsOfUsualTrial(SequenceSpace space)
+    {
+        var timeline = space.TimelineOf([new(space.StartS, FaultKind.DiskLoss, 0)]);
+        return Simulation.Run(space.Version, new Scenario(in space.Parameters, timeline)).Events;
+    }
 }

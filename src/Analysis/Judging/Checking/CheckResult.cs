@@ -22,64 +22,111 @@ internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<Ver
     public bool IsInterrupted { get; init; }
 
     /// <summary>The plan's clusters, and then those that have an example: the random ones, and those of the sweep.</summary>
-    public IReadOnlyList<CheckCluster> Clusters =>
-        [.. Plan.Clusters.UnionBy(Counterexamples.Select(one => one.Cluster), one => one.Number).OrderBy(cluster => cluster.Number)];
-
-    /// <summary>Gives those random clusters their numbers.</summary>
-    public static CheckResult Of(CheckPlan plan, int faults, List<VersionResult> versions)
+    public IReadOnlyList<CheckCluster> Clusters
     {
-        var draws = versions.SelectMany(found => found.Shortest).Select(one => one?.Cluster.Draw).OfType<long>().Distinct()
-            .OrderBy(draw => draw >= CheckCluster.FirstDrawOfSweep).ToList();
-        Counterexample? Numbered(Counterexample? one) => one?.Cluster.Draw is { } draw
-            ? one with { Cluster = one.Cluster with { Number = plan.Clusters.Count + 1 + draws.IndexOf(draw) } }
-            : one;
-        return new(plan, faults, versions.ConvertAll(found => found with { Shortest = [.. found.Shortest.Select(Numbered)] }));
+        get
+        {
+            var withExample = Counterexamples.Select(example => example.Cluster);
+            var all = Plan.Clusters.UnionBy(withExample, cluster => cluster.Number);
+            return [.. all.OrderBy(cluster => cluster.Number)];
+        }
     }
 
-    /// <summary>Under the first mode; null for a version that was not checked.</summary>
-    public VersionResult? ResultOf(ProtocolVersion version) => Versions.FirstOrDefault(found => found.Version == version);
+    /// <summary>Numbers the drawn clusters that have an example. The random ones follow the plan's, and the sweep's come last.</summary>
+    public static CheckResult WithNumberedClusters(CheckPlan plan, int faults, List<VersionResult> versions)
+    {
+        var examples = versions.SelectMany(result => result.Shortest);
+        var distinctDraws = examples.Select(example => example?.Cluster.Draw).OfType<long>().Distinct();
+        var draws = distinctDraws.OrderBy(draw => draw >= CheckCluster.FirstDrawOfSweep).ToList();
+
+        Counterexample? Numbered(Counterexample? example)
+        {
+            if (example?.Cluster.Draw is not { } draw)
+            {
+                return example;
+            }
+
+            var number = plan.Clusters.Count + 1 + draws.IndexOf(draw);
+            return example with { Cluster = example.Cluster with { Number = number } };
+        }
+
+        var numbered = versions.ConvertAll(result => result with { Shortest = [.. result.Shortest.Select(Numbered)] });
+        return new(plan, faults, numbered);
+    }
+
+    /// <summary>A version's result under the first mode; null if it was not checked.</summary>
+    public VersionResult? ResultOf(ProtocolVersion version) => Versions.FirstOrDefault(result => result.Version == version);
 
     /// <summary>Writes all but the plan, which must have one mode.</summary>
     public void Write(BinaryWriter writer)
     {
-        void WriteSteps(CheckCluster? cluster, Fault[]? steps)
-        {
-            writer.Write(cluster?.Number ?? 0);
-            writer.Write(cluster?.Draw ?? -1);
-            writer.WriteAll<Fault>(steps);
-        }
-
         writer.Write(Faults);
-        writer.WriteEach(Versions, found =>
-        {
-            writer.WriteAll([found.Counts, found.RandomCounts]);
-            writer.WriteEach([.. found.Shortest, .. found.ShortestWithoutLostDisk], one => WriteSteps(one?.Cluster, one?.Steps));
-            WriteSteps(found.Undecided?.Cluster, found.Undecided?.Steps);
-        });
+        writer.WriteEach(Versions, result => WriteVersion(writer, result));
     }
 
     public static CheckResult Read(BinaryReader reader, CheckPlan plan)
     {
-        (CheckCluster, Fault[])? ReadSteps() => (reader.ReadInt32(), reader.ReadInt64(), reader.ReadAll<Fault>()) switch
+        var faults = reader.ReadInt32();
+        var versions = reader.ReadEach(index => ReadVersion(reader, plan, plan.Versions[index]));
+        return new(plan, faults, versions);
+    }
+
+    private static void WriteVersion(BinaryWriter writer, VersionResult result)
+    {
+        List<Counterexample?> examples = [.. result.Shortest, .. result.ShortestWithoutLostDisk];
+        writer.WriteAll([result.Counts, result.RandomCounts]);
+        writer.WriteEach(examples, example => WriteSequence(writer, example?.Cluster, example?.Steps));
+        WriteSequence(writer, result.Undecided?.Cluster, result.Undecided?.Steps);
+    }
+
+    private static VersionResult ReadVersion(BinaryReader reader, CheckPlan plan, ProtocolVersion version)
+    {
+        var mode = plan.Modes[0];
+
+        Counterexample? ReadExample(int bit)
         {
-            (_, _, []) => null,
-            (var number, < 0, var steps) => (plan.Clusters[number - 1], steps),
-            var (number, draw, steps) => (plan.ClusterSpace.Random(draw) with { Number = number }, steps),
-        };
-        return new(plan, reader.ReadInt32(), reader.ReadEach(index =>
-        {
-            var (version, mode, counts) = (plan.Versions[index], plan.Modes[0], reader.ReadAll<SequenceCounts>());
-            var examples = reader.ReadEach(bit => ReadSteps() is var (cluster, steps)
-                ? new Counterexample(
-                    version, (Promise)(bit % Promises.Count), cluster, plan.SpaceOf(version, mode, cluster, steps.Length), steps)
-                : null);
-            return new VersionResult(version, mode, counts[0], examples[..Promises.Count])
+            var sequence = ReadSequence(reader, plan);
+            if (sequence is null)
             {
-                ShortestWithoutLostDisk = examples[Promises.Count..],
-                Undecided = ReadSteps(),
-                RandomCounts = counts[1],
-            };
-        }));
+                return null;
+            }
+
+            var (cluster, steps) = sequence.Value;
+            var space = plan.SpaceOf(version, mode, cluster, steps.Length);
+            return new(version, (Promise)(bit % Promises.Count), cluster, space, steps);
+        }
+
+        var counts = reader.ReadAll<SequenceCounts>();
+        var examples = reader.ReadEach(ReadExample);
+        var undecided = ReadSequence(reader, plan);
+        return new(version, mode, counts[0], examples[..Promises.Count])
+        {
+            ShortestWithoutLostDisk = examples[Promises.Count..],
+            Undecided = undecided,
+            RandomCounts = counts[1],
+        };
+    }
+
+    /// <summary>A missing sequence is written without steps, and a cluster of the plan with a negative draw.</summary>
+    private static void WriteSequence(BinaryWriter writer, CheckCluster? cluster, Fault[]? steps)
+    {
+        writer.Write(cluster?.Number ?? 0);
+        writer.Write(cluster?.Draw ?? -1);
+        writer.WriteAll<Fault>(steps);
+    }
+
+    private static (CheckCluster Cluster, Fault[] Steps)? ReadSequence(BinaryReader reader, CheckPlan plan)
+    {
+        var number = reader.ReadInt32();
+        var draw = reader.ReadInt64();
+        var steps = reader.ReadAll<Fault>();
+        if (steps.Length == 0)
+        {
+            return null;
+        }
+
+        var cluster = draw < 0 ? plan.Clusters[number - 1] : plan.ClusterSpace.Random(draw) with { Number = number };
+        return (cluster, steps);
     }
 }
 
@@ -91,6 +138,9 @@ internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<Ver
 internal sealed record VersionResult(
     ProtocolVersion Version, Durability Mode, SequenceCounts Counts, IReadOnlyList<Counterexample?> Shortest)
 {
+    /// <summary>The random sequences are a sample, so one in so many may be cut short. That only makes the sample smaller.</summary>
+    private const int _randomPerUndecided = 10;
+
     /// <summary>Like <see cref="Shortest"/>, of the sequences that lose no disk. All are null unless the plan wants them.</summary>
     public IReadOnlyList<Counterexample?> ShortestWithoutLostDisk { get; init; } = new Counterexample?[Promises.Count];
 
@@ -99,23 +149,24 @@ internal sealed record VersionResult(
 
     public SequenceCounts RandomCounts { get; init; }
 
-    /// <summary>Of the <see cref="SweepSearch"/>.</summary>
+    /// <summary>The scenarios that the <see cref="SweepSearch"/> tried.</summary>
     public SequenceCounts SweepCounts { get; init; }
 
-    /// <summary>The kinds of fault that it met.</summary>
+    /// <summary>The kinds of fault in those scenarios.</summary>
     public StepKinds SweepKinds { get; init; }
 
     /// <summary>What a sweep's scenarios broke. They are longer than these sequences, and so can break more.</summary>
     public Dictionary<Promise, Kept> BrokenInSample { get; init; } = [];
 
-    /// <summary>A set of <see cref="Promises"/>.</summary>
+    /// <summary>The promises that the version breaks, as a set of <see cref="Promises"/>.</summary>
     public int Broken => Promises.InOrder.Where(promise => Keeps(promise) is Kept.No or Kept.UnlessDiskDies).Sum(Promises.Only);
 
     /// <summary>The sequences of both kinds that ran to their end.</summary>
     public long Decided => Counts.Sequences - Counts.Undecided + RandomCounts.Sequences - RandomCounts.Undecided;
 
-    /// <summary>The random sequences are a sample, so a tenth of them may be cut short. That only makes the sample smaller.</summary>
-    public bool IsUndecided => Counts.Undecided > 0 || Decided == 0 || 10 * RandomCounts.Undecided > RandomCounts.Sequences;
+    /// <summary>Whether too many trials were cut short to confirm any promise.</summary>
+    public bool IsUndecided =>
+        Counts.Undecided > 0 || Decided == 0 || _randomPerUndecided * RandomCounts.Undecided > RandomCounts.Sequences;
 
     public bool KeepsAll => Promises.InOrder.All(promise => Keeps(promise) == Kept.Yes);
 

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Scenarios;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Checking;
@@ -12,15 +11,6 @@ internal static class CheckText
 
     private const int _widestColumn = 40, _widestProse = 120;
 
-    private static readonly (StepKinds Kind, string Words)[] _kinds =
-    [
-        (StepKinds.Link, "a cut link"), (StepKinds.Crash, "a crash"), (StepKinds.Isolation, "a node cut off from the control plane"),
-        (StepKinds.Control, "an outage of the control plane"), (StepKinds.Disk, "a lost disk"),
-    ];
-
-    private static readonly (StepKinds Kind, string Words)[] _randomKinds =
-        [(StepKinds.Burst, "bursts"), (StepKinds.Slow, "slow nodes"), (StepKinds.Payload, "lost payloads")];
-
     public static string Wording(Promise promise) => promise switch
     {
         Promise.Lost => "No acknowledged write is lost",
@@ -30,7 +20,7 @@ internal static class CheckText
         _ => "Every replica recovers",
     };
 
-    /// <summary>What follows "can".</summary>
+    /// <summary>A broken promise in words that follow "can".</summary>
     public static string Harm(Promise promise) => promise switch
     {
         Promise.Lost => "lose acknowledged writes",
@@ -40,76 +30,116 @@ internal static class CheckText
         _ => "leave a replica unrecovered",
     };
 
-    public static string Cell(VersionResult found, Promise promise)
+    public static string Cell(VersionResult result, Promise promise)
     {
-        if (found.Shortest[(int)promise] is { } example)
+        if (result.Shortest[(int)promise] is { } example)
         {
             return $"BROKEN on {NameOf(example.Cluster)}. {Finding(example)}";
         }
 
-        if (!found.IsUndecided && found.IsUndecidedInSweep(promise))
+        var sequences = result.Counts.Sequences + result.RandomCounts.Sequences;
+        if (result.IsUndecided)
         {
-            var scenarios = NumberText.Counted(found.SweepCounts.Sequences, "scenario");
-            return $"undecided in {NumberText.Count(found.SweepCounts.Undecided)} of {scenarios} of the sweep";
+            var others = result.Decided > 0 ? "; holds in the others" : "";
+            return $"undecided in {NumberText.Count(sequences - result.Decided)} of {NumberText.Counted(sequences, "sequence")}{others}";
         }
 
-        var all = found.Counts.Sequences + found.RandomCounts.Sequences;
-        return found.IsUndecided
-            ? $"undecided in {NumberText.Count(all - found.Decided)} of {NumberText.Counted(all, "sequence")}"
-                + (found.Decided > 0 ? "; holds in the others" : "")
-            : $"holds in {(found.Decided == all ? "all " : "")}{NumberText.Counted(found.Decided, "sequence")}";
+        if (result.IsUndecidedInSweep(promise))
+        {
+            var scenarios = NumberText.Counted(result.SweepCounts.Sequences, "scenario");
+            return $"undecided in {NumberText.Count(result.SweepCounts.Undecided)} of {scenarios} of the sweep";
+        }
+
+        var decided = NumberText.Counted(result.Decided, "sequence");
+        return result.Decided == sequences ? $"holds in all {decided}" : $"holds in {decided}";
     }
 
     /// <summary>An example's steps, and the setting that fixes it, if any.</summary>
-    public static string Finding(Counterexample example) => example.Text() + SettingFix.Of(example) switch
+    public static string Finding(Counterexample example)
     {
-        null => "",
-        var fix when example.Promise == Promise.NotRecovered => $" With {fix.Setting}, it recovers, but writes may slow without limit.",
-        var fix => $" With {fix.Setting}, these steps lose no write{(fix.LeavesNoPrimary ? ", but leave no primary" : "")}.",
-    };
+        var steps = example.Text();
+        var fix = SettingFix.Find(example);
+        if (fix is null)
+        {
+            return steps;
+        }
+
+        if (example.Promise == Promise.NotRecovered)
+        {
+            return $"{steps} With {fix.Setting}, it recovers, but writes may slow without limit.";
+        }
+
+        var price = fix.LeavesNoPrimary ? ", but leave no primary" : "";
+        return $"{steps} With {fix.Setting}, these steps lose no write{price}.";
+    }
 
     /// <summary>The results of one mode in a sentence.</summary>
-    public static string Verdict(IReadOnlyList<VersionResult> versions)
-    {
-        const string All = "all five promises in these trials";
-        List<string> keeping = [.. versions.Where(found => found.KeepsAll).Select(found => found.Version.Label)];
-        var breaking = versions.Count(found => found.Broken != 0);
-        var only = breaking > 0 && breaking + keeping.Count == versions.Count ? "only " : "";
-        var answer = versions.Count switch
-        {
-            > 1 when keeping.Count == versions.Count => $"every version keeps {All}",
-            _ when keeping.Count > 0 => $"{only}{DisplayText.Listed(keeping)} {(keeping.Count == 1 ? "keeps" : "keep")} {All}",
-            1 when breaking == 1 => $"{versions[0].Version.Label} breaks a promise",
-            _ when breaking == versions.Count => "every version breaks a promise",
-            _ => "no version is shown to keep all five promises",
-        };
-        return $"Under {Spelling.Of(versions[0].Mode)}, {answer}.";
-    }
+    public static string Verdict(IReadOnlyList<VersionResult> versions) =>
+        $"Under {Spelling.Of(versions[0].Mode)}, {WhoKeepsAll(versions)}.";
 
     public static IEnumerable<string> Lines(CheckResult result, int width)
     {
-        IEnumerable<string> Prose(string text) => TerminalLayout.Wrap(text, Math.Min(width, _widestProse));
+        var proseWidth = Math.Min(width, _widestProse);
         List<string> lines = [];
-        foreach (var ofMode in result.Versions.GroupBy(found => found.Mode))
+
+        void AddBlock(IEnumerable<string> block)
         {
-            var excuse = ofMode.Key == Durability.BestEffort
-                ? " This mode acknowledges a write before any replica has it, so the mode itself allows losses."
-                : "";
-            lines.AddRange([.. Prose(Verdict([.. ofMode]) + excuse), "", .. Table([.. ofMode], width)]);
+            lines.AddRange(block);
+            lines.Add("");
         }
 
-        foreach (var note in Undecided(result).Concat(EarlierRules(result.Plan)))
+        foreach (var ofMode in result.Versions.GroupBy(version => version.Mode))
         {
-            lines.AddRange([.. Prose(note), ""]);
+            var versions = ofMode.ToList();
+            var verdict = Verdict(versions);
+            if (ofMode.Key == Durability.BestEffort)
+            {
+                verdict += " This mode acknowledges a write before any replica has it, so the mode itself allows losses.";
+            }
+
+            AddBlock(TerminalLayout.Wrap(verdict, proseWidth));
+            lines.AddRange(Table(versions, width));
         }
 
-        lines.AddRange(["What was tried:", .. TerminalLayout.List(Tried(result), Math.Min(width, _widestProse)), ""]);
-        var made = result.Clusters.Where(cluster => cluster.SweepScenario is null).ToList();
-        lines.AddRange([.. Clusters(result.Plan with { Clusters = made }, width), ""]);
-        lines.AddRange(Prose(
-            "\"Holds\" covers only these sequences and clusters. A real store must also meet the model's assumptions: see "
-            + "\"What your implementation must also do\" in docs/versions.md."));
+        foreach (var note in UndecidedNotes(result).Concat(EarlierRulesNotes(result.Plan)))
+        {
+            AddBlock(TerminalLayout.Wrap(note, proseWidth));
+        }
+
+        lines.Add("What was tried:");
+        AddBlock(TerminalLayout.List(CoverageText.Tried(result), proseWidth));
+        AddBlock(CoverageText.Clusters(result, width, proseWidth));
+
+        const string Caveat = "\"Holds\" covers only these sequences and clusters. A real store must also meet the model's assumptions: "
+            + "see \"What your implementation must also do\" in docs/versions.md.";
+        lines.AddRange(TerminalLayout.Wrap(Caveat, proseWidth));
         return lines;
+    }
+
+    private static string WhoKeepsAll(IReadOnlyList<VersionResult> versions)
+    {
+        const string AllPromises = "all five promises in these trials";
+        var keeping = versions.Where(result => result.KeepsAll).Select(result => result.Version.Label).ToList();
+        var breaking = versions.Count(result => result.Broken != 0);
+        if (versions.Count > 1 && keeping.Count == versions.Count)
+        {
+            return $"every version keeps {AllPromises}";
+        }
+
+        if (keeping.Count > 0)
+        {
+            var allOthersBreak = breaking > 0 && breaking + keeping.Count == versions.Count;
+            var only = allOthersBreak ? "only " : "";
+            var keeps = keeping.Count == 1 ? "keeps" : "keep";
+            return $"{only}{DisplayText.Listed(keeping)} {keeps} {AllPromises}";
+        }
+
+        if (breaking < versions.Count)
+        {
+            return "no version is shown to keep all five promises";
+        }
+
+        return versions.Count == 1 ? $"{versions[0].Version.Label} breaks a promise" : "every version breaks a promise";
     }
 
     private static string NameOf(CheckCluster cluster) => cluster switch
@@ -119,134 +149,89 @@ internal static class CheckText
         _ => $"cluster {cluster.Number}",
     };
 
-    private static IEnumerable<string> EarlierRules(CheckPlan plan) => plan.Versions
+    private static IEnumerable<string> EarlierRulesNotes(CheckPlan plan) => plan.Versions
         .Where(version => version.Equals(Variant.V2Amended) && version.Rules == Variant.V2Amended.AsInRelease7().Rules)
         .Select(version => $"This {version.Label} has the four rules of Release 7. It lacks rebuild_retries.");
 
-    private static IEnumerable<string> Undecided(CheckResult result)
+    /// <summary>Says which limits left promises undecided, and how to lift them.</summary>
+    private static IEnumerable<string> UndecidedNotes(CheckResult result)
     {
-        var undecided = result.Versions.Where(one => one.IsUndecided).SelectMany(one => new[] { one.Counts, one.RandomCounts }).ToList();
-        undecided.AddRange(
-            from found in result.Versions
-            where found.Keeps(Promise.NotRecovered) == Kept.Undecided
-            select found.SweepCounts);
-        if (undecided.Sum(counts => counts.OutOfEvents) is > 0 and var outOfEvents)
+        var counts = default(SequenceCounts);
+        foreach (var version in result.Versions)
         {
-            yield return $"Undecided trials that ran out of events or of the 64 terms: {NumberText.Count(outOfEvents)}. "
+            if (version.IsUndecided)
+            {
+                counts.Add(version.Counts);
+                counts.Add(version.RandomCounts);
+            }
+
+            if (version.Keeps(Promise.NotRecovered) == Kept.Undecided)
+            {
+                counts.Add(version.SweepCounts);
+            }
+        }
+
+        if (counts.OutOfEvents > 0)
+        {
+            yield return $"Undecided trials that ran out of events or of the 64 terms: {NumberText.Count(counts.OutOfEvents)}. "
                 + "Try --set parameters.event_budget=1M";
         }
 
-        if (undecided.Sum(counts => counts.OutOfTime) is > 0 and var outOfTime)
+        if (counts.OutOfTime > 0)
         {
-            yield return $"Undecided trials that reached the horizon: {NumberText.Count(outOfTime)}. Try --set parameters.horizon=3650d";
+            yield return $"Undecided trials that reached the horizon: {NumberText.Count(counts.OutOfTime)}. "
+                + "Try --set parameters.horizon=3650d";
         }
     }
 
-    /// <summary>Ends with an empty line.</summary>
+    /// <summary>A row for each version, and a column for each promise. The table ends with an empty line.</summary>
     private static IEnumerable<string> Table(List<VersionResult> versions, int width)
     {
-        const int Gaps = 3 * Promises.Count;
-        var promises = Promises.InOrder;
-        var columnWidth = Math.Min(_widestColumn, (width - versions.Max(found => found.Version.Label.Length) - Gaps) / Promises.Count);
+        const int GapsWidth = 3 * Promises.Count;
+        var labelWidth = versions.Max(result => result.Version.Label.Length);
+        var columnWidth = Math.Min(_widestColumn, (width - labelWidth - GapsWidth) / Promises.Count);
         if (columnWidth < _narrowestColumn)
         {
-            return versions.SelectMany(found => (IEnumerable<string>)
-            [
-                found.Version.Label,
-                .. promises.SelectMany(promise => TerminalLayout.Wrap($"  {Wording(promise)}: {Cell(found, promise)}", width, "  ")),
-                "",
-            ]);
+            return TableAsList(versions, width);
         }
 
-        IEnumerable<string[]> Row(string first, Func<Promise, string> cell)
+        var rows = WrappedRow("", Wording, columnWidth);
+        foreach (var result in versions)
         {
-            List<string>[] cells = [[first], .. promises.Select(promise => TerminalLayout.Wrap(cell(promise), columnWidth))];
-            return Enumerable.Range(0, cells.Max(lines => lines.Count) + 1)
-                .Select(line => (string[])[.. cells.Select(lines => lines.ElementAtOrDefault(line) ?? "")]);
+            rows.AddRange(WrappedRow(result.Version.Label, promise => Cell(result, promise), columnWidth));
         }
 
-        var rows = Row("", Wording).Concat(versions.SelectMany(found => Row(found.Version.Label, promise => Cell(found, promise))));
-        return new TerminalLayout([], [.. rows], new bool[Promises.Count + 1]).Lines(int.MaxValue);
+        return new TerminalLayout([], rows, new bool[Promises.Count + 1]).Lines(int.MaxValue);
     }
 
-    private static IEnumerable<(string Name, string Text)> Tried(CheckResult result)
+    private static List<string> TableAsList(List<VersionResult> versions, int width)
     {
-        var plan = result.Versions.Any(found => found.RandomCounts.Sequences > 0) ? result.Plan : result.Plan with { Random = 0 };
-        var kinds = _kinds.Where(one => plan.TriedKinds.HasFlag(one.Kind))
-            .Select(one => one.Kind == StepKinds.Disk ? $"{one.Words} (at most {plan.LostDisks})" : one.Words).ToList();
-        var restarts = (plan.Kinds & (StepKinds.Crash | StepKinds.Disk)) != 0 ? " A node restarts at its old address or a new one." : "";
-        if (kinds.Count > 0)
+        List<string> lines = [];
+        foreach (var result in versions)
         {
-            yield return ("  steps",
-                $"Every sequence of up to {result.Faults}. A step starts or ends a fault: {string.Join(", ", kinds)}.{restarts}");
-            yield return ("  times",
-                "The first step comes after about 1 s. Each later one comes at once, halfway through each state that follows, just before "
-                + "a promotion, after the last change of state, or once an absent replica's WAL is gone.");
+            lines.Add(result.Version.Label);
+            foreach (var promise in Promises.InOrder)
+            {
+                lines.AddRange(TerminalLayout.Wrap($"  {Wording(promise)}: {Cell(result, promise)}", width, hanging: "  "));
+            }
+
+            lines.Add("");
         }
 
-        if (result.Versions.Sum(found => found.RandomCounts.Sequences) is > 0 and var random)
-        {
-            var more = _randomKinds.Where(one => plan.TriedKinds.HasFlag(one.Kind)).Select(one => one.Words).ToList();
-            var cut = result.Versions.Sum(found => found.RandomCounts.Undecided);
-            yield return ("  random",
-                $"{NumberText.Counted(random, "sequence")} of up to {RandomSequences.MostSteps} steps, at random times on random "
-                + $"clusters.{(more.Count > 0 ? $" They include {DisplayText.Listed(more)}." : "")} "
-                + (cut > 0 ? $"The counts leave out {NumberText.Count(cut)} that hit event_budget or horizon. " : "")
-                + "An example on a random cluster is short, but may not be the shortest.");
-        }
-
-        if (!result.IsInterrupted && plan.LostDiskPlan() is { Random: { } most })
-        {
-            yield return ("  lost disk",
-                $"A version that has lost no write gets up to {NumberText.Count(most)} more random sequences. In each, the first primary "
-                + "loses its disk.");
-        }
-
-        if (!result.IsInterrupted && plan.SetbackPlan() is { Random: { } setbacks })
-        {
-            var unreached = plan.ClusterSpace.CountersBeyondReach.Select(counter => $" Your {counter.Key} is too large to use up.");
-            yield return ("  counters",
-                $"Up to {NumberText.Count(setbacks)} more sequences repeat one fault, at most {Setbacks.MostRepeats} times, to use up "
-                + $"rebuild_attempts or max_sessions.{string.Concat(unreached)}");
-        }
-
-        var scenarios = result.Versions.Max(found => found.SweepCounts.Sequences);
-        if (scenarios > 0)
-        {
-            yield return ("  sweep", $"Up to {NumberText.Count(scenarios)} of the config's first scenarios, with its own weather.");
-        }
-
-        var tried = result.Versions.Aggregate(plan.TriedKinds, (some, found) => some | found.SweepKinds);
-        var untried = _kinds.Concat(_randomKinds).Where(one => !tried.HasFlag(one.Kind)).ToList();
-        if (untried.Count > 0)
-        {
-            var hint = plan.ClusterSpace.HasPayloadsOutsideWal ? "" : " If you store payloads outside the WAL, set extent_fraction.";
-            yield return ("  not tried", $"{DisplayText.Capital(DisplayText.Listed(untried.Select(one => one.Words)))}.{hint}");
-        }
-
-        yield return ("  the end",
-            "Everything is repaired once a failover has had time to happen, and the trial runs to its end. Then a primary must serve "
-            + "if one node has every acknowledged write, and the replicas must recover if a primary serves.");
+        return lines;
     }
 
-    /// <summary>The parameters in which the clusters differ, and those that are not the defaults.</summary>
-    private static IEnumerable<string> Clusters(CheckPlan plan, int width)
+    /// <summary>One row of the table as several lines of cells. The last line is empty.</summary>
+    private static List<string[]> WrappedRow(string label, Func<Promise, string> cellOf, int columnWidth)
     {
-        string[] ValuesOf(ParameterDefinition parameter) =>
-        [
-            .. plan.Clusters.Select(cluster => cluster.Scenario.Resolve())
-                .Select(resolved => Units.Format(parameter.Field!.Value.Get(ref resolved), parameter.Unit)),
-        ];
-        var set = ScriptParameters.All.Where(one => plan.Clusters.Any(cluster => cluster.Scenario.Values.ContainsKey(one)))
-            .ToLookup(one => ValuesOf(one).Distinct().Count() > 1);
-        var table = new TerminalLayout(
-            ["cluster", .. plan.Clusters.Select(cluster => $"{cluster.Number}")],
-            [.. set[true].Select(one => (string[])[one.Key, .. ValuesOf(one)])],
-            [false, .. plan.Clusters.Select(_ => true)]);
-        var shared = set[false].Prepend(VolumeParameters.Replicas).Except(set[true]).Select(one => $"{one.Key} = {ValuesOf(one)[0]}");
-        var own = plan.Versions.Any(version => version is Variant { Settings.Count: > 0 }) ? " A variant has its own settings." : "";
-        var where = plan.Clusters.Count == 1 ? "In cluster 1" : "In all clusters";
-        var rest = $"{where}: {string.Join(", ", shared)}. Other parameters have their defaults.";
-        return [.. set[true].Any() ? table.Lines(width) : [], .. TerminalLayout.Wrap(rest + own, Math.Min(width, _widestProse))];
+        List<List<string>> cells = [[label], .. Promises.InOrder.Select(promise => TerminalLayout.Wrap(cellOf(promise), columnWidth))];
+        var height = cells.Max(cell => cell.Count) + 1;
+        List<string[]> lines = [];
+        for (var line = 0; line < height; line++)
+        {
+            lines.Add([.. cells.Select(cell => cell.ElementAtOrDefault(line) ?? "")]);
+        }
+
+        return lines;
     }
 }

@@ -13,6 +13,20 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
     /// <summary>How near a value must be to its target. Values are rounded to two digits.</summary>
     private const double _nearEnough = 1.1;
 
+    /// <summary>
+    /// How far <see cref="Overflow"/> may move parameters that the config leaves out. A config with hardly any writes must not be judged on
+    /// a petabyte volume with a WAL device of megabytes.
+    /// </summary>
+    private const double _mostVolumeGrowth = 1000, _mostShrinkage = 16;
+
+    /// <summary>No protocol recovers if writes outrun the replay. Only the config itself may ask for a lower ratio than this.</summary>
+    private const double _leastReplayPerWrite = 1.5;
+
+    /// <summary>The horizon allows so many waits for a full WAL device and a copy. Each step may need one, and rebuilds repeat.</summary>
+    private const int _waitsInHorizon = 20;
+
+    private const double _shortestHorizonS = 30 * Units.Day;
+
     /// <summary>What a random cluster varies if the config leaves it out, as multiples of the default.</summary>
     private static readonly (ParameterDefinition Parameter, double Least, double Most)[] _free =
     [
@@ -20,65 +34,81 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
         (VolumeBytes, 0.01, 30), (RebuildRate, 0.25, 8), (ControlCycle, 0.05, 4),
     ];
 
-    private SpaceSpecs _specs = new(ParameterSpace.All.Where(one => config[one] != one.Default)
-        .ToDictionary(one => one, one => OneCluster.Middle(config[one], one.Unit)));
+    private SpaceSpecs _specs = MiddleOf(config);
 
     public double WriteBytesPerS => this[WriteRate] * this[EntryBytes];
 
     public double this[ParameterDefinition parameter] => _specs.Support(parameter).Min;
 
     /// <summary>Takes the value nearest to a target that the config allows, and that leaves the cluster valid.</summary>
-    public ClusterFitting SetNear(ParameterDefinition parameter, double target)
+    public void SetNear(ParameterDefinition parameter, double target)
     {
         const int MostHalvings = 8;
-        var (valid, invalid) = (this[parameter], target);
-        if (valid == target || TryTake(_specs.With(parameter, SpecNear(parameter, target))))
+        var valid = this[parameter];
+        if (valid == target)
         {
-            return this;
+            return;
         }
 
+        var isTargetValid = TrySet(parameter, target);
+        if (isTargetValid)
+        {
+            return;
+        }
+
+        var invalid = target;
         for (var halving = 0; halving < MostHalvings && double.IsFinite(valid + invalid); halving++)
         {
             var between = valid * invalid > 0 ? Math.Sqrt(valid * invalid) : (valid + invalid) / 2;
-            (valid, invalid) = TryTake(_specs.With(parameter, SpecNear(parameter, between))) ? (between, invalid) : (valid, between);
+            var isValid = TrySet(parameter, between);
+            if (isValid)
+            {
+                valid = between;
+            }
+            else
+            {
+                invalid = between;
+            }
         }
-
-        return this;
     }
 
-    /// <summary>If the first parameter cannot go far enough, the second goes the other way.</summary>
-    public ClusterFitting Ratio(ParameterDefinition parameter, double times, ParameterDefinition of)
+    /// <summary>Makes a parameter a multiple of another. If it cannot go far enough, the other goes the opposite way.</summary>
+    public void SetRatio(ParameterDefinition parameter, double times, ParameterDefinition other)
     {
-        SetNear(parameter, times * this[of]);
-        var miss = this[parameter] / (times * this[of]);
-        var isTied = _specs[parameter] is RelativeSpec multiple && multiple.BaseParameter == of;
-        return isTied || miss is > 1 / _nearEnough and < _nearEnough ? this : SetNear(of, this[parameter] / times);
+        SetNear(parameter, times * this[other]);
+        var miss = this[parameter] / (times * this[other]);
+        var isNear = miss is > 1 / _nearEnough and < _nearEnough;
+        var followsOther = _specs[parameter] is RelativeSpec multiple && multiple.BaseParameter == other;
+        if (!isNear && !followsOther)
+        {
+            SetNear(other, this[parameter] / times);
+        }
     }
 
     /// <summary>Lets clients write for at least so long without a commit.</summary>
     public void AllowInFlight(double seconds)
     {
-        if (Resolve(_specs).InflightEntries < seconds * this[WriteRate])
+        var neededEntries = seconds * this[WriteRate];
+        if (Resolve(_specs).InflightEntries < neededEntries)
         {
-            SetNear(InflightEntries, seconds * this[WriteRate]);
+            SetNear(InflightEntries, neededEntries);
         }
     }
 
     /// <summary>Makes a copy so long that its WAL is a multiple of the device.</summary>
     public void Overflow(double times)
     {
-        double Shortfall() => times * this[WalCapacityBytes] / (WriteBytesPerS * this[VolumeBytes] / this[RebuildRate]);
-
-        // A config with hardly any writes must not be judged on a petabyte volume with a WAL device of megabytes.
+        double WalOfCopyBytes() => WriteBytesPerS * this[VolumeBytes] / this[RebuildRate];
+        double Shortfall() => times * this[WalCapacityBytes] / WalOfCopyBytes();
         double FactorFor(ParameterDefinition parameter, double mostIfFree) =>
             IsFree(parameter) ? Math.Min(Shortfall(), mostIfFree) : Shortfall();
 
-        SetNear(VolumeBytes, this[VolumeBytes] * FactorFor(VolumeBytes, 1000));
+        SetNear(VolumeBytes, this[VolumeBytes] * FactorFor(VolumeBytes, _mostVolumeGrowth));
         foreach (var parameter in (ParameterDefinition[])[WalCapacityBytes, RebuildRate])
         {
             if (Shortfall() > _nearEnough)
             {
-                SetNear(parameter, this[parameter] / FactorFor(parameter, 16));
+                SetNear(parameter, this[parameter] / FactorFor(parameter, _mostShrinkage));
             }
         }
 
@@ -88,52 +118,52 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
         }
     }
 
-    /// <summary>Draws every range, and the free parameters. It stays in the middle if no valid cluster comes up.</summary>
+    /// <summary>Draws every range, and the free parameters. The cluster stays in the middle if no draw is valid.</summary>
     public void Scatter(ref Dice dice)
     {
         const int MostTries = 20;
         for (var tries = 0; tries < MostTries; tries++)
         {
-            var values = new Dictionary<ParameterDefinition, ParameterSpec>();
-            foreach (var parameter in ParameterSpace.All.Where(one => one.Field is not null && !IsFree(one)))
+            var isValid = TryTake(DrawSpecs(ref dice));
+            if (!isValid)
             {
-                values[parameter] = Drawn(config[parameter], parameter.Unit, ref dice);
+                continue;
             }
 
-            var specs = _specs.With(values);
-            foreach (var (parameter, least, most) in _free.Where(one => IsFree(one.Parameter)))
+            if (this[ExtentFraction] > 0 && IsFree(InflightEntries))
             {
-                var value = specs.Support(parameter).Min * dice.LogUniform(least, most);
-                value = parameter == WriteRate ? Math.Min(value, FastestWritesPerS(specs)) : value;
-                specs = specs.With(parameter, SpecNear(parameter, value));
+                // Only a long uncommitted tail can lose its payloads before any replica has them.
+                AllowInFlight(seconds: dice.LogUniform(0.1, 100));
             }
 
-            if (TryTake(specs))
-            {
-                if (this[ExtentFraction] > 0 && IsFree(InflightEntries))
-                {
-                    // Only a long uncommitted tail can lose its payloads before any replica has them.
-                    AllowInFlight(dice.LogUniform(0.1, 100));
-                }
-
-                return;
-            }
+            return;
         }
     }
 
     public Example ToScenario()
     {
         var parameters = Resolve(_specs);
-        var scenario = Example.Of(new Scenario(in parameters, []), _specs) with
+        var scenario = Example.FromScenario(new Scenario(in parameters, []), _specs);
+        scenario = scenario with
         {
             Variants = [.. variants.Select(variant => Example.Fixed(variant, Resolve(_specs.For(variant)), _specs))],
+            Values = scenario.Values.Remove(ScriptParameters.ControlPhase),
         };
-        scenario = scenario with { Values = scenario.Values.Remove(ScriptParameters.ControlPhase) };
+        if (_specs[Horizon] is not AutoSpec)
+        {
+            return scenario;
+        }
 
-        // Each step may wait for a full WAL device and a copy, and a rebuild may be repeated.
-        var longS = 20 * ((this[WalCapacityBytes] / WriteBytesPerS) + (this[VolumeBytes] / this[RebuildRate]));
-        var horizonS = Math.Clamp(Math.Ceiling(longS / Units.Day) * Units.Day, 30 * Units.Day, Horizon.Max);
-        return _specs[Horizon] is AutoSpec ? scenario.With(Horizon, horizonS) : scenario;
+        var fillDeviceS = this[WalCapacityBytes] / WriteBytesPerS;
+        var copyS = this[VolumeBytes] / this[RebuildRate];
+        var days = Math.Ceiling(_waitsInHorizon * (fillDeviceS + copyS) / Units.Day);
+        return scenario.With(Horizon, Math.Clamp(days * Units.Day, _shortestHorizonS, Horizon.Max));
+    }
+
+    private static SpaceSpecs MiddleOf(SpaceSpecs specs)
+    {
+        var given = ParameterSpace.All.Where(parameter => specs[parameter] != parameter.Default);
+        return new(given.ToDictionary(parameter => parameter, parameter => OneCluster.Middle(specs[parameter], parameter.Unit)));
     }
 
     private static ScenarioParameters Resolve(SpaceSpecs specs) => ScriptParameters.Resolve(specs, default, controlPhaseS: 0, []);
@@ -141,37 +171,89 @@ internal sealed class ClusterFitting(SpaceSpecs config, List<Variant> variants)
     private static ConstantSpec Nearest(DrawnSpec drawn, double target, UnitKind unit)
     {
         var listed = (drawn as ChoiceSpec)?.Values ?? (drawn as EmpiricalSpec)?.Values;
-        return new(listed?.MinBy(value => Math.Max(value, target) / Math.Min(value, target))
-            ?? Math.Clamp(OneCluster.Rounded(target, unit), drawn.Distribution.Min, drawn.Distribution.Max));
+        if (listed is not null)
+        {
+            return new(listed.MinBy(value => Math.Max(value, target) / Math.Min(value, target)));
+        }
+
+        return new(Math.Clamp(OneCluster.Rounded(target, unit), drawn.Distribution.Min, drawn.Distribution.Max));
     }
 
-    private static ParameterSpec Drawn(ParameterSpec spec, UnitKind unit, ref Dice dice) => spec switch
+    private static ParameterSpec DrawSpec(ParameterSpec spec, UnitKind unit, ref Dice dice) => spec switch
     {
-        RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, Drawn(multiple.Ratio, UnitKind.Ratio, ref dice)),
+        RelativeSpec multiple => new RelativeSpec(multiple.BaseParameter, DrawSpec(multiple.Ratio, UnitKind.Ratio, ref dice)),
         FamilySpec range => Nearest(range, range.Distribution.Sample(dice.Uniform()), unit),
         DrawnSpec listed => new ConstantSpec(listed.Distribution.Sample(dice.Uniform())),
         _ => spec,
     };
 
-    /// <summary>No protocol recovers if writes outrun the replay. Only the config itself may ask for such a cluster.</summary>
-    private double FastestWritesPerS(SpaceSpecs specs) =>
-        IsFree(WriteRate) && specs[CatchupRate] is ConstantSpec replay ? replay.Value / 1.5 : double.PositiveInfinity;
+    /// <summary>Draws the parameters that the config sets, and then the free ones. The result may be invalid.</summary>
+    private SpaceSpecs DrawSpecs(ref Dice dice)
+    {
+        var values = new Dictionary<ParameterDefinition, ParameterSpec>();
+        foreach (var parameter in ParameterSpace.All)
+        {
+            if (parameter.Field is not null && !IsFree(parameter))
+            {
+                values[parameter] = DrawSpec(config[parameter], parameter.Unit, ref dice);
+            }
+        }
 
+        var specs = _specs.With(values);
+        foreach (var (parameter, least, most) in _free)
+        {
+            if (!IsFree(parameter))
+            {
+                continue;
+            }
+
+            var value = specs.Support(parameter).Min * dice.LogUniform(least, most);
+            if (parameter == WriteRate)
+            {
+                value = Math.Min(value, FastestWritesPerS(specs));
+            }
+
+            specs = specs.With(parameter, SpecNear(parameter, value));
+        }
+
+        return specs;
+    }
+
+    private double FastestWritesPerS(SpaceSpecs specs) =>
+        IsFree(WriteRate) && specs[CatchupRate] is ConstantSpec replay ? replay.Value / _leastReplayPerWrite : double.PositiveInfinity;
+
+    /// <summary>Whether the config leaves a parameter out, so that it may take any value.</summary>
     private bool IsFree(ParameterDefinition parameter) => config[parameter] == parameter.Default;
 
-    private ParameterSpec SpecNear(ParameterDefinition parameter, double target) => config[parameter] switch
+    /// <summary>The spec nearest to a target that the config allows.</summary>
+    private ParameterSpec SpecNear(ParameterDefinition parameter, double target)
     {
-        _ when IsFree(parameter) => new ConstantSpec(Math.Clamp(OneCluster.Rounded(target, parameter.Unit), parameter.Min, parameter.Max)),
-        DrawnSpec drawn => Nearest(drawn, target, parameter.Unit),
-        RelativeSpec { Ratio: DrawnSpec drawn, BaseParameter: var of } =>
-            new RelativeSpec(of, Nearest(drawn, target / this[of], UnitKind.Ratio)),
-        _ => _specs[parameter],
-    };
+        if (IsFree(parameter))
+        {
+            return new ConstantSpec(Math.Clamp(OneCluster.Rounded(target, parameter.Unit), parameter.Min, parameter.Max));
+        }
 
+        return config[parameter] switch
+        {
+            DrawnSpec drawn => Nearest(drawn, target, parameter.Unit),
+            RelativeSpec { Ratio: DrawnSpec ratios } multiple =>
+                new RelativeSpec(multiple.BaseParameter, Nearest(ratios, target / this[multiple.BaseParameter], UnitKind.Ratio)),
+            _ => _specs[parameter],
+        };
+    }
+
+    private bool TrySet(ParameterDefinition parameter, double target) => TryTake(_specs.With(parameter, SpecNear(parameter, target)));
+
+    /// <summary>Takes the specs if they are valid, under every variant too.</summary>
     private bool TryTake(SpaceSpecs changed)
     {
-        var isValid = variants.Select(changed.For).Prepend(changed).All(own => SpaceRules.Check(own).Count == 0);
-        _specs = isValid ? changed : _specs;
+        var allSpecs = variants.Select(changed.For).Prepend(changed);
+        var isValid = allSpecs.All(specs => SpaceRules.Check(specs).Count == 0);
+        if (isValid)
+        {
+            _specs = changed;
+        }
+
         return isValid;
     }
 }

@@ -19,9 +19,13 @@ internal readonly record struct LossCounts(int Losses, int Sorted, int Alike, in
 /// <param name="stop">Cancels the trials.</param>
 internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IReadOnlyList<ProtocolVersion> versions, CancellationToken stop)
 {
-    private const int _mostRetried = 1_000, _mostSorted = 200, _mostShrunk = 5;
+    /// <summary>How many losses are repeated under each of the rival's rules.</summary>
+    private const int _mostRetried = 1_000;
 
-    /// <summary>A picture has room for no more.</summary>
+    /// <summary>How many losses are sorted by the faults that they need, and how many of the commonest kind are then shrunk.</summary>
+    private const int _mostSorted = 200, _mostShrunk = 5;
+
+    /// <summary>A picture has room for no more steps.</summary>
     private const int _mostSteps = 6;
 
     private readonly VersionTrials _trials = new(sweep, loser, stop);
@@ -34,12 +38,17 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
     private static string PatternOf(Example example)
     {
-        static string KindOf(Fault start) => start.Kind switch
+        static string KindOf(Fault start)
         {
-            FaultKind.LinkDown or FaultKind.Crash or FaultKind.DiskLoss or FaultKind.IsolationStart =>
-                start.Node == 0 ? "primary" : "replica",
-            _ => Spelling.Of(start.Kind),
-        };
+            var dropsNode = start.Kind is FaultKind.LinkDown or FaultKind.Crash or FaultKind.DiskLoss or FaultKind.IsolationStart;
+            if (!dropsNode)
+            {
+                return Spelling.Of(start.Kind);
+            }
+
+            return start.Node == 0 ? "primary" : "replica";
+        }
+
         var faults = example.Episodes.Select(episode => (episode.Start.Node, Kind: KindOf(episode.Start))).Distinct();
         return string.Join(' ', faults.Select(fault => fault.Kind).Order(StringComparer.Ordinal));
     }
@@ -47,29 +56,46 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     private static bool CanBeDrawn(Counterexample loss) =>
         loss.Steps.Length <= _mostSteps && !loss.Steps.Any(step => step.Kind is FaultKind.BaseNewerStart or FaultKind.BaseNewerEnd);
 
+    /// <summary>Writes a list with the simplest loss of the commonest kind. The list is empty if none can be drawn.</summary>
     private void Simulate(IReadOnlyList<Durability> modes, BinaryWriter writer)
     {
         var losses = ScenariosWithLoss(_trials, modes);
         var sorted = losses.Take(_mostSorted).ToList();
-        var byPattern = sorted.GroupBy(scenario => PatternOf(Drawn(scenario).WithFewestFaults()));
-        var commonest = byPattern.MaxBy(same => same.Count())?.ToList() ?? [];
-        var candidates = commonest.Take(_mostShrunk).Select(scenario => (Scenario: scenario, Loss: Drawn(scenario).Shrunk()));
-        var simplest = candidates.Where(one => CanBeDrawn(one.Loss)).OrderBy(one => one.Loss.Steps.Length).Take(1).ToList();
-        writer.WriteEach(simplest, found =>
-        {
-            var best = BestRuleOf(StoryOf(found.Scenario, found.Loss.Steps).Rival?.Version, losses);
+        var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
+        var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
 
-            // A rule can also cause new losses, so all scenarios run again.
-            var prevented = best is null ? 0 : losses.Count - ScenariosWithLoss(TrialsWith(best), modes).Count;
-            var ruleIndex = best?.Rules[0].Rule.Index ?? -1;
-            writer.Write(found.Scenario);
-            writer.WriteAll<Fault>(found.Loss.Steps);
-            writer.WriteAll([new LossCounts(losses.Count, sorted.Count, commonest.Count, ruleIndex, prevented)]);
+        var shrunk = commonest.Take(_mostShrunk).Select(scenario => (Scenario: scenario, Loss: AsCounterexample(scenario).Shrunk()));
+        var drawable = shrunk.Where(candidate => CanBeDrawn(candidate.Loss));
+        var simplest = drawable.OrderBy(candidate => candidate.Loss.Steps.Length).Take(1).ToList();
+        writer.WriteEach(simplest, chosen =>
+        {
+            var story = SimulateStory(chosen.Scenario, chosen.Loss.Steps);
+            var counts = new LossCounts(losses.Count, sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
+            var bestRule = FindBestRule(story.Rival?.Version, losses);
+            if (bestRule is not null)
+            {
+                // A rule can also cause new losses, so all scenarios run again.
+                var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule), modes);
+                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
+            }
+
+            writer.Write(chosen.Scenario);
+            writer.WriteAll<Fault>(chosen.Loss.Steps);
+            writer.WriteAll([counts]);
         });
     }
 
-    private LossStory? Read(BinaryReader reader) => reader.ReadEach(_ =>
-        StoryOf(reader.ReadInt64(), reader.ReadAll<Fault>()) with { Counts = reader.ReadAll<LossCounts>()[0] }).FirstOrDefault();
+    private LossStory? Read(BinaryReader reader)
+    {
+        var stories = reader.ReadEach(_ =>
+        {
+            var scenario = reader.ReadInt64();
+            var steps = reader.ReadAll<Fault>();
+            var counts = reader.ReadAll<LossCounts>()[0];
+            return SimulateStory(scenario, steps) with { Counts = counts };
+        });
+        return stories.FirstOrDefault();
+    }
 
     private List<long> ScenariosWithLoss(VersionTrials trials, IReadOnlyList<Durability> modes)
     {
@@ -87,24 +113,33 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     }
 
     /// <summary>A scenario with all its faults as steps.</summary>
-    private Counterexample Drawn(long scenario)
+    private Counterexample AsCounterexample(long scenario)
     {
         var drawn = _trials.Drawn.Draw(scenario);
-        var cluster = new CheckCluster(0, Example.Of(drawn.Scenario, sweep.Specs.For(loser)));
+        var cluster = new CheckCluster(0, Example.FromScenario(drawn.Scenario, sweep.Specs.For(loser)));
         return new(loser, Promise.Lost, cluster, SpaceOf(loser, drawn), [.. drawn.Faults]);
     }
 
     private static SequenceSpace SpaceOf(ProtocolVersion version, ScenarioBuffer drawn) =>
         new(version.Base, in drawn.Parameters, StepKinds.All, CheckPlan.DefaultLostDisks);
 
-    private LossStory StoryOf(long scenario, Fault[] steps) => LossStory.Of(
-        Drawn(scenario) with { Steps = steps }, versions,
-        version => SpaceOf(version, new VersionTrials(sweep, version, stop).Drawn.Draw(scenario)));
-
-    /// <summary>Gives the loser one of the rival's rules at a time, and repeats its losses. Null if there is no such rule.</summary>
-    private Change? BestRuleOf(ProtocolVersion? rival, List<long> losses)
+    /// <summary>The story of some steps on a scenario's cluster.</summary>
+    private LossStory SimulateStory(long scenario, Fault[] steps)
     {
-        if (rival?.Rules is not { } rivalRules || loser.Rules is not { } ownRules)
+        SequenceSpace SpaceUnder(ProtocolVersion version)
+        {
+            var trials = new VersionTrials(sweep, version, stop);
+            return SpaceOf(version, trials.Drawn.Draw(scenario));
+        }
+
+        var sequence = AsCounterexample(scenario) with { Steps = steps };
+        return LossStory.Simulate(sequence, versions, SpaceUnder);
+    }
+
+    /// <summary>The rival's rule that alone leaves the fewest of the losses. Null if the rival has no other rules.</summary>
+    private Change? FindBestRule(ProtocolVersion? rival, List<long> losses)
+    {
+        if (rival?.Rules is not { } rivalRules || loser.Rules is not { } loserRules)
         {
             return null;
         }
@@ -115,7 +150,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
             return losses.Take(_mostRetried).Count(scenario => trials.Run(scenario).Result.LostEntries > 0);
         }
 
-        return rivalRules.DifferencesFrom(ownRules).Select(rule => Change.Of(rule, rivalRules[rule])).MinBy(LossesLeft);
+        var changes = rivalRules.DifferencesFrom(loserRules).Select(rule => Change.Of(rule, rivalRules[rule]));
+        return changes.MinBy(LossesLeft);
     }
 
     private VersionTrials TrialsWith(Change rule) => new(sweep, Design.Of(loser).With(rule).AsVariant(), stop);

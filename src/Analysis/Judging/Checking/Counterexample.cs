@@ -12,10 +12,8 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
 
     public bool LosesDisk => Steps.Any(step => step.Kind == FaultKind.DiskLoss);
 
-    /// <summary>If so, a shorter sequence may break the promise too.</summary>
+    /// <summary>Whether its cluster was drawn. If so, a shorter sequence may break the promise too.</summary>
     public bool IsRandom => Cluster.Draw is not null;
-
-    private bool WritesTakeWholeLink => Space.Parameters.SharedBytesPerS >= Space.Parameters.RebuildRateBytesPerS;
 
     /// <summary>The same flaw on the same cluster, with fewer steps and rounder times.</summary>
     public Counterexample Shrunk()
@@ -26,10 +24,20 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         for (var index = steps.Length - 1; index > 0; index--)
         {
             Fault[] fewer = [.. steps[..index], .. steps[(index + 1)..]];
-            steps = IsBrokenBy(fewer) ? fewer : steps;
+            var isStillBroken = IsBrokenBy(fewer);
+            if (isStillBroken)
+            {
+                steps = fewer;
+            }
         }
 
-        return steps.Length <= Steps.Length && IsBrokenBy(steps) ? this with { Steps = steps } : this;
+        if (steps.Length > Steps.Length)
+        {
+            return this;
+        }
+
+        var isBroken = IsBrokenBy(steps);
+        return isBroken ? this with { Steps = steps } : this;
     }
 
     /// <summary>Only the faults that the flaw needs. This is far quicker than <see cref="Shrunk"/>.</summary>
@@ -38,54 +46,26 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
     /// <summary>The same steps at the same times, under another version; null if they do no such harm there.</summary>
     public Counterexample? Repeated(ProtocolVersion version, CheckCluster cluster, SequenceSpace space)
     {
-        var isValid = new Scenario(in space.Parameters, space.TimelineOf(Steps)).Validate().Count == 0;
-        return isValid && Promises.Has(space.BrokenBy(Steps), Promise) ? new(version, Promise, cluster, space, Steps) : null;
-    }
-
-    /// <summary>The name of its files.</summary>
-    public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
-
-    /// <summary>The steps as a sentence. It names the promotions between them, since a step may have to follow one closely.</summary>
-    public string Text()
-    {
-        var (parts, trial, named) = (new List<string>(), new TrialState(), -1);
-        Space.Version.Start(in Space.Parameters, ref trial);
-        foreach (var step in Steps)
+        var scenario = new Scenario(in space.Parameters, space.TimelineOf(Steps));
+        if (scenario.Validate().Count > 0)
         {
-            var sinceS = trial.NowS;
-            while (trial is { IsPaused: true, AwaitsFault: false } && trial.NextEventS < step.TimeS)
-            {
-                var promotions = trial.Result.Promotions;
-                PausingTrial.Continue(Space.Version, [], Math.BitIncrement(trial.NextEventS), ref trial);
-                if (trial.Result.Promotions > promotions)
-                {
-                    parts.Add($"node {trial.PrimaryNode} is promoted");
-                    (sinceS, named) = (trial.NowS, trial.PrimaryNode);
-                }
-            }
-
-            var when = parts.Count == 0 ? "" : step.TimeS == sinceS ? "at once, " : $"{NumberText.Duration(step.TimeS - sinceS)} later, ";
-            var copies = step.TimeS > sinceS ? CopiesIn(in trial) : "";
-            parts.Add(when + TextOf(step, step.Node == named ? "it" : NameIn(in trial, step.Node)) + copies);
-            named = step.NamesNode && copies.Length == 0 ? step.Node : -1;
-            PausingTrial.Continue(Space.Version, [step], step.TimeS, ref trial);
+            return null;
         }
 
-        var end = Promise switch
-        {
-            Promise.NotRecovered => $" {WhyNotRecovered()}",
-            Promise.NoPrimary => WhyNoPrimary(),
-            Promise.TwoPrimaries => " A replaced primary keeps serving.",
-            _ => "",
-        };
-        return $"{DisplayText.Capital(string.Join("; ", parts).Replace('\u00a0', ' '))}.{end}";
+        var broken = space.BrokenBy(Steps);
+        return Promises.Has(broken, Promise) ? new(version, Promise, cluster, space, Steps) : null;
     }
+
+    /// <summary>The name of an example's files.</summary>
+    public static string NameOf(ProtocolVersion version, Promise promise) => $"{version.Name}-{Spelling.Of(promise)}";
+
+    public string Text() => CounterexampleText.Describe(this);
 
     /// <summary>A scenario file that expects the promise to be broken.</summary>
     public byte[] ToJson()
     {
         var outcome = Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline));
-        var (what, expected) = Promise switch
+        var (harm, expected) = Promise switch
         {
             Promise.Lost => ("Acknowledged writes are lost", new JsonObject { ["lost_entries"] = "> 0" }),
             Promise.CameBack => ("Discarded writes come back", new() { ["leaked_entries"] = "> 0" }),
@@ -106,7 +86,7 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
         }
 
         var note = $"Under {Version.Label}: {Text()} Then everything is repaired.";
-        var title = $"{what} after {NumberText.Counted(Steps.Length, "step")}";
+        var title = $"{harm} after {NumberText.Counted(Steps.Length, "step")}";
 
         // Faults after the horizon never happen, and a scenario file may not have any.
         var timeline = Array.FindAll(Timeline, fault => fault.TimeS < Space.Parameters.HorizonS);
@@ -115,99 +95,42 @@ internal sealed record Counterexample(ProtocolVersion Version, Promise Promise, 
 
     private Shrinker NewShrinker()
     {
-        var start = Cluster.Scenario with { Episodes = Episode.Of(Timeline, Space.Parameters.WriteRatePerS) };
+        var start = Cluster.Scenario with { Episodes = Episode.Pair(Timeline, Space.Parameters.WriteRatePerS) };
         return new(start, example => IsBrokenBy(example.Timeline));
     }
 
-    /// <summary>The steps must also be valid, end every fault, and keep to the kinds that were asked for.</summary>
+    /// <summary>Simulates other steps, if they are valid and allowed, and says whether they break the promise.</summary>
     private bool IsBrokenBy(Fault[] steps)
     {
-        bool IsAllowed(Episode episode) => episode.Start.Kind switch
+        if (steps.Length == 0)
         {
-            FaultKind.PayloadLoss => true,
-            _ when episode.End is null => false,
-            FaultKind.LinkDown => Space.Kinds.HasFlag(StepKinds.Link),
-            FaultKind.Crash => Space.Kinds.HasFlag(StepKinds.Crash),
-            _ => true,
-        };
-        return steps.Length > 0 && Space.TimelineOf(steps) is var timeline
-            && Episode.Of(timeline, Space.Parameters.WriteRatePerS).TrueForAll(IsAllowed)
-            && new Scenario(in Space.Parameters, timeline).Validate().Count == 0 && Promises.Has(Space.BrokenBy(steps), Promise);
-    }
-
-    /// <summary>The steps do not show that a replica was given up. Empty if none was.</summary>
-    private string WhyNoPrimary()
-    {
-        var end = new TrialState();
-        Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline), ref end);
-        var failures = NumberText.Counted((long)Space.Parameters.RebuildAttempts, "failed rebuild");
-        return Enumerable.Range(0, end.ReplicaCount + 1).Where(node => end.ReplicaOf(node).State == ReplicaState.Failed)
-            .Select(node => $" Node {node} is given up after {failures} (rebuild_attempts), and stops reporting.").FirstOrDefault("");
-    }
-
-    private string WhyNotRecovered()
-    {
-        var end = new TrialState();
-        Simulation.Run(Space.Version, new Scenario(in Space.Parameters, Timeline), ref end);
-        var node = Enumerable.Range(0, end.ReplicaCount + 1)
-            .First(one => end.ReplicaOf(one).State is not (ReplicaState.InSync or ReplicaState.Primary));
-        return end.ReplicaOf(node) switch
-        {
-            { State: ReplicaState.Failed } => $"Node {node} is given up after its last rebuild.",
-            { State: ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild } => $"The replay to node {node} never catches up.",
-            { State: ReplicaState.Rebuilding } when WritesTakeWholeLink =>
-                $"Node {node} can never be rebuilt, because the writes take all of rebuild_rate.",
-            { State: ReplicaState.Rebuilding } => $"The copy to node {node} takes over ten years.",
-            { RefusedAtS: >= 0 } => $"Node {node} needs a rebuild, which is refused.",
-            _ => $"Node {node} stays out of sync.",
-        };
-    }
-
-    private static string NameIn(in TrialState trial, int node)
-    {
-        if (node == trial.PrimaryNode)
-        {
-            return trial.Result.Promotions == 0 ? "the primary" : $"the new primary (node {node})";
+            return false;
         }
 
-        return node == 0 ? "the old primary (node 0)" : $"node {node}";
+        var timeline = Space.TimelineOf(steps);
+        var episodes = Episode.Pair(timeline, Space.Parameters.WriteRatePerS);
+        if (!episodes.TrueForAll(IsAllowed))
+        {
+            return false;
+        }
+
+        var scenario = new Scenario(in Space.Parameters, timeline);
+        if (scenario.Validate().Count > 0)
+        {
+            return false;
+        }
+
+        var broken = Space.BrokenBy(steps);
+        return Promises.Has(broken, Promise);
     }
 
-    public static string TextOf(Fault step, string node) => step.Kind switch
+    /// <summary>Every fault but a lost payload must end. Shrinking must not turn one into a kind that was not asked for.</summary>
+    private bool IsAllowed(Episode episode) => episode.Start.Kind switch
     {
-        FaultKind.LinkDown => $"{node} loses its link",
-        FaultKind.LinkUp => $"{node} gets its link back",
-        FaultKind.Crash => $"{node} crashes",
-        FaultKind.RestartSameAddress => $"{node} restarts",
-        FaultKind.RestartNewAddress => $"{node} restarts at a new address",
-        FaultKind.DiskLoss => $"{node} loses its disk",
-        FaultKind.IsolationStart => $"{node} is cut off from the control plane",
-        FaultKind.IsolationEnd => $"{node} reaches the control plane again",
-        FaultKind.WriteRate => $"clients write {NumberText.Rate(step.Value)}",
-        FaultKind.SlowStart => $"{node} slows down to {NumberText.Rate(step.Value)}",
-        FaultKind.SpikeStart => $"{node} gets {NumberText.Duration(step.Value)} more latency",
-        FaultKind.SlowEnd or FaultKind.SpikeEnd => $"{node} is fast again",
-        FaultKind.PayloadLoss => "old payloads are lost",
-        FaultKind.BaseNewerStart => "the base for rebuilds becomes newer than it claims",
-        FaultKind.BaseNewerEnd => "the base for rebuilds is as it claims again",
-        FaultKind.ControlPlaneDown => "the control plane goes down",
-        _ => "the control plane comes back",
+        FaultKind.PayloadLoss => true,
+        _ when episode.End is null => false,
+        FaultKind.LinkDown => Space.Kinds.HasFlag(StepKinds.Link),
+        FaultKind.Crash => Space.Kinds.HasFlag(StepKinds.Crash),
+        _ => true,
     };
-
-    /// <summary>A replica that is being rebuilt has no usable data, which the steps alone do not show.</summary>
-    private static string CopiesIn(in TrialState trial)
-    {
-        List<string> nodes = [];
-        for (var node = 0; node <= trial.ReplicaCount; node++)
-        {
-            nodes.AddRange(trial.ReplicaOf(node).IsRebuild ? [$"{node}"] : []);
-        }
-
-        return nodes.Count switch
-        {
-            0 => "",
-            1 => $" while node {nodes[0]} is being rebuilt",
-            _ => $" while nodes {DisplayText.Listed(nodes)} are being rebuilt",
-        };
-    }
 }

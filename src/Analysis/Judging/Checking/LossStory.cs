@@ -5,26 +5,56 @@ namespace WalSweep.Analysis.Checking;
 /// <summary>A sequence in which a version loses acknowledged writes, and the same faults under a rival, if any.</summary>
 internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, SequenceStory? Rival)
 {
-    /// <summary>Null if it is the shortest loss that a search found, and not the commonest in a sample.</summary>
+    /// <summary>A rule is the main remedy if it alone prevents more than this share of the losses.</summary>
+    private const double _mainRuleShare = 0.5;
+
+    /// <summary>How typical the loss is in a sample. Null if it is the shortest that a search found.</summary>
     public LossCounts? Counts { get; init; }
 
     public IEnumerable<SequenceStory> Stories => Rival is null ? [Loser] : [Loser, Rival];
 
     /// <summary>The claim of the picture.</summary>
-    public string Title => Rival switch
+    public string Title
     {
-        null => $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {Loser.Version.Label} {Loser.Result()}",
-        { LostWrites: > 0 } => $"{Loser.Version.Label} and {Rival.Version.Label} both lose acknowledged writes",
-        _ when MainRule == Rule.Promotion && Loser.Failovers.Any() =>
-            $"{Loser.Version.Label} promotes a replica that lacks writes; {Rival.Version.Label}'s promotion rule prevents "
-                + $"{NumberText.Percent(PreventedShare)} of its losses",
-        _ => $"{Loser.Version.Label} loses acknowledged writes that {Rival.Version.Label} keeps",
-    };
+        get
+        {
+            var loser = Loser.Version.Label;
+            if (Rival is null)
+            {
+                return $"In {NumberText.Counted(Sequence.Steps.Length, "step")}, {loser} {Loser.Result()}";
+            }
+
+            var rival = Rival.Version.Label;
+            if (Rival.LostWrites > 0)
+            {
+                return $"{loser} and {rival} both lose acknowledged writes";
+            }
+
+            if (MainRule == Rule.Promotion && Loser.Failovers.Any())
+            {
+                var prevented = NumberText.Percent(PreventedShare);
+                return $"{loser} promotes a replica that lacks writes; {rival}'s promotion rule prevents {prevented} of its losses";
+            }
+
+            return $"{loser} loses acknowledged writes that {rival} keeps";
+        }
+    }
 
     /// <summary>A sentence on the rule that prevents most losses in the sample; empty if there is none.</summary>
-    public string Remedy => MainRule is null || Counts is not { } counts ? ""
-        : $"{Rival!.Version.Label}'s {MainRule.Name.Replace('_', ' ')} rule alone cuts {Loser.Version.Label}'s sampled losses "
-            + $"from {NumberText.Count(counts.Losses)} to {NumberText.Count(counts.Losses - counts.Prevented)}.";
+    public string Remedy
+    {
+        get
+        {
+            if (MainRule is null || Counts is not { } counts)
+            {
+                return "";
+            }
+
+            var rule = MainRule.Name.Replace('_', ' ');
+            return $"{Rival!.Version.Label}'s {rule} rule alone cuts {Loser.Version.Label}'s sampled losses "
+                + $"from {NumberText.Count(counts.Losses)} to {NumberText.Count(counts.Losses - counts.Prevented)}.";
+        }
+    }
 
     public string Setting
     {
@@ -42,40 +72,67 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     private double PreventedShare => Counts is { } counts ? (double)counts.Prevented / counts.Losses : 0;
 
     /// <summary>The rival's rule that alone prevents most of the losses; null if none does.</summary>
-    private Rule? MainRule => PreventedShare > 0.5 ? Rule.All[Counts!.Value.RuleIndex] : null;
+    private Rule? MainRule => PreventedShare > _mainRuleShare ? Rule.All[Counts!.Value.RuleIndex] : null;
 
-    /// <summary>The shortest loss of V1.5, or else of the newest version that has one; null if none has.</summary>
-    public static LossStory? Of(CheckResult check)
+    /// <summary>The shortest loss of V1.5, or else of a variant of V1.5, or else of the newest version. Null if none has a loss.</summary>
+    public static LossStory? FindShortest(CheckResult check)
     {
-        var sequence = check.Counterexamples.Where(one => one is { Promise: Promise.Lost, IsRandom: false })
-            .Reverse().MaxBy(one => (one.Version == ProtocolVersion.V15, one.Version.Origin == ProtocolVersion.V15));
-        return sequence is null
-            ? null
-            : Of(sequence, check.Plan.Versions, version => check.Plan.SpaceOf(version, check.Plan.Modes[0], sequence.Cluster));
+        var losses = check.Counterexamples.Where(example => example is { Promise: Promise.Lost, IsRandom: false });
+        var newestFirst = losses.Reverse();
+        var sequence = newestFirst.MaxBy(loss => (loss.Version == ProtocolVersion.V15, loss.Version.Origin == ProtocolVersion.V15));
+        if (sequence is null)
+        {
+            return null;
+        }
+
+        var plan = check.Plan;
+        return Simulate(sequence, plan.Versions, version => plan.SpaceOf(version, plan.Modes[0], sequence.Cluster));
     }
 
-    /// <summary>The rival is V2 if it keeps the writes in this sequence, otherwise the newest version that does.</summary>
-    public static LossStory Of(Counterexample sequence, IEnumerable<ProtocolVersion> versions, Func<ProtocolVersion, SequenceSpace> spaceOf)
+    /// <summary>
+    /// The rival is V2 if it keeps the writes in this sequence, otherwise the newest version that does. If all lose writes, it is V2 or
+    /// else the newest.
+    /// </summary>
+    public static LossStory Simulate(
+        Counterexample sequence, IEnumerable<ProtocolVersion> versions, Func<ProtocolVersion, SequenceSpace> spaceOf)
     {
-        SequenceStory Under(ProtocolVersion version) => new(version, spaceOf(version), sequence.Timeline);
-        var rivals = versions.Except([sequence.Version]).Reverse().OrderBy(one => one != ProtocolVersion.V2).Select(Under);
-        return new(sequence, Under(sequence.Version), rivals.FirstOrDefault(story => story.LostWrites == 0) ?? rivals.FirstOrDefault());
+        SequenceStory SimulateUnder(ProtocolVersion version) => new(version, spaceOf(version), sequence.Timeline);
+
+        var loser = SimulateUnder(sequence.Version);
+        var newestFirst = versions.Except([sequence.Version]).Reverse();
+        SequenceStory? firstRival = null;
+        foreach (var candidate in newestFirst.OrderBy(version => version != ProtocolVersion.V2))
+        {
+            var rival = SimulateUnder(candidate);
+            if (rival.LostWrites == 0)
+            {
+                return new(sequence, loser, rival);
+            }
+
+            firstRival ??= rival;
+        }
+
+        return new(sequence, loser, firstRival);
     }
 
     /// <summary>The phases that both stories share. The last one stands for the end of the trial.</summary>
     public List<Phase> Phases()
     {
-        var (steps, timeline) = (Sequence.Steps, Sequence.Timeline);
-        static Phase Of(Fault step, int number) =>
-            new(number, step.TimeS, Counterexample.TextOf(step, $"node {step.Node}")) { Step = number };
-        IEnumerable<Phase> phases =
-        [
-            new(0, 0, "start"),
-            .. steps.Select((step, index) => Of(step, index + 1)),
-            .. timeline.Length > steps.Length ? [new Phase(timeline.Length, timeline[^1].TimeS, "repairs")] : Array.Empty<Phase>(),
-            .. Stories.SelectMany(story => story.Failovers),
-            new(timeline.Length, double.PositiveInfinity, "end"),
-        ];
+        List<Phase> phases = [new(0, 0, "start")];
+        foreach (var (index, step) in Sequence.Steps.Index())
+        {
+            var heading = CounterexampleText.DescribeStep(step, $"node {step.Node}");
+            phases.Add(new(index + 1, step.TimeS, heading) { Step = index + 1 });
+        }
+
+        var timeline = Sequence.Timeline;
+        if (timeline.Length > Sequence.Steps.Length)
+        {
+            phases.Add(new(timeline.Length, timeline[^1].TimeS, "repairs"));
+        }
+
+        phases.AddRange(Stories.SelectMany(story => story.Failovers));
+        phases.Add(new(timeline.Length, double.PositiveInfinity, "end"));
         return [.. phases.DistinctBy(phase => (phase.Faults, phase.FromS)).OrderBy(phase => (phase.Faults, phase.FromS))];
     }
 }

@@ -21,77 +21,112 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
     /// <summary>One random sequence for so many exhaustive ones adds about a fifth to the time.</summary>
     private const int _exhaustivePerRandom = 100;
 
-    private readonly int _fewestByDefault = FewestOf(plan);
+    /// <summary>No other search loses payloads, so a config that can lose them gets more clusters by default.</summary>
+    private const int _fewestClusters = 8, _fewestClustersWithPayloads = 128;
+
+    private readonly int _fewestByDefault = FewestByDefault(plan);
     private readonly int _perCluster = plan.Shape == SequenceShape.Setbacks ? _setbacksPerCluster : _sequencesPerCluster;
     private readonly long _firstDraw = plan.Shape == SequenceShape.Setbacks ? ClusterSpace.FirstDrawForSetbacks : 0;
 
-    /// <summary>The least default. No other search loses payloads, so a config that can lose them gets more.</summary>
-    public static int FewestOf(CheckPlan plan) => (plan.TriedKinds.HasFlag(StepKinds.Payload) ? 128 : 8) * _sequencesPerCluster;
+    /// <summary>The fewest sequences that a version gets if the plan gives no number.</summary>
+    public static int FewestByDefault(CheckPlan plan)
+    {
+        var clusters = plan.TriedKinds.HasFlag(StepKinds.Payload) ? _fewestClustersWithPayloads : _fewestClusters;
+        return clusters * _sequencesPerCluster;
+    }
 
     /// <exception cref="OperationCanceledException">Cancellation was requested. The subjects keep the finished rounds.</exception>
     public void Run(IReadOnlyList<VersionSearch> subjects)
     {
-        var (clock, nextReportS) = (Stopwatch.StartNew(), progress?.Interval.TotalSeconds);
-        var count = _clustersOfFirstRound;
-        for (var first = 0L; ; first += count, count = Math.Min(2 * count, _mostClustersOfRound))
+        var clock = Stopwatch.StartNew();
+        var nextReportS = progress?.Interval.TotalSeconds ?? 0;
+        var firstCluster = 0L;
+        var clustersOfRound = _clustersOfFirstRound;
+        while (true)
         {
-            var open = subjects.Where(one => one.Wanted != 0 && TargetOf(one) > first * _perCluster).ToList();
-            if (open.Count == 0)
+            var tried = firstCluster * _perCluster;
+            var unfinished = subjects.Where(subject => subject.Wanted != 0 && SequencesFor(subject) > tried).ToList();
+            if (unfinished.Count == 0)
             {
                 return;
             }
 
-            var clusters = ((open.Max(TargetOf) - 1) / _perCluster) + 1;
-            Round(open, first, (int)Math.Min(count, clusters - first));
-            if (plan.Random is { } all && clock.Elapsed.TotalSeconds >= nextReportS)
+            var clustersNeeded = ((unfinished.Max(SequencesFor) - 1) / _perCluster) + 1;
+            RunRound(unfinished, firstCluster, (int)Math.Min(clustersOfRound, clustersNeeded - firstCluster));
+            if (progress is not null && plan.Random is { } total && clock.Elapsed.TotalSeconds >= nextReportS)
             {
-                progress!.Report(new(all, 0, open[0].Result.RandomCounts.Sequences, clock.Elapsed.TotalSeconds));
+                progress.Report(new(total, 0, unfinished[0].Result.RandomCounts.Sequences, clock.Elapsed.TotalSeconds));
                 nextReportS = clock.Elapsed.TotalSeconds + progress.Interval.TotalSeconds;
             }
+
+            firstCluster += clustersOfRound;
+            clustersOfRound = Math.Min(2 * clustersOfRound, _mostClustersOfRound);
         }
     }
 
-    private long TargetOf(VersionSearch subject) =>
+    /// <summary>How many random sequences a version gets in all.</summary>
+    private long SequencesFor(VersionSearch subject) =>
         plan.Random ?? Math.Max(_fewestByDefault, subject.Result.Counts.Sequences / _exhaustivePerRandom);
 
-    private void Round(List<VersionSearch> subjects, long first, int count)
+    private void RunRound(List<VersionSearch> subjects, long firstCluster, int clusters)
     {
-        var pieces = new List<Piece>[count];
-        InParallel.For(count, options, () => new RandomSequences(plan.ClusterSpace.Seed, plan.Shape), (sequences, index) =>
+        var piecesByCluster = new List<Piece>[clusters];
+        InParallel.For(clusters, options, () => new RandomSequences(plan.ClusterSpace.Seed, plan.Shape), (sequences, index) =>
         {
-            var cluster = plan.ClusterSpace.Random(_firstDraw + first + index);
-            pieces[index] = subjects.ConvertAll(subject => Try(sequences, subject, cluster));
+            var cluster = plan.ClusterSpace.Random(_firstDraw + firstCluster + index);
+            piecesByCluster[index] = subjects.ConvertAll(subject => Try(sequences, subject, cluster));
         });
         foreach (var (index, subject) in subjects.Index())
         {
-            var own = Array.ConvertAll(pieces, ofCluster => ofCluster[index]);
-            if (plan.Shape == SequenceShape.Any)
-            {
-                Array.ForEach(own, piece => subject.AddRandom(piece.Counts));
-            }
-
-            foreach (var found in own.SelectMany(piece => piece.Examples).GroupBy(example => example.Key, example => example.Value))
-            {
-                subject.Add(found.Key, found.MinBy(example => example.Steps.Length)!.Shrunk());
-            }
+            AddUp(subject, Array.ConvertAll(piecesByCluster, pieces => pieces[index]));
         }
     }
 
+    /// <summary>Gives a version the counts of a round, and the round's shortest example for each promise.</summary>
+    private void AddUp(VersionSearch subject, Piece[] pieces)
+    {
+        // The counts leave out the further searches, for lost disks and setbacks.
+        if (plan.Shape == SequenceShape.Any)
+        {
+            foreach (var piece in pieces)
+            {
+                subject.AddRandom(piece.Counts);
+            }
+        }
+
+        var examplesByBit = pieces.SelectMany(piece => piece.Examples).GroupBy(entry => entry.Key, entry => entry.Value);
+        foreach (var examples in examplesByBit)
+        {
+            var shortest = examples.MinBy(example => example.Steps.Length)!;
+            subject.Add(examples.Key, shortest.Shrunk());
+        }
+    }
+
+    /// <summary>Tries a cluster's sequences under one version. The loop allocates only for an example that it keeps.</summary>
     private Piece Try(RandomSequences sequences, VersionSearch subject, CheckCluster cluster)
     {
-        var (version, first) = (subject.Result.Version, (cluster.Draw!.Value - _firstDraw) * _perCluster);
-        var (space, end) = (plan.SpaceOf(version, subject.Result.Mode, cluster), Math.Min(first + _perCluster, TargetOf(subject)));
-        var (counts, examples, wanted) = (default(SequenceCounts), new Dictionary<int, Counterexample>(), subject.Wanted);
+        var version = subject.Result.Version;
+        var space = plan.SpaceOf(version, subject.Result.Mode, cluster);
+        var first = (cluster.Draw!.Value - _firstDraw) * _perCluster;
+        var end = Math.Min(first + _perCluster, SequencesFor(subject));
+        var counts = default(SequenceCounts);
+        var examples = new Dictionary<int, Counterexample>();
+        var wanted = subject.Wanted;
         for (var number = first; number < end; number++)
         {
             options.CancellationToken.ThrowIfCancellationRequested();
             var judged = sequences.Try(space, number);
             counts.Add(judged);
+
             var broken = judged & Promises.All;
-            broken |= sequences.LosesDisk ? 0 : SequenceJob.WithoutLostDisk(broken);
-            for (var bits = wanted & broken; bits != 0; bits &= bits - 1)
+            if (!sequences.LosesDisk)
             {
-                var bit = int.TrailingZeroCount(bits);
+                broken |= SequenceJob.WithoutLostDisk(broken);
+            }
+
+            while ((wanted & broken) != 0)
+            {
+                var bit = int.TrailingZeroCount(wanted & broken);
                 examples[bit] = new(version, (Promise)(bit % Promises.Count), cluster, space, [.. sequences.Steps]);
                 wanted &= ~(1 << bit);
             }

@@ -24,8 +24,17 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
 
     private const double _shortestGapS = 0.0005, _longestGapS = 3600;
 
+    /// <summary>The range of a burst, as multiples of the usual write rate.</summary>
+    private const double _weakestBurst = 1.5, _strongestBurst = 10;
+
+    /// <summary>The range of the latency that a slow link adds.</summary>
+    private const double _smallestSpikeS = 0.001, _largestSpikeS = 5;
+
     /// <summary>A burst, a slow disk and a slow link. Each comes at most once in a sequence, and has a start and an end.</summary>
     private const int _spellCount = 3;
+
+    /// <summary>The index of each spell.</summary>
+    private const int _burst = 0, _slowDisk = 1, _slowLink = 2;
 
     private readonly Fault[] _timeline = new Fault[Math.Max((2 * MostSteps) + _spellCount, Setbacks.MostSteps) + OpenFaults.MostSteps];
     private readonly Fault[] _choices = new Fault[OpenFaults.MostSteps + _spellCount];
@@ -71,63 +80,128 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
     public static double DrawBurstPerS(in ScenarioParameters p, ref Dice dice)
     {
         // The model needs room for two round trips of writes in flight.
-        var fastestPerS = Math.Floor(0.99 * p.InflightEntries / (2 * ScenarioParameters.RoundTripS(p.LatencyS, p.FsyncS)));
-        return Math.Min(p.WriteRatePerS * dice.LogUniform(1.5, 10), fastestPerS);
+        const double MostInflightShare = 0.99;
+        var roundTripS = ScenarioParameters.RoundTripS(p.LatencyS, p.FsyncS);
+        var fastestPerS = Math.Floor(MostInflightShare * p.InflightEntries / (2 * roundTripS));
+        var burstPerS = p.WriteRatePerS * dice.LogUniform(_weakestBurst, _strongestBurst);
+        return Math.Min(burstPerS, fastestPerS);
+    }
+
+    /// <summary>A random subset of the space's kinds. An empty subset stands for all of them.</summary>
+    private static StepKinds DrawKinds(SequenceSpace space, ref Dice dice)
+    {
+        var subset = space.Kinds & (StepKinds)dice.Below((int)StepKinds.All + 1);
+        return subset == 0 ? space.Kinds : subset;
     }
 
     private void Draw(SequenceSpace space, Dice dice)
     {
         ref readonly var p = ref space.Parameters;
-        var kinds = space.Kinds & (StepKinds)dice.Below((int)StepKinds.All + 1);
-        kinds = kinds == 0 ? space.Kinds : kinds;
-        var (slowNode, hasSlow) = (dice.Below(p.Replicas + 1), (kinds & StepKinds.Slow) != 0);
-        var burstPerS = DrawBurstPerS(in p, ref dice);
-        _spells[0] = (kinds & StepKinds.Burst) != 0 && burstPerS > p.WriteRatePerS ? new(0, FaultKind.WriteRate, 0, burstPerS) : null;
-        _spells[1] = hasSlow ? new(0, FaultKind.SlowStart, slowNode, Math.Max(1, p.WriteRatePerS * dice.Uniform())) : null;
-        _spells[2] = hasSlow ? new(0, FaultKind.SpikeStart, dice.Below(p.Replicas + 1), dice.LogUniform(0.001, 5)) : null;
+        _length = 0;
+        _open = default;
 
-        (_length, _open) = (0, default);
+        var kinds = DrawKinds(space, ref dice);
+        DrawSpells(kinds, in p, ref dice);
+        var endS = DrawSteps(space, kinds, ref dice);
+        EndStartedSpells(endS, in p);
+        if (shape == SequenceShape.EndsWithLostDisk)
+        {
+            var lossS = endS + dice.LogUniform(1, _longestGapS);
+            Take(new(0, FaultKind.DiskLoss, 0), lossS, in p);
+        }
+    }
+
+    /// <summary>Draws the step that would start each spell.</summary>
+    private void DrawSpells(StepKinds kinds, in ScenarioParameters p, ref Dice dice)
+    {
+        _spells[_burst] = null;
+        _spells[_slowDisk] = null;
+        _spells[_slowLink] = null;
+
+        var slowDiskNode = dice.Below(p.Replicas + 1);
+        var burstPerS = DrawBurstPerS(in p, ref dice);
+        if ((kinds & StepKinds.Burst) != 0 && burstPerS > p.WriteRatePerS)
+        {
+            _spells[_burst] = new Fault(0, FaultKind.WriteRate, 0, burstPerS);
+        }
+
+        if ((kinds & StepKinds.Slow) != 0)
+        {
+            var slowPerS = Math.Max(1, p.WriteRatePerS * dice.Uniform());
+            _spells[_slowDisk] = new Fault(0, FaultKind.SlowStart, slowDiskNode, slowPerS);
+
+            var slowLinkNode = dice.Below(p.Replicas + 1);
+            var spikeS = dice.LogUniform(_smallestSpikeS, _largestSpikeS);
+            _spells[_slowLink] = new Fault(0, FaultKind.SpikeStart, slowLinkNode, spikeS);
+        }
+    }
+
+    /// <summary>Adds a random number of steps to the sequence, and returns the time for the next one.</summary>
+    private double DrawSteps(SequenceSpace space, StepKinds kinds, ref Dice dice)
+    {
+        ref readonly var p = ref space.Parameters;
         var atS = space.StartS + (p.ControlCycleS * dice.Uniform());
         var losesPayloads = (kinds & StepKinds.Payload) != 0 && p.ExtentFraction > 0;
 
         // With all disks intact, lost payloads do harm only if every replica is behind at once. A primary that flaps causes that.
-        var flapsPrimary = losesPayloads && (kinds & StepKinds.Link) != 0 && dice.Below(4) == 0;
-        var linkStep = FaultKind.LinkUp;
-        for (var left = FewestSteps + dice.Below(MostSteps - FewestSteps + 1); left > 0; left--)
+        var flapsPrimary = false;
+        if (losesPayloads && (kinds & StepKinds.Link) != 0)
         {
-            // Lost payloads matter only while a replica is behind, so they often come just before a step that may end that.
-            if (losesPayloads && dice.Below(4) > 0)
+            flapsPrimary = dice.OneIn(4);
+        }
+
+        var stepCount = FewestSteps + dice.Below(MostSteps - FewestSteps + 1);
+        for (var index = 0; index < stepCount; index++)
+        {
+            if (losesPayloads)
             {
-                Take(new(0, FaultKind.PayloadLoss), atS, in p);
+                // Lost payloads matter only while a replica is behind, so they often come just before a step that may end that.
+                var sparesPayloads = dice.OneIn(4);
+                if (!sparesPayloads)
+                {
+                    Take(new(0, FaultKind.PayloadLoss), atS, in p);
+                }
             }
 
             if (flapsPrimary)
             {
-                linkStep = linkStep == FaultKind.LinkUp ? FaultKind.LinkDown : FaultKind.LinkUp;
+                var linkStep = index % 2 == 0 ? FaultKind.LinkDown : FaultKind.LinkUp;
                 Take(new(0, linkStep, 0), atS, in p);
                 atS += (p.LeaseTimeoutS + p.ControlCycleS) * dice.Uniform();
+                continue;
             }
-            else if (Choices(space, kinds) is [_, ..] choices)
+
+            var choices = Choices(space, kinds);
+            if (!choices.IsEmpty)
             {
-                Take(choices[dice.Below(choices.Length)], atS, in p);
+                var step = choices[dice.Below(choices.Length)];
+                Take(step, atS, in p);
                 atS += dice.LogUniform(_shortestGapS, _longestGapS);
             }
         }
 
+        return atS;
+    }
+
+    /// <summary>The final repairs do not end spells, so the sequence must.</summary>
+    private void EndStartedSpells(double atS, in ScenarioParameters p)
+    {
         foreach (var spell in _spells)
         {
-            if (spell is { } step && EndOf(step, in p) is null)
+            if (spell is not { } nextStep)
             {
-                Take(step, atS, in p);
+                continue;
             }
-        }
 
-        if (shape == SequenceShape.EndsWithLostDisk)
-        {
-            Take(new(0, FaultKind.DiskLoss, 0), atS + dice.LogUniform(1, _longestGapS), in p);
+            var hasStarted = EndOf(nextStep, in p) is null;
+            if (hasStarted)
+            {
+                Take(nextStep, atS, in p);
+            }
         }
     }
 
+    /// <summary>The steps that can come next. Their times are not set.</summary>
     private Span<Fault> Choices(SequenceSpace space, StepKinds kinds)
     {
         var count = _open.Steps(space, kinds, atS: 0, primary: 0, _choices).Length;
@@ -142,9 +216,11 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
         return _choices.AsSpan(0, count);
     }
 
+    /// <summary>Adds a step to the sequence.</summary>
     private void Take(Fault step, double atS, in ScenarioParameters p)
     {
-        if (Array.IndexOf(_spells, step) is >= 0 and var spell)
+        var spell = Array.IndexOf(_spells, step);
+        if (spell >= 0)
         {
             _spells[spell] = EndOf(step, in p);
         }
@@ -153,7 +229,7 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
         _timeline[_length++] = step with { TimeS = atS };
     }
 
-    /// <summary>Null unless the step starts a spell.</summary>
+    /// <summary>The step that ends the spell which this step starts; null if it starts none.</summary>
     private static Fault? EndOf(Fault step, in ScenarioParameters p) => step.Kind switch
     {
         FaultKind.WriteRate when step.Value != p.WriteRatePerS => step with { Value = p.WriteRatePerS },
@@ -163,7 +239,10 @@ internal sealed class RandomSequences(ulong seed, SequenceShape shape = Sequence
     };
 }
 
-/// <summary>The random numbers of one cluster or sequence. They depend only on the seed and its number.</summary>
+/// <summary>
+/// The random numbers of one cluster or sequence. They depend only on the seed and its number. Each call takes the next one, so adding
+/// or moving a call changes all that are drawn after it.
+/// </summary>
 internal struct Dice(ulong seed, long number, uint purpose)
 {
     public const uint OfCluster = 0, OfSequence = 1;
@@ -178,6 +257,8 @@ internal struct Dice(ulong seed, long number, uint purpose)
     }
 
     public int Below(int count) => (int)(Uniform() * count);
+
+    public bool OneIn(int count) => Below(count) == 0;
 
     public double LogUniform(double least, double most) => least * DeterministicMath.Pow(most / least, Uniform());
 }

@@ -30,9 +30,12 @@ public static class SafetyCheck
 
         var limits = config ?? ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", []);
         var plan = CheckPlan.Of(limits, [version]) with { Faults = faults, Modes = [durability], Sweep = config };
-        var found = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
+        var options = new ParallelOptions { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop };
+        var check = new SafetyJudge(plan, options).Run();
+
+        // After an interruption, the judge returns what it has found so far.
         stop.ThrowIfCancellationRequested();
-        return [.. Enum.GetValues<Promise>().Select(promise => new PromiseResult(found.Versions[0], promise))];
+        return [.. Enum.GetValues<Promise>().Select(promise => new PromiseResult(check.Versions[0], promise))];
     }
 }
 
@@ -41,11 +44,15 @@ public sealed class PromiseResult
 {
     private readonly string _text;
 
-    internal PromiseResult(VersionResult found, Promise promise)
+    internal PromiseResult(VersionResult result, Promise promise)
     {
-        var shortest = found.Shortest[(int)promise];
-        (Promise, Sequences, Undecided) = (promise, found.Counts.Sequences, found.Counts.Undecided);
-        (Timeline, Parameters, _text) = (shortest?.Timeline ?? [], shortest?.Space.Parameters, CheckText.Cell(found, promise));
+        var shortest = result.Shortest[(int)promise];
+        Promise = promise;
+        Sequences = result.Counts.Sequences;
+        Undecided = result.Counts.Undecided;
+        Timeline = shortest?.Timeline ?? [];
+        Parameters = shortest?.Space.Parameters;
+        _text = CheckText.Cell(result, promise);
     }
 
     /// <summary>The promise.</summary>

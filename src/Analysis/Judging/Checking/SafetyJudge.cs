@@ -22,14 +22,22 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     private const long _workToEstimate = 5_000_000;
 
     /// <summary>The pieces for each cluster, at least, unless the sequences are too short for that.</summary>
-    private const int _pieces = 256;
+    private const int _fewestPieces = 256;
 
-    private readonly SeenStates _seen = new(sizeBits: Math.Clamp((4 * plan.Faults) + 2, 12, 20));
+    /// <summary>The total in a progress report is at least this multiple of what was tried, even if the estimate was too low.</summary>
+    private const double _leastTotalPerTried = 1.001;
+
+    private const int _fewestSeenBits = 12, _mostSeenBits = 20;
+
+    private readonly SeenStates _seen = new(sizeBits: Math.Clamp((4 * plan.Faults) + 2, _fewestSeenBits, _mostSeenBits));
     private readonly ConcurrentBag<SequenceSearch> _idle = [];
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly Lock _turn = new();
-    private long _tried;
-    private double _expected, _nextReportS;
+    private long _triedSequences;
+
+    /// <summary>The estimate for all lengths together; 0 until there is one.</summary>
+    private double _expectedSequences;
+    private double _nextReportS;
 
     public IProgressSink? Progress { get; init; }
 
@@ -43,139 +51,207 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     {
         VersionSearch[] subjects =
             [.. plan.Modes.SelectMany(mode => plan.Versions.Select(version => new VersionSearch(plan, version, mode)))];
-        var (length, before, isInterrupted) = (1, default(Effort), false);
+        var finishedLength = 0;
+        var isInterrupted = false;
         try
         {
-            for (; length <= plan.Faults; length++)
+            var previous = default(Effort);
+            for (var length = 1; length <= plan.Faults; length++)
             {
-                var effort = Try(length, subjects);
-                if (length > 1 && length < plan.Faults && (effort.Work >= _workToEstimate || _expected > 0))
+                var effort = TryEverySequence(length, subjects);
+                var isGrowthKnown = length > 1 && (effort.Work >= _workToEstimate || _expectedSequences > 0);
+                if (isGrowthKnown && length < plan.Faults)
                 {
-                    Estimate(length, before, effort);
+                    Estimate(length, previous, effort);
                 }
 
-                before = effort;
+                previous = effort;
+                finishedLength = length;
             }
 
-            new RandomSearch(plan, options, Progress).Run(subjects);
-            ShareExamples([.. TryLostDisks(subjects), .. subjects], subjects);
-            if (plan.SetbackPlan() is { } setbacks)
-            {
-                new RandomSearch(setbacks, options, progress: null).Run(subjects);
-                ShareExamples([.. subjects], subjects);
-            }
-
-            if (plan.Sweep is { } sweep)
-            {
-                new SweepSearch(plan, sweep, options).Run(subjects);
-            }
+            TryLongerSequences(subjects);
         }
-        catch (OperationCanceledException) when (length > 1)
+        catch (OperationCanceledException) when (finishedLength > 0)
         {
-            // The lengths before this one are complete.
             isInterrupted = true;
         }
 
-        return CheckResult.Of(plan, length - 1, [.. subjects.Select(subject => subject.Result)]) with { IsInterrupted = isInterrupted };
+        List<VersionResult> results = [.. subjects.Select(subject => subject.Result)];
+        return CheckResult.WithNumberedClusters(plan, finishedLength, results) with { IsInterrupted = isInterrupted };
+    }
+
+    /// <summary>Random sequences, those that end with a lost disk, setbacks, and then the config's own scenarios.</summary>
+    private void TryLongerSequences(VersionSearch[] subjects)
+    {
+        new RandomSearch(plan, options, Progress).Run(subjects);
+        var lostDiskSearches = TryLostDisks(subjects);
+        ShareExamples([.. lostDiskSearches, .. subjects], subjects);
+        if (plan.SetbackPlan() is { } setbacks)
+        {
+            new RandomSearch(setbacks, options, progress: null).Run(subjects);
+            ShareExamples([.. subjects], subjects);
+        }
+
+        if (plan.Sweep is { } sweep)
+        {
+            new SweepSearch(plan, sweep, options).Run(subjects);
+        }
     }
 
     /// <summary>Every version meets the faults that harm another, so that none looks safer by luck.</summary>
     private static void ShareExamples(List<VersionSearch> finders, VersionSearch[] subjects)
     {
-        var examples = finders.SelectMany(finder => finder.Result.Shortest.Concat(finder.Result.ShortestWithoutLostDisk))
-            .OfType<Counterexample>().ToList();
-        foreach (var example in examples.OrderBy(one => one.Steps.Length))
+        List<Counterexample> examples = [];
+        foreach (var finder in finders)
         {
-            Array.ForEach(subjects, subject => subject.Repeat(example));
+            var result = finder.Result;
+            examples.AddRange(result.Shortest.OfType<Counterexample>());
+            examples.AddRange(result.ShortestWithoutLostDisk.OfType<Counterexample>());
+        }
+
+        foreach (var example in examples.OrderBy(example => example.Steps.Length))
+        {
+            foreach (var subject in subjects)
+            {
+                subject.Repeat(example);
+            }
         }
     }
 
     /// <summary>A further search for each version that has lost no write yet.</summary>
     private List<VersionSearch> TryLostDisks(VersionSearch[] subjects)
     {
-        if (plan.LostDiskPlan() is not { } narrow)
+        if (plan.LostDiskPlan() is not { } lostDiskPlan)
         {
             return [];
         }
 
-        var searches = subjects.Where(one => Promises.Has(one.Wanted, Promise.Lost))
-            .Select(one => new VersionSearch(narrow, one.Result.Version, one.Result.Mode)).ToList();
-        new RandomSearch(narrow, options, progress: null).Run(searches);
+        var withoutLoss = subjects.Where(subject => Promises.Has(subject.Wanted, Promise.Lost));
+        var searches = withoutLoss.Select(subject => new VersionSearch(lostDiskPlan, subject.Result.Version, subject.Result.Mode)).ToList();
+        new RandomSearch(lostDiskPlan, options, progress: null).Run(searches);
         return searches;
     }
 
-    private Effort Try(int length, VersionSearch[] subjects)
+    private Effort TryEverySequence(int length, VersionSearch[] subjects)
     {
-        List<(VersionSearch VersionSearch, int Cluster, SequenceJob Job)> pieces = [];
-        var search = Take();
-        foreach (var (number, subject) in subjects.Index().Where(one => one.Item.Wanted != 0))
+        var pieces = SplitIntoPieces(length, subjects);
+        InParallel.For(pieces.Count, options, TakeSearch, (search, index) => RunJob(search, pieces[index].Job), _idle.Add);
+        foreach (var piece in pieces)
         {
+            piece.Subject.Add(piece.Cluster, piece.Job);
+        }
+
+        return new(pieces.Sum(piece => piece.Job.Counts.Sequences), pieces.Sum(piece => piece.Job.Work));
+    }
+
+    /// <summary>A piece for each unfinished version, each cluster and each prefix.</summary>
+    private List<Piece> SplitIntoPieces(int length, VersionSearch[] subjects)
+    {
+        List<Piece> pieces = [];
+        var search = TakeSearch();
+        foreach (var (number, subject) in subjects.Index())
+        {
+            var wanted = subject.Wanted;
+            if (wanted == 0)
+            {
+                continue;
+            }
+
             foreach (var (cluster, space) in subject.SpacesOf(length).Index())
             {
-                pieces.AddRange(Prefixes(search, space, length).Select(steps => (subject, cluster,
-                    new SequenceJob(space, (number * plan.Clusters.Count) + cluster, steps, length, subject.Wanted))));
+                var spaceNumber = (number * plan.Clusters.Count) + cluster;
+                foreach (var prefix in Prefixes(search, space, length))
+                {
+                    pieces.Add(new(subject, cluster, new SequenceJob(space, spaceNumber, prefix, length, wanted)));
+                }
             }
         }
 
         _idle.Add(search);
-        InParallel.For(pieces.Count, options, Take, (own, index) => Work(own, pieces[index].Job), _idle.Add);
-        pieces.ForEach(piece => piece.VersionSearch.Add(piece.Cluster, piece.Job));
-        return new(pieces.Sum(piece => piece.Job.Counts.Sequences), pieces.Sum(piece => piece.Job.Work));
+        return pieces;
     }
 
-    private SequenceSearch Take() => _idle.TryTake(out var search) ? search : new(_seen, options.CancellationToken);
+    private SequenceSearch TakeSearch() => _idle.TryTake(out var search) ? search : new(_seen, options.CancellationToken);
 
+    /// <summary>All ways to begin a sequence. The prefixes grow until there are enough, or until only two steps are left.</summary>
     private static List<Fault[]> Prefixes(SequenceSearch search, SequenceSpace space, int length)
     {
         List<Fault[]> prefixes = [[]];
-        for (var steps = 1; steps < length - 1 && prefixes.Count < _pieces; steps++)
+        for (var steps = 1; steps < length - 1 && prefixes.Count < _fewestPieces; steps++)
         {
-            prefixes = [.. prefixes.SelectMany(start => search.StepsAfter(space, start).Select(step => (Fault[])[.. start, step]))];
+            List<Fault[]> longer = [];
+            foreach (var prefix in prefixes)
+            {
+                foreach (var step in search.StepsAfter(space, prefix))
+                {
+                    longer.Add([.. prefix, step]);
+                }
+            }
+
+            prefixes = longer;
         }
 
         return prefixes;
     }
 
-    private void Work(SequenceSearch search, SequenceJob job)
+    private void RunJob(SequenceSearch search, SequenceJob job)
     {
         search.Run(job);
         lock (_turn)
         {
-            _tried += job.Counts.Sequences;
-            if (Progress is not null && _expected > 0 && _clock.Elapsed.TotalSeconds >= _nextReportS)
+            _triedSequences += job.Counts.Sequences;
+            if (Progress is not null && _expectedSequences > 0 && _clock.Elapsed.TotalSeconds >= _nextReportS)
             {
-                Progress.Report(new((long)Math.Max(_expected, 1.001 * _tried), 0, _tried, _clock.Elapsed.TotalSeconds));
+                var total = (long)Math.Max(_expectedSequences, _leastTotalPerTried * _triedSequences);
+                Progress.Report(new(total, 0, _triedSequences, _clock.Elapsed.TotalSeconds));
                 _nextReportS = _clock.Elapsed.TotalSeconds + Progress.Interval.TotalSeconds;
             }
         }
     }
 
-    /// <summary>Assumes that each further length grows as the last did. Only the first estimate can refuse, so that is quick.</summary>
-    private void Estimate(int length, Effort before, Effort last)
+    /// <summary>
+    /// Estimates the remaining lengths, assuming that each grows as the last did. Only the first estimate can refuse the search, so
+    /// a refusal comes quickly.
+    /// </summary>
+    private void Estimate(int length, Effort previous, Effort last)
     {
-        var (sequences, work, seconds, isFirst) = ((double)last.Sequences, (double)last.Work, 0.0, _expected == 0);
-        var (threads, fitting, fittingS) = (Math.Min(options.MaxDegreeOfParallelism, Environment.ProcessorCount), length, 0.0);
-        _expected = _tried;
+        var isFirstEstimate = _expectedSequences == 0;
+        var threads = Math.Min(options.MaxDegreeOfParallelism, Environment.ProcessorCount);
+        var sequenceGrowth = (double)last.Sequences / Math.Max(1, previous.Sequences);
+        var workGrowth = (double)last.Work / Math.Max(1, previous.Work);
+
+        double sequences = last.Sequences;
+        double work = last.Work;
+        var seconds = 0.0;
+        var fittingLength = length;
+        var fittingS = 0.0;
+        _expectedSequences = _triedSequences;
         for (var next = length + 1; next <= plan.Faults; next++)
         {
-            sequences *= (double)last.Sequences / Math.Max(1, before.Sequences);
-            work *= (double)last.Work / Math.Max(1, before.Work);
-            _expected += sequences;
+            sequences *= sequenceGrowth;
+            work *= workGrowth;
+            _expectedSequences += sequences;
             seconds += work * _workS / threads;
-            (fitting, fittingS) = seconds <= _mostS ? (next, seconds) : (fitting, fittingS);
+            if (seconds <= _mostS)
+            {
+                fittingLength = next;
+                fittingS = seconds;
+            }
         }
 
-        if (isFirst && fitting < plan.Faults)
+        if (!isFirstEstimate)
+        {
+            return;
+        }
+
+        if (fittingLength < plan.Faults)
         {
             throw new SearchTooLongException(
                 $"{plan.Faults} steps would take about {Roughly(seconds)} on {NumberText.Counted(threads, "thread")}. "
-                + $"The most that fits in a day is {fitting} (about {Roughly(fittingS)}).");
+                + $"The most that fits in a day is {fittingLength} (about {Roughly(fittingS)}).");
         }
 
-        if (isFirst)
-        {
-            Announce?.Invoke(seconds);
-        }
+        Announce?.Invoke(seconds);
     }
 
     public static string Roughly(double seconds) => seconds switch
@@ -188,6 +264,9 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     };
 
     private readonly record struct Effort(long Sequences, long Work);
+
+    /// <summary>A job, with the version and the index of the cluster that it belongs to.</summary>
+    private readonly record struct Piece(VersionSearch Subject, int Cluster, SequenceJob Job);
 }
 
 /// <summary>A search that would take more than a day. The message names the length that fits.</summary>

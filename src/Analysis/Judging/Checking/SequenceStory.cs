@@ -29,40 +29,13 @@ internal sealed class SequenceStory
 {
     private readonly List<Moment> _moments = [];
     private readonly Stretch[] _survivingByTerm;
-    private readonly TrialState _end;
+    private TrialState _end;
 
     public SequenceStory(ProtocolVersion version, SequenceSpace space, Fault[] timeline)
     {
         Version = version;
-        space.Version.Start(in space.Parameters, ref _end);
-        PausingTrial.Continue(space.Version, [], 0, ref _end);
-        for (var faults = 0; ; faults++)
-        {
-            var open = OpenFaults.After(timeline.AsSpan(0, faults));
-            var untilS = faults < timeline.Length ? timeline[faults].TimeS : space.Parameters.HorizonS;
-            _moments.Add(Moment.Of(in _end, faults, faults == 0 ? 0 : timeline[faults - 1].TimeS, open));
-            while (_end is { IsPaused: true, AwaitsFault: false } && _end.NextEventS is var nextS && nextS < untilS)
-            {
-                PausingTrial.Continue(space.Version, [], Math.BitIncrement(nextS), ref _end);
-                _moments.Add(Moment.Of(in _end, faults, nextS, open));
-            }
-
-            if (faults == timeline.Length)
-            {
-                break;
-            }
-
-            PausingTrial.Continue(space.Version, timeline.AsSpan(faults, 1), untilS, ref _end);
-        }
-
-        PausingTrial.Continue(space.Version, [], double.PositiveInfinity, ref _end);
-        var last = _moments[^1];
-        LogContent[] logs = last.Roles[last.Primary] == NodeRole.Primary ? [last.Logs[last.Primary]] : last.Logs;
-        _survivingByTerm =
-        [
-            .. Enumerable.Range(0, _end.TermCount)
-                .Select(term => logs.Aggregate(default(Stretch), (all, log) => all.HullWith(log.EntriesOf(term)))),
-        ];
+        Simulate(space, timeline);
+        _survivingByTerm = [.. Enumerable.Range(0, _end.TermCount).Select(SurvivingEntriesOf)];
     }
 
     public ProtocolVersion Version { get; }
@@ -72,7 +45,8 @@ internal sealed class SequenceStory
     public int Nodes => _moments[0].Roles.Length;
 
     /// <summary>A phase for each promotion.</summary>
-    public IEnumerable<Phase> Failovers => Changes.Where(change => change.Before.Primary != change.After.Primary)
+    public IEnumerable<Phase> Failovers => Changes
+        .Where(change => change.Before.Primary != change.After.Primary)
         .Select(change => new Phase(change.After.Faults, change.After.TimeS, "failover"));
 
     private IEnumerable<(Moment Before, Moment After)> Changes => _moments.Zip(_moments.Skip(1));
@@ -80,13 +54,22 @@ internal sealed class SequenceStory
     /// <summary>A node from one phase until the next. Its role is the one that lasts longest, but a rebuild always shows.</summary>
     public NodeInPhase In(Phase phase, Phase next, int node)
     {
-        var from = _moments.FindLastIndex(moment => (moment.Faults, moment.TimeS).CompareTo((phase.Faults, phase.FromS)) <= 0);
-        var to = _moments.FindLastIndex(moment => (moment.Faults, moment.TimeS).CompareTo((next.Faults, next.FromS)) < 0);
-        double LengthS(int at) => at + 1 == _moments.Count ? 0
-            : Math.Min(_moments[at + 1].TimeS, next.FromS) - Math.Max(_moments[at].TimeS, phase.FromS);
-        var role = Enumerable.Range(from, Math.Max(from, to) - from + 1).GroupBy(at => _moments[at].Roles[node])
-            .MaxBy(same => (same.Key == NodeRole.Rebuilt, same.Sum(LengthS)))!.Key;
-        return At(_moments[Math.Max(from, to)], node) with { Role = role };
+        double LengthInPhaseS(int index)
+        {
+            if (index + 1 == _moments.Count)
+            {
+                return 0;
+            }
+
+            return Math.Min(_moments[index + 1].TimeS, next.FromS) - Math.Max(_moments[index].TimeS, phase.FromS);
+        }
+
+        var first = _moments.FindLastIndex(moment => moment.CompareToStartOf(phase) <= 0);
+        var lastBeforeNext = _moments.FindLastIndex(moment => moment.CompareToStartOf(next) < 0);
+        var last = Math.Max(first, lastBeforeNext);
+        var momentsByRole = Enumerable.Range(first, last - first + 1).GroupBy(index => _moments[index].Roles[node]);
+        var role = momentsByRole.MaxBy(moments => (moments.Key == NodeRole.Rebuilt, moments.Sum(LengthInPhaseS)))!.Key;
+        return At(_moments[last], node) with { Role = role };
     }
 
     public NodeInPhase AtEnd(int node) => At(_moments[^1], node);
@@ -97,32 +80,16 @@ internal sealed class SequenceStory
         List<string> sentences = [];
         foreach (var (before, after) in Changes)
         {
-            var (node, isInPlace) = (after.Primary, before.Primary == after.Primary);
-            if (isInPlace && after.Term > before.Term && after.Epoch == before.Epoch && _end.Result.LeakedEntries > 0)
-            {
-                sentences.Add($"Node {node} restarts in its old epoch (its term as primary), and reuses LSNs (positions in the WAL). "
-                    + "The replicas acknowledge the new writes, but keep their older entries.");
-            }
-            else if (isInPlace && (before.Roles[node], after.Roles[node]) == (NodeRole.Down, NodeRole.WaitingPrimary)
-                && Version.Rules?[Rule.EpochOnRestart] == Behaviour.V2)
-            {
-                sentences.Add($"Node {node} takes no write until it gets a new epoch, so no old entry can pass for a new one.");
-            }
+            sentences.Add(RestartSentence(before, after));
         }
 
-        var last = _moments[^1];
-        sentences.Add((last.Roles[last.Primary] == NodeRole.Primary, Failovers.Any(), LostWrites > 0) switch
-        {
-            (true, true, true) => $"Node {last.Primary} is then promoted without the writes.",
-            (true, true, false) => $"Node {last.Primary} is promoted with every acknowledged write.",
-            (false, _, true) => "No node is left with a valid copy.",
-            (false, _, false) => "No node is promoted, so writes stop.",
-            (true, false, false) when _moments.Exists(moment => moment.Roles[moment.Primary] != NodeRole.Primary) =>
-                $"No replica is promoted, so writes wait for node {last.Primary}.",
-            _ => "",
-        });
+        sentences.Add(EndSentence());
         var isCopyLeft = Enumerable.Range(0, Nodes).Any(node => AtEnd(node).HoldsLost);
-        sentences.Add(isCopyLeft ? "A replica's copy does not help, because clients read from the primary." : "");
+        if (isCopyLeft)
+        {
+            sentences.Add("A replica's copy does not help, because clients read from the primary.");
+        }
+
         return string.Join(' ', sentences.Distinct().Where(sentence => sentence.Length > 0));
     }
 
@@ -130,39 +97,161 @@ internal sealed class SequenceStory
     public string Result() =>
         LostWrites > 0 ? $"loses {NumberText.Counted(LostWrites, "acknowledged write")}" : "loses no acknowledged write";
 
-    private NodeInPhase At(Moment moment, int node) => new(
-        moment.Roles[node], ((moment.Open.LinksDown | moment.Open.Isolated) >> node & 1) != 0,
-        LostWrites > 0 && Enumerable.Range(0, _end.TermCount).Any(term => HoldsLost(term, moment.Logs[node].EntriesOf(term))));
+    /// <summary>Runs the trial to its end, and records a moment after each fault and each event.</summary>
+    private void Simulate(SequenceSpace space, Fault[] timeline)
+    {
+        space.Version.Start(in space.Parameters, ref _end);
+        PausingTrial.Continue(space.Version, [], 0, ref _end);
+        for (var faults = 0; faults <= timeline.Length; faults++)
+        {
+            var hasNextFault = faults < timeline.Length;
+            var fromS = faults == 0 ? 0 : timeline[faults - 1].TimeS;
+            var untilS = hasNextFault ? timeline[faults].TimeS : space.Parameters.HorizonS;
+            var open = OpenFaults.After(timeline.AsSpan(0, faults));
+            _moments.Add(Moment.Capture(in _end, faults, fromS, open));
+            while (_end is { IsPaused: true, AwaitsFault: false } && _end.NextEventS < untilS)
+            {
+                var eventS = _end.NextEventS;
+                PausingTrial.Continue(space.Version, [], Math.BitIncrement(eventS), ref _end);
+                _moments.Add(Moment.Capture(in _end, faults, eventS, open));
+            }
 
+            if (hasNextFault)
+            {
+                PausingTrial.Continue(space.Version, timeline.AsSpan(faults, 1), untilS, ref _end);
+            }
+        }
+
+        PausingTrial.Continue(space.Version, [], double.PositiveInfinity, ref _end);
+    }
+
+    /// <summary>What the primary has of a term at the end. If no primary serves, it is what any node has.</summary>
+    private Stretch SurvivingEntriesOf(int term)
+    {
+        var last = _moments[^1];
+        LogContent[] logs = last.IsServing ? [last.Logs[last.Primary]] : last.Logs;
+        var surviving = default(Stretch);
+        foreach (var log in logs)
+        {
+            surviving = surviving.HullWith(log.EntriesOf(term));
+        }
+
+        return surviving;
+    }
+
+    /// <summary>Says how the primary's restart between two moments harms or protects the writes. Empty if it does neither.</summary>
+    private string RestartSentence(Moment before, Moment after)
+    {
+        var node = after.Primary;
+        if (before.Primary != node)
+        {
+            return "";
+        }
+
+        var restartsInOldEpoch = after.Term > before.Term && after.Epoch == before.Epoch;
+        if (restartsInOldEpoch && _end.Result.LeakedEntries > 0)
+        {
+            return $"Node {node} restarts in its old epoch (its term as primary), and reuses LSNs (positions in the WAL). "
+                + "The replicas acknowledge the new writes, but keep their older entries.";
+        }
+
+        var waitsAfterRestart = before.Roles[node] == NodeRole.Down && after.Roles[node] == NodeRole.WaitingPrimary;
+        if (waitsAfterRestart && Version.Rules?[Rule.EpochOnRestart] == Behaviour.V2)
+        {
+            return $"Node {node} takes no write until it gets a new epoch, so no old entry can pass for a new one.";
+        }
+
+        return "";
+    }
+
+    /// <summary>Says who serves at the end, and with which writes. Empty if there is nothing to say.</summary>
+    private string EndSentence()
+    {
+        var last = _moments[^1];
+        var losesWrites = LostWrites > 0;
+        if (!last.IsServing)
+        {
+            return losesWrites ? "No node is left with a valid copy." : "No node is promoted, so writes stop.";
+        }
+
+        if (Failovers.Any())
+        {
+            return losesWrites
+                ? $"Node {last.Primary} is then promoted without the writes."
+                : $"Node {last.Primary} is promoted with every acknowledged write.";
+        }
+
+        var hasPaused = _moments.Exists(moment => !moment.IsServing);
+        return hasPaused && !losesWrites ? $"No replica is promoted, so writes wait for node {last.Primary}." : "";
+    }
+
+    private NodeInPhase At(Moment moment, int node)
+    {
+        var isCutOff = Includes(moment.Open.LinksDown | moment.Open.Isolated, node);
+        var terms = Enumerable.Range(0, _end.TermCount);
+        var holdsLost = LostWrites > 0 && terms.Any(term => HoldsLost(term, moment.Logs[node].EntriesOf(term)));
+        return new(moment.Roles[node], isCutOff, holdsLost);
+    }
+
+    /// <summary>Whether some acknowledged entries of a term are among those that a node holds, but do not survive.</summary>
     private bool HoldsLost(int term, Stretch held)
     {
-        var (acknowledged, kept) = (_end.Terms[term].Acknowledged, _survivingByTerm[term]);
-        return acknowledged.EntriesOutside(Math.Max(held.AfterLsn, kept.AfterLsn), Math.Min(held.LastLsn, kept.LastLsn))
-            > acknowledged.EntriesOutside(held.AfterLsn, held.LastLsn);
+        var acknowledged = _end.Terms[term].Acknowledged;
+        var surviving = _survivingByTerm[term];
+        var notHeld = acknowledged.EntriesOutside(held.AfterLsn, held.LastLsn);
+        var notHeldOrLost =
+            acknowledged.EntriesOutside(Math.Max(held.AfterLsn, surviving.AfterLsn), Math.Min(held.LastLsn, surviving.LastLsn));
+        return notHeldOrLost > notHeld;
     }
+
+    /// <summary>In a set of nodes, bit i is node i.</summary>
+    private static bool Includes(int nodes, int node) => (nodes >> node & 1) != 0;
 
     /// <summary>The trial after an event. <c>Faults</c> counts the faults so far.</summary>
     private sealed record Moment(
         int Faults, double TimeS, OpenFaults Open, int Primary, int Term, int Epoch, NodeRole[] Roles, LogContent[] Logs)
     {
-        public static Moment Of(in TrialState trial, int faults, double timeS, OpenFaults open)
+        public bool IsServing => Roles[Primary] == NodeRole.Primary;
+
+        public static Moment Capture(in TrialState trial, int faults, double timeS, OpenFaults open)
         {
-            var (roles, logs) = (new NodeRole[trial.ReplicaCount + 1], new LogContent[trial.ReplicaCount + 1]);
+            var roles = new NodeRole[trial.ReplicaCount + 1];
+            var logs = new LogContent[trial.ReplicaCount + 1];
             for (var node = 0; node < roles.Length; node++)
             {
                 logs[node] = trial.ContentOf(node);
-                roles[node] = trial.ReplicaOf(node) switch
-                {
-                    _ when (open.Crashed >> node & 1) != 0 => NodeRole.Down,
-                    _ when node == trial.PrimaryNode => trial.IsServing ? NodeRole.Primary : NodeRole.WaitingPrimary,
-                    _ when trial.IsStalePrimary(node) => NodeRole.StalePrimary,
-                    { State: ReplicaState.InSync or ReplicaState.PromotionHold } => NodeRole.InSync,
-                    { State: ReplicaState.Rebuilding or ReplicaState.CatchUpAfterRebuild } => NodeRole.Rebuilt,
-                    _ => NodeRole.Behind,
-                };
+                roles[node] = RoleOf(node, in trial, open);
             }
 
             return new(faults, timeS, open, trial.PrimaryNode, trial.PrimaryTerm, trial.PrimaryEpoch, roles, logs);
+        }
+
+        /// <summary>Faults can come at the same time, so their count is compared first.</summary>
+        public int CompareToStartOf(Phase phase) => (Faults, TimeS).CompareTo((phase.Faults, phase.FromS));
+
+        private static NodeRole RoleOf(int node, in TrialState trial, OpenFaults open)
+        {
+            if (Includes(open.Crashed, node))
+            {
+                return NodeRole.Down;
+            }
+
+            if (node == trial.PrimaryNode)
+            {
+                return trial.IsServing ? NodeRole.Primary : NodeRole.WaitingPrimary;
+            }
+
+            if (trial.IsStalePrimary(node))
+            {
+                return NodeRole.StalePrimary;
+            }
+
+            return trial.ReplicaOf(node).State switch
+            {
+                ReplicaState.InSync or ReplicaState.PromotionHold => NodeRole.InSync,
+                ReplicaState.Rebuilding or ReplicaState.CatchUpAfterRebuild => NodeRole.Rebuilt,
+                _ => NodeRole.Behind,
+            };
         }
     }
 }

@@ -15,19 +15,23 @@ internal sealed record SettingFix(ParameterDefinition Parameter, double Value, b
     public string Setting => $"{Parameter.Key} = {Units.Format(Value, Parameter.Unit)}";
 
     /// <summary>Simulates the example with the setting that may fix it. Null if there is none, or if it does not help.</summary>
-    public static SettingFix? Of(Counterexample example)
+    public static SettingFix? Find(Counterexample example)
     {
         if (example.Promise is not (Promise.Lost or Promise.NotRecovered))
         {
             return null;
         }
 
-        // Without a primary, replicas do not count as unrecovered. So only a trial that keeps every promise shows that they recover.
-        var (fix, wanted) = example.Promise == Promise.Lost ? (RebuildBeside, Promises.Only(Promise.Lost)) : (PaceFreely, Promises.All);
+        var isLoss = example.Promise == Promise.Lost;
+        var fix = isLoss ? RebuildBeside : PaceFreely;
         var broken = fix.BrokenIn(example.Space.Version, example.Space.Parameters, example.Timeline);
-        return Keeps(broken, wanted) ? fix with { LeavesNoPrimary = Promises.Has(broken, Promise.NoPrimary) } : null;
+
+        // Without a primary, replicas do not count as unrecovered. So only a trial that keeps every promise shows that they recover.
+        var mustKeep = isLoss ? Promises.Only(Promise.Lost) : Promises.All;
+        return Keeps(broken, mustKeep) ? fix with { LeavesNoPrimary = Promises.Has(broken, Promise.NoPrimary) } : null;
     }
 
+    /// <summary>Whether a trial kept all of a set of promises. An undecided trial keeps none.</summary>
     public static bool Keeps(int broken, int promises) => (broken & promises) == 0 && !Promises.IsUndecided(broken);
 
     /// <summary>Simulates a scenario with this setting, and returns what <see cref="Promises.BrokenIn"/> says of it.</summary>

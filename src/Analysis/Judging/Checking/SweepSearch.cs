@@ -11,7 +11,7 @@ namespace WalSweep.Analysis.Checking;
 /// </summary>
 internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOptions options)
 {
-    /// <summary>For each version and mode: about a second of CPU time.</summary>
+    /// <summary>The budget for each version and mode: about a second of CPU time.</summary>
     private const long _mostEvents = WorkBudget.Events / 5;
 
     /// <exception cref="OperationCanceledException">Cancellation was requested.</exception>
@@ -42,19 +42,23 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
         _ => 0,
     };
 
+    /// <summary>Simulates the drawn scenario, adds its events, and returns what <see cref="Promises.BrokenIn"/> says of it.</summary>
+    private static int Simulate(VersionTrials trials, ref long events)
+    {
+        ref readonly var trial = ref trials.RunDrawn();
+        events += trial.Result.Events;
+        return Promises.BrokenIn(in trial);
+    }
+
     private void Search(VersionSearch subject)
     {
-        var (version, mode) = (subject.Result.Version, subject.Result.Mode);
+        var version = subject.Result.Version;
+        var mode = subject.Result.Mode;
         var trials = new VersionTrials(sweep, version, options.CancellationToken);
         var mayLiftHorizon = sweep.Specs.For(version)[RecoveryParameters.Horizon] is AutoSpec;
-        var (counts, wanted, events) = (default(SequenceCounts), subject.Wanted & Promises.All, 0L);
-        int Judge()
-        {
-            ref readonly var trial = ref trials.RunDrawn();
-            events += trial.Result.Events;
-            return Promises.BrokenIn(in trial);
-        }
-
+        var counts = default(SequenceCounts);
+        var wanted = subject.Wanted & Promises.All;
+        var events = 0L;
         for (var scenario = 0; scenario < WorkBudget.Scenarios && events < _mostEvents && wanted != 0; scenario++)
         {
             var drawn = trials.Drawn.Draw(scenario);
@@ -65,27 +69,38 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
 
             subject.SweepKinds |= KindsIn(drawn.Faults);
             drawn.Parameters.Durability = mode;
-            var judged = Judge();
+            var judged = Simulate(trials, ref events);
             var needsMoreTime = (judged & Promises.OutOfTime) != 0 && Promises.Has(wanted, Promise.NotRecovered);
             if (needsMoreTime && mayLiftHorizon)
             {
                 drawn.Parameters.HorizonS = RecoveryParameters.Horizon.Max;
-                judged = Judge();
+                judged = Simulate(trials, ref events);
             }
 
             counts.Add(judged);
-            foreach (var promise in (judged & wanted) == 0 ? [] : Promises.In(judged & wanted))
+            var newlyBroken = judged & wanted;
+            if (newlyBroken != 0)
             {
-                var space = new SequenceSpace(version.Base, in drawn.Parameters, plan.Kinds, plan.LostDisks);
-                var cluster = ClusterOf(scenario, version, in drawn.Parameters);
-                var example = new Counterexample(version, promise, cluster, space, [.. drawn.Faults]);
-                subject.Add((int)promise, example.Shrunk());
+                AddExamples(subject, newlyBroken, scenario, drawn);
             }
 
             wanted &= ~judged;
         }
 
         subject.SweepCounts = counts;
+    }
+
+    /// <summary>Shrinks a scenario to an example for each of a set of promises.</summary>
+    private void AddExamples(VersionSearch subject, int broken, long scenario, ScenarioBuffer drawn)
+    {
+        var version = subject.Result.Version;
+        foreach (var promise in Promises.In(broken))
+        {
+            var space = new SequenceSpace(version.Base, in drawn.Parameters, plan.Kinds, plan.LostDisks);
+            var cluster = ClusterOf(scenario, version, in drawn.Parameters);
+            var example = new Counterexample(version, promise, cluster, space, [.. drawn.Faults]);
+            subject.Add((int)promise, example.Shrunk());
+        }
     }
 
     /// <summary>Whether a scenario has faults, and only those that the plan asks for.</summary>
@@ -96,7 +111,7 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
     private CheckCluster ClusterOf(long scenario, ProtocolVersion version, in ScenarioParameters simulated)
     {
         var drawn = new ScenarioBuffer(sweep.CreateSource()).Draw(scenario);
-        var cluster = Example.Of(new Scenario(in drawn.Parameters, []), sweep.Specs)
+        var cluster = Example.FromScenario(new Scenario(in drawn.Parameters, []), sweep.Specs)
             .With(VolumeParameters.InflightEntries, simulated.InflightEntries)
             .With(RecoveryParameters.Horizon, Math.Min(simulated.HorizonS, RecoveryParameters.Horizon.Max));
         if (version is Variant variant)

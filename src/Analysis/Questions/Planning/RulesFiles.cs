@@ -65,7 +65,7 @@ internal static class RulesFiles
             ["after_step"] = trap.AfterSteps,
             ["promise"] = Spelling.Of(trap.Promise),
             ["cures"] = NamesOf(trap.Cures),
-            ["sequence"] = trap.Sequence is { } sequence ? CheckJson.Of(sequence) : null,
+            ["sequence"] = trap.Sequence is { } sequence ? CheckJson.ToJson(sequence) : null,
         }),
         ["v2_limits"] = List(answer.Limits, limit => new JsonObject
         {
@@ -103,7 +103,7 @@ internal static class RulesFiles
     private static JsonObject? Of(Flaw? flaw) => flaw is null ? null : new()
     {
         ["promise"] = flaw.Promise is { } promise ? Spelling.Of(promise) : "undecided",
-        ["sequence"] = flaw.Sequence is { } sequence ? CheckJson.Of(sequence) : null,
+        ["sequence"] = flaw.Sequence is { } sequence ? CheckJson.ToJson(sequence) : null,
         ["scenario"] = flaw.Scenario,
     };
 

@@ -65,7 +65,7 @@ internal sealed class ScenarioMixer
     }
 
     /// <summary>The present scenario as an example, with the settings of the question's variants.</summary>
-    public Example ToExample(Question question) => Example.Of(_ofSweep.Draw(_scenario).Scenario, _config.Specs) with
+    public Example ToExample(Question question) => Example.FromScenario(_ofSweep.Draw(_scenario).Scenario, _config.Specs) with
     {
         Variants =
             [.. question.Versions.OfType<Variant>().Select(one => Example.Fixed(one, DrawFor(one).Scenario.Parameters, _config.Specs))],

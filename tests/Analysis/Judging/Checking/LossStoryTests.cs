@@ -17,7 +17,7 @@ public sealed class LossStoryTests
     [Fact]
     public void The_picture_follows_the_writes_that_V1_5_loses_and_shows_V2_in_the_same_faults()
     {
-        var story = LossStory.Of(_overnight.Value)!;
+        var story = LossStory.FindShortest(_overnight.Value)!;
         Assert.Equal("V1.5 loses acknowledged writes that V2 keeps", story.Title);
         Assert.Equal((3, "loses 86 acknowledged writes"), (story.Sequence.Steps.Length, story.Loser.Result()));
         var phases = story.Phases();
@@ -52,7 +52,7 @@ public sealed class LossStoryTests
     {
         var durability = Enum.GetValues<Durability>().Single(one => Spelling.Of(one) == mode);
         var check = Check("overnight", durability, [ProtocolVersion.Find(version)!], $"parameters.replicas={replicas}");
-        var (sequence, loser, rival) = LossStory.Of(check)!;
+        var (sequence, loser, rival) = LossStory.FindShortest(check)!;
         var (phases, nodes) = (new LossStory(sequence, loser, rival).Phases(), Enumerable.Range(0, replicas + 1));
         var plain = Simulation.Run(sequence.Space.Version, new Scenario(in sequence.Space.Parameters, sequence.Timeline));
         Assert.Equal(((long)plain.LostEntries, replicas + 1, true), (loser.LostWrites, loser.Nodes, rival is null));
@@ -135,7 +135,7 @@ public sealed class LossStoryTests
     {
         var check = Check("quickstart", Durability.SyncQuorum, [_v15], "parameters.sync_interval=10ms");
         Assert.Equal("Tried under sync_quorum: random faults, and every sequence of 1 step.", PromiseSection.Scope(check));
-        Assert.Null(LossStory.Of(check));
+        Assert.Null(LossStory.FindShortest(check));
     }
 
     private static CheckResult Check(string name, Durability mode, ProtocolVersion[] versions, params string[] changes)

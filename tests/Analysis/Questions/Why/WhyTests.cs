@@ -80,7 +80,7 @@ public sealed class WhyTests
         var spot = WeakSpot.Find(ConfigReader.Load(Golden.PathOf("configs/disks.json")), ProtocolVersion.V2, "loses_data");
 
         Assert.Contains("the primary loses its disk", spot.FoundExamples[0].Text, StringComparison.Ordinal);
-        Assert.All(spot.Examples, example => Assert.All(Episode.Of([.. example.Timeline], 1), episode => Assert.NotNull(episode.End)));
+        Assert.All(spot.Examples, example => Assert.All(Episode.Pair([.. example.Timeline], 1), episode => Assert.NotNull(episode.End)));
     }
 
     [Fact]

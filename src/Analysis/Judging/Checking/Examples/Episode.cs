@@ -12,8 +12,8 @@ internal readonly record struct Episode(Fault Start, FaultKind? End, double Leng
 
     public Episode At(double startS) => this with { Start = Start with { TimeS = startS } };
 
-    /// <summary>Pairs the faults of a timeline.</summary>
-    public static ImmutableList<Episode> Of(ReadOnlySpan<Fault> timeline, double writeRatePerS)
+    /// <summary>Pairs each fault of a timeline with its end, if it has one.</summary>
+    public static ImmutableList<Episode> Pair(ReadOnlySpan<Fault> timeline, double writeRatePerS)
     {
         var episodes = new List<Episode>();
         foreach (var fault in timeline)
@@ -26,7 +26,8 @@ internal readonly record struct Episode(Fault Start, FaultKind? End, double Leng
             }
             else
             {
-                episodes.Add(new(fault.Kind == FaultKind.WriteRate ? fault with { Value = fault.Value / writeRatePerS } : fault, null, 0));
+                var start = fault.Kind == FaultKind.WriteRate ? fault with { Value = fault.Value / writeRatePerS } : fault;
+                episodes.Add(new(start, End: null, LengthS: 0));
             }
         }
 
@@ -36,11 +37,13 @@ internal readonly record struct Episode(Fault Start, FaultKind? End, double Leng
     /// <summary>Describes the episode, without its start time.</summary>
     public string Text(double writeRatePerS)
     {
-        var (node, length) = (Start.Node == 0 ? "the primary" : $"replica {Start.Node}", NumberText.Duration(LengthS));
+        var node = Start.Node == 0 ? "the primary" : $"replica {Start.Node}";
+        var length = NumberText.Duration(LengthS);
         return Start.Kind switch
         {
             FaultKind.LinkDown => $"{node} loses its link for {length}",
-            FaultKind.Crash => $"{node} is down for {length}{(End == FaultKind.RestartNewAddress ? " and returns at a new address" : "")}",
+            FaultKind.Crash when End == FaultKind.RestartNewAddress => $"{node} is down for {length} and returns at a new address",
+            FaultKind.Crash => $"{node} is down for {length}",
             FaultKind.SpikeStart => $"{node} has {NumberText.Duration(Start.Value)} more latency for {length}",
             FaultKind.WriteRate => $"clients write {NumberText.Rate(Start.Value * writeRatePerS)} for {length}",
             FaultKind.ControlPlaneDown => $"the control plane is down for {length}",
@@ -52,10 +55,16 @@ internal readonly record struct Episode(Fault Start, FaultKind? End, double Leng
         };
     }
 
-    private static bool Ends(FaultKind start, FaultKind end) => (start, end)
-        is (FaultKind.LinkDown, FaultKind.LinkUp)
-        or (FaultKind.Crash or FaultKind.DiskLoss, FaultKind.RestartSameAddress or FaultKind.RestartNewAddress)
-        or (FaultKind.SpikeStart, FaultKind.SpikeEnd) or (FaultKind.WriteRate, FaultKind.WriteRate)
-        or (FaultKind.ControlPlaneDown, FaultKind.ControlPlaneUp) or (FaultKind.IsolationStart, FaultKind.IsolationEnd)
-        or (FaultKind.BaseNewerStart, FaultKind.BaseNewerEnd) or (FaultKind.SlowStart, FaultKind.SlowEnd);
+    private static bool Ends(FaultKind start, FaultKind end) => start switch
+    {
+        FaultKind.LinkDown => end == FaultKind.LinkUp,
+        FaultKind.Crash or FaultKind.DiskLoss => end is FaultKind.RestartSameAddress or FaultKind.RestartNewAddress,
+        FaultKind.SpikeStart => end == FaultKind.SpikeEnd,
+        FaultKind.WriteRate => end == FaultKind.WriteRate,
+        FaultKind.ControlPlaneDown => end == FaultKind.ControlPlaneUp,
+        FaultKind.IsolationStart => end == FaultKind.IsolationEnd,
+        FaultKind.BaseNewerStart => end == FaultKind.BaseNewerEnd,
+        FaultKind.SlowStart => end == FaultKind.SlowEnd,
+        _ => false,
+    };
 }

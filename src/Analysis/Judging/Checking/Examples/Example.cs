@@ -21,29 +21,21 @@ internal sealed record Example(
 
     public double WriteRatePerS => Values.GetValueOrDefault(VolumeParameters.WriteRate, VolumeParameters.WriteRate.Field!.Value.Default);
 
-    public Fault[] Timeline =>
-    [
-        .. Episodes.SelectMany(episode =>
-        {
-            var rate = episode.Start.Kind == FaultKind.WriteRate ? WriteRatePerS : 0;
-            var start = rate > 0 ? episode.Start with { Value = episode.Start.Value * rate } : episode.Start;
-            return episode.End is { } end ? [start, new(episode.EndS, end, start.Node, rate)] : new[] { start };
-        }).OrderBy(fault => fault.TimeS),
-    ];
+    public Fault[] Timeline => [.. Episodes.SelectMany(FaultsOf).OrderBy(fault => fault.TimeS)];
 
     /// <summary>The parameters that it sets, in the order of the docs.</summary>
     public IEnumerable<ParameterDefinition> Set => ScriptParameters.All.Where(Values.ContainsKey);
 
     /// <summary>Converts a drawn scenario, leaving "auto" and default values unset.</summary>
-    public static Example Of(in Scenario scenario, SpaceSpecs specs)
+    public static Example FromScenario(in Scenario scenario, SpaceSpecs specs)
     {
+        bool IsSet(ParameterDefinition parameter) => parameter == ScriptParameters.ControlPhase || specs[parameter] != parameter.Default;
+
         var parameters = scenario.Parameters;
-        var set =
-            ScriptParameters.All.Where(parameter => parameter == ScriptParameters.ControlPhase || specs[parameter] != parameter.Default);
-        return new(
-            parameters.Durability,
-            set.ToImmutableDictionary(parameter => parameter, parameter => parameter.Field!.Value.Get(ref parameters)),
-            Episode.Of(scenario.Timeline, parameters.WriteRatePerS));
+        var set = ScriptParameters.All.Where(IsSet);
+        var values = set.ToImmutableDictionary(parameter => parameter, parameter => parameter.Field!.Value.Get(ref parameters));
+        var episodes = Episode.Pair(scenario.Timeline, parameters.WriteRatePerS);
+        return new(parameters.Durability, values, episodes);
     }
 
     /// <summary>
@@ -52,10 +44,17 @@ internal sealed record Example(
     /// </summary>
     public static Variant Fixed(Variant variant, ScenarioParameters drawn, SpaceSpecs specs)
     {
-        var own = specs.For(variant);
-        var settings = variant.ChangesIn(specs).Where(one => variant.Settings.ContainsKey(one) || own[one] != one.Default)
-            .ToDictionary(
-                one => one, one => ScriptParameters.IsFixed(own[one]) ? own[one] : new ConstantSpec(one.Field!.Value.Get(ref drawn)));
+        var variantSpecs = specs.For(variant);
+        var settings = new Dictionary<ParameterDefinition, ParameterSpec>();
+        foreach (var parameter in variant.ChangesIn(specs))
+        {
+            var spec = variantSpecs[parameter];
+            if (variant.Settings.ContainsKey(parameter) || spec != parameter.Default)
+            {
+                settings[parameter] = ScriptParameters.IsFixed(spec) ? spec : new ConstantSpec(parameter.Field!.Value.Get(ref drawn));
+            }
+        }
+
         return variant.WithSettings(settings);
     }
 
@@ -72,11 +71,12 @@ internal sealed record Example(
             parameter.Field!.Value.Set(ref defaults, value);
         }
 
-        if (Variants.Find(variant => variant.Equals(version)) is { } own)
+        var variant = Variants.Find(candidate => candidate.Equals(version));
+        if (variant is not null)
         {
-            foreach (var parameter in own.Settings.Keys)
+            foreach (var parameter in variant.Settings.Keys)
             {
-                parameter.Field!.Value.Set(ref defaults, ValueUnder(own, parameter));
+                parameter.Field!.Value.Set(ref defaults, ValueUnder(variant, parameter));
             }
         }
 
@@ -86,24 +86,24 @@ internal sealed record Example(
     /// <summary>Its faults and its parameters as a sentence.</summary>
     public string Text()
     {
-        var sorted = Episodes.OrderBy(episode => episode.StartS).ToList();
-        var faults = sorted.Select((episode, index) => index == 0 ? episode.Text(WriteRatePerS)
-            : episode.StartS == sorted[index - 1].StartS ? $", and {episode.Text(WriteRatePerS)}"
-            : $"; {NumberText.Duration(episode.StartS - sorted[0].StartS)} after the start, {episode.Text(WriteRatePerS)}");
-        var settings = Set.Select(parameter => Setting(parameter, Values[parameter]))
-            .Concat(Durability == Durability.SyncQuorum ? [] : [Spelling.Of(Durability)]).ToList();
-        var text = sorted.Count == 0 ? "nothing fails" : string.Concat(faults);
-        return $"{char.ToUpperInvariant(text[0])}{text[1..]}{(settings.Count == 0 ? "" : $" ({string.Join(", ", settings)})")}.";
+        var faults = DisplayText.Capital(FaultsText());
+        var settings = Set.Select(parameter => Setting(parameter, Values[parameter])).ToList();
+        if (Durability != Durability.SyncQuorum)
+        {
+            settings.Add(Spelling.Of(Durability));
+        }
+
+        return settings.Count == 0 ? $"{faults}." : $"{faults} ({string.Join(", ", settings)}).";
     }
 
     /// <summary>Its scenario file. A <paramref name="timeline"/> replaces its own.</summary>
     public byte[] ToJson(string title, JsonObject expect, Fault[]? timeline = null, string? note = null)
     {
-        JsonNode? variants = Variants.IsEmpty ? null : new JsonArray([.. Variants.Select(one => ConfigLock.ToJson(one, withLabel: true))]);
+        var variants = Variants.Select(variant => ConfigLock.ToJson(variant, withLabel: true));
         var file = ConfigLock.WithoutNulls(
             (ConfigKeys.Title, title),
             (ConfigKeys.Note, note),
-            (ConfigKeys.Protocols, variants),
+            (ConfigKeys.Protocols, Variants.IsEmpty ? null : new JsonArray([.. variants])),
             (ConfigKeys.Durability, Spelling.Of(Durability)),
             (ConfigKeys.Parameters, ParametersToJson()),
             (ScenarioKeys.Timeline, ToJson(timeline ?? Timeline)),
@@ -111,7 +111,16 @@ internal sealed record Example(
         return Encoding.UTF8.GetBytes(Indented(file) + "\n");
     }
 
-    public JsonObject ParametersToJson() => new(Set.Select(one => KeyValuePair.Create(one.Key, (JsonNode?)ToJson(Values[one], one.Unit))));
+    public JsonObject ParametersToJson()
+    {
+        var parameters = new JsonObject();
+        foreach (var parameter in Set)
+        {
+            parameters[parameter.Key] = ToJson(Values[parameter], parameter.Unit);
+        }
+
+        return parameters;
+    }
 
     public static JsonArray ToJson(Fault[] timeline) => new([.. timeline.Select(ToJson)]);
 
@@ -119,7 +128,7 @@ internal sealed record Example(
 
     private static JsonObject ToJson(Fault fault)
     {
-        var form = FaultForm.All.Single(one => one.Kind == fault.Kind);
+        var form = FaultForm.All.Single(candidate => candidate.Kind == fault.Kind);
         return ConfigLock.WithoutNulls(
             (ScenarioKeys.Time, ToJson(fault.TimeS, UnitKind.Duration)),
             (ScenarioKeys.Fault, form.Name),
@@ -130,17 +139,58 @@ internal sealed record Example(
     public static JsonNode ToJson(double value, UnitKind unit) =>
         Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.Format(value, unit) : JsonValue.Create(value);
 
-    /// <summary>NaN stands for "auto", as in <see cref="ScenarioParameters.For"/>.</summary>
+    /// <summary>An episode's start and end. A burst gets its absolute rate, and ends with a return to the usual one.</summary>
+    private Fault[] FaultsOf(Episode episode)
+    {
+        var start = episode.Start;
+        var usualPerS = start.Kind == FaultKind.WriteRate ? WriteRatePerS : 0;
+        if (usualPerS > 0)
+        {
+            start = start with { Value = start.Value * usualPerS };
+        }
+
+        return episode.End is { } end ? [start, new(episode.EndS, end, start.Node, usualPerS)] : [start];
+    }
+
+    private string FaultsText()
+    {
+        var episodes = Episodes.OrderBy(episode => episode.StartS).ToList();
+        if (episodes.Count == 0)
+        {
+            return "nothing fails";
+        }
+
+        var text = new StringBuilder(episodes[0].Text(WriteRatePerS));
+        for (var index = 1; index < episodes.Count; index++)
+        {
+            var episode = episodes[index];
+            var joint = episode.StartS == episodes[index - 1].StartS
+                ? ", and "
+                : $"; {NumberText.Duration(episode.StartS - episodes[0].StartS)} after the start, ";
+            text.Append(joint).Append(episode.Text(WriteRatePerS));
+        }
+
+        return text.ToString();
+    }
+
+    /// <summary>
+    /// The variant's own setting, or else the example's value, or else the default. NaN stands for "auto", as in
+    /// <see cref="ScenarioParameters.For"/>.
+    /// </summary>
     private double ValueUnder(Variant variant, ParameterDefinition parameter)
     {
-        switch (variant.Settings.GetValueOrDefault(parameter) ?? (Values.ContainsKey(parameter) ? null : parameter.Default))
+        var setting = variant.Settings.GetValueOrDefault(parameter);
+        if (setting is null && Values.TryGetValue(parameter, out var value))
         {
-            case ConstantSpec constant:
-                return constant.Value;
-            case RelativeSpec { Ratio: ConstantSpec times } multiple:
-                return SpaceSpecs.Multiple(ValueUnder(variant, multiple.BaseParameter), times.Value, parameter.IsWhole);
-            default:
-                return variant.Settings.ContainsKey(parameter) ? double.NaN : Values.GetValueOrDefault(parameter, double.NaN);
+            return value;
         }
+
+        return (setting ?? parameter.Default) switch
+        {
+            ConstantSpec constant => constant.Value,
+            RelativeSpec { Ratio: ConstantSpec times } multiple =>
+                SpaceSpecs.Multiple(ValueUnder(variant, multiple.BaseParameter), times.Value, parameter.IsWhole),
+            _ => double.NaN,
+        };
     }
 }

@@ -8,7 +8,10 @@ namespace WalSweep.Analysis.Checking;
 /// </summary>
 internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 {
-    private const int _passes = 3;
+    private const int _passes = 3, _mostDigits = 9;
+
+    /// <summary>Faults whose lengths differ by less than this count as equally long.</summary>
+    private const double _sameLengthS = 1e-6;
 
     private static readonly double[] _roundTimesS = [1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600];
 
@@ -26,7 +29,10 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 
             for (var index = 0; index < _example.Episodes.Count; index++)
             {
-                SimplifyFault(index);
+                SimplifyKind(index);
+                SimplifyLength(index);
+                SimplifyStart(index);
+                SimplifyValue(index);
             }
         }
 
@@ -44,7 +50,7 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         var firstS = _example.Episodes.Select(episode => episode.StartS).DefaultIfEmpty(1).Min();
         if (firstS != 1)
         {
-            Try(With(episode => episode.At(episode.StartS - firstS + 1)));
+            Try(WithEach(episode => episode.At(episode.StartS - firstS + 1)));
         }
 
         return _example;
@@ -53,32 +59,79 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     /// <summary>Rounds to significant digits in the value's display unit.</summary>
     public static double Rounded(double value, UnitKind unit, int digits)
     {
-        var scale = unit is UnitKind.Duration ? (value >= 2 * Units.Hour ? Units.Hour : value >= 120 ? 60 : 1) : 1.0;
-        while (unit is UnitKind.Size or UnitKind.ByteRate && double.IsFinite(value) && value >= 1000 * scale)
-        {
-            scale *= 1024;
-        }
-
+        var scale = DisplayScale(value, unit);
         var text = (value / scale).ToString($"E{digits - 1}", CultureInfo.InvariantCulture);
         var rounded = scale * double.Parse(text, CultureInfo.InvariantCulture);
         return unit is UnitKind.Size or UnitKind.Count ? Math.Round(rounded) : rounded;
     }
 
-    /// <summary>Roundings to 1…9 digits, stopping at the first that equals the value.</summary>
-    private static IEnumerable<double> Rounder(double value, UnitKind unit) =>
-        Enumerable.Range(1, 9).Select(digits => Rounded(value, unit, digits))
-            .TakeWhile(rounded => rounded != value && double.IsFinite(value));
+    /// <summary>The size of the unit in which a value is shown, such as 60 for minutes or 1024 for KiB.</summary>
+    private static double DisplayScale(double value, UnitKind unit)
+    {
+        const double Minute = 60;
+        if (unit is UnitKind.Duration)
+        {
+            return value switch
+            {
+                >= 2 * Units.Hour => Units.Hour,
+                >= 2 * Minute => Minute,
+                _ => 1,
+            };
+        }
 
+        var scale = 1.0;
+        if (unit is UnitKind.Size or UnitKind.ByteRate && double.IsFinite(value))
+        {
+            while (value >= 1000 * scale)
+            {
+                scale *= 1024;
+            }
+        }
+
+        return scale;
+    }
+
+    /// <summary>A value rounded to one digit, then to two, and so on, until rounding no longer changes it.</summary>
+    private static IEnumerable<double> Roundings(double value, UnitKind unit)
+    {
+        for (var digits = 1; digits <= _mostDigits; digits++)
+        {
+            var rounded = Rounded(value, unit, digits);
+            if (rounded == value || !double.IsFinite(value))
+            {
+                yield break;
+            }
+
+            yield return rounded;
+        }
+    }
+
+    /// <summary>Takes a candidate if it still shows the flaw.</summary>
     private bool Try(Example candidate)
     {
         var shows = stillShows(candidate);
-        _example = shows ? candidate : _example;
+        if (shows)
+        {
+            _example = candidate;
+        }
+
         return shows;
     }
 
-    private void TryFirst(IEnumerable<Example> candidates) => _ = candidates.Any(Try);
+    /// <summary>Takes the first candidate that still shows the flaw, and tries no later one.</summary>
+    private void TryFirst(IEnumerable<Example> candidates)
+    {
+        foreach (var candidate in candidates)
+        {
+            var isTaken = Try(candidate);
+            if (isTaken)
+            {
+                return;
+            }
+        }
+    }
 
-    private Example With(Func<Episode, Episode> change) => _example with { Episodes = _example.Episodes.ConvertAll(change) };
+    private Example WithEach(Func<Episode, Episode> change) => _example with { Episodes = _example.Episodes.ConvertAll(change) };
 
     private Example With(int index, Episode episode) => _example with { Episodes = _example.Episodes.SetItem(index, episode) };
 
@@ -87,7 +140,8 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         Try(_example with { Durability = Durability.SyncQuorum });
 
         // The two rates often matter only as a ratio.
-        var (write, replay) = (VolumeParameters.WriteRate, VolumeParameters.CatchupRate);
+        var write = VolumeParameters.WriteRate;
+        var replay = VolumeParameters.CatchupRate;
         if (_example.Values.ContainsKey(write) && _example.Values.TryGetValue(replay, out var replayPerS))
         {
             var scaled = _example.With(replay, replayPerS / _example.WriteRatePerS * write.Field!.Value.Default);
@@ -96,47 +150,95 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
 
         foreach (var parameter in _example.Set.ToList())
         {
-            var rounder = Rounder(_example.Values[parameter], parameter.Unit).Select(value => _example.With(parameter, value));
-            TryFirst(rounder.Prepend(_example with { Values = _example.Values.Remove(parameter) }));
+            var withDefault = _example with { Values = _example.Values.Remove(parameter) };
+            var rounded = Roundings(_example.Values[parameter], parameter.Unit).Select(value => _example.With(parameter, value));
+            TryFirst(rounded.Prepend(withDefault));
         }
     }
 
-    private void SimplifyFault(int index)
+    /// <summary>Tries a crash for a lost disk, a cut link for a crash, and a restart at the old address.</summary>
+    private void SimplifyKind(int index)
     {
-        Episode Own() => _example.Episodes[index];
-        if (Own().Start.Kind == FaultKind.DiskLoss)
+        // Each try can change the episode, so it is read anew each time.
+        Episode Current() => _example.Episodes[index];
+        Episode StartingWith(FaultKind kind) => Current() with { Start = Current().Start with { Kind = kind } };
+        Episode AtOldAddress() => Current() with { End = FaultKind.RestartSameAddress };
+
+        if (Current().Start.Kind == FaultKind.DiskLoss)
         {
-            Try(With(index, Own() with { Start = Own().Start with { Kind = FaultKind.Crash } }));
-            Try(With(index, Own() with { End = FaultKind.RestartSameAddress }));
+            Try(With(index, StartingWith(FaultKind.Crash)));
+            Try(With(index, AtOldAddress()));
         }
 
-        if (Own().Start.Kind == FaultKind.Crash)
+        if (Current().Start.Kind == FaultKind.Crash)
         {
-            var asLink = Own() with { Start = Own().Start with { Kind = FaultKind.LinkDown }, End = FaultKind.LinkUp };
-            TryFirst([With(index, asLink), With(index, Own() with { End = FaultKind.RestartSameAddress })]);
+            var asCutLink = StartingWith(FaultKind.LinkDown) with { End = FaultKind.LinkUp };
+            TryFirst([With(index, asCutLink), With(index, AtOldAddress())]);
+        }
+    }
+
+    /// <summary>Tries the shorter round lengths, and then roundings of the length. A fault of under a second may grow to one.</summary>
+    private void SimplifyLength(int index)
+    {
+        var oldS = _example.Episodes[index].LengthS;
+        var isUnderSecond = oldS is > 0 and < 1;
+        var roundS = _roundTimesS.Where(lengthS => lengthS < oldS || (lengthS == 1 && isUnderSecond));
+        var lengthsS = roundS.Concat(Roundings(oldS, UnitKind.Duration));
+        TryFirst(lengthsS.SelectMany(lengthS => WaysToResize(index, lengthS)));
+    }
+
+    /// <summary>
+    /// First, all faults of the same length change together. Then later faults keep their distance from this one's end. Last, it changes
+    /// alone.
+    /// </summary>
+    private Example[] WaysToResize(int index, double lengthS)
+    {
+        var episode = _example.Episodes[index];
+
+        Episode ResizeIfAsLong(Episode other) =>
+            Math.Abs(other.LengthS - episode.LengthS) < _sameLengthS ? other with { LengthS = lengthS } : other;
+
+        Episode ResizeOrShift(Episode other)
+        {
+            if (other == episode)
+            {
+                return other with { LengthS = lengthS };
+            }
+
+            return other.StartS >= episode.EndS ? other.At(other.StartS + lengthS - episode.LengthS) : other;
         }
 
-        // Faults of the same length change together first. Later faults may keep their distance from the end.
-        var (episode, unit) = (Own(), Own().Start.Kind == FaultKind.WriteRate ? UnitKind.Ratio : UnitKind.Duration);
-        var lengthsS = _roundTimesS.Where(lengthS => lengthS < episode.LengthS || (lengthS == 1 && episode.LengthS is > 0 and < 1));
-        TryFirst(lengthsS.Concat(Rounder(episode.LengthS, UnitKind.Duration)).SelectMany(lengthS => new[]
-        {
-            With(other => Math.Abs(other.LengthS - episode.LengthS) < 1e-6 ? other with { LengthS = lengthS } : other),
-            With(other => other == episode ? other with { LengthS = lengthS }
-                : other.StartS >= episode.EndS ? other.At(other.StartS + lengthS - episode.LengthS)
-                : other),
-            With(index, episode with { LengthS = lengthS }),
-        }));
+        return [WithEach(ResizeIfAsLong), WithEach(ResizeOrShift), With(index, episode with { LengthS = lengthS })];
+    }
 
-        episode = Own();
-        var earlierS = _example.Episodes.SelectMany(other => new[] { other.StartS, other.EndS, Math.Ceiling(other.EndS + 1) }).Append(1)
-            .Where(timeS => timeS < episode.StartS && double.IsInteger(timeS)).Order();
-        var roundedS = double.IsInteger(episode.StartS)
-            ? []
-            : new[] { Math.Round(episode.StartS), Math.Ceiling(episode.StartS), Math.Round(episode.StartS, 2) };
-        TryFirst(earlierS.Concat(roundedS).Select(startS => With(index, episode.At(startS))));
-        episode = Own();
-        TryFirst(
-            Rounder(episode.Start.Value, unit).Select(value => With(index, episode with { Start = episode.Start with { Value = value } })));
+    /// <summary>Tries earlier whole seconds, namely 1 s and those around other faults, and then roundings of the start.</summary>
+    private void SimplifyStart(int index)
+    {
+        var episode = _example.Episodes[index];
+        List<double> landmarksS = [1];
+        foreach (var other in _example.Episodes)
+        {
+            landmarksS.Add(other.StartS);
+            landmarksS.Add(other.EndS);
+            landmarksS.Add(Math.Ceiling(other.EndS + 1));
+        }
+
+        var startsS = landmarksS.Where(timeS => timeS < episode.StartS && double.IsInteger(timeS)).Order().ToList();
+        if (!double.IsInteger(episode.StartS))
+        {
+            startsS.Add(Math.Round(episode.StartS));
+            startsS.Add(Math.Ceiling(episode.StartS));
+            startsS.Add(Math.Round(episode.StartS, 2));
+        }
+
+        TryFirst(startsS.Select(startS => With(index, episode.At(startS))));
+    }
+
+    private void SimplifyValue(int index)
+    {
+        var episode = _example.Episodes[index];
+        var unit = episode.Start.Kind == FaultKind.WriteRate ? UnitKind.Ratio : UnitKind.Duration;
+        var starts = Roundings(episode.Start.Value, unit).Select(value => episode.Start with { Value = value });
+        TryFirst(starts.Select(start => With(index, episode with { Start = start })));
     }
 }
