@@ -50,7 +50,7 @@ internal static class ReportSections
     {
         Func<SweepFindings, ReportSection?>[] slow =
         [
-            SafetyTestSection.Build, BoundarySection.Build, RareSection.Build, all => StepSection.Of(all, SweepAnswer.Of(all)),
+            SafetyTestSection.Build, BoundarySection.Build, RareSection.Build, all => StepSection.Of(all, SweepAnswer.For(all)),
             ClusterSection.Build,
         ];
         var builds = findings.Scenarios == 0 ? [] : All.Except(slow).Reverse().Concat(hasMap ? slow : slow[..^1]).ToList();

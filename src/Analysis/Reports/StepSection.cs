@@ -44,7 +44,7 @@ internal static class StepSection
             [
                 "The headline names a step as the cause if it makes at least half of the gap. It must also do so if it comes first, and "
                     + "if it comes last. A timer cannot come last, because the later rules have none.",
-                .. plan.Steps.Select(step => $"\"{StepWords.Of(plan, step).Label}\" sets {step.Spelled}."),
+                .. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}."),
             ],
             Tables = [Table(chart.Table)],
             Configs = [file],

@@ -72,7 +72,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         };
     }
 
-    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => SweepAnswer.Of(Findings()));
+    internal SweepAnswer Answer() => LazyInitializer.EnsureInitialized(ref _answer, ref _answerLock, () => SweepAnswer.For(Findings()));
 
     /// <summary>The shallow check, which the page and the slides share; null without results.</summary>
     internal SafetyCase? Safety() => scenarios == 0 ? null : Findings().Safety;

@@ -12,7 +12,7 @@ internal static class StepMeasures
 
     private const double _longerStopS = 70;
 
-    /// <summary>As a row counts it, so that a sweep gives the same number.</summary>
+    /// <summary>Counts lost writes as a sweep's rows do, so that a sweep of the steps gives the same number.</summary>
     public static Measure Lost { get; } = Measure.Lost with { InTrial = trial => OneIf(trial.Outcome.LostEntries > 0) };
 
     public static Measure WithoutPrimary { get; } =
@@ -39,17 +39,17 @@ internal static class StepMeasures
 
     public static Measure NotExplicit { get; } = Share("not_explicit", "not explicit", trial => OneIf(!trial.Outcome.Explicit));
 
-    /// <summary>Rows do not call these trials explicit, although a rule refused their copy.</summary>
+    /// <summary>The trials that rows do not call explicit only because a rule refused their copy.</summary>
     public static Measure Refused { get; } = Share("refused", "copy refused", trial => OneIf(IsOnlyRefused(in trial.State)));
 
     /// <summary>The volume ends without a primary, although a node has every acknowledged write.</summary>
     public static Measure LeftWithoutPrimary { get; } =
         Share("no_primary", "left without a primary", trial => trial.Breaks(Promise.NoPrimary)) with { IsOfFailovers = true };
 
-    /// <summary>These take a failing primary. They leave out best effort, which promises nothing, unless it is the only mode.</summary>
+    /// <summary>These measures need a failing primary. Best effort promises nothing, so it counts only as the sole mode.</summary>
     public static List<Measure> OfFailovers { get; } = [Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, LeftWithoutPrimary];
 
-    /// <summary>Those in steps.csv. Each can be counted from a sweep's rows.</summary>
+    /// <summary>The measures in steps.csv. Each can be counted from a sweep's rows.</summary>
     public static List<Measure> InFile { get; } =
     [
         Lost, Measure.Leaked, Measure.WithoutWrites, WithoutPrimary, Measure.CaughtUp, NoRebuild, ByAccident, NotExplicit, LongStop,
@@ -65,8 +65,16 @@ internal static class StepMeasures
 
     private static double WithoutWritesS(FinishedTrial trial) => Measure.WithoutWrites.InTrial!(trial);
 
-    private static bool IsOnlyRefused(in TrialState trial) =>
-        trial.Result is { Explicit: false, LostEntries: 0, LeakedEntries: 0 }
-        && CutOffTrials.StrandingOf(in trial) == Stranding.Refused
-        && Causes.AllExplicit(trial.CausesSeen & ~(1UL << (int)Cause.Horizon));
+    private static bool IsOnlyRefused(in TrialState trial)
+    {
+        var isHarmlessButNotExplicit = trial.Result is { Explicit: false, LostEntries: 0, LeakedEntries: 0 };
+        if (!isHarmlessButNotExplicit || CutOffTrials.StrandingOf(in trial) != Stranding.Refused)
+        {
+            return false;
+        }
+
+        // A replica whose copy is refused waits until the horizon, so that cause does not count against the trial.
+        var causesExceptHorizon = trial.CausesSeen & ~(1UL << (int)Cause.Horizon);
+        return Causes.AllExplicit(causesExceptHorizon);
+    }
 }

@@ -5,11 +5,12 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Steps;
 
 /// <summary>
-/// The steps from one version to another: first the settings in which they differ, which need no code, and then their rules, grouped by
-/// the axes of V2's design. Nothing here is simulated.
+/// The steps that turn one version into another. Settings come first, because they need no code: lifting the time limit on WAL, and then
+/// the others that differ. Then come the rules that differ, with one step for each axis of V2's design. Nothing here is simulated.
 /// </summary>
 internal sealed class StepPlan
 {
+    // The names of steps. A step that changes one setting is named after that setting.
     public const string NoTimeLimit = "no_time_limit", AllSettings = "settings";
     public const string Lagging = "lagging", Reservations = "reservations", Restarts = "restarts";
     public const string TailChasing = "tail_chasing", Lineage = "lineage";
@@ -17,6 +18,7 @@ internal sealed class StepPlan
     /// <summary>More settings than these make one step together.</summary>
     private const int _mostSettingSteps = 3;
 
+    /// <summary>The time limit on keeping WAL, which only V1.5's rule of retention obeys.</summary>
     private static readonly ParameterDefinition _timer = VolumeParameters.RetentionTime;
 
     private static readonly (string Name, Rule[] Rules)[] _axes =
@@ -28,13 +30,17 @@ internal sealed class StepPlan
         (Lineage, [Rule.Promotion, Rule.Fencing, Rule.EpochOnRestart, Rule.Truncation]),
     ];
 
-    private readonly Design _from, _to;
+    private readonly Design _fromDesign, _toDesign;
 
     /// <summary>Both versions must have rules.</summary>
     public StepPlan(SpaceSpecs specs, ProtocolVersion from, ProtocolVersion to)
     {
-        (Specs, From, To) = (specs, from, to);
-        (_from, _to) = (Design.Of(from), Design.Of(to));
+        Specs = specs;
+        From = from;
+        To = to;
+        _fromDesign = Design.Of(from);
+        _toDesign = Design.Of(to);
+
         var timerSteps = TimerSteps();
         Steps = [.. timerSteps, .. SettingSteps(skipsTimer: timerSteps.Count > 0), .. RuleSteps()];
     }
@@ -45,81 +51,104 @@ internal sealed class StepPlan
 
     public ProtocolVersion To { get; }
 
-    /// <summary>Each is named after its axis or setting. Empty if both versions have the same design.</summary>
+    /// <summary>In their usual order. Empty if both versions have the same design.</summary>
     public List<Change> Steps { get; }
 
     /// <summary>The first version, and then the design after each step.</summary>
     public List<ProtocolVersion> Versions => [.. Enumerable.Range(0, Steps.Count + 1).Select(count => VersionAfter(Steps[..count]))];
 
-    public static IEnumerable<Rule> RulesOf(string axis) => _axes.Where(one => one.Name == axis).SelectMany(one => one.Rules);
+    public static IEnumerable<Rule> RulesOf(string axisName) => _axes.Where(axis => axis.Name == axisName).SelectMany(axis => axis.Rules);
 
     /// <summary>The first version with some of the steps, which must be in their usual order.</summary>
     public ProtocolVersion VersionAfter(List<Change> taken)
     {
-        if (taken.Count == 0 || taken.Count == Steps.Count)
+        if (taken.Count == 0)
         {
-            return taken.Count == 0 ? From : To;
+            return From;
         }
 
-        var design = _from.With(taken);
+        if (taken.Count == Steps.Count)
+        {
+            return To;
+        }
+
+        var design = _fromDesign.With(taken);
         var hasLiftedTimer = taken.Exists(step => step.Name == NoTimeLimit);
         if (hasLiftedTimer && !HasTimer(design))
         {
-            // The setting no longer matters to the rules, but an automatic horizon depends on it.
+            // The timer no longer matters to the rules, but an automatic horizon depends on it. So it gets the last version's value.
             design = design.With(Change.Tuning("", (_timer, Specs.For(To)[_timer])));
         }
 
-        var asInConfig = design.Settings.Keys.Where(setting => design.Settings[setting] == Specs[setting]);
-        design = design with { Settings = design.Settings.RemoveRange(asInConfig) };
-        return design == Design.Of(From.Origin)
-            ? From.Origin
-            : design.AsVariant($"step_{taken.Count}_{taken[^1].Name}", $"step {taken.Count}", From);
+        // Undoing a variant's settings can lead back to the built-in version that it starts from.
+        design = WithoutSettingsOfConfig(design);
+        if (design == Design.Of(From.Origin))
+        {
+            return From.Origin;
+        }
+
+        return design.AsVariant($"step_{taken.Count}_{taken[^1].Name}", $"step {taken.Count}", From);
     }
 
     private static bool HasTimer(Design design) => design.Rules[Rule.Retention] == Behaviour.V15;
 
-    /// <summary>V2's retention has no timer. V1.5 can do without it too, so that step comes apart from the rules.</summary>
-    private List<Change> TimerSteps()
+    /// <summary>Drops the settings that only repeat the config's values.</summary>
+    private Design WithoutSettingsOfConfig(Design design)
     {
-        var step = Change.Tuning(NoTimeLimit, (_timer, new ConstantSpec(double.PositiveInfinity)));
-        var isSet = double.IsFinite(Specs.For(From).Support(_timer).Min);
-        var losesTimer = HasTimer(_from) && _to.Rules[Rule.Retention] >= Behaviour.V2;
-        return isSet && losesTimer && _from.With(step).Suits(Specs) ? [step] : [];
+        var asInConfig = design.Settings.Keys.Where(setting => design.Settings[setting] == Specs[setting]);
+        return design with { Settings = design.Settings.RemoveRange(asInConfig) };
     }
 
+    /// <summary>V2's retention has no timer. V1.5 can do without it too, so lifting it is a step apart from the rules.</summary>
+    private List<Change> TimerSteps()
+    {
+        var liftTimer = Change.Tuning(NoTimeLimit, (_timer, new ConstantSpec(double.PositiveInfinity)));
+        var isTimerSet = double.IsFinite(Specs.For(From).Support(_timer).Min);
+        var losesTimer = HasTimer(_fromDesign) && _toDesign.Rules[Rule.Retention] >= Behaviour.V2;
+        return isTimerSet && losesTimer && _fromDesign.With(liftTimer).Suits(Specs) ? [liftTimer] : [];
+    }
+
+    /// <summary>A step for each setting that differs. They make one step together if they are many, or depend on each other.</summary>
     private List<Change> SettingSteps(bool skipsTimer)
     {
-        var (before, after) = (Specs.For(From), Specs.For(To));
+        var before = Specs.For(From);
+        var after = Specs.For(To);
         bool Differs(ParameterDefinition setting) =>
             ConfigLock.Write(before[setting], setting.Unit) != ConfigLock.Write(after[setting], setting.Unit);
-        var settings = ParameterSpace.All.Intersect(_from.Settings.Keys.Union(_to.Settings.Keys)).Where(Differs).ToList();
+
+        var setByEitherVersion = _fromDesign.Settings.Keys.Union(_toDesign.Settings.Keys);
+        var differing = ParameterSpace.All.Intersect(setByEitherVersion).Where(Differs).ToList();
         if (skipsTimer)
         {
-            settings.Remove(_timer);
+            differing.Remove(_timer);
         }
 
-        var steps = settings.ConvertAll(setting => Change.Tuning(setting.Key, (setting, after[setting])));
+        var steps = differing.ConvertAll(setting => Change.Tuning(setting.Key, (setting, after[setting])));
         if (steps.Count <= 1 || (steps.Count <= _mostSettingSteps && CanBeTakenApart(steps)))
         {
             return steps;
         }
 
-        return [Change.Tuning(AllSettings, [.. settings.Select(setting => (setting, after[setting]))])];
+        return [Change.Tuning(AllSettings, [.. differing.Select(setting => (setting, after[setting]))])];
     }
 
-    /// <summary>One setting may be valid only together with another. Of up to three, these are all the mixes.</summary>
-    private bool CanBeTakenApart(List<Change> settings) =>
-        settings.TrueForAll(setting => _from.With(setting).Suits(Specs) && _from.With(settings.Except([setting])).Suits(Specs));
+    /// <summary>
+    /// One setting may be valid only together with another. So each step must be valid alone, and so must all the others without it. For up
+    /// to three steps, that covers every mix.
+    /// </summary>
+    private bool CanBeTakenApart(List<Change> steps) =>
+        steps.TrueForAll(step => _fromDesign.With(step).Suits(Specs) && _fromDesign.With(steps.Except([step])).Suits(Specs));
 
+    /// <summary>A step for each axis in which any rule differs.</summary>
     private IEnumerable<Change> RuleSteps()
     {
-        var differing = _to.Rules.DifferencesFrom(_from.Rules).ToList();
+        var differing = _toDesign.Rules.DifferencesFrom(_fromDesign.Rules).ToList();
         foreach (var (name, rules) in _axes)
         {
             var changed = rules.Intersect(differing).ToList();
             if (changed.Count > 0)
             {
-                yield return new(name, ChangeKind.Rule) { Rules = changed.ConvertAll(rule => (rule, _to.Rules[rule])) };
+                yield return new(name, ChangeKind.Rule) { Rules = changed.ConvertAll(rule => (rule, _toDesign.Rules[rule])) };
             }
         }
     }

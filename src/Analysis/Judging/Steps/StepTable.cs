@@ -3,7 +3,7 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Steps;
 
-/// <summary>One design on the way, and its results.</summary>
+/// <summary>One design on the way from one version to another, and its results.</summary>
 /// <param name="Name">The name of its step, or of its version if it has no step.</param>
 /// <param name="Words">Its step in words.</param>
 /// <param name="Version">The design, as a sweep can run it.</param>
@@ -24,7 +24,7 @@ internal sealed class StepTable
 {
     public const string OpenChoices = "open_choices";
 
-    /// <summary>A share that moves this much matters even if it is large. A headline reports such a gap in catch-ups too.</summary>
+    /// <summary>A change this large in a share matters, however large the share is. A headline uses it for catch-ups too.</summary>
     public const double ClearShareGap = 0.02;
 
     private readonly List<StepRow> _rows = [];
@@ -37,20 +37,20 @@ internal sealed class StepTable
         Walk = walk.Simulated();
         if (earlier is not null)
         {
-            Add(earlier.Name, new(earlier.Label, "", ""), earlier, isStep: false);
+            AddStart(earlier);
         }
 
         var plan = walk.Plan;
-        Add(plan.From.Name, new(plan.From.Label, "", ""), plan.From, isStep: false);
-        foreach (var (step, version) in plan.Steps.Zip(plan.Versions.Skip(1)))
+        AddStart(plan.From);
+        foreach (var (step, versionAfter) in plan.Steps.Zip(plan.Versions.Skip(1)))
         {
-            Add(step.Name, StepWords.Of(plan, step), version, isStep: true);
+            Add(step.Name, StepWords.For(plan, step), versionAfter, isStep: true);
         }
 
         if (choices is not null)
         {
             var (chosen, label) = choices.Value;
-            Add(OpenChoices, new(label, "making the open choices", ""), chosen, isStep: true);
+            Add(OpenChoices, new StepWords(label, Action: "making the open choices", Cause: ""), chosen, isStep: true);
         }
     }
 
@@ -70,6 +70,7 @@ internal sealed class StepTable
         return index == 0 ? 0 : ClearChange(_rows[index - 1], row, measure);
     }
 
+    /// <summary>A change is clear if a verdict would count it, or if it is a significant and wide gap in a share. Otherwise 0.</summary>
     public static double ClearChange(StepRow before, StepRow after, Measure measure)
     {
         var change = after[measure] - before[measure];
@@ -79,10 +80,18 @@ internal sealed class StepTable
         }
 
         var contrast = after.ResultFor(measure).Against(before.ResultFor(measure), measure);
-        var isWideGap = contrast.IsSignificant && measure.Statistic is null && Math.Abs(change) >= ClearShareGap;
+        var isShare = measure.Statistic is null;
+        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= ClearShareGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }
 
-    private void Add(string name, StepWords words, ProtocolVersion version, bool isStep) =>
-        _rows.Add(new(name, words, version, Walk.Trials.AsSwept(version), Walk.Trials.WithFailingPrimary(version)) { IsStep = isStep });
+    private void AddStart(ProtocolVersion version) =>
+        Add(version.Name, new StepWords(version.Label, Action: "", Cause: ""), version, isStep: false);
+
+    private void Add(string name, StepWords words, ProtocolVersion version, bool isStep)
+    {
+        var asSwept = Walk.Trials.AsSwept(version);
+        var inFailovers = Walk.Trials.WithFailingPrimary(version);
+        _rows.Add(new(name, words, version, asSwept, inFailovers) { IsStep = isStep });
+    }
 }

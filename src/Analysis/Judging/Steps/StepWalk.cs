@@ -6,13 +6,16 @@ using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Steps;
 
-/// <summary>Simulates the steps between two versions on the same scenarios, to find which of them causes a difference.</summary>
+/// <summary>
+/// Simulates the steps between two versions on the same scenarios, to find which of them causes a gap. A harm is a measure that counts
+/// scenarios, such as those that lose writes. The gap is how many more scenarios have it under the worse version.
+/// </summary>
 internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
 {
-    /// <summary>A cause must make at least this share of the gap between the two versions.</summary>
-    private const double _leastShareOfGap = 0.5;
+    /// <summary>A cause must make at least this part of the gap.</summary>
+    private const double _leastPartOfGap = 0.5;
 
-    /// <summary>A cure leaves at most this share of the gap.</summary>
+    /// <summary>A cure leaves at most this part of the gap.</summary>
     private const double _mostLeftOfGap = 0.1;
 
     /// <summary>A gap of fewer scenarios is too small to explain.</summary>
@@ -27,7 +30,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
         }
 
         var plan = new StepPlan(sweep.Specs, from, to);
-        return plan.Steps.Count == 0 ? null : new(plan, new(sweep, plan.Versions, saved, stop));
+        return plan.Steps.Count == 0 ? null : new StepWalk(plan, new DesignTrials(sweep, plan.Versions, saved, stop));
     }
 
     /// <summary>Simulates every step now, on all processors, so that later questions find the results.</summary>
@@ -38,66 +41,83 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
     }
 
     /// <summary>
-    /// The step that makes most of the gap in a share. Steps can depend on each other, so it must also do that as the first step and as the
-    /// last. Null if there is no such step.
+    /// The step that makes the largest part of the gap, if that is at least half. Steps can depend on each other, so it must also make half
+    /// if it is taken first, and if it is taken last. Null if there is no such step.
     /// </summary>
-    public Change? CauseOf(Measure share, ProtocolVersion worse)
+    public Change? FindCause(Measure harm, ProtocolVersion worse)
     {
-        if (GapOf(share, worse) < _leastGapScenarios)
+        var gap = CountGap(harm, worse);
+        if (gap < _leastGapScenarios)
         {
             return null;
         }
 
         var steps = Plan.Steps;
-        double CountAfter(List<Change> taken) => CountOf(share, Plan.VersionAfter(taken));
-        double ShareOfGap(List<Change> before, List<Change> after) =>
-            (CountAfter(after) - CountAfter(before)) / (CountAfter(steps) - CountAfter([]));
-        double ShareInOrder(int index) => ShareOfGap(steps[..index], steps[..(index + 1)]);
+        List<(Change Step, double Part)> partsInOrder = [];
+        for (var index = 0; index < steps.Count; index++)
+        {
+            var part = PartOfGap(harm, before: steps[..index], after: steps[..(index + 1)]);
+            partsInOrder.Add((steps[index], part));
+        }
 
-        var largest = Enumerable.Range(0, steps.Count).MaxBy(ShareInOrder);
-        var cause = steps[largest];
-        if (ShareInOrder(largest) < _leastShareOfGap)
+        var (cause, partInOrder) = partsInOrder.MaxBy(entry => entry.Part);
+        if (partInOrder < _leastPartOfGap)
         {
             return null;
         }
 
-        var asFirst = ShareOfGap([], [cause]);
+        var partAsFirst = PartOfGap(harm, before: [], after: [cause]);
 
-        // The later version has no timer that could be put back.
-        var asLast = cause.Name == StepPlan.NoTimeLimit ? asFirst : ShareOfGap(steps.FindAll(step => step != cause), steps);
-        return Math.Min(asFirst, asLast) >= _leastShareOfGap ? cause : null;
+        // Lifting the timer cannot come last, because the later version's rules have no timer.
+        if (cause.Name == StepPlan.NoTimeLimit)
+        {
+            return partAsFirst >= _leastPartOfGap ? cause : null;
+        }
+
+        var partAsLast = PartOfGap(harm, before: steps.FindAll(step => step != cause), after: steps);
+        return partAsFirst >= _leastPartOfGap && partAsLast >= _leastPartOfGap ? cause : null;
     }
 
-    /// <summary>One of V2's open choices that closes the gap for the worse version, or else all three. Empty if none does.</summary>
-    public IReadOnlyList<Change> CureOf(Measure share, ProtocolVersion worse)
+    /// <summary>The first of V2's open choices that closes the gap for the worse version, or else all three. Empty if none does.</summary>
+    public IReadOnlyList<Change> FindCure(Measure harm, ProtocolVersion worse)
     {
-        var gap = GapOf(share, worse);
+        var gap = CountGap(harm, worse);
         if (gap < _leastGapScenarios)
         {
             return [];
         }
 
-        foreach (var choices in ThreeChoices.All.Select(IReadOnlyList<Change> (choice) => [choice]).Append(ThreeChoices.All))
+        List<IReadOnlyList<Change>> cures = [.. ThreeChoices.All.Select(choice => new[] { choice }), ThreeChoices.All];
+        foreach (var cure in cures)
         {
-            var cured = Design.Of(worse).With(choices);
+            var cured = Design.Of(worse).With(cure);
             if (!cured.Suits(Plan.Specs))
             {
                 continue;
             }
 
-            var left = CountOf(share, cured.AsVariant()) - CountOf(share, OtherThan(worse));
-            if (left <= _mostLeftOfGap * gap)
+            var gapLeft = CountHarmed(harm, cured.AsVariant()) - CountHarmed(harm, OtherThan(worse));
+            if (gapLeft <= _mostLeftOfGap * gap)
             {
-                return choices;
+                return cure;
             }
         }
 
         return [];
     }
 
+    /// <summary>The part of the whole gap that lies between two designs. Each is the first version with the given steps.</summary>
+    private double PartOfGap(Measure harm, List<Change> before, List<Change> after)
+    {
+        var change = CountHarmed(harm, Plan.VersionAfter(after)) - CountHarmed(harm, Plan.VersionAfter(before));
+        var wholeChange = CountHarmed(harm, Plan.To) - CountHarmed(harm, Plan.From);
+        return (double)change / wholeChange;
+    }
+
     private ProtocolVersion OtherThan(ProtocolVersion version) => version == Plan.From ? Plan.To : Plan.From;
 
-    private long GapOf(Measure share, ProtocolVersion worse) => CountOf(share, worse) - CountOf(share, OtherThan(worse));
+    private long CountGap(Measure harm, ProtocolVersion worse) => CountHarmed(harm, worse) - CountHarmed(harm, OtherThan(worse));
 
-    private long CountOf(Measure share, ProtocolVersion version) => Trials.AsSwept(version).CountOf(share).Count;
+    /// <summary>Simulates the version's design, unless the report has already done so.</summary>
+    private long CountHarmed(Measure harm, ProtocolVersion version) => Trials.AsSwept(version).CountOf(harm).Count;
 }

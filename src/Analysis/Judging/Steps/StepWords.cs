@@ -13,32 +13,37 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
 {
     private const string _settingNote = "a setting, not a rule";
 
-    public static StepWords Of(StepPlan plan, Change step)
+    public static StepWords For(StepPlan plan, Change step)
     {
         if (step.Name == StepPlan.NoTimeLimit)
         {
-            var (least, most) = plan.Specs.For(plan.From).Support(VolumeParameters.RetentionTime);
-            var limit = least == most ? NumberText.Duration(least) : "time";
-            return new("no time limit on WAL", "lifting a timer", $"{plan.From.Label}'s {limit} limit on keeping WAL", _settingNote);
+            return ForTimer(plan);
         }
 
         if (step.Kind == ChangeKind.Tuning)
         {
-            return OfSettings(plan, step);
+            return ForSettings(plan, step);
         }
 
-        return LeadsToV2(plan, step) ? OfV2(step.Name, plan.To.Label) : OfOtherRules(step.Name, plan.To.Label);
+        return LeadsToV2(plan, step) ? ForRulesOfV2(step.Name, plan.To.Label) : ForOtherRules(step.Name, plan.To.Label);
+    }
+
+    private static StepWords ForTimer(StepPlan plan)
+    {
+        var (least, most) = plan.Specs.For(plan.From).Support(VolumeParameters.RetentionTime);
+        var limit = least == most ? NumberText.Duration(least) : "time";
+        return new("no time limit on WAL", "lifting a timer", $"{plan.From.Label}'s {limit} limit on keeping WAL", _settingNote);
     }
 
     /// <summary>Whether a step takes all rules of its axis from V1.5's to V2's.</summary>
     private static bool LeadsToV2(StepPlan plan, Change step)
     {
-        bool Behaves(ProtocolVersion version, ProtocolVersion like) =>
-            StepPlan.RulesOf(step.Name).All(rule => version.Rules!.Value[rule] == like.Rules!.Value[rule]);
-        return Behaves(plan.To, ProtocolVersion.V2) && Behaves(plan.From, ProtocolVersion.V15);
+        bool BehavesLike(ProtocolVersion version, ProtocolVersion model) =>
+            StepPlan.RulesOf(step.Name).All(rule => version.Rules!.Value[rule] == model.Rules!.Value[rule]);
+        return BehavesLike(plan.To, ProtocolVersion.V2) && BehavesLike(plan.From, ProtocolVersion.V15);
     }
 
-    private static StepWords OfV2(string axis, string owner) => axis switch
+    private static StepWords ForRulesOfV2(string axis, string owner) => axis switch
     {
         StepPlan.Reservations => new("reservations", "reserving WAL", $"{owner}'s reservations"),
         StepPlan.Restarts => new(
@@ -47,7 +52,7 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
         _ => new("lineage", "lineage", $"{owner}'s rules of lineage"),
     };
 
-    private static StepWords OfOtherRules(string axis, string owner)
+    private static StepWords ForOtherRules(string axis, string owner)
     {
         var topic = axis switch
         {
@@ -61,7 +66,7 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
         return new($"rules for {topic}", $"changing the rules for {topic}", $"their rules for {topic}", note);
     }
 
-    private static StepWords OfSettings(StepPlan plan, Change step)
+    private static StepWords ForSettings(StepPlan plan, Change step)
     {
         if (step.Settings.Count > 1)
         {
@@ -70,6 +75,8 @@ internal sealed record StepWords(string Label, string Action, string Cause, stri
 
         var (setting, spec) = step.Settings.Single();
         var name = SettingNames.Of(setting);
+
+        // The cause names the version that has a value of its own, and that value.
         var owner = Design.Of(plan.To).Settings.ContainsKey(setting) ? plan.To : plan.From;
         var ownValue = plan.Specs.For(owner)[setting].Text(setting.Unit);
         return new($"{name}: {spec.Text(setting.Unit)}", $"changing the {name}", $"{owner.Label}'s {name} ({ownValue})", _settingNote);

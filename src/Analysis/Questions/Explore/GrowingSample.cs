@@ -148,7 +148,7 @@ internal sealed class GrowingSample
             return [];
         }
 
-        var (keys, fact) = AnswerWarnings.Words(cut);
+        var (keys, fact) = AnswerWarnings.DescribeCutOff(cut);
         return [$"Raise {keys}: {fact}. They count as not recovered here."];
     }
 

@@ -8,57 +8,36 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The five questions of V2's design and some costs, with a column for each version. Many variants get a row each.</summary>
+/// <summary>
+/// The five questions of V2's design and some costs. The table is built with a row for each version, and then turned so that each version
+/// has a column. With many variants, it is not turned.
+/// </summary>
 internal static class AnswerTable
 {
-    /// <summary>A measure that the headline <paramref name="named"/> gets a row if it has none.</summary>
-    internal static ReportTable Of(SweepFindings findings, IEnumerable<(ProtocolVersion Better, Measure Measure)> named)
+    /// <summary>A measure that the headline <paramref name="named"/> is added if the table lacks it.</summary>
+    internal static ReportTable Build(SweepFindings findings, IReadOnlyList<(ProtocolVersion Better, Measure Measure)> named)
     {
-        ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);
-        var (lost, lostHeading) = findings.Summary.TellsSafety
-            ? (Measure.Lost, "· lost in this sweep")
-            : (Measure.LostInTest, "· lost in random failovers");
+        var lost = findings.Summary.TellsSafety ? Measure.Lost : Measure.LostInTest;
+        var columns = Questions(findings, lost);
 
-        // If primaries fail, the time without one counts too.
-        var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
-        var strands = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
-        var corner = findings.Config.Durability.Modes is [var only] ? $"Under {Spelling.Of(only)}" : "All modes together";
-        var rows = new TableColumns<ProtocolVersion>
+        var answered = new[] { lost, Measure.NotRecovered, Measure.CaughtUp };
+        var namedMeasures = named.Select(difference => difference.Measure).Except(answered);
+        foreach (var measure in Costs(findings).Union(namedMeasures).Where(measure => measure != Measure.Later))
         {
-            { new ReportColumn("protocol", corner, IsNumber: false), TableCells.Version },
-            { "safe", "Are acknowledged writes safe?", version => Cell(findings, version, Promise.Lost) },
-            { lost.Name, lostHeading, version => VersionMeasure.Cell(findings, lost, version) },
-            { "stays_out", "Do discarded writes stay out?", version => Cell(findings, version, Promise.CameBack) },
-            {
-                "recovered", "Does recovery complete?",
-                version => Share(findings.Scenarios - findings.TotalsOf(version).CountOf(Fate.NotRecovered))
-            },
-            { "otherwise", strands ? "· main failure" : null, version => ReportCell.Of(Otherwise(findings.CutOffOf(version))) },
-            { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", one => Share(findings.TotalsOf(one).CountOf(Fate.CaughtUp)) },
-            {
-                "no_rebuild", Harms.HasLaterRebuilds(findings) ? "· and no later rebuild" : null,
-                version => Percent(1 - Harms.ShareOf(findings, StepMeasures.NoRebuild, version))
-            },
-            { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
-            { "blocked_long", blockedHeading, version => Percent(Harms.ShareOf(findings, StepMeasures.LongStop, version)) },
-        };
-
-        var costs = Measure.InEveryTable.Except(findings.Counts.Find<VerdictCounts>() is null ? [Measure.WalKept] : []);
-        var further = named.Select(one => one.Measure).Except([lost, Measure.NotRecovered, Measure.CaughtUp, Measure.Later]);
-        foreach (var measure in costs.Union(further))
-        {
-            rows.Add(measure.Name, DisplayText.Capital(measure.Heading), version => VersionMeasure.Cell(findings, measure, version));
+            columns.Add(measure.Name, DisplayText.Capital(measure.Heading), version => VersionMeasure.Cell(findings, measure, version));
         }
 
-        foreach (var (sooner, later) in named.Where(one => one.Measure == Measure.Later))
+        // "Clearly later" has no value for one version alone, so each is compared with the version that the headline calls sooner.
+        foreach (var (sooner, later) in named.Where(difference => difference.Measure == Measure.Later))
         {
-            rows.Add($"{later.Name}_{sooner.Name}", $"Clearly later than {sooner.Label}", version => LaterThan(findings, version, sooner));
+            var heading = $"Clearly later than {sooner.Label}";
+            columns.Add($"{later.Name}_{sooner.Name}", heading, version => LaterCell(findings, version, sooner));
         }
 
-        var isLong = findings.Config.VariantOrder.Count > 0;
-        var versions = isLong ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
-        var table = rows.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
-        return isLong
+        var hasManyVariants = findings.Config.VariantOrder.Count > 0;
+        var versions = hasManyVariants ? findings.Config.InListedOrder.Intersect(findings.Versions) : findings.Versions;
+        var table = columns.Of("opening", "The answer in numbers", versions, version => version.Name) with { IsOfPageOnly = true };
+        return hasManyVariants
             ? table with { Columns = [table.Columns[0], .. table.Columns.Skip(1).Select(Narrow)] }
             : table with { IsTurned = true };
     }
@@ -70,6 +49,44 @@ internal static class AnswerTable
         Kept.No => new("no", "") { IsBroken = true },
         _ => new("undecided", ""),
     };
+
+    /// <summary>The page hides a line whose heading is null.</summary>
+    private static TableColumns<ProtocolVersion> Questions(SweepFindings findings, Measure lost)
+    {
+        var corner = findings.Config.Durability.Modes is [var onlyMode] ? $"Under {Spelling.Of(onlyMode)}" : "All modes together";
+        var lostHeading = findings.Summary.TellsSafety ? "· lost in this sweep" : "· lost in random failovers";
+
+        // If primaries fail, the time without one counts too.
+        var blockedHeading = findings.Summary.TellsSafety ? "No writes for over a minute" : "Writes blocked over a minute";
+        var hasStranding = findings.Versions.Exists(version => findings.CutOffOf(version).Usual is not null);
+        var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
+
+        ReportCell Share(long count) => TableCells.Share(count, findings.Scenarios);
+        long Count(ProtocolVersion version, Fate fate) => findings.TotalsOf(version).CountOf(fate);
+        return new()
+        {
+            { new ReportColumn("protocol", corner, IsNumber: false), TableCells.Version },
+            { "safe", "Are acknowledged writes safe?", version => PromiseCell(findings, version, Promise.Lost) },
+            { lost.Name, lostHeading, version => VersionMeasure.Cell(findings, lost, version) },
+            { "stays_out", "Do discarded writes stay out?", version => PromiseCell(findings, version, Promise.CameBack) },
+            { "recovered", "Does recovery complete?", version => Share(findings.Scenarios - Count(version, Fate.NotRecovered)) },
+            { "otherwise", hasStranding ? "· main failure" : null, version => ReportCell.Of(MainFailure(findings.CutOffOf(version))) },
+            { Measure.CaughtUp.Name, "Catch-up instead of a rebuild?", version => Share(Count(version, Fate.CaughtUp)) },
+            {
+                "no_rebuild", hasLaterRebuilds ? "· and no later rebuild" : null,
+                version => Percent(1 - Harms.ShareOf(findings, StepMeasures.NoRebuild, version))
+            },
+            { "explicit", "Is the outcome explicit?", version => Share(ExplicitCount(findings, version)) },
+            { "blocked_long", blockedHeading, version => Percent(Harms.ShareOf(findings, StepMeasures.LongStop, version)) },
+        };
+    }
+
+    /// <summary>Earlier releases did not count the WAL kept.</summary>
+    private static IEnumerable<Measure> Costs(SweepFindings findings)
+    {
+        var knowsWalKept = findings.Counts.Find<VerdictCounts>() is not null;
+        return Measure.InEveryTable.Where(measure => knowsWalKept || measure != Measure.WalKept);
+    }
 
     /// <summary>With a row for each version, there is room for only the main columns.</summary>
     private static ReportColumn Narrow(ReportColumn column) => column with
@@ -86,24 +103,31 @@ internal static class AnswerTable
         },
     };
 
-    /// <summary>Rows do not call a refused copy explicit, although a rule refused it.</summary>
+    /// <summary>
+    /// Rows do not call a refused copy explicit, although a rule refused it. So this adds the refused copies, as the first scenarios
+    /// estimate them.
+    /// </summary>
     private static long ExplicitCount(SweepFindings findings, ProtocolVersion version)
     {
-        var counted = findings.TotalsOf(version).ExplicitCount;
-        var first = findings.FirstTrials.AsSwept(version);
-        var refusedShare = first[StepMeasures.Refused] / first[StepMeasures.NotExplicit];
-        return counted + (refusedShare > 0 ? (long)Math.Round(refusedShare * (findings.Scenarios - counted)) : 0);
+        var explicitInRows = findings.TotalsOf(version).ExplicitCount;
+        var notExplicitInRows = findings.Scenarios - explicitInRows;
+        var sample = findings.FirstTrials.AsSwept(version);
+        var refusedPart = sample[StepMeasures.Refused] / sample[StepMeasures.NotExplicit];
+
+        // The part is NaN if all of the sample is explicit.
+        var refused = refusedPart > 0 ? (long)Math.Round(refusedPart * notExplicitInRows) : 0;
+        return explicitInRows + refused;
     }
 
     private static ReportCell Percent(double share) => double.IsNaN(share) ? new("–", "") : TableCells.Percent(share);
 
-    private static ReportCell Cell(SweepFindings findings, ProtocolVersion version, Promise promise)
+    private static ReportCell PromiseCell(SweepFindings findings, ProtocolVersion version, Promise promise)
     {
         var example = findings.Safety.Check?.ResultOf(version)?.ExampleOf(promise);
         return CellOf(findings.Keeps(version, promise)) with { Detail = example is null ? null : CheckText.Finding(example) };
     }
 
-    private static string Otherwise(CutOffTrials unrecovered) => unrecovered.Usual switch
+    private static string MainFailure(CutOffTrials unrecovered) => unrecovered.Usual switch
     {
         null => "–",
         Stranding.CutOff => "is cut off",
@@ -113,12 +137,15 @@ internal static class AnswerTable
         _ => "stalls",
     };
 
-    /// <summary>Earlier releases counted this only for some pairs of versions.</summary>
-    private static ReportCell LaterThan(SweepFindings findings, ProtocolVersion version, ProtocolVersion sooner) =>
-        VersionMeasure.Compare(findings, Measure.Later, version, sooner).Value switch
+    private static ReportCell LaterCell(SweepFindings findings, ProtocolVersion version, ProtocolVersion sooner)
+    {
+        if (version == sooner)
         {
-            _ when version == sooner => new("–", ""),
-            double.NaN => new("not counted", ""),
-            var share => TableCells.Percent(share),
-        };
+            return new("–", "");
+        }
+
+        // Earlier releases counted this share only for some pairs of versions.
+        var laterShare = VersionMeasure.Compare(findings, Measure.Later, version, sooner).Value;
+        return double.IsNaN(laterShare) ? new("not counted", "") : TableCells.Percent(laterShare);
+    }
 }

@@ -12,47 +12,63 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>What a reader must know besides the headline and the table, a line each.</summary>
 internal static class AnswerWarnings
 {
-    /// <summary>The most important first.</summary>
-    internal static IEnumerable<string> Of(SweepFindings findings, Claim claim)
+    /// <summary>The first slide has no room for the advice on limits, unless it saves the replicas in this share of scenarios.</summary>
+    private const double _manySavedShare = 0.05;
+
+    private const int _mostNamedVersions = 2;
+
+    /// <summary>All warnings that apply, the most important first.</summary>
+    internal static List<string> For(SweepFindings findings, Claim claim)
     {
-        var (cut, hidden) = (CutOff(findings), HiddenInTest(findings));
-        var ofCut = cut.Count == 0 ? null : $"{DisplayText.Capital(Words(cut).Fact)}: raise {Words(cut).Keys}.";
-        var isCutUrgent = !claim.SurvivesCutOff || cut.Exists(one => one.Share >= CutOffTrials.ManyShare);
-        var lucky = findings.Versions.FindLast(version => findings.Keeps(version, Promise.Lost) == Kept.No
-            && findings.Safety.Check?.ResultOf(version)?.BrokenInSample.ContainsKey(Promise.Lost) == false);
+        var cutInSweep = FindCutOffInSweep(findings);
+        var cutInTest = FindCutOffInSafetyTest(findings);
+        var cutOffWarning = WarnOfCutOffInSweep(cutInSweep);
+        var isCutOffUrgent = !claim.SurvivesCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
+        var lucky = findings.Versions.FindLast(version => IsLucky(findings, version));
         var study = findings.Scenarios < Sample.Least ? null : findings.Limits;
+        var writeStops = findings.Extra.WriteStops.Value;
+        var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =
         [
-            findings.Extra.WriteStops.Value?.Text,
-            claim.Rest,
-            VersionMeasure.LeavesOutBestEffort(findings)
-                ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
-                : null,
-            isCutUrgent ? ofCut : null,
-            hidden.Count == 0 ? null : $"With a failing primary, {Words(hidden).Fact}.",
-            findings.SafetyTest?.Obstacle is { } obstacle ? $"Safety is not tested: {obstacle}." : null,
-            .. study is not null && (claim.Subject ?? study.Version).Equals(study.Version) ? Urgent(study) : [],
+            writeStops?.Text,
+            claim.Overflow,
+            WarnOfBestEffort(findings),
+            isCutOffUrgent ? cutOffWarning : null,
+            cutInTest.Count == 0 ? null : $"With a failing primary, {DescribeCutOff(cutInTest).Fact}.",
+            testObstacle is null ? null : $"Safety is not tested: {testObstacle}.",
+            study is null ? null : UrgentAdvice(study, claim.Subject),
             .. claim.OtherFlaws,
-            isCutUrgent ? null : ofCut,
+            isCutOffUrgent ? null : cutOffWarning,
             lucky is null ? null : $"{lucky.Label} lost no write in this sample, but the report shows faults after which it does.",
         ];
-        return warnings.OfType<string>();
+        return [.. warnings.OfType<string>()];
     }
 
     /// <summary>The limits of the simulator that cut off enough trials to matter.</summary>
-    internal static List<string> SettingsToRaise(SweepFindings findings) =>
-        [.. CutOff(findings).Concat(HiddenInTest(findings)).Select(one => one.Key).Distinct()];
+    internal static List<string> SettingsToRaise(SweepFindings findings)
+    {
+        var cutOff = FindCutOffInSweep(findings).Concat(FindCutOffInSafetyTest(findings));
+        return [.. cutOff.Select(version => version.Key).Distinct()];
+    }
 
     /// <summary>The settings to raise, and what they did.</summary>
-    internal static (string Keys, string Fact) Words(IReadOnlyList<(string Label, double Share, string Key)> cut) => (
-        DisplayText.Listed(cut.Select(one => one.Key).Distinct()),
-        $"the simulator cut off {(cut.Count > 1 ? "up to" : "about")} {NumberText.Percent(cut.Max(one => one.Share))} of the trials under "
-            + (cut.Count > 2 ? $"{cut.Count} versions" : DisplayText.Listed(cut.Select(one => one.Label))));
+    /// <param name="cutOff">For each version: its label, the share of its trials that were cut off, and the setting that did it.</param>
+    internal static (string Keys, string Fact) DescribeCutOff(IReadOnlyList<(string Label, double Share, string Key)> cutOff)
+    {
+        var keys = DisplayText.Listed(cutOff.Select(version => version.Key).Distinct());
+        var roughly = cutOff.Count > 1 ? "up to" : "about";
+        var percent = NumberText.Percent(cutOff.Max(version => version.Share));
+        var versions = cutOff.Count > _mostNamedVersions
+            ? $"{cutOff.Count} versions"
+            : DisplayText.Listed(cutOff.Select(version => version.Label));
+        return (keys, $"the simulator cut off {roughly} {percent} of the trials under {versions}");
+    }
 
     internal static IEnumerable<string> Assumptions(SweepFindings findings)
     {
         yield return "The answers on safety come from a search for harmful sequences of faults. \"Yes\" means that it found none.";
-        if (findings.SafetyTest is { Obstacle: null } test)
+        var test = findings.SafetyTest;
+        if (test is { Obstacle: null })
         {
             yield return $"To count lost writes, {NumberText.Counted(test.Config.Count, "scenario")} ran again with a failing primary.";
         }
@@ -64,15 +80,18 @@ internal static class AnswerWarnings
             yield return $"Later rebuilds and refused copies come from the first {NumberText.Counted(sampled, "scenario")}.";
         }
 
-        if (ControlPlaneShare.Assumption(findings) is { } assumption)
+        var controlPlane = ControlPlaneShare.Assumption(findings);
+        if (controlPlane is not null)
         {
-            yield return assumption;
+            yield return controlPlane;
         }
 
         yield return "We assume that catchup_rate is a throttle on replay, not the limit of a replica's disk.";
-        if (RebuildRisk.Sentence(findings, findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)]) is { } risk)
+        var reference = findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)];
+        var rebuildRisk = RebuildRisk.Sentence(findings, reference);
+        if (rebuildRisk is not null)
         {
-            yield return risk;
+            yield return rebuildRisk;
         }
 
         if (findings.Counts.Find<VerdictCounts>() is null)
@@ -81,24 +100,65 @@ internal static class AnswerWarnings
         }
     }
 
-    /// <summary>The first slide has no room for the advice on limits, unless that saves many replicas.</summary>
-    private static IEnumerable<string> Urgent(LimitStudy study)
+    /// <summary>Whether the search makes a version lose writes, although none of the sweep's scenarios does.</summary>
+    private static bool IsLucky(SweepFindings findings, ProtocolVersion version)
     {
-        const double ManySaved = 0.05;
-        if (study.Confirmed is [var now, var advised, _] && now[Measure.NotRecovered] - advised[Measure.NotRecovered] >= ManySaved)
-        {
-            var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
-            yield return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers in {recovered}.";
-        }
+        var check = findings.Safety.Check?.ResultOf(version);
+        return check is not null && check.Keeps(Promise.Lost) == Kept.No && !check.BrokenInSample.ContainsKey(Promise.Lost);
     }
 
-    private static List<(string Label, double Share, string Key)> CutOff(SweepFindings findings) =>
-        [.. findings.Versions.Where(findings.IsCutOff).Select(one => (one.Label, findings.ShareCutOff(one), findings.CutOffOf(one).Key))];
+    private static string? WarnOfBestEffort(SweepFindings findings) => VersionMeasure.LeavesOutBestEffort(findings)
+        ? $"Safety is for {VersionMeasure.ModesText(findings)}. Under best_effort, every version can lose writes."
+        : null;
 
-    private static List<(string Label, double Share, string Key)> HiddenInTest(SweepFindings findings) =>
-    [
-        .. findings.Versions
-            .Select(one => (one.Label, Share: VersionMeasure.HiddenInTest(findings, one), RecoveryParameters.EventBudget.Key))
-            .Where(one => one.Share >= CutOffTrials.LeastShare),
-    ];
+    private static string? WarnOfCutOffInSweep(List<(string Label, double Share, string Key)> cutOff)
+    {
+        if (cutOff.Count == 0)
+        {
+            return null;
+        }
+
+        var (keys, fact) = DescribeCutOff(cutOff);
+        return $"{DisplayText.Capital(fact)}: raise {keys}.";
+    }
+
+    /// <summary>The advice on limits if it saves many replicas. Null if the headline is about another version than the advice.</summary>
+    private static string? UrgentAdvice(LimitStudy study, ProtocolVersion? subject)
+    {
+        var isAboutAnotherVersion = subject is not null && !subject.Equals(study.Version);
+        if (isAboutAnotherVersion || study.Confirmed is not [var now, var advised, _])
+        {
+            return null;
+        }
+
+        var savedShare = now[Measure.NotRecovered] - advised[Measure.NotRecovered];
+        if (savedShare >= _manySavedShare)
+        {
+            var recovered = NumberText.Percent(1 - advised[Measure.NotRecovered]);
+            return $"{DisplayText.Capital(LimitText.Instruction(study.Moves))}: {study.Version.Label} then recovers in {recovered}.";
+        }
+
+        return null;
+    }
+
+    private static List<(string Label, double Share, string Key)> FindCutOffInSweep(SweepFindings findings)
+    {
+        var versions = findings.Versions.FindAll(findings.IsCutOff);
+        return versions.ConvertAll(version => (version.Label, findings.ShareCutOff(version), findings.CutOffOf(version).Key));
+    }
+
+    private static List<(string Label, double Share, string Key)> FindCutOffInSafetyTest(SweepFindings findings)
+    {
+        List<(string Label, double Share, string Key)> cutOff = [];
+        foreach (var version in findings.Versions)
+        {
+            var share = VersionMeasure.HiddenInTest(findings, version);
+            if (share >= CutOffTrials.LeastShare)
+            {
+                cutOff.Add((version.Label, share, RecoveryParameters.EventBudget.Key));
+            }
+        }
+
+        return cutOff;
+    }
 }

@@ -8,255 +8,251 @@ using WalSweep.Analysis.Verdicts;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// What a report says of safety: which version is safer, and its worst flaw. It says "build" only of a version that keeps the safety
-/// promises and recovers its replicas.
+/// The headline, and the sentences that go with it. A headline usually says what a version does well, and then its worst flaw if there is
+/// room. For two versions, <see cref="HeadToHead"/> decides what to say.
 /// </summary>
 internal sealed record Claim(string Headline)
 {
-    /// <summary>A decision is also the title of the first slide.</summary>
-    internal const int MostWords = 14;
+    /// <summary>A headline that would be longer leaves its flaw to a warning, because it may be the title of the first slide.</summary>
+    private const int _mostWords = 14;
 
-    private const double _notableShare = 0.01;
-
-    /// <summary>The version that it speaks of; null if there is none.</summary>
+    /// <summary>The version that the headline is about; null if there is none.</summary>
     internal ProtocolVersion? Subject { get; private init; }
 
     /// <summary>What belongs to the headline but does not fit it, as a sentence; null if all fits.</summary>
-    internal string? Rest { get; private init; }
+    internal string? Overflow { get; private init; }
 
     /// <summary>Sentences on other flaws that are large, or that the table does not show.</summary>
     internal IReadOnlyList<string> OtherFlaws { get; private init; } = [];
 
     /// <summary>The differences that the headline names, which the table must show.</summary>
-    internal IReadOnlyList<(ProtocolVersion Better, Measure Measure)> Named { get; private init; } = [];
+    internal IReadOnlyList<(ProtocolVersion Better, Measure Measure)> NamedDifferences { get; private init; } = [];
 
-    /// <summary>Whether it says what to build.</summary>
+    /// <summary>Whether the headline says what to build.</summary>
     internal bool IsDecision { get; private init; }
 
-    /// <summary>Whether it is known to hold even if the trials that the simulator cut off had recovered.</summary>
+    /// <summary>Whether the headline is known to hold even if the trials that the simulator cut off had recovered.</summary>
     internal bool SurvivesCutOff { get; private init; }
 
     /// <summary>Null unless the sweep is too small, too calm or too hard to tell anything apart.</summary>
     internal static Claim? IfNothingToChoose(SweepFindings findings)
     {
-        var totals = findings.Versions.ConvertAll(findings.TotalsOf);
         if (findings.Scenarios < Sample.Least)
         {
             return new($"Too few scenarios to tell: run at least {Sample.Least}.");
         }
 
-        if (findings.Versions.Exists(version => VersionMeasure.HiddenInTest(findings, version) >= CutOffTrials.ManyShare))
+        var testMayHideLosses = findings.Versions.Exists(
+            version => VersionMeasure.HiddenInTest(findings, version) >= CutOffTrials.ManyShare);
+        if (testMayHideLosses)
         {
-            return Raise(findings);
+            return AskToRaiseLimits(findings);
         }
 
+        // Versions that recover alike can still differ in lost writes.
         if (findings.Summary.TellsSafety)
         {
             return null;
         }
 
-        if (totals.TrueForAll(one => one.CountOf(Fate.NotRecovered) == one.TrialCount))
+        var allTotals = findings.Versions.ConvertAll(findings.TotalsOf);
+        if (allTotals.TrueForAll(totals => totals.CountOf(Fate.NotRecovered) == totals.TrialCount))
         {
-            return findings.Versions.Exists(findings.IsCutOff) ? Raise(findings) : new("No replica recovers.");
+            var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
+            return isAnyCutOff ? AskToRaiseLimits(findings) : new("No replica recovers.");
         }
 
-        var isCalm = totals.TrueForAll(one => one.CountOf(Fate.CaughtUp) == one.TrialCount && one.RecoveryS.Count == 0);
+        var isCalm = allTotals.TrueForAll(totals => totals.CountOf(Fate.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0);
         return isCalm ? new("No replica falls behind.") : null;
     }
 
-    internal static Claim Of(SweepFindings findings, VersionVerdict verdict)
+    /// <summary>Compares the chosen version with the runner-up, unless the trials that were cut off could change the headline.</summary>
+    internal static Claim ForSeveralVersions(SweepFindings findings, VersionVerdict verdict)
     {
         // A trial that outlasts the horizon is slow. One that uses up its events might have been the fastest.
-        var isUnknown = findings.Versions.Exists(version => findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare);
-        var found = Compare(findings, verdict);
-        if (isUnknown || (findings.Versions.Exists(findings.IsCutOff) && found.Gist != Compare(findings, verdict.Hopeful()).Gist))
+        var manyRanOutOfEvents = findings.Versions.Exists(version => findings.ShareOutOfEvents(version) >= CutOffTrials.ManyShare);
+        var pair = new HeadToHead(findings, verdict);
+        if (manyRanOutOfEvents)
         {
-            return Raise(findings);
+            return AskToRaiseLimits(findings);
         }
 
-        var named = new[] { found.Gain, found.Worst?.Price }.OfType<Contrast>()
-            .Select(one => (one.IsGain ? found.Choice : found.Rival, one.Measure));
-        return InWords(findings, found) with { SurvivesCutOff = true, IsDecision = found.Stance == Stance.Build, Named = [.. named] };
+        var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
+        if (isAnyCutOff)
+        {
+            var ifRecovered = new HeadToHead(findings, verdict.AssumingRecovery());
+            if (!pair.GivesSameHeadlineAs(ifRecovered))
+            {
+                return AskToRaiseLimits(findings);
+            }
+        }
+
+        return Describe(findings, pair) with
+        {
+            SurvivesCutOff = true,
+            IsDecision = pair.Stance == Stance.Build,
+            NamedDifferences = DifferencesNamedIn(pair),
+        };
     }
 
-    /// <summary>For a sweep of one version. Lost or stopped writes come before the <paramref name="advice"/> on settings.</summary>
-    internal static Claim OfOne(SweepFindings findings, ProtocolVersion version, string? advice)
+    /// <summary>The <paramref name="advice"/> on settings is the headline, unless writes stop or can be lost.</summary>
+    internal static Claim ForOneVersion(SweepFindings findings, ProtocolVersion version, string? advice)
     {
-        if (advice is not null && findings.Extra.WriteStops.Value is not null)
+        if (advice is null)
         {
-            var withoutAdvice = OfOne(findings, version, advice: null);
-            return withoutAdvice with { OtherFlaws = [$"{advice}.", .. withoutAdvice.OtherFlaws] };
+            return DescribeAlone(findings, version);
         }
 
-        var flaws = FlawsOf(findings, version);
+        var writeStops = findings.Extra.WriteStops.Value;
+        if (writeStops is not null)
+        {
+            var claim = DescribeAlone(findings, version);
+            return claim with { OtherFlaws = [$"{advice}.", .. claim.OtherFlaws] };
+        }
+
+        var keepsWrites = findings.Keeps(version, Promise.Lost);
+        if (keepsWrites == Kept.No)
+        {
+            return DescribeAlone(findings, version) with { Overflow = $"{advice}." };
+        }
+
+        return Compose(version, advice, worst: null, AllUrgent(VersionFlaw.FindAll(findings, version)));
+    }
+
+    /// <summary>Says that a version can lose writes, or else how often it catches up.</summary>
+    private static Claim DescribeAlone(SweepFindings findings, ProtocolVersion version)
+    {
+        var flaws = VersionFlaw.FindAll(findings, version);
         if (findings.Keeps(version, Promise.Lost) == Kept.No)
         {
-            return Of(version, $"{version.Label} {flaws[0].Words}", null, flaws[1..]) with { Rest = advice is null ? null : $"{advice}." };
+            // Lost writes are always the first flaw.
+            return Compose(version, $"{version.Label} {flaws[0].Words}", worst: null, flaws[1..]);
         }
 
-        var share = 1 - VersionMeasure.Of(findings, Measure.CaughtUp, version).Value;
-        var gain = share == 0 ? $"{version.Label} never catches up" : $"{version.Label} catches up in {HowMany(share)} scenarios";
-        return advice is null && share > 0
-            ? Of(version, gain, flaws.FirstOrDefault(), flaws.Skip(1))
-            : Of(version, advice ?? gain, null, flaws.Select(flaw => flaw with { IsUrgent = true }));
+        var caughtUpShare = 1 - VersionMeasure.Of(findings, Measure.CaughtUp, version).Value;
+        if (caughtUpShare == 0)
+        {
+            return Compose(version, $"{version.Label} never catches up", worst: null, AllUrgent(flaws));
+        }
+
+        var mainClause = $"{version.Label} catches up in {VersionFlaw.HowMany(caughtUpShare)} scenarios";
+        return Compose(version, mainClause, flaws.FirstOrDefault(), flaws.Skip(1));
     }
 
-    private static Claim Raise(SweepFindings findings) =>
-        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
-
-    private static Comparison Compare(SweepFindings findings, VersionVerdict verdict)
+    private static Claim Describe(SweepFindings findings, HeadToHead pair) => pair.Stance switch
     {
-        var (choice, rival) = (verdict.Choice, verdict.RunnerUp);
-        var (gains, prices) = verdict.Between(choice, rival);
-        var isSafer = verdict.IsSafer(choice, rival);
+        Stance.AllLoseWrites => SayAllLoseWrites(findings, pair),
+        Stance.NeitherIsSafe => SayNeitherIsSafe(findings, pair),
+        Stance.Build => SayBuild(findings, pair),
+        _ => SayHowTheyCompare(findings, pair, opening: pair.Choice.Label),
+    };
 
-        // A median jumps where the share of catch-ups crosses a half, so scenarios are compared one by one instead.
-        var later = VersionMeasure.Compare(findings, Measure.Later, choice, rival);
-        IEnumerable<Contrast> Steady(IEnumerable<Contrast> all) =>
-            from one in all
-            where one.Measure != Measure.Median || (later.Weight > Weight.None && later.IsGain == one.IsGain)
-            select one.Measure == Measure.Median ? later with { Rival = one.Rival } : one;
-        var gain = isSafer ? null : Steady(gains).FirstOrDefault(one => !DependsOnHorizon(one));
-
-        // The WAL kept is a mean over retentions that nobody would all choose. The small table has it for each.
-        var variesRetention = findings.Settings?.Varied.Any(setting => setting.Knob.IsRetention) == true;
-        var flaws = FlawsOf(findings, choice);
-        var stranding = flaws.FindIndex(flaw => flaw.IsStranding);
-        if (stranding >= 0 && !prices.Exists(price => price.Measure == Measure.NotRecovered))
-        {
-            // The rival does no better.
-            flaws[stranding] = flaws[stranding] with { Words = $"still {flaws[stranding].Words}" };
-        }
-
-        var isSound = flaws.Count == 0 && Promises.In(Promises.OfSafety).All(promise => findings.Keeps(choice, promise) == Kept.Yes);
-        flaws.AddRange(
-            from price in Steady(prices).Append(verdict.CatchOf(isSafer ? null : gains.FirstOrDefault())).OfType<Contrast>()
-            where price.Measure != Measure.TwoPrimariesPossible && !(variesRetention && price.Measure == Measure.WalKept)
-            where price.Measure != Measure.NotRecovered || price.Value < _notableShare
-            where !isSafer || price.Weight >= Weight.Large
-            select new Flaw(WordsOf(price), price.Weight >= Weight.Large || DependsOnHorizon(price), price));
-        var stance = findings.Versions.TrueForAll(version => findings.Keeps(version, Promise.Lost) == Kept.No) ? Stance.AllLoseWrites
-            : isSafer && prices.Exists(price => price.Measure.IsLostWrites) ? Stance.NeitherIsSafe
-            : isSound && (isSafer || (gains.Count > 0 && verdict.Verdict.Kind != VerdictKind.TradeOff)) ? Stance.Build
-            : Stance.Prefer;
-        return new(stance, choice, rival, isSafer, gain, flaws);
-    }
-
-    private static Claim InWords(SweepFindings findings, Comparison found)
+    private static Claim SayAllLoseWrites(SweepFindings findings, HeadToHead pair)
     {
-        var (stance, choice, rival, isSafer, gain, flaws) = found;
-        if (stance == Stance.AllLoseWrites)
-        {
-            var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort];
-            var who = isBestEffort ? "Under best_effort, every version" : "Each of these versions";
-            return Of(choice, $"{who} can lose acknowledged writes", null, flaws[1..]) with
-            { Rest = gain is null ? null : $"{choice.Label} {WordsOf(gain)} than {rival.Label}." };
-        }
+        var isBestEffort = VersionMeasure.ModesOf(findings) is [Durability.BestEffort];
+        var who = isBestEffort ? "Under best_effort, every version" : "Each of these versions";
 
-        if (stance == Stance.NeitherIsSafe)
-        {
-            var harm = FlawsOf(findings, rival).First(flaw => !flaw.IsStranding).Words;
-            return Of(choice, $"{choice.Label} loses writes more often here, but {rival.Label} is not safe either", null, []) with
-            { Rest = $"With other faults, {rival.Label} {harm}." };
-        }
-
-        // V2's flaws may come from choices that its design leaves open, and that we made for it.
-        if (stance == Stance.Build && findings.Choices is { IsSound: true } choices && choices.Version == rival)
-        {
-            return Of(choice, $"Build {rival.Label} with {choices.HowMany}, or {choice.Label}: both are safe", null, flaws);
-        }
-
-        bool KeepAlike(int promises) => Promises.In(promises).All(one => findings.Keeps(choice, one) == findings.Keeps(rival, one));
-        var isAsSafe = KeepAlike(Promises.OfSafety) && findings.Keeps(choice, Promise.Lost) != Kept.Undecided
-            && !flaws.Exists(flaw => flaw.IsKnown || flaw.Price?.Measure.Topic == Topic.Safety) && gain?.Measure.Topic != Topic.Safety;
-        var gained = isSafer ? $"is safer than {rival.Label}"
-            : isAsSafe ? $"is as safe as {rival.Label}{(gain is null ? "" : $" and {WordsOf(gain)}")}"
-            : gain is null ? $"is no safer than {rival.Label}"
-            : $"{WordsOf(gain)} than {rival.Label}";
-        var start = stance == Stance.Build ? $"Build {choice.Label}: it" : choice.Label;
-        var claim = Of(choice, $"{start} {gained}", found.Worst, flaws.Where(flaw => flaw != found.Worst));
-        if (!isSafer || !KeepAlike(Promises.OfWrites))
+        // Lost writes are always the first flaw.
+        var claim = Compose(pair.Choice, $"{who} can lose acknowledged writes", worst: null, pair.Flaws[1..]);
+        if (pair.Gain is null)
         {
             return claim;
         }
 
-        // The table does not show why it is safer.
-        var reason = FlawsOf(findings, rival).Except(flaws).First(flaw => flaw.IsUrgent);
-        return claim with { OtherFlaws = [$"{rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
+        return claim with { Overflow = $"{pair.Choice.Label} {HeadToHead.InWords(pair.Gain)} than {pair.Rival.Label}." };
     }
 
-    /// <summary>Writes can stay blocked until a trial ends.</summary>
-    private static bool DependsOnHorizon(Contrast? contrast) => contrast?.Measure.Topic == Topic.Writes;
-
-    private static Claim Of(ProtocolVersion subject, string gain, Flaw? worst, IEnumerable<Flaw> others)
+    private static Claim SayNeitherIsSafe(SweepFindings findings, HeadToHead pair)
     {
-        string Sentence(Flaw flaw) => $"{subject.Label} {(flaw.Price is null ? flaw.Words : VerdictText.Clauses([flaw.Price], ""))}.";
-        var whole = $"{gain}, but {worst?.Words}.";
-        var fits = worst is not null && whole.Split(' ').Length <= MostWords;
-        return new(fits ? whole : $"{gain}.")
+        var rivalFlaw = VersionFlaw.FindAll(findings, pair.Rival).First(flaw => !flaw.IsStranding);
+        var mainClause = $"{pair.Choice.Label} loses writes more often here, but {pair.Rival.Label} is not safe either";
+        var claim = Compose(pair.Choice, mainClause, worst: null, others: []);
+        return claim with { Overflow = $"With other faults, {pair.Rival.Label} {rivalFlaw.Words}." };
+    }
+
+    private static Claim SayBuild(SweepFindings findings, HeadToHead pair)
+    {
+        // V2's flaws may come from choices that its design leaves open, and that we made for it. Other choices can make it safe too.
+        var openChoices = findings.Choices;
+        if (openChoices is { IsSound: true } && openChoices.Version == pair.Rival)
+        {
+            var mainClause = $"Build {pair.Rival.Label} with {openChoices.HowMany}, or {pair.Choice.Label}: both are safe";
+            return Compose(pair.Choice, mainClause, worst: null, pair.Flaws);
+        }
+
+        return SayHowTheyCompare(findings, pair, opening: $"Build {pair.Choice.Label}: it");
+    }
+
+    private static Claim SayHowTheyCompare(SweepFindings findings, HeadToHead pair, string opening)
+    {
+        var worst = pair.WorstFlaw;
+        var claim = Compose(pair.Choice, $"{opening} {AdvantageInWords(pair)}", worst, pair.Flaws.Where(flaw => flaw != worst));
+
+        // The table has rows only for the promises about writes. If another promise makes the choice safer, a warning must name it.
+        if (pair.IsSafer && pair.KeepAlike(Promises.OfWrites))
+        {
+            var reason = VersionFlaw.FindAll(findings, pair.Rival).Except(pair.Flaws).First(flaw => flaw.IsUrgent);
+            return claim with { OtherFlaws = [$"{pair.Rival.Label} {reason.Words}.", .. claim.OtherFlaws] };
+        }
+
+        return claim;
+    }
+
+    private static string AdvantageInWords(HeadToHead pair)
+    {
+        var rival = pair.Rival.Label;
+        if (pair.IsSafer)
+        {
+            return $"is safer than {rival}";
+        }
+
+        var gain = pair.Gain is null ? null : HeadToHead.InWords(pair.Gain);
+        if (pair.AreEquallySafe())
+        {
+            return gain is null ? $"is as safe as {rival}" : $"is as safe as {rival} and {gain}";
+        }
+
+        return gain is null ? $"is no safer than {rival}" : $"{gain} than {rival}";
+    }
+
+    private static List<(ProtocolVersion Better, Measure Measure)> DifferencesNamedIn(HeadToHead pair)
+    {
+        Contrast?[] gainAndPrice = [pair.Gain, pair.WorstFlaw?.Price];
+        return [.. gainAndPrice.OfType<Contrast>().Select(contrast => (contrast.IsGain ? pair.Choice : pair.Rival, contrast.Measure))];
+    }
+
+    private static Claim AskToRaiseLimits(SweepFindings findings) =>
+        new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
+
+    /// <summary>For a headline that names no flaw: each then gets a warning.</summary>
+    private static List<VersionFlaw> AllUrgent(List<VersionFlaw> flaws) => flaws.ConvertAll(flaw => flaw with { IsUrgent = true });
+
+    /// <summary>
+    /// The headline is the main clause, and then the worst flaw if it fits. Each urgent one of the other flaws gets a sentence, and those
+    /// against a rival come first.
+    /// </summary>
+    private static Claim Compose(ProtocolVersion subject, string mainClause, VersionFlaw? worst, IEnumerable<VersionFlaw> others)
+    {
+        var urgent = others.Where(flaw => flaw.IsUrgent).OrderBy(flaw => flaw.Price is null);
+        var claim = new Claim($"{mainClause}.")
         {
             Subject = subject,
-            Rest = fits || worst is null ? null : Sentence(worst),
-            OtherFlaws = [.. others.Where(flaw => flaw.IsUrgent).OrderBy(flaw => flaw.Price is null).Select(Sentence)],
+            OtherFlaws = [.. urgent.Select(flaw => SentenceOn(subject, flaw))],
         };
+        if (worst is null)
+        {
+            return claim;
+        }
+
+        var withFlaw = $"{mainClause}, but {worst.Words}.";
+        var fits = withFlaw.Split(' ').Length <= _mostWords;
+        return fits ? claim with { Headline = withFlaw } : claim with { Overflow = SentenceOn(subject, worst) };
     }
 
-    /// <summary>What is wrong with a version whatever its rivals do, the worst first.</summary>
-    private static List<Flaw> FlawsOf(SweepFindings findings, ProtocolVersion version)
+    /// <summary>A sentence of its own has room for the numbers of a price.</summary>
+    private static string SentenceOn(ProtocolVersion subject, VersionFlaw flaw)
     {
-        IEnumerable<Flaw> Broken(Kept how, string condition) =>
-            from promise in Promises.In(Promises.OfSafety)
-            where findings.Keeps(version, promise) == how
-            select new Flaw($"can {CheckText.Harm(promise)}{condition}", IsUrgent: !Promises.Has(Promises.OfWrites, promise));
-
-        var share = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value - findings.ShareCutOff(version);
-        Flaw[] stranding =
-            share >= _notableShare ? [new($"leaves {HowMany(share)} replicas unrecovered", false) { IsStranding = true }] : [];
-
-        // A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
-        Flaw[] known = version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22
-            ? [new("can overwrite the last replica and lose the volume", IsUrgent: true) { IsKnown = true }]
-            : [];
-        return [.. Broken(Kept.No, ""), .. stranding, .. known, .. Broken(Kept.UnlessDiskDies, " if a disk dies")];
-    }
-
-    private static string WordsOf(Contrast one) =>
-        one.Measure == Measure.Later ? $"often recovers {(one.IsGain ? "sooner" : "later")}"
-        : one.IsGain ? one.Measure.Less
-        : one.Measure.More;
-
-    private static string HowMany(double share) => share switch
-    {
-        1 => "all",
-        > 0.5 => "most",
-        >= 0.2 => "many",
-        _ => "some",
-    };
-
-    /// <summary>An urgent one gets a warning if it is not in the headline. <c>Price</c> is null unless it is relative to a rival.</summary>
-    private sealed record Flaw(string Words, bool IsUrgent, Contrast? Price = null)
-    {
-        internal bool IsStranding { get; init; }
-
-        /// <summary>Whether it comes from a longer search than the report's.</summary>
-        internal bool IsKnown { get; init; }
-    }
-
-    private enum Stance
-    {
-        AllLoseWrites,
-        NeitherIsSafe,
-        Build,
-        Prefer,
-    }
-
-    private sealed record Comparison(
-        Stance Stance, ProtocolVersion Choice, ProtocolVersion Rival, bool IsSafer, Contrast? Gain, List<Flaw> Flaws)
-    {
-        internal Flaw? Worst => Flaws.Find(flaw => !DependsOnHorizon(flaw.Price));
-
-        /// <summary>All that a headline depends on. If every version loses writes, it names none.</summary>
-        internal (Stance, ProtocolVersion?, ProtocolVersion?, Measure?, Measure?) Gist =>
-            Stance == Stance.AllLoseWrites ? default : (Stance, Choice, Rival, Gain?.Measure, Worst?.Price?.Measure);
+        var words = flaw.Price is null ? flaw.Words : VerdictText.Clauses([flaw.Price], "");
+        return $"{subject.Label} {words}.";
     }
 }

@@ -4,31 +4,44 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The shares that a headline can be about. Unlike a mean time, none grows with the horizon.</summary>
+/// <summary>
+/// What a <see cref="Lead"/> can be about: lost writes, unrecovered replicas, long write stops and rebuilds. Each is the share of scenarios
+/// that have the harm. Unlike a mean time, none grows with the horizon.
+/// </summary>
 internal static class Harms
 {
     /// <summary>If first recoveries hide this share of rebuilds, the answer counts later ones too.</summary>
     private const double _notableLaterShare = 0.01;
 
-    /// <summary>The worst first.</summary>
-    internal static Measure[] In(SweepFindings findings) =>
-    [
-        StepMeasures.Lost, Measure.NotRecovered, StepMeasures.LongStop,
-        HasLaterRebuilds(findings) ? StepMeasures.NoRebuild : Measure.CaughtUp,
-    ];
+    /// <summary>The worst first. The last is named after the success, but like the others it counts the failures.</summary>
+    internal static Measure[] In(SweepFindings findings)
+    {
+        var hasLaterRebuilds = HasLaterRebuilds(findings);
+        var rebuilds = hasLaterRebuilds ? StepMeasures.NoRebuild : Measure.CaughtUp;
+        return [StepMeasures.Lost, Measure.NotRecovered, StepMeasures.LongStop, rebuilds];
+    }
 
     /// <summary>The share of the sweep's scenarios that have a harm; NaN if it is unknown.</summary>
     internal static double ShareOf(SweepFindings findings, Measure harm, ProtocolVersion version)
     {
+        if (harm == StepMeasures.Lost)
+        {
+            return VersionMeasure.Of(findings, Measure.Lost, version).Value;
+        }
+
         if (harm == StepMeasures.LongStop)
         {
             // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
             return findings.Summary.TellsSafety ? findings.FirstTrials.AsSwept(version)[harm] : BlockedLongShare(findings, version);
         }
 
-        return harm == StepMeasures.NoRebuild
-            ? VersionMeasure.Of(findings, Measure.CaughtUp, version).Value + RebuiltLaterShare(findings, version)
-            : VersionMeasure.Of(findings, harm == StepMeasures.Lost ? Measure.Lost : harm, version).Value;
+        if (harm == StepMeasures.NoRebuild)
+        {
+            var notCaughtUpShare = VersionMeasure.Of(findings, Measure.CaughtUp, version).Value;
+            return notCaughtUpShare + RebuiltLaterShare(findings, version);
+        }
+
+        return VersionMeasure.Of(findings, harm, version).Value;
     }
 
     internal static bool HasLaterRebuilds(SweepFindings findings) =>
@@ -36,17 +49,18 @@ internal static class Harms
 
     private static double BlockedLongShare(SweepFindings findings, ProtocolVersion version)
     {
-        var slots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= StepMeasures.LongStopS);
-        return (double)slots.Sum(slot => slot.Count) / findings.Scenarios;
+        var longSlots = findings.TotalsOf(version).BlockedS.Walk().Where(slot => slot.Start >= StepMeasures.LongStopS);
+        return (double)longSlots.Sum(slot => slot.Count) / findings.Scenarios;
     }
 
-    /// <summary>The scenarios that catch up at first, and have a rebuild later. The first scenarios stand for all.</summary>
+    /// <summary>The share of scenarios that catch up at first, and have a rebuild later. The first scenarios stand for all.</summary>
     private static double RebuiltLaterShare(SweepFindings findings, ProtocolVersion version)
     {
-        var first = findings.FirstTrials.AsSwept(version);
-        var (notCaughtUp, scenarios) = first.CountOf(Measure.CaughtUp);
-        var rebuiltLater = first.CountOf(StepMeasures.NoRebuild).Count - notCaughtUp;
+        var sample = findings.FirstTrials.AsSwept(version);
+        var (notCaughtUpInSample, sampled) = sample.CountOf(Measure.CaughtUp);
+        var caughtUpInSample = sampled - notCaughtUpInSample;
+        var rebuiltLaterInSample = sample.CountOf(StepMeasures.NoRebuild).Count - notCaughtUpInSample;
         var caughtUpShare = (double)findings.TotalsOf(version).CountOf(Fate.CaughtUp) / findings.Scenarios;
-        return caughtUpShare * rebuiltLater / Math.Max(1, scenarios - notCaughtUp);
+        return caughtUpShare * rebuiltLaterInSample / Math.Max(1, caughtUpInSample);
     }
 }

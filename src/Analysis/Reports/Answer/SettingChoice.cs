@@ -1,17 +1,19 @@
 using System.Text.Json.Nodes;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Knobs;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>For a sweep that varies settings: which values recover best under one version, and a small table with their price.</summary>
+/// <remarks>
+/// There are three ways to choose. If the study of V2's limits has a value for a setting, the choice follows it. Otherwise the defaults
+/// stay until other values are shown to beat them. If only the retention varies, or too few scenarios have the defaults, the choice is the
+/// smallest values that nothing beats.
+/// </remarks>
 /// <param name="Sentence">The advice, without a full stop.</param>
 /// <param name="Table">A row for the advised values, and for a few others.</param>
 /// <param name="Json">The verdict, for verdict.json.</param>
@@ -20,222 +22,197 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     private const int _mostRows = 4;
 
     /// <summary>Ranges with too few scenarios are left out only if they are the tails of a distribution.</summary>
-    private const double _mostLeftOut = 0.02;
+    private const double _mostLeftOutShare = 0.02;
 
     /// <summary>Null if no setting varies, or its values have too few scenarios to compare.</summary>
-    internal static SettingChoice? Of(SweepFindings findings, ProtocolVersion chosen)
+    internal static SettingChoice? For(SweepFindings findings, ProtocolVersion chosen)
     {
-        if (findings.Settings is not { } found)
+        var settings = findings.Settings;
+        if (settings is null)
         {
             return null;
         }
 
-        if (found is { Varied: not [{ Knob.IsRetention: true }], MostTelling: { Defaults: { } defaults } pair })
+        var pair = settings.MostTelling;
+        var variesOnlyRetention = settings.Varied is [{ Knob.IsRetention: true }];
+        if (!variesOnlyRetention && pair?.Defaults is { } defaults)
         {
-            return AgainstDefaults(findings, pair, defaults);
+            return ChooseAgainstDefaults(findings, pair, defaults);
         }
 
         // One setting can cap what the other gains, so two are chosen together.
-        if (found.MostTelling is { Knobs.Count: 2 } both)
+        if (pair is { Knobs.Count: 2 })
         {
-            var cells = both.Compared.OrderBy(cell => cell.X + cell.Y).Select(cell => new Values([.. both.PartsOf(cell)], both.At(cell)));
-            return LeastThatSuffices(findings, found.Version, [.. cells]);
+            var smallestFirst = pair.Compared.OrderBy(cell => cell.X + cell.Y);
+            var cells = smallestFirst.Select(cell => new SettingRanges([.. pair.PartsOf(cell)], pair.At(cell)));
+            return ChooseSmallestUnbeaten(findings, settings.Version, [.. cells]);
         }
 
-        // V1 keeps no WAL, and a variant may have a value of its own.
-        var version = chosen.IsVariant || chosen == ProtocolVersion.V1 ? found.Version : chosen;
-        var setting = found.Varied.MaxBy(one => one.SpreadOf(findings.IndexOf(version)))!;
-        var ranges = setting.Costs[findings.IndexOf(version)].Select((costs, range) => new Values([(setting.Knob, range)], costs));
-        return LeastThatSuffices(findings, version, [.. ranges]);
+        // The chosen version may not use the setting: V1 keeps no WAL, and a variant may have a value of its own.
+        var version = chosen.IsVariant || chosen == ProtocolVersion.V1 ? settings.Version : chosen;
+        var versionIndex = findings.IndexOf(version);
+        var weightiest = settings.Varied.MaxBy(setting => setting.SpreadOf(versionIndex))!;
+        var ranges = weightiest.Costs[versionIndex].Select((costs, range) => new SettingRanges([(weightiest.Knob, range)], costs));
+        return ChooseSmallestUnbeaten(findings, version, [.. ranges]);
     }
 
-    private static SettingChoice? LeastThatSuffices(SweepFindings findings, ProtocolVersion version, List<Values> all)
+    /// <summary>The candidates must be in ascending order. Null if too few of them have enough scenarios.</summary>
+    private static SettingChoice? ChooseSmallestUnbeaten(SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates)
     {
-        var compared = all.FindAll(one => one.Costs.HasEnoughTrials);
-        if (compared.Count < 2 || all.Except(compared).Sum(one => one.Costs.Trials) > _mostLeftOut * findings.Scenarios)
+        var compared = candidates.FindAll(candidate => candidate.Costs.HasEnoughTrials);
+        var scenariosLeftOut = candidates.Except(compared).Sum(candidate => candidate.Costs.Trials);
+        if (compared.Count < 2 || scenariosLeftOut > _mostLeftOutShare * findings.Scenarios)
         {
             return null;
         }
 
-        if (FollowingAdvice(findings, version, compared) is { } advised)
+        var advice = FindAdvisedValues(findings, version, compared[0]);
+        if (advice.Count > 0)
         {
-            return advised;
+            return FollowAdvice(findings, version, compared, advice);
         }
 
-        var verdict = Decide(compared, compared.Find(one => one.IsDefault)).ExplainingSize();
-        var choice = compared.Find(one => one.Name == verdict.Choice)!;
+        var usual = compared.Find(candidate => candidate.IsDefault);
+        var verdict = Decide(compared, usual).ExplainingSize();
+        var choice = WinnerOf(verdict, compared);
         var sentence = choice.Parts.Count == 1
             ? $"{version.Label} recovers best with {choice.Settings} {choice.Name.Label}"
             : $"Choose the {choice.Settings} of {version.Label} together";
-        return Of(findings, version, sentence, verdict, Shown(compared, choice));
+        var table = SettingChoiceTable.Build(findings, version, verdict, RowsAround(choice, compared), marksBest: true);
+        return new(sentence, table, ToJson(verdict, version));
     }
+
+    private static SettingChoice ChooseAgainstDefaults(SweepFindings findings, KnobPair pair, DefaultsVerdict defaults)
+    {
+        var settings = findings.Settings!;
+        var version = settings.Version;
+
+        // The winner is picked after the fact, so all intervals share the 5 % error.
+        var confidence = 1 - ((1 - Interval.DefaultConfidence) / pair.Compared.Count);
+        var byCell = pair.Compared.ToDictionary(
+            cell => cell, cell => new SettingRanges([.. pair.PartsOf(cell)], SettingCosts.Of(pair.Map, settings.Main, [cell], confidence)));
+        List<SettingRanges> candidates = [.. byCell.Values];
+
+        var advice = FindAdvisedValues(findings, version, candidates[0]);
+        if (advice.Count > 0)
+        {
+            return FollowAdvice(findings, version, candidates, advice);
+        }
+
+        var usual = byCell[defaults.Setting];
+        var verdict = Decide(FindContenders(byCell, defaults), usual);
+        var choice = WinnerOf(verdict, candidates);
+        var sentence = choice == usual
+            ? SayToKeepDefaults(usual, defaults)
+            : $"{version.Label} does better with other settings than the defaults";
+        var rows = pair.Knobs.Count == 1 ? RowsAround(choice, candidates) : [.. new[] { usual, choice }.Distinct()];
+        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: true);
+        return new(sentence, table, ToJson(verdict, version));
+    }
+
+    private static string SayToKeepDefaults(SettingRanges usual, DefaultsVerdict defaults) =>
+        defaults.IsUndecided ? $"Too few scenarios to improve on the default {usual.Settings}" : $"Keep the default {usual.Settings}";
 
     /// <summary>
-    /// Decides among the defaults and the choices that are shown to beat them. A choice with few scenarios would otherwise win just
-    /// because nothing can be shown against it.
+    /// The defaults and the candidates that are shown to beat them. A candidate with few scenarios would otherwise win just because nothing
+    /// can be shown against it. Among equals the first wins: a cheaper one, then the defaults, then the nearest to them.
     /// </summary>
-    private static SettingChoice AgainstDefaults(SweepFindings findings, KnobPair pair, DefaultsVerdict defaults)
+    private static List<SettingRanges> FindContenders(Dictionary<(int X, int Y), SettingRanges> byCell, DefaultsVerdict defaults)
     {
-        // The winner is picked after the fact, so all intervals share the 5 % error.
-        var (found, confidence) = (findings.Settings!, 1 - ((1 - Interval.DefaultConfidence) / pair.Compared.Count));
-        var all = pair.Compared.ToDictionary(
-            cell => cell, cell => new Values([.. pair.PartsOf(cell)], SettingCosts.Of(pair.Map, found.Main, [cell], confidence)));
-        if (FollowingAdvice(findings, found.Version, [.. all.Values]) is { } advised)
+        List<SettingRanges> contenders = [];
+        if (defaults is { IsEfficient: false, Instead: { } cheaper })
         {
-            return advised;
+            contenders.Add(byCell[cheaper.Setting]);
         }
 
-        var usual = all[defaults.Setting];
-        Values[] cheaper = defaults is { IsEfficient: false, Instead: { } instead } ? [all[instead.Setting]] : [];
-        var better = pair.Compared.OrderBy(cell => Math.Abs(cell.X - defaults.Setting.X) + Math.Abs(cell.Y - defaults.Setting.Y))
-            .Select(cell => all[cell]).Where(one => one != usual && Decide([usual, one], usual).Choice != usual.Name);
-        var verdict = Decide(cheaper.Append(usual).Union(better), usual);
-        var choice = all.Values.First(one => one.Name == verdict.Choice);
-        var sentence = choice != usual ? $"{found.Version.Label} does better with other settings than the defaults"
-            : defaults.IsUndecided ? $"Too few scenarios to improve on the default {usual.Settings}"
-            : $"Keep the default {usual.Settings}";
-        var rows = pair.Knobs.Count == 1 ? Shown([.. all.Values], choice) : [.. new[] { usual, choice }.Distinct()];
-        return Of(findings, found.Version, sentence, verdict, rows);
-    }
+        var usual = byCell[defaults.Setting];
+        contenders.Add(usual);
 
-    /// <summary>The values that the study of V2's limits advises for these settings.</summary>
-    private static List<Move> AdviceOn(SweepFindings findings, ProtocolVersion version, Values any) =>
-    [
-        .. from part in any.Parts
-           where version.Equals(findings.Limits?.Version)
-           from move in ChosenValues(findings.Limits!)
-           where move.Setting == part.Knob.Definition
-           select move,
-    ];
-
-    /// <summary>A config that compares a few retentions is first told which of those to take.</summary>
-    private static IEnumerable<Move> ChosenValues(LimitStudy study)
-    {
-        var kept = study.Limits.Select(found => found.Curve).OfType<ValueCurve>().Select(curve => new Move(curve.Setting, curve.Own.Min));
-        return study.Moves.Prepend(study.Pick).OfType<Move>().UnionBy(kept, move => move.Setting);
-    }
-
-    /// <summary>A report advises one value for a setting, so the choice is the range nearest to it. Null without such advice.</summary>
-    private static SettingChoice? FollowingAdvice(SweepFindings findings, ProtocolVersion version, List<Values> all)
-    {
-        if (AdviceOn(findings, version, all[0]) is not [_, ..] advice)
+        var nearestFirst = byCell.Keys.OrderBy(cell => Math.Abs(cell.X - defaults.Setting.X) + Math.Abs(cell.Y - defaults.Setting.Y));
+        foreach (var cell in nearestFirst)
         {
-            return null;
-        }
-
-        var nearest = all.GroupBy(one => advice.Sum(one.FactorTo)).MinBy(same => same.Key)!;
-        var verdict = Decide(all, all.Find(one => one.IsDefault), [.. nearest.Select(one => one.Name)]).ExplainingSize();
-        var rows = Shown(all, all.Find(one => one.Name == verdict.Choice)!);
-        var sentence = advice.FindAll(findings.Limits!.Moves.Contains) is [_, ..] moves
-            ? $"For {version.Label}, {LimitText.Instruction(moves)}"
-            : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
-        if (findings.Limits.Pick is { } pick && advice.Contains(pick))
-        {
-            sentence = $"Of these retentions, take {LimitText.ValueOf(pick)} for {version.Label}";
-        }
-
-        return Of(findings, version, sentence, verdict, rows);
-    }
-
-    private static Verdict Decide(IEnumerable<Values> among, Values? usual, List<Alternative>? eligible = null) =>
-        SettingCosts.Decide([.. among.Select(one => (one.Name, one.Costs))], usual?.Name, eligible);
-
-    /// <summary>The choice, the two ends, and then the choice's neighbours.</summary>
-    private static List<Values> Shown(List<Values> all, Values choice) =>
-    [
-        .. new[] { choice, all[0], all[^1] }.Union(all.OrderBy(one => Math.Abs(all.IndexOf(one) - all.IndexOf(choice))))
-            .Take(_mostRows).OrderBy(all.IndexOf),
-    ];
-
-    private static SettingChoice Of(SweepFindings findings, ProtocolVersion version, string sentence, Verdict verdict, List<Values> rows)
-    {
-        var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
-        var advice = AdviceOn(findings, version, rows[0]);
-        string Remark(Values one) =>
-            one.Parts.Exists(part => part.Knob.IsRetention && part.Knob.Axis.RangeOf(part.Range).From > deviceBytes) ? "exceeds the device"
-            : one.Name == verdict.Choice && advice.Count == 0 ? "best"
-            : one.IsDefault ? (one.IsRange ? "includes default" : "default")
-            : "";
-
-        var samples = Sample(findings, version, rows);
-        ReportCell Mean(Values one, Func<Outcome, double> of, Func<double, string> text) =>
-            new(samples[one].Select(of).Where(double.IsFinite).ToList() is [_, ..] some ? text(some.Average()) : "–", "");
-        var (hasLater, showsTail) =
-            (Harms.HasLaterRebuilds(findings), verdict.Gains is [var deciding, ..] && deciding.Measure == Measure.Tail);
-        var columns = new TableColumns<Values>
-        {
+            var candidate = byCell[cell];
+            if (candidate == usual)
             {
-                new ReportColumn("setting", $"{version.Label} by {rows[0].Settings}", IsNumber: false),
-                one => ReportCell.Of(one.Name.Label)
-            },
-            { "recovered", "recovers", one => TableCells.Share(one.Costs.Trials - one.Costs.NotRecovered, one.Costs.Trials) },
-            { Measure.CaughtUp.Name, hasLater ? null : "catches up", one => TableCells.Share(one.Costs.CaughtUp, one.Costs.Trials) },
-            {
-                "no_rebuild", hasLater ? "no rebuild" : null,
-                one => Mean(one, trial => trial is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0, NumberText.Percent)
-            },
-            {
-                "worst_recovery_s", showsTail ? null : "slowest replica, mean",
-                one => Mean(one, trial => trial.WorstRecoveryS, NumberText.Duration)
-            },
-            { Measure.Tail.Name, showsTail ? "p99" : null, one => new(Measure.Tail.Text(one.Costs.ValueOf(Measure.Tail).Value), "") },
-            { Measure.WalKept.Name, "peak WAL", one => Mean(one, trial => trial.WalPeakBytes, NumberText.Bytes) },
-            { new ReportColumn("remark", "", IsNumber: false), one => ReportCell.Of(Remark(one)) },
-        };
-        var json = VerdictText.Json(verdict);
-        json["version"] = version.Name;
-        return new(sentence, columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true }, json);
-    }
+                continue;
+            }
 
-    /// <summary>The counts do not have everything by setting, so the first scenarios run again.</summary>
-    private static Dictionary<Values, List<Outcome>> Sample(SweepFindings findings, ProtocolVersion version, List<Values> rows)
-    {
-        var samples = rows.ToDictionary(row => row, _ => new List<Outcome>());
-        if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
-        {
-            return samples;
-        }
-
-        var (trials, events) = (new VersionTrials(findings.Config, version, findings.Extra.Stop), 0L);
-        for (var scenario = 0; scenario < Math.Min(findings.Scenarios, WorkBudget.Scenarios) && events < WorkBudget.Events; scenario++)
-        {
-            var outcome = trials.Run(scenario).Result;
-            events += outcome.Events;
-            if (rows.Find(row => row.Contains(trials.Parameters)) is { } own)
+            var winner = Decide([usual, candidate], usual).Choice;
+            if (winner != usual.Name)
             {
-                samples[own].Add(outcome);
+                contenders.Add(candidate);
             }
         }
 
-        return samples;
+        return [.. contenders.Distinct()];
     }
 
-    /// <summary>A range of each of one or two settings.</summary>
-    private sealed class Values(List<(Knob Knob, int Range)> parts, SettingCosts costs)
+    /// <summary>The value that the study of V2's limits has for each of a candidate's settings. Empty if it studied none of them.</summary>
+    private static List<Move> FindAdvisedValues(SweepFindings findings, ProtocolVersion version, SettingRanges candidate)
     {
-        internal List<(Knob Knob, int Range)> Parts => parts;
-
-        internal SettingCosts Costs => costs;
-
-        internal Alternative Name => new(
-            string.Join(',', parts.Select(part => part.Knob.NameOf(part.Range))),
-            string.Join(", ", parts.Select(part => AxisText.Range(part.Knob.Axis, part.Range))));
-
-        internal string Settings => DisplayText.Listed(parts.Select(part => SettingNames.Of(part.Knob.Definition)));
-
-        internal bool IsRange => parts.Exists(part => part.Knob.Axis.RangeOf(part.Range) is var (from, to) && from < to);
-
-        internal bool IsDefault => parts.TrueForAll(part => part.Range == part.Knob.DefaultSetting);
-
-        /// <summary>How many times larger or smaller a value is than its range; 1 inside it.</summary>
-        internal double FactorTo(Move move)
+        var study = findings.Limits;
+        if (study is null || !version.Equals(study.Version))
         {
-            var (knob, range) = parts.Find(part => part.Knob.Definition == move.Setting);
-            var (from, to) = knob.Axis.RangeOf(range);
-            return move.Value < from ? from / move.Value : move.Value > to ? move.Value / to : 1;
+            return [];
         }
 
-        internal bool Contains(ScenarioParameters scenario) =>
-            parts.TrueForAll(part => part.Knob.Axis.CellOf(part.Knob.Definition.Field!.Value.Get(ref scenario)) == part.Range);
+        // The first value for a setting counts: the pick among the config's retentions, then an advised change, then the value as it is.
+        List<Move> values = study.Pick is null ? [] : [study.Pick];
+        values.AddRange(study.Moves);
+        var curves = study.Limits.Select(finding => finding.Curve).OfType<ValueCurve>();
+        values.AddRange(curves.Select(curve => new Move(curve.Setting, curve.Own.Min)));
+
+        return [.. candidate.Parts.Select(part => values.Find(value => value.Setting == part.Knob.Definition)).OfType<Move>()];
+    }
+
+    /// <summary>A report advises one value for a setting, so only the candidates nearest to the study's values can be chosen.</summary>
+    private static SettingChoice FollowAdvice(
+        SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates, List<Move> advice)
+    {
+        var byDistance = candidates.GroupBy(candidate => advice.Sum(candidate.FactorTo));
+        var nearest = byDistance.MinBy(group => group.Key)!;
+        var usual = candidates.Find(candidate => candidate.IsDefault);
+        var verdict = Decide(candidates, usual, eligible: [.. nearest.Select(candidate => candidate.Name)]).ExplainingSize();
+
+        var sentence = SayAdvice(findings.Limits!, version, advice);
+        var rows = RowsAround(WinnerOf(verdict, candidates), candidates);
+        var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: false);
+        return new(sentence, table, ToJson(verdict, version));
+    }
+
+    private static string SayAdvice(LimitStudy study, ProtocolVersion version, List<Move> advice)
+    {
+        if (study.Pick is not null && advice.Contains(study.Pick))
+        {
+            return $"Of these retentions, take {LimitText.ValueOf(study.Pick)} for {version.Label}";
+        }
+
+        var changes = advice.FindAll(study.Moves.Contains);
+        return changes.Count > 0
+            ? $"For {version.Label}, {LimitText.Instruction(changes)}"
+            : $"No {SettingNames.Of(advice[0].Setting)} is clearly best for {version.Label}";
+    }
+
+    /// <summary>Chooses the first candidate that no other beats. <paramref name="usual"/> is the one with the defaults, if any.</summary>
+    private static Verdict Decide(List<SettingRanges> candidates, SettingRanges? usual, List<Alternative>? eligible = null) =>
+        SettingCosts.Decide([.. candidates.Select(candidate => (candidate.Name, candidate.Costs))], usual?.Name, eligible);
+
+    private static SettingRanges WinnerOf(Verdict verdict, List<SettingRanges> candidates) =>
+        candidates.First(candidate => candidate.Name == verdict.Choice);
+
+    /// <summary>The choice, the two ends, and then the choice's neighbours as far as there is room. They keep their order.</summary>
+    private static List<SettingRanges> RowsAround(SettingRanges choice, List<SettingRanges> candidates)
+    {
+        SettingRanges[] essential = [choice, candidates[0], candidates[^1]];
+        var nearestFirst = candidates.OrderBy(candidate => Math.Abs(candidates.IndexOf(candidate) - candidates.IndexOf(choice)));
+        var shown = essential.Union(nearestFirst).Take(_mostRows);
+        return [.. shown.OrderBy(candidates.IndexOf)];
+    }
+
+    private static JsonObject ToJson(Verdict verdict, ProtocolVersion version)
+    {
+        var json = VerdictText.Json(verdict);
+        json["version"] = version.Name;
+        return json;
     }
 }

@@ -6,15 +6,24 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>
-/// The fixed form that opens every report: the finding, the verdict, at most two warnings, a table of five questions, and small
-/// tables for a varied setting and for V2's limits. The terminal, the page and verdict.json all show this one value.
+/// The fixed form that opens every report. The terminal, the page and verdict.json all show this one value. Its parts are, in order:
+/// <list type="number">
+/// <item>the <see cref="Reports.Lead"/>, which gives the worst clear gap between two versions, and its cause;</item>
+/// <item>the headline of a <see cref="Claim"/>, which says how the best version compares with the runner-up;</item>
+/// <item>at most two <see cref="AnswerWarnings"/>;</item>
+/// <item>the <see cref="AnswerTable"/> of five questions;</item>
+/// <item>small tables for a varied setting (<see cref="SettingChoice"/>) and for V2's limits (<see cref="LimitAnswer"/>).</item>
+/// </list>
 /// </summary>
 internal sealed record SweepAnswer(string Question, string Headline)
 {
-    internal const int MostWarnings = 2;
+    private const int _mostWarnings = 2;
 
-    /// <summary>With up to four versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
+    /// <summary>The limit for up to four versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
     private const int _mostLines = 27, _mostVersionsOnScreen = 4;
+
+    /// <summary>A sweep that crosses this many of V2's boundaries is about the versions, not about one setting.</summary>
+    private const int _manyBoundaries = 3;
 
     /// <summary>What the sweep itself found. It comes before the headline, and is null unless the answer compares versions.</summary>
     internal Lead? Lead { get; private init; }
@@ -37,7 +46,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
 
-    /// <summary>The section that backs the headline up, if that is about settings or rules; otherwise null.</summary>
+    /// <summary>The report's section that supports a headline about settings or rules; null for any other headline.</summary>
     internal string? OwnSection { get; private init; }
 
     /// <summary>Null if there is nothing to compare, or too little evidence.</summary>
@@ -45,66 +54,46 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
     private IReadOnlyList<string> SettingsToRaise { get; init; } = [];
 
+    /// <summary>In verdict.json, this takes the place of the verdict on the versions unless it is null.</summary>
     private JsonObject? SettingVerdict { get; init; }
 
-    internal static SweepAnswer Of(SweepFindings findings)
+    internal static SweepAnswer For(SweepFindings findings)
     {
         if (findings.Scenarios == 0)
         {
             return new(findings.Config.Title, "No results yet");
         }
 
-        if (Claim.IfNothingToChoose(findings) is { } moot)
+        var nothingToChoose = Claim.IfNothingToChoose(findings);
+        if (nothingToChoose is not null)
         {
-            return Of(findings, "How do replicas recover?", moot, small: null);
+            return Assemble(findings, "How do replicas recover?", nothingToChoose, smallTable: null);
         }
 
-        if (RuleWorth.Of(findings) is { } rules)
+        var rules = RuleWorth.For(findings);
+        if (rules is not null)
         {
-            return Of(findings, "Which rule of V2 matters most?", new(rules.Sentence), rules.Table) with
-            {
-                OwnSection = AblationSection.Id,
-            };
+            var answer = Assemble(findings, "Which rule of V2 matters most?", new Claim(rules.Sentence), rules.Table);
+            return answer with { OwnSection = AblationSection.Id };
         }
 
-        var versions = VersionVerdict.Of(findings);
-        var subject = versions?.Choice ?? findings.Versions[0];
-        var setting = SettingChoice.Of(findings, subject);
-        var answer = versions is null
-            ? Of(findings, $"How does {subject.Label} do?", Claim.OfOne(findings, subject, setting?.Sentence), setting?.Table)
-            : Of(findings, "Which version should we build?", Claim.Of(findings, versions), setting?.Table, versions);
-        return answer with
-        {
-            Versions = versions,
-            OwnSection = versions is null && findings.Settings is not null ? SettingSection.Id : null,
-            SettingVerdict = IsAboutVersions(findings) ? null : setting?.Json,
-        };
+        var verdict = VersionVerdict.For(findings);
+        return verdict is null ? ForOneVersion(findings, findings.Versions[0]) : ForSeveralVersions(findings, verdict);
     }
 
     /// <summary>The form for a terminal. If it is too long, it loses the lesser of two small tables, and then its blank lines.</summary>
     internal List<string> Lines(int width, bool isTerminal)
     {
-        IEnumerable<string> Wrapped(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
-        List<string> With(IEnumerable<ReportTable> small)
-        {
-            List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(Wrapped)];
-            foreach (var table in small.Prepend(Table).OfType<ReportTable>())
-            {
-                var (headings, rows, _) = TableText.Shown(table);
-                headings[0] = table.Columns[0].Heading!;
-                var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
-                lines.AddRange(["", .. layout.Lines(width, isTerminal)]);
-            }
-
-            return [.. lines, .. Limits?.Sentences().SelectMany(Wrapped) ?? []];
-        }
-
-        var (whole, shorter) = (With(SmallTables), With(OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1)));
-        if (whole.Count <= _mostLines || Table?.Rows.Count > _mostVersionsOnScreen)
+        var whole = LinesWith(SmallTables, width, isTerminal);
+        var hasManyVersions = Table?.Rows.Count > _mostVersionsOnScreen;
+        if (whole.Count <= _mostLines || hasManyVersions)
         {
             return whole;
         }
 
+        // The table of rules matters more than that of V2's limits, which matters more than that of a setting.
+        var mainSmallTable = OwnSection == AblationSection.Id ? SmallTables.Take(1) : SmallTables.TakeLast(1);
+        var shorter = LinesWith(mainSmallTable, width, isTerminal);
         return shorter.Count <= _mostLines ? shorter : shorter.FindAll(line => line.Length > 0);
     }
 
@@ -124,26 +113,91 @@ internal sealed record SweepAnswer(string Question, string Headline)
         };
     }
 
-    private static SweepAnswer Of(SweepFindings findings, string question, Claim claim, ReportTable? small, VersionVerdict? versions = null)
+    private static SweepAnswer ForOneVersion(SweepFindings findings, ProtocolVersion version)
     {
-        var lead = versions is not null && claim.SurvivesCutOff ? Lead.Of(findings, versions) : null;
-        List<string> warnings = [.. AnswerWarnings.Of(findings, claim)];
+        var setting = SettingChoice.For(findings, version);
+        var claim = Claim.ForOneVersion(findings, version, advice: setting?.Sentence);
+        return Assemble(findings, $"How does {version.Label} do?", claim, setting?.Table) with
+        {
+            OwnSection = findings.Settings is null ? null : SettingSection.Id,
+            SettingVerdict = SettingVerdictFor(findings, setting),
+        };
+    }
+
+    private static SweepAnswer ForSeveralVersions(SweepFindings findings, VersionVerdict verdict)
+    {
+        var setting = SettingChoice.For(findings, verdict.Choice);
+        var claim = Claim.ForSeveralVersions(findings, verdict);
+        var lead = claim.SurvivesCutOff ? Lead.Find(findings, verdict) : null;
+        return Assemble(findings, "Which version should we build?", claim, setting?.Table) with
+        {
+            Lead = lead,
+            Versions = verdict,
+            SettingVerdict = SettingVerdictFor(findings, setting),
+        };
+    }
+
+    /// <summary>Adds to a claim what every answer has: the warnings, the table, and the advice on V2's limits.</summary>
+    private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? smallTable)
+    {
+        var warnings = AnswerWarnings.For(findings, claim);
         var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.Limits);
         return new(question, claim.Headline)
         {
-            Lead = lead,
             IsDecision = claim.IsDecision,
             Limits = limits,
-            Warnings = [.. warnings.Take(MostWarnings)],
-            Table = AnswerTable.Of(findings, claim.Named),
-            SmallTables = [.. new[] { small, limits?.Table() }.OfType<ReportTable>()],
-            Notes = [.. warnings.Skip(MostWarnings), .. AnswerWarnings.Assumptions(findings)],
+            Warnings = [.. warnings.Take(_mostWarnings)],
+            Table = AnswerTable.Build(findings, claim.NamedDifferences),
+            SmallTables = [.. new[] { smallTable, limits?.Table() }.OfType<ReportTable>()],
+            Notes = [.. warnings.Skip(_mostWarnings), .. AnswerWarnings.Assumptions(findings)],
             SettingsToRaise = claim.SurvivesCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };
     }
 
-    /// <summary>In such sweeps, scripts find the choice of a version under "verdict", even if a setting varies.</summary>
-    private static bool IsAboutVersions(SweepFindings findings) => findings.Config.Protocols is [_, _, ..] all
-        && (all.Any(version => version.IsVariant) || findings.Verdicts.Count >= 3
-            || (findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null && all.Any(one => one.ComparedWith == ProtocolVersion.V2)));
+    /// <summary>Null in a sweep about versions. There, scripts find the chosen version under "verdict", even if a setting varies.</summary>
+    private static JsonObject? SettingVerdictFor(SweepFindings findings, SettingChoice? setting)
+    {
+        var isAboutVersions = IsAboutVersions(findings);
+        return isAboutVersions ? null : setting?.Json;
+    }
+
+    private static bool IsAboutVersions(SweepFindings findings)
+    {
+        var versions = findings.Config.Protocols;
+        if (versions.Count < 2)
+        {
+            return false;
+        }
+
+        if (versions.Any(version => version.IsVariant))
+        {
+            return true;
+        }
+
+        var crossedBoundaries = findings.Verdicts.Count;
+        var hasOutageMap = findings.MapOf(Maps.MapPlan.OutageByWriteRate) is not null;
+        var hasRivalOfV2 = versions.Any(version => version.ComparedWith == ProtocolVersion.V2);
+        return crossedBoundaries >= _manyBoundaries || (hasOutageMap && hasRivalOfV2);
+    }
+
+    private List<string> LinesWith(IEnumerable<ReportTable> smallTables, int width, bool isTerminal)
+    {
+        IEnumerable<string> Wrap(string text) => isTerminal ? TerminalLayout.Wrap(text, width) : [text];
+        List<string> lines = [.. Sentences.Concat(Warnings).SelectMany(Wrap)];
+        foreach (var table in smallTables.Prepend(Table).OfType<ReportTable>())
+        {
+            var (headings, rows, _) = TableText.Shown(table);
+            headings[0] = table.Columns[0].Heading!;
+            var layout = new TerminalLayout(headings, rows, new bool[headings.Length]) { PrefersOneBlock = true };
+            lines.Add("");
+            lines.AddRange(layout.Lines(width, isTerminal));
+        }
+
+        if (Limits is not null)
+        {
+            lines.AddRange(Limits.Sentences().SelectMany(Wrap));
+        }
+
+        return lines;
+    }
 }

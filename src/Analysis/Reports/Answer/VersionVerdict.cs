@@ -2,11 +2,15 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>The <see cref="Verdict"/> on a sweep's versions. Only those that no other beats in safety can be chosen.</summary>
+/// <summary>
+/// The <see cref="Verdict"/> on a sweep's versions. Only the safest can be chosen, judged by the promises that they keep. The measures
+/// decide among those.
+/// </summary>
 internal sealed class VersionVerdict
 {
     private readonly SweepFindings _findings;
@@ -18,8 +22,10 @@ internal sealed class VersionVerdict
 
     private VersionVerdict(SweepFindings findings, List<ProtocolVersion> versions, bool assumesRecovery)
     {
-        (_findings, _versions, _assumesRecovery) = (findings, versions, assumesRecovery);
-        Verdict = Among(versions);
+        _findings = findings;
+        _versions = versions;
+        _assumesRecovery = assumesRecovery;
+        Verdict = DecideAmong(versions);
     }
 
     internal Verdict Verdict { get; }
@@ -27,19 +33,34 @@ internal sealed class VersionVerdict
     internal ProtocolVersion Choice => VersionOf(Verdict.Choice);
 
     /// <summary>The other versions. V1 and the diagnostic ones count only if there is no other.</summary>
-    internal List<ProtocolVersion> Rivals =>
-        [.. _versions.Except([Choice]).GroupBy(one => one == ProtocolVersion.V1 || IsDiagnostic(one)).MinBy(same => same.Key)!];
-
-    internal ProtocolVersion RunnerUp => VersionOf(Verdict.Kind == VerdictKind.TradeOff ? Verdict.Rival! : Among(Rivals).Choice);
-
-    /// <summary>Null for a single version. A sweep with one protocol from another program is about that one and its baseline.</summary>
-    internal static VersionVerdict? Of(SweepFindings findings)
+    internal List<ProtocolVersion> Rivals
     {
-        List<ProtocolVersion> versions = [.. Enumerable.Reverse(findings.Versions).OrderBy(IsDiagnostic)];
-        if (versions.FindAll(one => !one.IsBuiltIn) is [{ ComparedWith: { } baseline } own] && versions.Contains(baseline)
-            && new[] { own, baseline }.Any(one => findings.Keeps(one, Promise.Lost) != Kept.No))
+        get
         {
-            versions = [own, baseline];
+            List<ProtocolVersion> others = [.. _versions.Except([Choice])];
+            var serious = others.FindAll(version => version != ProtocolVersion.V1 && !IsDiagnostic(version));
+            return serious.Count > 0 ? serious : others;
+        }
+    }
+
+    /// <summary>The other side of a trade-off, or else the best of the <see cref="Rivals"/>.</summary>
+    internal ProtocolVersion RunnerUp => VersionOf(Verdict.Kind == VerdictKind.TradeOff ? Verdict.Rival! : DecideAmong(Rivals).Choice);
+
+    /// <summary>Null for a single version.</summary>
+    internal static VersionVerdict? For(SweepFindings findings)
+    {
+        // Among equals, prefer the newest version that is not diagnostic.
+        List<ProtocolVersion> versions = [.. Enumerable.Reverse(findings.Versions).OrderBy(IsDiagnostic)];
+
+        // A sweep with one protocol from another program is about that one and its baseline, unless both can lose writes.
+        var external = versions.FindAll(version => !version.IsBuiltIn);
+        if (external is [{ ComparedWith: { } baseline }] && versions.Contains(baseline))
+        {
+            var bothLoseWrites = CanLoseWrites(findings, external[0]) && CanLoseWrites(findings, baseline);
+            if (!bothLoseWrites)
+            {
+                versions = [external[0], baseline];
+            }
         }
 
         return versions.Count > 1 ? new(findings, versions, assumesRecovery: false) : null;
@@ -48,107 +69,174 @@ internal sealed class VersionVerdict
     internal bool Covers(ProtocolVersion version) => _versions.Contains(version);
 
     /// <summary>The verdict if the trials that the simulator cut off had recovered.</summary>
-    internal VersionVerdict Hopeful() => new(_findings, _versions, assumesRecovery: true);
+    internal VersionVerdict AssumingRecovery() => new(_findings, _versions, assumesRecovery: true);
 
-    /// <summary>What one version does better and worse than another, the heaviest first.</summary>
-    internal (List<Contrast> Gains, List<Contrast> Prices) Between(ProtocolVersion one, ProtocolVersion rival) =>
-        (Verdict.GainsOf(AlternativeOf(one), AlternativeOf(rival)), Verdict.PricesOf(AlternativeOf(one), AlternativeOf(rival)));
+    /// <summary>What a version does better and worse than a rival, the heaviest first.</summary>
+    internal (List<Contrast> Gains, List<Contrast> Prices) Between(ProtocolVersion version, ProtocolVersion rival)
+    {
+        var gains = Verdict.GainsOf(AlternativeOf(version), AlternativeOf(rival));
+        var prices = Verdict.PricesOf(AlternativeOf(version), AlternativeOf(rival));
+        return (gains, prices);
+    }
 
     /// <inheritdoc cref="Verdict.CatchOf"/>
-    internal Contrast? CatchOf(Contrast? gain) => gain is null ? null : Verdict.CatchOf(Verdict.Choice, gain);
+    internal Contrast? CatchOf(Contrast gain) => Verdict.CatchOf(Verdict.Choice, gain);
 
     /// <summary>
     /// Compares the promises that are decided for both. Losing writes with every disk intact is worst, and between two such versions only
     /// the sample decides. Other flaws with every disk intact come next, and those that need a lost disk last.
     /// </summary>
-    internal bool IsSafer(ProtocolVersion one, ProtocolVersion rival)
+    internal bool IsSafer(ProtocolVersion version, ProtocolVersion rival)
     {
-        var known = Promises.In(Promises.OfSafety)
-            .Where(promise => _findings.Keeps(one, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided);
-        (bool, int, bool, int) Flaws(ProtocolVersion version)
+        if (CanLoseWrites(_findings, version))
         {
-            var promises = known.ToLookup(promise => _findings.Keeps(version, promise));
-            var (always, withDisk) = (promises[Kept.No].ToList(), promises[Kept.UnlessDiskDies].ToList());
-            return (always.Contains(Promise.Lost), always.Count, withDisk.Contains(Promise.Lost), withDisk.Count);
+            return false;
         }
 
-        return _findings.Keeps(one, Promise.Lost) != Kept.No && Flaws(one).CompareTo(Flaws(rival)) < 0;
+        bool IsDecidedForBoth(Promise promise) =>
+            _findings.Keeps(version, promise) != Kept.Undecided && _findings.Keeps(rival, promise) != Kept.Undecided;
+        List<Promise> decided = [.. Promises.In(Promises.OfSafety).Where(IsDecidedForBoth)];
+        return RiskOf(version, decided).CompareTo(RiskOf(rival, decided)) < 0;
     }
 
     internal JsonObject Json()
     {
-        var (v15, v2, json) = (ProtocolVersion.V15, ProtocolVersion.V2, VerdictText.Json(Verdict));
-
-        // The version that runs today is the one that people compare with. Any other should be the hardest to beat.
-        json["fewer_losses"] = VerdictText.Json(Verdict.Alternatives.SelectMany(rival => Verdict.Differences(Verdict.Choice, rival))
-            .Where(found => found.IsGain && found.Measure.IsLostWrites)
-            .OrderBy(found => (found != Verdict.Gains.FirstOrDefault(), found.Rival.Name != v15.Name, found.RivalValue)).Take(1));
-        json["setting"] = FindSetting()?.Key;
-        json["v2_against_v1_5"] = Covers(v2) && Covers(v15) ? GainsAndPrices() : null;
+        var json = VerdictText.Json(Verdict);
+        json["fewer_losses"] = VerdictText.Json(GainsInLostWrites().Take(1));
+        json["setting"] = FindTradeOffSetting()?.Key;
+        json["v2_against_v1_5"] = V2AgainstV15Json();
         return json;
-
-        JsonObject GainsAndPrices()
-        {
-            var (gains, prices) = Between(v2, v15);
-            return new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
-        }
     }
 
-    /// <summary>Such a version only shows what one of V2's rules is worth.</summary>
+    /// <summary>A diagnostic version only shows what one of V2's rules is worth.</summary>
     private static bool IsDiagnostic(ProtocolVersion version) => version == ControlPlaneShare.Shared || RuleWorth.IsAblation(version);
 
-    private ProtocolVersion VersionOf(Alternative alternative) => _versions.Find(version => version.Name == alternative.Name)!;
-
-    private Verdict Among(List<ProtocolVersion> versions)
-    {
-        IEnumerable<Contrast> Differences(Alternative one, Alternative rival) => Compare(VersionOf(one), VersionOf(rival))
-            .Select(contrast => _assumesRecovery ? AssumingRecovered(contrast, VersionOf(one), VersionOf(rival)) : contrast);
-        Kept Writes(ProtocolVersion version) => _findings.Keeps(version, Promise.Lost);
-        bool Outranks(ProtocolVersion one, ProtocolVersion other) =>
-            IsSafer(one, other) || (Writes(one), Writes(other)) is (Kept.Yes, Kept.Undecided);
-        var safest = versions.GroupBy(one => (Writes(one) == Kept.No, versions.Count(other => Outranks(other, one))))
-            .MinBy(same => same.Key)!;
-        return new(versions.ConvertAll(AlternativeOf), Differences, eligible: [.. safest.Select(AlternativeOf)]);
-    }
+    /// <summary>Whether a version can lose acknowledged writes with every disk intact.</summary>
+    private static bool CanLoseWrites(SweepFindings findings, ProtocolVersion version) => findings.Keeps(version, Promise.Lost) == Kept.No;
 
     private static Alternative AlternativeOf(ProtocolVersion version) => new(version.Name, version.Label);
 
-    /// <summary>Two primaries are left out if a measured share already shows the same version to be less safe.</summary>
-    private List<Contrast> Compare(ProtocolVersion one, ProtocolVersion rival)
+    private ProtocolVersion VersionOf(Alternative alternative) => _versions.Find(version => version.Name == alternative.Name)!;
+
+    /// <summary>Less is safer. Two risks are compared from left to right, and the first difference decides.</summary>
+    private (bool LosesWrites, int Broken, bool LosesWritesIfDiskDies, int BrokenIfDiskDies) RiskOf(
+        ProtocolVersion version, List<Promise> promises)
     {
-        var all = VersionMeasure.All.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, one, rival));
-        var ofSafety = all.FindAll(found => found is { Measure.Topic: Topic.Safety, Weight: > Weight.None });
-        var agree = ofSafety.Count > 1 && ofSafety.TrueForAll(found => found.IsGain == ofSafety[0].IsGain);
-        return all.FindAll(found => !agree || found.Measure != Measure.TwoPrimariesPossible);
+        var broken = promises.FindAll(promise => _findings.Keeps(version, promise) == Kept.No);
+        var brokenIfDiskDies = promises.FindAll(promise => _findings.Keeps(version, promise) == Kept.UnlessDiskDies);
+        return (broken.Contains(Promise.Lost), broken.Count, brokenIfDiskDies.Contains(Promise.Lost), brokenIfDiskDies.Count);
+    }
+
+    private Verdict DecideAmong(List<ProtocolVersion> versions)
+    {
+        var safest = FindSafest(versions);
+        return new(versions.ConvertAll(AlternativeOf), Compare, eligible: safest.ConvertAll(AlternativeOf));
+    }
+
+    /// <summary>Those that the fewest others outrank. A version that can lose writes is among them only if all can.</summary>
+    private List<ProtocolVersion> FindSafest(List<ProtocolVersion> versions)
+    {
+        (bool LosesWrites, int OutrankedBy) RankOf(ProtocolVersion version) =>
+            (CanLoseWrites(_findings, version), versions.Count(rival => Outranks(rival, version)));
+        return [.. versions.GroupBy(RankOf).MinBy(group => group.Key)!];
+    }
+
+    /// <summary>A version that is shown to keep its writes also outranks one for which that is undecided.</summary>
+    private bool Outranks(ProtocolVersion version, ProtocolVersion rival) => IsSafer(version, rival)
+        || (_findings.Keeps(version, Promise.Lost) == Kept.Yes && _findings.Keeps(rival, Promise.Lost) == Kept.Undecided);
+
+    /// <summary>Every measure under one version and under its rival.</summary>
+    private List<Contrast> Compare(Alternative alternative, Alternative rivalAlternative)
+    {
+        var version = VersionOf(alternative);
+        var rival = VersionOf(rivalAlternative);
+        var contrasts = VersionMeasure.All.ConvertAll(measure => VersionMeasure.Compare(_findings, measure, version, rival));
+
+        // Two primaries are left out if a measured share already shows the same version to be less safe.
+        var inSafety = contrasts.FindAll(contrast => contrast.Measure.Topic == Topic.Safety && contrast.Weight > Weight.None);
+        var allAgree = inSafety.Count > 1 && inSafety.TrueForAll(contrast => contrast.IsGain == inSafety[0].IsGain);
+        if (allAgree)
+        {
+            contrasts.RemoveAll(contrast => contrast.Measure == Measure.TwoPrimariesPossible);
+        }
+
+        return _assumesRecovery ? contrasts.ConvertAll(contrast => IfCutOffHadRecovered(contrast, version, rival)) : contrasts;
+    }
+
+    /// <summary>Counts the trials that were cut off as recovered. Their times are unknown, and count against no version.</summary>
+    private Contrast IfCutOffHadRecovered(Contrast contrast, ProtocolVersion version, ProtocolVersion rival)
+    {
+        if (contrast.Measure == Measure.NotRecovered)
+        {
+            var isEitherCutOff = _findings.IsCutOff(version) || _findings.IsCutOff(rival);
+            if (!isEitherCutOff)
+            {
+                return contrast;
+            }
+
+            var failures = FailuresWithoutCutOff(version, contrast.Value);
+            var rivalFailures = FailuresWithoutCutOff(rival, contrast.RivalValue);
+            return Contrast.OfCounts(contrast.Measure, failures, rivalFailures, _findings.Scenarios);
+        }
+
+        if (contrast.Measure.Topic != Topic.Time)
+        {
+            return contrast;
+        }
+
+        // A few trials can move a p99, but it takes many to move a median.
+        var harmlessShare = contrast.Measure == Measure.Tail ? 0 : CutOffTrials.ManyShare;
+        var slower = contrast.IsGain ? rival : version;
+        var mayComeFromCutOff = _findings.ShareCutOff(slower) > harmlessShare && _findings.IsCutOff(slower);
+        return mayComeFromCutOff ? contrast with { IsSignificant = false } : contrast;
+    }
+
+    private long FailuresWithoutCutOff(ProtocolVersion version, double notRecoveredShare)
+    {
+        var isCutOff = _findings.IsCutOff(version);
+        var cutOffShare = isCutOff ? _findings.ShareCutOff(version) : 0;
+        return (long)Math.Round(_findings.Scenarios * (notRecoveredShare - cutOffShare));
+    }
+
+    /// <summary>
+    /// The verdict's deciding gain comes first, if it is one of these. Then comes the gain over V1.5, which runs today and is the version
+    /// that people compare with. Of the other rivals, the hardest to beat comes first.
+    /// </summary>
+    private List<Contrast> GainsInLostWrites()
+    {
+        var differences = Verdict.Alternatives.SelectMany(rival => Verdict.Differences(Verdict.Choice, rival));
+        var gains = differences.Where(contrast => contrast.IsGain && contrast.Measure.IsLostWrites);
+        var deciding = Verdict.Gains.FirstOrDefault();
+        return
+        [
+            .. gains.OrderByDescending(gain => gain == deciding)
+                .ThenByDescending(gain => gain.Rival.Name == ProtocolVersion.V15.Name)
+                .ThenBy(gain => gain.RivalValue),
+        ];
     }
 
     /// <summary>The setting that moves a trade-off; null for any other verdict.</summary>
-    private ParameterDefinition? FindSetting()
+    private ParameterDefinition? FindTradeOffSetting()
     {
         if (Verdict.Kind != VerdictKind.TradeOff)
         {
             return null;
         }
 
-        var sides = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1)).Where(side => side.Measure != Measure.TwoPrimariesPossible)
-            .Select(side => (side, side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config));
+        SweepConfig MeasuredIn(Contrast side) => side.Measure.IsOfSafetyTest ? _findings.SafetyTest!.Config : _findings.Config;
+        var priceAndGain = Verdict.Prices.Take(1).Concat(Verdict.Gains.Take(1));
+        var sides = priceAndGain.Where(side => side.Measure != Measure.TwoPrimariesPossible).Select(side => (side, MeasuredIn(side)));
         return TradeOffSetting.Find(Choice, VersionOf(Verdict.Rival!), [.. sides], _findings.Extra.Stop);
     }
 
-    /// <summary>Counts the trials that were cut off as recovered. Their times are unknown, and count against no version.</summary>
-    private Contrast AssumingRecovered(Contrast contrast, ProtocolVersion one, ProtocolVersion rival)
+    private JsonObject? V2AgainstV15Json()
     {
-        long Failures(ProtocolVersion version, double share) =>
-            (long)Math.Round(_findings.Scenarios * (share - (_findings.IsCutOff(version) ? _findings.ShareCutOff(version) : 0)));
-        if (contrast.Measure == Measure.NotRecovered && (_findings.IsCutOff(one) || _findings.IsCutOff(rival)))
+        if (!Covers(ProtocolVersion.V2) || !Covers(ProtocolVersion.V15))
         {
-            return Contrast.OfCounts(
-                contrast.Measure, Failures(one, contrast.Value), Failures(rival, contrast.RivalValue), _findings.Scenarios);
+            return null;
         }
 
-        var least = contrast.Measure == Measure.Tail ? 0 : CutOffTrials.ManyShare;
-        var isUnknown = contrast.Measure.Topic == Topic.Time && _findings.ShareCutOff(contrast.IsGain ? rival : one) > least
-            && _findings.IsCutOff(contrast.IsGain ? rival : one);
-        return contrast with { IsSignificant = contrast.IsSignificant && !isUnknown };
+        var (gains, prices) = Between(ProtocolVersion.V2, ProtocolVersion.V15);
+        return new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
     }
 }

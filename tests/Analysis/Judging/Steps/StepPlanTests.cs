@@ -58,7 +58,7 @@ public sealed class StepPlanTests
     {
         var plan = PlanOf("""{ "name": "small", "of": "v1_5", "parameters": { "retention_bytes": "8MiB" } }, "v2" """);
         var step = plan.Steps.Single(one => one.Name == "retention_bytes");
-        Assert.Equal("small's retention (8MiB)", StepWords.Of(plan, step).Cause);
+        Assert.Equal("small's retention (8MiB)", StepWords.For(plan, step).Cause);
         Assert.Same(ProtocolVersion.V15, plan.VersionAfter([step]));
     }
 

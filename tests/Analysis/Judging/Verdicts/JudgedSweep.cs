@@ -25,7 +25,7 @@ internal sealed class JudgedSweep : IDisposable
         var (sweep, counted) = StoredSweep.Count(
             new ResultsLayout(_folder["out"]), new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default);
         Findings = new SweepReport(sweep.Config, counted.Scenarios, counted.Counts).Findings();
-        Opening = SweepAnswer.Of(Findings);
+        Opening = SweepAnswer.For(Findings);
         Json = JsonNode.Parse(Opening.Json().ToJsonString())!;
         Table = Opening.Table!;
     }

@@ -1,0 +1,104 @@
+using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>The small table of a <see cref="SettingChoice"/>: what a few values of a setting gain and cost under one version.</summary>
+internal static class SettingChoiceTable
+{
+    /// <summary>The verdict's choice is marked "best" if <paramref name="marksBest"/>.</summary>
+    internal static ReportTable Build(
+        SweepFindings findings, ProtocolVersion version, Verdict verdict, List<SettingRanges> rows, bool marksBest)
+    {
+        var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
+        var outcomes = SimulateByRow(findings, version, rows);
+        var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
+        var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
+        bool IsMarkedBest(SettingRanges row) => marksBest && row.Name == verdict.Choice;
+
+        // The page hides a column whose heading is null.
+        var columns = new TableColumns<SettingRanges>
+        {
+            {
+                new ReportColumn("setting", $"{version.Label} by {rows[0].Settings}", IsNumber: false),
+                row => ReportCell.Of(row.Name.Label)
+            },
+            { "recovered", "recovers", row => TableCells.Share(row.Costs.Trials - row.Costs.NotRecovered, row.Costs.Trials) },
+            {
+                Measure.CaughtUp.Name, hasLaterRebuilds ? null : "catches up",
+                row => TableCells.Share(row.Costs.CaughtUp, row.Costs.Trials)
+            },
+            { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(outcomes[row], OneIfNoRebuild, NumberText.Percent) },
+            {
+                "worst_recovery_s", tailDecides ? null : "slowest replica, mean",
+                row => MeanCell(outcomes[row], outcome => outcome.WorstRecoveryS, NumberText.Duration)
+            },
+            { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value), "") },
+            { Measure.WalKept.Name, "peak WAL", row => MeanCell(outcomes[row], outcome => outcome.WalPeakBytes, NumberText.Bytes) },
+            { new ReportColumn("remark", "", IsNumber: false), row => ReportCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
+        };
+        return columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true };
+    }
+
+    private static string RemarkOn(SettingRanges row, double deviceBytes, bool isBest)
+    {
+        if (row.HasRetentionAbove(deviceBytes))
+        {
+            return "exceeds the device";
+        }
+
+        if (isBest)
+        {
+            return "best";
+        }
+
+        if (row.IsDefault)
+        {
+            return row.IsRange ? "includes default" : "default";
+        }
+
+        return "";
+    }
+
+    private static double OneIfNoRebuild(Outcome outcome) => outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0;
+
+    /// <summary>The mean of the finite values, or a dash if there are none.</summary>
+    private static ReportCell MeanCell(List<Outcome> outcomes, Func<Outcome, double> valueOf, Func<double, string> format)
+    {
+        var values = outcomes.Select(valueOf).Where(double.IsFinite).ToList();
+        return new(values.Count == 0 ? "–" : format(values.Average()), "");
+    }
+
+    /// <summary>
+    /// The counts do not have everything by setting, so the first scenarios run again. Each list is empty if this program cannot simulate
+    /// the version.
+    /// </summary>
+    private static Dictionary<SettingRanges, List<Outcome>> SimulateByRow(
+        SweepFindings findings, ProtocolVersion version, List<SettingRanges> rows)
+    {
+        var outcomes = rows.ToDictionary(row => row, _ => new List<Outcome>());
+        if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
+        {
+            return outcomes;
+        }
+
+        var trials = new VersionTrials(findings.Config, version, findings.Extra.Stop);
+        var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
+        var events = 0L;
+        for (var scenario = 0; scenario < scenarios && events < WorkBudget.Events; scenario++)
+        {
+            var outcome = trials.Run(scenario).Result;
+            events += outcome.Events;
+            var matching = rows.Find(row => row.Contains(trials.Parameters));
+            if (matching is not null)
+            {
+                outcomes[matching].Add(outcome);
+            }
+        }
+
+        return outcomes;
+    }
+}

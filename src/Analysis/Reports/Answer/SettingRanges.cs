@@ -1,0 +1,58 @@
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Knobs;
+using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>A candidate for a <see cref="SettingChoice"/>: a range of values for each of one or two settings, and its costs.</summary>
+internal sealed class SettingRanges(List<(Knob Knob, int Range)> parts, SettingCosts costs)
+{
+    internal List<(Knob Knob, int Range)> Parts => parts;
+
+    internal SettingCosts Costs => costs;
+
+    /// <summary>How a <see cref="Verdict"/> refers to this candidate.</summary>
+    internal Alternative Name => new(
+        string.Join(',', parts.Select(part => part.Knob.NameOf(part.Range))),
+        string.Join(", ", parts.Select(part => AxisText.Range(part.Knob.Axis, part.Range))));
+
+    /// <summary>The names of the settings, without their values.</summary>
+    internal string Settings => DisplayText.Listed(parts.Select(part => SettingNames.Of(part.Knob.Definition)));
+
+    /// <summary>False if each setting has a single value.</summary>
+    internal bool IsRange => parts.Select(part => part.Knob.Axis.RangeOf(part.Range)).Any(range => range.From < range.To);
+
+    internal bool IsDefault => parts.TrueForAll(part => part.Range == part.Knob.DefaultSetting);
+
+    /// <summary>How many times larger or smaller a move's value is than the range of its setting; 1 inside it.</summary>
+    internal double FactorTo(Move move)
+    {
+        var (knob, range) = parts.Find(part => part.Knob.Definition == move.Setting);
+        var (from, to) = knob.Axis.RangeOf(range);
+        if (move.Value < from)
+        {
+            return from / move.Value;
+        }
+
+        return move.Value > to ? move.Value / to : 1;
+    }
+
+    internal bool HasRetentionAbove(double bytes) =>
+        parts.Exists(part => part.Knob.IsRetention && part.Knob.Axis.RangeOf(part.Range).From > bytes);
+
+    internal bool Contains(ScenarioParameters scenario)
+    {
+        foreach (var (knob, range) in parts)
+        {
+            var value = knob.Definition.Field!.Value.Get(ref scenario);
+            if (knob.Axis.CellOf(value) != range)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+}

@@ -1,0 +1,67 @@
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.Verdicts;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Something that speaks against a version. A headline names one flaw at most, and warnings name the other urgent ones.</summary>
+/// <param name="Words">What follows the version's name in a sentence, such as "can lose acknowledged writes".</param>
+/// <param name="IsUrgent">Whether it gets a warning if the headline does not name it.</param>
+/// <param name="Price">The measure in which a rival does better; null if the flaw does not depend on a rival.</param>
+internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price = null)
+{
+    /// <summary>A version that fails to recover in this share of the scenarios has a flaw, whatever its rivals do.</summary>
+    internal const double LeastStrandedShare = 0.01;
+
+    /// <summary>Whether the flaw is that the version leaves replicas unrecovered.</summary>
+    internal bool IsStranding { get; private init; }
+
+    /// <summary>Whether we know the flaw from a longer search than the report's.</summary>
+    internal bool IsFromLongerSearch { get; private init; }
+
+    /// <summary>What is wrong with a version whatever its rivals do, the worst first.</summary>
+    internal static List<VersionFlaw> FindAll(SweepFindings findings, ProtocolVersion version)
+    {
+        // Trials that the simulator cut off are no fault of the version.
+        var strandedShare = VersionMeasure.Of(findings, Measure.NotRecovered, version).Value - findings.ShareCutOff(version);
+
+        var flaws = BrokenPromises(findings, version, Kept.No, condition: "");
+        if (strandedShare >= LeastStrandedShare)
+        {
+            flaws.Add(new($"leaves {HowMany(strandedShare)} replicas unrecovered", IsUrgent: false) { IsStranding = true });
+        }
+
+        // A short search rarely finds this flaw of V2.1 and V2.2. A mix of rules has it if it has their rule for choosing a copy.
+        if (version.Rules?[Rule.Convergence] is Behaviour.V21 or Behaviour.V22)
+        {
+            flaws.Add(new("can overwrite the last replica and lose the volume", IsUrgent: true) { IsFromLongerSearch = true });
+        }
+
+        flaws.AddRange(BrokenPromises(findings, version, Kept.UnlessDiskDies, condition: " if a disk dies"));
+        return flaws;
+    }
+
+    /// <summary>A share above 0, in a word.</summary>
+    internal static string HowMany(double share) => share switch
+    {
+        1 => "all",
+        > 0.5 => "most",
+        >= 0.2 => "many",
+        _ => "some",
+    };
+
+    private static List<VersionFlaw> BrokenPromises(SweepFindings findings, ProtocolVersion version, Kept how, string condition)
+    {
+        List<VersionFlaw> flaws = [];
+        foreach (var promise in Promises.In(Promises.OfSafety))
+        {
+            var kept = findings.Keeps(version, promise);
+            if (kept == how)
+            {
+                var hasRowInTable = Promises.Has(Promises.OfWrites, promise);
+                flaws.Add(new($"can {CheckText.Harm(promise)}{condition}", IsUrgent: !hasRowInTable));
+            }
+        }
+
+        return flaws;
+    }
+}
