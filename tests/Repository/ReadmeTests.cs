@@ -60,10 +60,11 @@ public sealed class ReadmeTests
     }
 
     [Fact]
-    public void Commands_in_the_README_table_and_switches_in_the_testing_page_exist()
+    public void Commands_in_the_table_of_questions_and_switches_in_the_testing_page_exist()
     {
+        string guide = Golden.Read("docs/guide/6-regressions.md");
         string[] commands =
-            [.. Regex.Matches(Golden.Read(Readme), @"(?m)^\|.*\| `walsweep ([^`]+)`.* \|$").Select(match => match.Groups[1].Value)];
+            [.. Regex.Matches(guide, @"(?m)^\|.*\| `walsweep ([^`]+)`.* \|$").Select(match => match.Groups[1].Value)];
         Assert.NotEmpty(commands);
         Assert.All(commands, command => Assert.Equal([], ErrorsOf(command.Split(' '))));
         Assert.All(commands.SelectMany(command => command.Split(' ').Take(1..2)), name =>

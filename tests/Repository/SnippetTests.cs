@@ -10,7 +10,7 @@ public sealed partial class SnippetTests
 {
     private static readonly string[] _pages =
     [
-        "README.md", "docs/engine.md", "docs/plot.md", "docs/why.md", "src/Engine/README.md", "src/Sweep/README.md",
+        "README.md", "docs/engine.md", "docs/plot.md", "src/Engine/README.md", "src/Sweep/README.md",
         "src/Analysis/README.md",
     ];
 

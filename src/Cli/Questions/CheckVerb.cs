@@ -63,6 +63,7 @@ internal sealed class CheckVerb : Verb
                 Faults = call.GetValue(faults) ?? plan.Faults,
                 Random = call.GetValue(random),
                 LostDisks = call.GetValue(disks) ?? plan.LostDisks,
+                LostDisksInSweep = call.GetValue(disks) ?? plan.LostDisksInSweep,
                 Kinds = call.GetValue(kinds) is [_, ..] chosen ? chosen.Aggregate((some, more) => some | more) : plan.Kinds,
                 Modes = call.GetValue(modes) is [_, ..] given ? given : plan.Modes,
             };

@@ -164,7 +164,7 @@ public sealed partial class OpeningTests
         counts.Add([0], 1, Durability.BestEffort, [(_caughtUp with { LostEntries = 1 }).Outcome]);
         counts.Add([2], 1, Durability.SyncAll, [_caughtUp.Outcome]);
         var opening = SweepAnswer.For(SimulatedFindings.In(counts, config, 2, hasFailover: true));
-        MessageAssert.InOrder(opening.Warnings[^1], "is for sync_all", "Under best_effort, every version can lose writes");
+        MessageAssert.InOrder(opening.Warnings[0], "is for sync_all", "Under best_effort, every version can lose writes");
         Assert.Equal("none in 1", Cell(opening, "v2", "losses").Text);
     }
 

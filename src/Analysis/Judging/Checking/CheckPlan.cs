@@ -30,6 +30,9 @@ internal sealed record CheckPlan(IReadOnlyList<ProtocolVersion> Versions, IReadO
     /// <summary>The config whose first scenarios are tried too. It is null for a caller that samples them itself.</summary>
     public SweepConfig? Sweep { get; init; }
 
+    /// <summary>Scenarios that lose more disks are left out. The default of <see cref="LostDisks"/> must not hide any.</summary>
+    public int LostDisksInSweep { get; init; } = int.MaxValue;
+
     /// <summary>The most sequences of <see cref="LostDiskPlan"/>.</summary>
     public long MostLostDiskSequences { get; init; } = 16_384;
 

@@ -134,13 +134,15 @@ internal static class CounterexampleText
         bool IsOutOfSync(int node) => end.ReplicaOf(node).State is not (ReplicaState.InSync or ReplicaState.Primary);
 
         var stuck = Enumerable.Range(0, end.ReplicaCount + 1).First(IsOutOfSync);
-        var writesTakeWholeLink = example.Space.Parameters.SharedBytesPerS >= example.Space.Parameters.RebuildRateBytesPerS;
+        var writeBytesPerS = example.Space.Parameters.SharedBytesPerS;
+        var linkBytesPerS = example.Space.Parameters.RebuildRateBytesPerS;
         return end.ReplicaOf(stuck) switch
         {
             { State: ReplicaState.Failed } => $"Node {stuck} is given up after its last rebuild.",
             { State: ReplicaState.CatchingUp or ReplicaState.CatchUpAfterRebuild } => $"The replay to node {stuck} never catches up.",
-            { State: ReplicaState.Rebuilding } when writesTakeWholeLink =>
-                $"Node {stuck} can never be rebuilt, because the writes take all of rebuild_rate.",
+            { State: ReplicaState.Rebuilding } when writeBytesPerS >= linkBytesPerS =>
+                $"Node {stuck} can never be rebuilt, because writes of {NumberText.Bytes(writeBytesPerS)}/s "
+                + $"take the whole rebuild_rate of {NumberText.Bytes(linkBytesPerS)}/s.",
             { State: ReplicaState.Rebuilding } => $"The copy to node {stuck} takes over ten years.",
             { RefusedAtS: >= 0 } => $"Node {stuck} needs a rebuild, which is refused.",
             _ => $"Node {stuck} stays out of sync.",

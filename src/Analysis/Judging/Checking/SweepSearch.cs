@@ -70,6 +70,9 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
             subject.SweepKinds |= KindsIn(drawn.Faults);
             drawn.Parameters.Durability = mode;
             var judged = Simulate(trials, ref events);
+            counts.Add(judged);
+
+            // More time can only show that a replica never recovers. If it does recover, the sweep has still counted it as stranded.
             var needsMoreTime = (judged & Promises.OutOfTime) != 0 && Promises.Has(wanted, Promise.NotRecovered);
             if (needsMoreTime && mayLiftHorizon)
             {
@@ -77,7 +80,6 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
                 judged = Simulate(trials, ref events);
             }
 
-            counts.Add(judged);
             var newlyBroken = judged & wanted;
             if (newlyBroken != 0)
             {
@@ -105,7 +107,7 @@ internal sealed class SweepSearch(CheckPlan plan, SweepConfig sweep, ParallelOpt
 
     /// <summary>Whether a scenario has faults, and only those that the plan asks for.</summary>
     private bool Allows(ReadOnlySpan<Fault> faults) =>
-        faults.Length > 0 && plan.Kinds.HasFlag(KindsIn(faults)) && OpenFaults.After(faults).LostDisks <= plan.LostDisks;
+        faults.Length > 0 && plan.Kinds.HasFlag(KindsIn(faults)) && OpenFaults.After(faults).LostDisks <= plan.LostDisksInSweep;
 
     /// <summary>A scenario's cluster. What "auto" derives from its faults is fixed, because an example has fewer of them.</summary>
     private CheckCluster ClusterOf(long scenario, ProtocolVersion version, in ScenarioParameters simulated)

@@ -12,15 +12,18 @@ namespace WalSweep.Analysis.Settings;
 internal sealed class WriteStops
 {
     /// <summary>Enough to tell "most" from "few".</summary>
-    private const int _scenarios = 400;
+    private const int _scenarios = 1_000;
 
     private const long _mostEvents = WorkBudget.Events / 100;
 
     /// <summary>An outage stops writes if they wait for this part of it longer than under best_effort.</summary>
     private const double _leastPartOfOutage = 0.5;
 
-    /// <summary>Shares of the outages. Above the first, the finding applies. Below the second, a change cures it.</summary>
-    private const double _mostShare = 0.5, _fewShare = 0.25;
+    /// <summary>The finding applies above this share of the outages. At a half, chance would decide an even mix of modes.</summary>
+    private const double _mostShare = 0.55;
+
+    /// <summary>A change cures it below this share.</summary>
+    private const double _fewShare = 0.25;
 
     private const int _replicasForQuorum = 2;
 

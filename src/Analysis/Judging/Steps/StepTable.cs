@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Steps;
@@ -23,9 +24,6 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 internal sealed class StepTable
 {
     public const string OpenChoices = "open_choices";
-
-    /// <summary>A change this large in a share matters, however large the share is. A headline uses it for catch-ups too.</summary>
-    public const double ClearShareGap = 0.02;
 
     private readonly List<StepRow> _rows = [];
 
@@ -81,7 +79,7 @@ internal sealed class StepTable
 
         var contrast = after.ResultFor(measure).Against(before.ResultFor(measure), measure);
         var isShare = measure.Statistic is null;
-        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= ClearShareGap;
+        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Clearly.InHeadline.WideGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }
 

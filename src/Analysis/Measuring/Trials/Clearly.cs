@@ -27,6 +27,9 @@ internal static class Clearly
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
     internal static class InHeadline
     {
+        /// <summary>A gap this wide matters, however large the shares are. Catch-ups need it, and the chart of steps marks it.</summary>
+        internal const double WideGap = 0.02;
+
         private const double _leastGap = 0.01, _leastPartOfSmallerSide = 0.1;
 
         /// <summary>The smaller side is the better version's failures, or the worse one's successes.</summary>

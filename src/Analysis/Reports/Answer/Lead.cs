@@ -98,7 +98,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
         var isAboutRebuilds = harm == Measure.CaughtUp || harm == StepMeasures.NoRebuild;
-        var leastGap = isAboutRebuilds ? StepTable.ClearShareGap : Clearly.InHeadline.LeastGap(low, high);
+        var leastGap = isAboutRebuilds ? Clearly.InHeadline.WideGap : Clearly.InHeadline.LeastGap(low, high);
         return high - low >= Math.Max(_leastStandardErrors * standardError, leastGap);
     }
 

@@ -10,8 +10,6 @@ namespace WalSweep.Tests.Analysis.Checking;
 [Sampled]
 public sealed class SweepSearchTests : IDisposable
 {
-    private const string _neverRebuilt = "can never be rebuilt, because the writes take all of rebuild_rate.";
-
     /// <summary>With so few sequences, the scenarios decide.</summary>
     private static readonly string[] _leastSearch = ["--faults", "1", "--random", "0"];
 
@@ -25,7 +23,7 @@ public sealed class SweepSearchTests : IDisposable
         var result = Check(SharedLink("\"30k/s\""))["promises"]!["not_recovered"]!;
 
         Assert.Equal(("broken", 1), ((string?)result["result"], (int)result["shortest"]!["cluster"]!));
-        Assert.EndsWith(_neverRebuilt, (string?)result["shortest"]!["text"], StringComparison.Ordinal);
+        Assert.Matches(@"never be rebuilt, because writes of 117.MiB/s .* of 95\.4.MiB/s\.$", (string?)result["shortest"]!["text"]);
     }
 
     /// <summary>Only in about one scenario of 100 do the faster writes, 24 MB/s, meet the slower link.</summary>
@@ -60,14 +58,29 @@ public sealed class SweepSearchTests : IDisposable
         MessageAssert.Names(output, "ran out of events");
     }
 
+    /// <summary>The slow link leaves the copy 100 kB/s, so it takes 23 days.</summary>
+    [Fact]
+    public void A_replica_that_recovers_only_after_the_horizon_leaves_recovery_undecided()
+    {
+        var config = ConfigFiles.Write(_folder, """
+            { "protocols": ["v2"], "weather": { "outage": "10min" },
+              "parameters": { "write_rate": "100MB/s", "rebuild_tail": "shared", "volume_bytes": "200GB", "retention_bytes": "64MiB",
+                "rebuild_rate": { "choice": ["100.1MB/s", "1GB/s", "2GB/s"] } } }
+            """);
+
+        var found = Check(config, "--kinds", "link");
+
+        Assert.Equal((0, "undecided"), ((int)found["undecided"]!, ResultOf(found, "not_recovered")));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false, "--kinds", "link,crash")]
-    [InlineData(false, "--lost-disks", "0")]
+    [InlineData(false, "--lost-disks", "1")]
     public void Scenarios_with_faults_that_were_ruled_out_are_left_out(bool areTried, params string[] options)
     {
         var config = ConfigFiles.Write(_folder, """
-            { "protocols": ["v2_3"], "weather": { "primary_losses": 1, "disk_loss_probability": 1, "isolation_probability": 0 } }
+            { "protocols": ["v2_3"], "weather": { "primary_losses": 2, "disk_loss_probability": 1, "isolation_probability": 0 } }
             """);
 
         Assert.Equal(areTried, (int)Check(config, options)["scenarios"]! > 0);
@@ -80,9 +93,7 @@ public sealed class SweepSearchTests : IDisposable
         var broken = 0;
         foreach (var seed in Enumerable.Range(TestSample.Seed, TestSample.Size(small: 3, full: 40)))
         {
-            // With the longest horizon, a replica that has not recovered never will.
             var drawn = new PlausibleConfigs(seed).NextForReview(count: 300);
-            drawn["parameters"]!["horizon"] = "3650d";
             drawn["parameters"]!["rebuild_tail"] = seed % 2 == 0 ? "shared" : "held";
             drawn["parameters"]!["rebuild_rate"] = JsonNode.Parse("""{ "log_uniform": ["1MiB/s", "2GiB/s"] }""");
             drawn["parameters"]!["retention_bytes"] = "64MiB";
