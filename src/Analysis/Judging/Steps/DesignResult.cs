@@ -43,5 +43,10 @@ internal sealed class DesignResult(MeasureResult[] results)
         return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials);
     }
 
-    private MeasureResult ResultFor(Measure measure) => results[Measures.IndexOf(measure)];
+    /// <summary>Measures that differ only in their words share a result.</summary>
+    private MeasureResult ResultFor(Measure measure)
+    {
+        var index = measure.InTrial is null ? Measures.IndexOf(measure) : Measures.FindIndex(known => known.InTrial == measure.InTrial);
+        return results[index];
+    }
 }

@@ -128,8 +128,8 @@ internal sealed class ClusterAnswer
         string[] assumed = [.. Advice.Assumptions()];
         assumed[^1] += Disk?.Assumption;
 
-        // A second setting adds its own lines.
-        var mostLines = _mostLines + (Slots is null ? 0 : 2);
+        // A second setting adds its own lines. After a faster copy, the rest is only about the slower way.
+        var mostLines = Finding == SizeFinding.CopyIsFaster ? _shortLines : _mostLines + (Slots is null ? 0 : 2);
         while (actions.Count + prose.Count + assumed.Length > mostLines)
         {
             // Nothing is left out: the two shortest neighbours share a line.
