@@ -52,6 +52,7 @@ public sealed class TwoTimesTests : IDisposable
     [Theory]
     [InlineData("Crew on-site", nameof(StateWord.Unknown))]
     [InlineData("switched off today", nameof(StateWord.Down))]
+    [InlineData("on standby", nameof(StateWord.Unknown))]
     [InlineData("on again", nameof(StateWord.Up))]
     [InlineData("On battery", nameof(StateWord.Unknown))]
     [InlineData("off-peak", nameof(StateWord.Unknown))]

@@ -113,7 +113,8 @@ internal static partial class StateWords
     private static HashSet<string> Set(string words) => [.. words.Split(' ')];
 
     /// <summary>In "on-site", "on battery" and "off peak", the first word is no state. In "off for repair", it is one.</summary>
-    [GeneratedRegex(@"\b(on|off)(?=-(?!line\b)\p{L}| (site|call|battery|route|hold|duty|leave|peak)\b)"
-        + @"|\bon(?= the\b)|(?<=\b(down|failed|offline) )on\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"(?<!\b(powered|switched|turned|shut|back) )\b(on|off)(?=[ -](?!(line|again|for|by|since|after|until|due)\b)\p{L})",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Preposition();
 }

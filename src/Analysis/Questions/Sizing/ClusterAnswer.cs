@@ -193,9 +193,12 @@ internal sealed class ClusterAnswer
     private string ActionForOutageAlone(SizeDecision decision)
     {
         var needed = Advice.Unit.Text(decision.NeededBytes);
-        return decision.Action == SizeAction.Keep
-            ? $"For the outage alone, {Today} is enough. Only {needed} is needed{_purpose}"
-            : $"For the outage alone, keep {needed} of WAL{_purpose}";
+        return decision.Action switch
+        {
+            SizeAction.Keep => $"For the outage alone, {Today} is enough. Only {needed} is needed{_purpose}",
+            _ when Advice.Trials.SizesDevice => $"For the outage alone, it must hold {needed}{_purpose}",
+            _ => $"For the outage alone, keep {needed} of WAL{_purpose}",
+        };
     }
 
     private string Action(SizeDecision decision)

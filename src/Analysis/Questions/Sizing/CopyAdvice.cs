@@ -4,7 +4,7 @@ namespace WalSweep.Analysis.Sizing;
 internal sealed class CopyAdvice
 {
     /// <summary>The device holds a tenth more than the WAL written during a copy.</summary>
-    private const double _deviceMargin = 1.1;
+    public const double DeviceMargin = 1.1;
 
     private readonly ClusterAdvice _advice;
     private readonly OutageTrials _trials;
@@ -22,7 +22,7 @@ internal sealed class CopyAdvice
     {
         (_advice, _trials, _copy, _today, Disk) = (advice, advice.Trials, copy, today, disk);
         _obstacle = FindObstacle();
-        RetentionBytes = _obstacle is null ? LeastWhileTrimmed() : null;
+        RetentionBytes = _obstacle is null && !_trials.SizesDevice ? LeastWhileTrimmed() : null;
     }
 
     public DiskAdvice? Disk { get; }
@@ -31,17 +31,20 @@ internal sealed class CopyAdvice
     public double? RetentionBytes { get; }
 
     /// <summary>The space that a copy needs on the WAL device.</summary>
-    public double DeviceBytes => RetentionBytes ?? (_deviceMargin * _copy.Bytes);
+    public double DeviceBytes => RetentionBytes ?? (DeviceMargin * _copy.Bytes);
 
     public bool FitsDisk => Disk is null || DeviceBytes <= Disk.RoomBytes;
 
     /// <summary>0 if today's size is unknown.</summary>
     public double TodayBytes => _today is null ? 0 : _advice.Kept(_today);
 
-    /// <summary>Without --disk, the device is taken to be a config's default, or to hold today's size.</summary>
-    public bool NeedsLargerDevice => Disk is null && DeviceBytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes);
+    /// <summary>Whether a copy succeeds, given enough WAL.</summary>
+    public bool CanSucceed => _obstacle is null;
 
-    private bool ReservesWal => _obstacle is null && RetentionBytes is null;
+    private string WithLessRoom => $"With less room, {_advice.Name} slows writes during the copy, or refuses it.";
+
+    /// <summary>Without --disk, the device is taken to be a config's default, or to hold today's size.</summary>
+    public bool ExceedsDevice(double bytes) => Disk is null && bytes > Math.Max(new ScenarioParameters().WalCapacityBytes, TodayBytes);
 
     /// <summary>Whether a copy can fail although the advice on the outage is followed.</summary>
     public bool NeedsMoreThan(SizeDecision? decision)
@@ -52,20 +55,27 @@ internal sealed class CopyAdvice
         }
 
         var keptBytes = KeptBytes(decision);
-        return ReservesWal ? !FitsDisk || (NeedsLargerDevice && DeviceBytes > keptBytes) : RetentionBytes > keptBytes;
+        var isSizeForCopy = _trials.SizesDevice || RetentionBytes is not null;
+        return isSizeForCopy ? DeviceBytes > keptBytes : !FitsDisk || (ExceedsDevice(DeviceBytes) && DeviceBytes > keptBytes);
     }
 
     /// <summary>What a copy needs, where <see cref="NeedsMoreThan"/> is true.</summary>
     public string NeedsMoreLine(SizeDecision? decision)
     {
         var (needed, disk) = (_advice.Unit.Text(DeviceBytes), FitsDisk ? "" : $" That does not fit in {Disk!.Space}.");
-        if (ReservesWal)
+        if (_trials.SizesDevice)
+        {
+            return $"A copy needs {needed} on the WAL device.{disk} {WithLessRoom}";
+        }
+
+        if (RetentionBytes is null)
         {
             return $"A copy needs {needed} on the WAL device, which {_advice.Name} reserves beyond its retention.{disk}";
         }
 
         var than = decision is { Action: SizeAction.Raise } ? "the outage needs" : KeptName(decision);
-        return $"A copy needs {needed} of WAL, which is more than {than}.{disk} "
+        var device = ExceedsDevice(DeviceBytes) ? " The WAL device must be larger still." : "";
+        return $"A copy needs {needed} of WAL, which is more than {than}.{disk}{device} "
             + "With less, a server that trims its log during a copy starts the copy over and over.";
     }
 
@@ -92,12 +102,9 @@ internal sealed class CopyAdvice
                 : "Even with that much WAL, the replica cannot catch up after the copy.";
         }
 
-        if (_trials.SizesDevice)
-        {
-            return $"With less room, {_advice.Name} slows writes during the copy, or refuses it.";
-        }
-
-        return _trials.WriteBytesPerS >= _trials.ReplayBytesPerS ? "The replay after it cannot keep up with the writes." : null;
+        // A version that sizes the device slows writes until the replay keeps up.
+        var isReplayTooSlow = !_trials.SizesDevice && _trials.WriteBytesPerS >= _trials.ReplayBytesPerS;
+        return isReplayTooSlow ? "The replay after it cannot keep up with the writes." : null;
     }
 
     private string WhatToKeep(SizeDecision? decision)
@@ -107,7 +114,7 @@ internal sealed class CopyAdvice
             return $"If your system trims its log during a copy, copies repeat unless you keep {_advice.Unit.Text(least)}.";
         }
 
-        return "The WAL device must hold that until the copy ends.";
+        return _trials.SizesDevice ? WithLessRoom : "The WAL device must hold that until the copy ends.";
     }
 
     private double? LeastWhileTrimmed()

@@ -17,7 +17,7 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
     public static FasterCopy? Find(ClusterAdvice advice, CopyAdvice copy, SizeAnswer outages)
     {
         var trials = advice.Trials;
-        if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.FitsDisk)
+        if (trials.Cluster.VolumeSize is null || trials.SizesDevice || !copy.CanSucceed || !copy.FitsDisk)
         {
             return null;
         }
@@ -39,7 +39,9 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
         var breakEvenS = ClusterAdvice.Bisect(0, caughtUp.LengthS, ReplayIsFaster);
         var roomBytes = copy.Disk?.RoomBytes ?? double.PositiveInfinity;
         var forReplayBytes = Math.Min(advice.Worst(breakEvenS).Bytes, Math.Min(caughtUp.Bytes, SizeDecision.ShareOfRoom * roomBytes));
-        var bestBytes = Math.Max(forCopyBytes, forReplayBytes);
+        var forBothBytes = Math.Max(forCopyBytes, forReplayBytes);
+        var recoveryForBothS = RecoveryIfMuchFaster(trials, caughtUp, advice.Unit.RoundUp(forBothBytes));
+        var bestBytes = recoveryForBothS is null ? forCopyBytes : forBothBytes;
         var isTodayInRange = copy.TodayBytes >= bestBytes && copy.TodayBytes <= roomBytes;
         var recoveryTodayS = isTodayInRange ? RecoveryIfMuchFaster(trials, caughtUp, copy.TodayBytes) : null;
         return new(caughtUp, recoveryS, bestBytes, KeepsToday: recoveryTodayS is not null);
@@ -59,7 +61,8 @@ internal sealed record FasterCopy(SizedOutage Outage, double RecoveryS, double B
             _ when copy.TodayBytes < BestBytes => $"So raise the retention only to {best}.",
             _ => $"To get the copy, lower the retention to {best}.",
         };
-        var device = copy.NeedsLargerDevice ? $" The WAL device must hold {advice.Unit.Text(copy.DeviceBytes)} for the copy." : "";
+        var deviceBytes = Math.Max(copy.DeviceBytes, KeepsToday ? 0 : CopyAdvice.DeviceMargin * BestBytes);
+        var device = copy.ExceedsDevice(deviceBytes) ? $" The WAL device must hold {advice.Unit.Text(deviceBytes)} for that." : "";
         return [times, keep + device];
     }
 

@@ -21,7 +21,7 @@ internal static class OtherLimits
         KeptToday? today) =>
         trials.Cluster.System is { } system
             ? [.. OfBuffer(system, retentionBytes, outage.CatchUpS, copy), .. OfTime(system, outage.LengthS + trials.ReconnectS)]
-            : [.. OfConfig(trials, outage, retentionBytes, isDecimal, today)];
+            : [.. OfConfig(trials, outage, retentionBytes, copy?.Bytes ?? 0, isDecimal, today)];
 
     /// <summary>The limit on a replica's output buffer, if its default would end the catch-up or the copy.</summary>
     public static IEnumerable<NeededSetting> OfBuffer(
@@ -55,7 +55,7 @@ internal static class OtherLimits
     }
 
     private static IEnumerable<NeededSetting> OfConfig(
-        OutageTrials trials, SizedOutage outage, double retentionBytes, bool isDecimal, KeptToday? today)
+        OutageTrials trials, SizedOutage outage, double retentionBytes, double copyBytes, bool isDecimal, KeptToday? today)
     {
         var (version, defaults) = (trials.Cluster.Version, new ScenarioParameters());
         var awayS = outage.LengthS + trials.ReconnectS;
@@ -79,8 +79,8 @@ internal static class OtherLimits
         var deviceBytes = Math.Max(defaults.WalCapacityBytes, today is { TimeS: null } ? today.Bytes : 0);
         if (!trials.SizesDevice && _margin * retentionBytes > deviceBytes)
         {
-            var needed =
-                SizeText.InConfig(SizeText.RoundedUpBytes(Math.Min(_margin * retentionBytes, LeastRetention.MostBytes), isDecimal));
+            var bytes = Math.Max(_margin * retentionBytes, CopyAdvice.DeviceMargin * copyBytes);
+            var needed = SizeText.InConfig(SizeText.RoundedUpBytes(Math.Min(bytes, LeastRetention.MostBytes), isDecimal));
             yield return new(VolumeParameters.WalCapacityBytes.Key, needed, SizeText.InConfig(defaults.WalCapacityBytes));
         }
 

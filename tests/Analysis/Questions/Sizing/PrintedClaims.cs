@@ -71,8 +71,7 @@ internal sealed class PrintedClaims
             IsBackByCopy(Number(said[0])) && IsNear(Run(_cluster).WorstRecoveryS, Number(said[1]))),
         ("^So keep the retention as it is", _ => IsFasterThanReplay(_todayBytes)),
         ("(?:^So keep only|retention only to|copy, lower the retention to) #", said => IsFasterThanReplay(Bytes(said[0]))),
-        ("(?:device must hold|A copy needs) # (?:for the copy|on the WAL device)", said =>
-            IsCopied(_cluster with { WalCapacityBytes = Bytes(said[0]) }, _cluster.CheckpointWindowBytes)),
+        ("(?:device must hold|A copy needs) # (?:for that|on the WAL device)", said => IsCopiedOnDevice(Bytes(said[0]))),
         ("alone, today's", _ => CatchesUp(Advised(), _todayBytes, _outageS)),
         ("^Then (?:a WAL device of )?# is enough", said => IsLeastSize(Bytes(said[0]))),
         ("^Keep .* as it is", _ => CatchesUp(Advised(), _todayBytes > 0 ? _todayBytes : 128 << 20, _outageS)),
@@ -116,7 +115,7 @@ internal sealed class PrintedClaims
 
         // These state no outcome of their own. The other settings are tried together with the size.
         ("^(Also set|The size i|All later|If yours|Merge|PostgreSQL always|Under Patroni|wal_keep_size =|wsrep)|not advised", _ => true),
-        ("^With less, a server", _ => true),
+        ("^With less, a server|must be larger still", _ => true),
     ];
 
     /// <summary>The sentences that do not hold; null if all do.</summary>
@@ -207,6 +206,12 @@ internal sealed class PrintedClaims
 
     private bool IsFasterThanReplay(double bytes) =>
         Run(_cluster with { RebuildTail = RebuildTail.Rolling }, bytes).WorstRecoveryS < 0.6 * Run(_cluster).WorstRecoveryS;
+
+    private bool IsCopiedOnDevice(double bytes)
+    {
+        _copyBytes = _cluster.VolumeBytes / _cluster.RebuildRateBytesPerS * _cluster.WriteRatePerS * 4096;
+        return IsCopied(_cluster with { WalCapacityBytes = bytes }, SizesDevice ? bytes : _cluster.CheckpointWindowBytes);
+    }
 
     private bool IsCopy(double timeS, double bytes)
     {
