@@ -12,11 +12,14 @@ internal sealed class TestClass(Type type)
     /// <summary>Where tests write what they have to tell when nobody listens: a class of the test assembly.</summary>
     private const string SilentOutput = "WalSweep.Tests.SilentOutput";
 
-    /// <summary>Its tests in the order of the file, each with the arguments of its cases.</summary>
+    /// <summary>
+    /// Its tests in the order of the file, each with the arguments of its cases. The last case comes first: cases list the versions from
+    /// old to new, and the mutants that are hard to catch are in the newest.
+    /// </summary>
     /// <exception cref="MutantException">It has none.</exception>
     public List<(MethodInfo Method, object?[] Arguments)> Tests()
     {
-        var tests = type.GetMethods().SelectMany(method => Rows(method).Select(row => (method, row))).ToList();
+        var tests = type.GetMethods().SelectMany(method => Rows(method).Reverse().Select(row => (method, row))).ToList();
         return tests.Count > 0 ? tests : throw new MutantException($"{type.FullName} has no test");
     }
 
