@@ -46,7 +46,7 @@ internal sealed record Claim(string Headline)
             version => VersionMeasure.HiddenInTest(findings, version) >= CutOffTrials.ManyShare);
         if (testMayHideLosses)
         {
-            return AskToRaiseLimits(findings);
+            return AskForLongerTrials(findings);
         }
 
         // Versions that recover alike can still differ in lost writes.
@@ -59,7 +59,7 @@ internal sealed record Claim(string Headline)
         if (allTotals.TrueForAll(totals => totals.CountOf(Fate.NotRecovered) == totals.TrialCount))
         {
             var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
-            return isAnyCutOff ? AskToRaiseLimits(findings) : new("No replica recovers.");
+            return isAnyCutOff ? AskForLongerTrials(findings) : new("No replica recovers.");
         }
 
         var isCalm = allTotals.TrueForAll(totals => totals.CountOf(Fate.CaughtUp) == totals.TrialCount && totals.RecoveryS.Count == 0);
@@ -74,7 +74,7 @@ internal sealed record Claim(string Headline)
         var pair = new HeadToHead(findings, verdict);
         if (manyRanOutOfEvents)
         {
-            return AskToRaiseLimits(findings);
+            return AskForLongerTrials(findings);
         }
 
         var isAnyCutOff = findings.Versions.Exists(findings.IsCutOff);
@@ -83,7 +83,7 @@ internal sealed record Claim(string Headline)
             var ifRecovered = new HeadToHead(findings, verdict.AssumingRecovery());
             if (!pair.GivesSameHeadlineAs(ifRecovered))
             {
-                return AskToRaiseLimits(findings);
+                return AskForLongerTrials(findings);
             }
         }
 
@@ -185,7 +185,7 @@ internal sealed record Claim(string Headline)
 
     private static Claim SayHowTheyCompare(SweepFindings findings, HeadToHead pair, string opening)
     {
-        var worst = pair.WorstFlaw;
+        var worst = pair.FirstNameableFlaw;
         var claim = Compose(pair.Choice, $"{opening} {AdvantageInWords(pair)}", worst, pair.Flaws.Where(flaw => flaw != worst));
 
         // The table has rows only for the promises about writes. If another promise makes the choice safer, a warning must name it.
@@ -217,11 +217,11 @@ internal sealed record Claim(string Headline)
 
     private static List<(ProtocolVersion Better, Measure Measure)> DifferencesNamedIn(HeadToHead pair)
     {
-        Contrast?[] gainAndPrice = [pair.Gain, pair.WorstFlaw?.Price];
+        Contrast?[] gainAndPrice = [pair.Gain, pair.FirstNameableFlaw?.Price];
         return [.. gainAndPrice.OfType<Contrast>().Select(contrast => (contrast.IsGain ? pair.Choice : pair.Rival, contrast.Measure))];
     }
 
-    private static Claim AskToRaiseLimits(SweepFindings findings) =>
+    private static Claim AskForLongerTrials(SweepFindings findings) =>
         new($"Raise {DisplayText.Listed(AnswerWarnings.SettingsToRaise(findings))} before you trust this sweep.");
 
     /// <summary>For a headline that names no flaw: each then gets a warning.</summary>

@@ -63,7 +63,7 @@ internal sealed class HeadToHead
     internal Stance Stance { get; }
 
     /// <summary>The flaw that the headline names after "but"; null if there is none.</summary>
-    internal VersionFlaw? WorstFlaw => Flaws.Find(flaw => !DependsOnHorizon(flaw.Price));
+    internal VersionFlaw? FirstNameableFlaw => Flaws.Find(flaw => !DependsOnHorizon(flaw.Price));
 
     /// <summary>A gain or a price as a headline says it, such as "keeps less WAL".</summary>
     internal static string InWords(Contrast contrast)
@@ -106,7 +106,8 @@ internal sealed class HeadToHead
         }
 
         var namesSameVersions = Choice == other.Choice && Rival == other.Rival;
-        var namesSameMeasures = Gain?.Measure == other.Gain?.Measure && WorstFlaw?.Price?.Measure == other.WorstFlaw?.Price?.Measure;
+        var namesSameMeasures = Gain?.Measure == other.Gain?.Measure
+            && FirstNameableFlaw?.Price?.Measure == other.FirstNameableFlaw?.Price?.Measure;
         return namesSameVersions && namesSameMeasures;
     }
 

@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Reports;
 /// <list type="number">
 /// <item>the <see cref="Reports.Lead"/>, which gives the worst clear gap between two versions, and its cause;</item>
 /// <item>the headline of a <see cref="Claim"/>, which says how the best version compares with the runner-up;</item>
-/// <item>at most two <see cref="AnswerWarnings"/>;</item>
+/// <item>at most two <see cref="AnswerWarnings"/>, after one on stopped writes if that applies;</item>
 /// <item>the <see cref="AnswerTable"/> of five questions;</item>
 /// <item>small tables for a varied setting (<see cref="SettingChoice"/>) and for V2's limits (<see cref="LimitAnswer"/>).</item>
 /// </list>
@@ -141,15 +141,18 @@ internal sealed record SweepAnswer(string Question, string Headline)
     private static SweepAnswer Assemble(SweepFindings findings, string question, Claim claim, ReportTable? smallTable)
     {
         var warnings = AnswerWarnings.For(findings, claim);
+
+        // Stopped writes come first, but must not push a warning on safety off the screen.
+        var shownWarnings = _mostWarnings + (findings.Extra.WriteStops.Value is null ? 0 : 1);
         var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.Limits);
         return new(question, claim.Headline)
         {
             IsDecision = claim.IsDecision,
             Limits = limits,
-            Warnings = [.. warnings.Take(_mostWarnings)],
+            Warnings = [.. warnings.Take(shownWarnings)],
             Table = AnswerTable.Build(findings, claim.NamedDifferences),
             SmallTables = [.. new[] { smallTable, limits?.Table() }.OfType<ReportTable>()],
-            Notes = [.. warnings.Skip(_mostWarnings), .. AnswerWarnings.Assumptions(findings)],
+            Notes = [.. warnings.Skip(shownWarnings), .. AnswerWarnings.Assumptions(findings)],
             SettingsToRaise = claim.SurvivesCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };
     }

@@ -59,6 +59,16 @@ public sealed class WriteStopsTests : IDisposable
         Assert.Contains(_fact, beforeRetention, StringComparison.Ordinal);
     }
 
+    [Fact]
+    [Heavy]
+    public void It_pushes_no_warning_on_safety_off_the_screen()
+    {
+        var (output, _) = TestCli.Expect(
+            ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
+
+        MessageAssert.InOrder(output, _fact, "V2 can be left without a primary", "V1.5 lost no write in this sample");
+    }
+
     private static WriteStops? Find(string mode, int replicas, double together) => WriteStops.Find(
         Configs.With(FormattableString.Invariant($$"""
             "durability": "{{mode}}", "parameters": { "replicas": {{replicas}} },

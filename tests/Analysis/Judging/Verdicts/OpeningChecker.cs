@@ -34,7 +34,8 @@ internal sealed class OpeningChecker(JsonNode file, ReportTable table, Dictionar
     private IEnumerable<(bool Holds, string Fault)> FormRules()
     {
         yield return (Answer.Split(' ').Length <= 14 && Headline.Length <= 3, "the headline is not one short sentence");
-        yield return (Sentences.Count <= 3, "more than two warnings");
+        var others = Sentences.Count(sentence => !sentence.Contains("To keep writing", StringComparison.Ordinal));
+        yield return (others <= 3, "more than two warnings besides one on stopped writes");
         yield return (table.Rows.Select(row => row.Version!).ToHashSet().SetEquals(versions.Keys), "a version has no column");
         yield return (table.Columns.Any(column => column.Name == Recount.Wal), "the table has no row for the WAL");
         var modes = versions.Values.First().Modes;
