@@ -96,6 +96,7 @@ public sealed class CheckVerbTests
         Assert.All(TestCli.RunAt(width, "check", "--faults", "2").Output.Split('\n'), line => Assert.InRange(line.Length, 0, width));
 
     [Fact]
+    [Nightly]
     public void Progress_comes_with_an_estimate_that_is_near_the_truth()
     {
         var (plan, progress) = (CheckPlan.Of(ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [])), new LastProgress());

@@ -17,7 +17,8 @@ public sealed class KillTests(ITestOutputHelper log)
 
     [PosixFact]
     [Heavy]
-    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() => KillAndResume(kills: TestSample.IsLong ? 200 : 20);
+    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() =>
+        KillAndResume(kills: TestSample.Size(small: 4, full: 20, longest: 200));
 
     private void KillAndResume(int kills)
     {

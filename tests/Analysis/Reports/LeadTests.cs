@@ -102,7 +102,7 @@ public sealed class LeadTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void V2_needs_all_three_choices_and_then_keeps_every_promise_in_400_000_sequences()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"));

@@ -11,7 +11,7 @@ public class EndTests(ITestOutputHelper output)
 
     /// <summary>Trials in which primaries are lost take longer.</summary>
     private static int ScenariosOf(ScenarioFamily family) =>
-        (TestSample.IsLong ? 500_000 : 10_000) / (family == ScenarioFamily.Replicas ? 1 : 2);
+        TestSample.Size(small: 2_000, full: 10_000, longest: 500_000) / (family == ScenarioFamily.Replicas ? 1 : 2);
 
     /// <summary>A trial that ran out of time or events never reaches a later fault.</summary>
     [Theory]

@@ -9,7 +9,7 @@ public class FaultTests(ITestOutputHelper output)
 {
     private static readonly int _seed = TestSample.Seed + 20261205;
 
-    private static int Scenarios => TestSample.IsLong ? 500_000 : 20_000;
+    private static int Scenarios => TestSample.Size(small: 4_000, full: 20_000, longest: 500_000);
 
     [Fact]
     [Heavy]

@@ -19,7 +19,7 @@ public class RowIndependenceTests(ITestOutputHelper output)
         var scenarios = Enum.GetValues<ScenarioFamily>().SelectMany(family =>
         {
             var next = family.Drawing(_seed);
-            return Enumerable.Range(0, TestSample.IsLong ? 50_000 : 2_000).Select(_ => next());
+            return Enumerable.Range(0, TestSample.Size(small: 500, full: 2_000, longest: 50_000)).Select(_ => next());
         }).ToArray();
         var trials =
             scenarios.SelectMany(scenario => ProtocolVersion.All.Select(version => (Scenario: scenario, Version: version))).ToArray();

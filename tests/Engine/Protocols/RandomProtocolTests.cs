@@ -25,7 +25,7 @@ public class RandomProtocolTests(ITestOutputHelper output)
         (ReplicaState.Degraded, ReplicaState.Lagging),
     ];
 
-    private static int Trials => TestSample.IsLong ? 400_000 : 20_000;
+    private static int Trials => TestSample.Size(small: 5_000, full: 20_000, longest: 400_000);
 
     [Fact]
     [Heavy]

@@ -93,7 +93,7 @@ public sealed partial class V23Tests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Each_rule_earns_its_place_as_the_page_shows()
     {
         const int Count = 30_000;

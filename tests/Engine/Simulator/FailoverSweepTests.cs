@@ -22,7 +22,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
         ProtocolVersion.Find("v2_no_reservation")!,
     ];
 
-    private static int Parts => TestSample.IsLong ? 3_400 : 24;
+    private static int Parts => TestSample.Size(small: 6, full: 24, longest: 3_400);
 
     [Fact]
     public void Invariants_hold_in_a_small_sample_of_random_failovers() => Assert.Empty(Sweep(_seed).Failures);

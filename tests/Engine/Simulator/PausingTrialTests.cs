@@ -11,7 +11,7 @@ public sealed class PausingTrialTests
 {
     private static readonly int _seed = TestSample.Seed + 20261226;
 
-    private static int Scenarios => TestSample.IsLong ? 100_000 : 1_500;
+    private static int Scenarios => TestSample.Size(small: 500, full: 1_500, longest: 100_000);
 
     [Theory]
     [InlineData(ScenarioFamily.Replicas)]

@@ -14,7 +14,7 @@ public class RandomSweepTests(ITestOutputHelper output)
     private static ProtocolVersion[] VersionsIn(int index) =>
         index % 4 == 0 ? _versions : [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
 
-    private static int Scenarios => TestSample.IsLong ? 3_000_000 : 40_000;
+    private static int Scenarios => TestSample.Size(small: 8_000, full: 40_000, longest: 3_000_000);
 
     [Fact]
     public void Invariants_hold_in_a_small_sample_of_random_scenarios() => CheckEveryRule(4_000);

@@ -43,7 +43,7 @@ public sealed class AblationPageTests
         [.. ProtocolVersion.All.Except(ProtocolVersion.Generations).Where(version => version.ComparedWith is null)];
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_published_tables_match_the_sweeps_and_scripted_scenarios()
     {
         var text = new StringBuilder(Heading.ReplaceLineEndings("\n"));

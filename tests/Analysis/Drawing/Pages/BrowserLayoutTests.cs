@@ -4,6 +4,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>Nothing overlaps, overflows or is clipped, on a desktop and on a phone.</summary>
 [Heavy]
+[Sampled]
 public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
     [BrowserFact]
@@ -17,7 +18,8 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
         ];
         Assert.InRange(configs.Length, 10, 100);
         List<string> faults = [];
-        foreach (var config in configs)
+        string[] smallSample = ["regions", "boundaries", "failover"];
+        foreach (var config in configs.Where(path => TestSample.IsFull || smallSample.Contains(Path.GetFileNameWithoutExtension(path))))
         {
             using var folder = new TemporaryFolder();
 

@@ -51,6 +51,7 @@ public sealed class TimingRecountTests(ITestOutputHelper output)
     ];
 
     [NodeFact]
+    [Nightly]
     public void The_clear_differences_in_the_receipts_match_a_DuckDB_recount_in_total_and_per_cell()
     {
         Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
