@@ -48,11 +48,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         $"{Typical.Of(map.Map).ScenarioOf(protocolIndex, x, y, map.Kinds.CellAt(protocolIndex, x, y).Dominant)}";
 
     /// <summary>The boundaries of V2 that the sweep crosses; none if an earlier release counted it.</summary>
-    internal IReadOnlyList<BoundaryVerdict> Verdicts => LazyInitializer.EnsureInitialized(
-        ref _verdicts,
-        () => Charted is var (config, counts)
-            ? [.. V2Boundary.FindAll(counts, config).Select(one => new BoundaryVerdict(one, config))]
-            : []);
+    internal IReadOnlyList<BoundaryVerdict> Verdicts => LazyInitializer.EnsureInitialized(ref _verdicts, JudgeBoundaries);
 
     internal ExtraTrials Extra { get; init; } = new(Config, Counts, new(), CancellationToken.None);
 
@@ -155,6 +151,18 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     /// <summary>The path of one of the report's files, in <see cref="UsualFolder"/>.</summary>
     internal string UsualPathOf(ReportConfig file) => $"{UsualFolder}/report/{file.FileName}";
+
+    private List<BoundaryVerdict> JudgeBoundaries()
+    {
+        var charted = Charted;
+        if (charted is null)
+        {
+            return [];
+        }
+
+        var boundaries = V2Boundary.FindAll(charted.Counts, charted.Config);
+        return [.. boundaries.Select(boundary => new BoundaryVerdict(boundary, charted.Config))];
+    }
 
     private RegionCharts? SimulateRegions()
     {

@@ -93,8 +93,7 @@ internal sealed class ClusterAnswer
     private bool CopyNeedsMore => Copy?.NeedsMoreThan(Decision) == true;
 
     /// <summary>Whether the opening puts the outage's size second. Its details, such as other settings, then stay on that line.</summary>
-    private bool OpeningHasDetails =>
-        Finding is SizeFinding.CopyIsFaster or SizeFinding.CopyNeedsMore && _hasDetails && Decision!.NeededBytes < double.PositiveInfinity;
+    private bool OpeningHasDetails => _hasDetails && Finding is SizeFinding.CopyIsFaster or SizeFinding.CopyNeedsMore;
 
     private string Today => ForSystem?.Today ?? $"today's {_today?.Text}";
 

@@ -75,8 +75,8 @@ internal sealed record ClusterNumbers
     {
         var (peakPerS, windowBytes) =
             (History?.Peak.BytesPerS ?? 0, Units.TryParse(CheckpointWindow ?? "", UnitKind.Size, out var given) ? given : 0);
-        var capacityBytes = Math.Max(
-            2 * Math.Max(retentionBytes, windowBytes), SizeText.RoundedUpBytes(1.1 * (copyBytes + (2 * windowBytes)), isDecimal: false));
+        var forCopyBytes = SizeText.RoundedUpBytes(CopyAdvice.DeviceMargin * (copyBytes + (2 * windowBytes)), isDecimal: false);
+        var capacityBytes = Math.Max(2 * Math.Max(retentionBytes, windowBytes), forCopyBytes);
         var leastCapacityBytes = _leastCapacityBytes;
         if (LeastRetention.SizesDevice(Version))
         {

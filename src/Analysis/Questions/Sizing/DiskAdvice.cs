@@ -144,5 +144,5 @@ internal sealed class DiskAdvice(ClusterAdvice advice, double freeBytes, KeptTod
     }
 
     private string Lacks(double bytes) =>
-        $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, SizeText.IsDecimal(SizeText.InConfig(freeBytes)))}.";
+        $"{Besides}: add at least {SizeText.RoundedUp(bytes - RoomBytes, SizeText.IsDecimal(freeBytes))}.";
 }

@@ -68,6 +68,9 @@ internal static class SizeText
     /// <summary>Whether a size was written in powers of ten.</summary>
     public static bool IsDecimal(string size) => !size.EndsWith("iB", StringComparison.Ordinal);
 
+    /// <summary>Whether a size from the user is round in powers of ten.</summary>
+    public static bool IsDecimal(double bytes) => IsDecimal(InConfig(bytes));
+
     /// <summary>A time for people, rounded down.</summary>
     public static string Duration(double seconds) => UnitText.TimeRoundedDown(seconds);
 

@@ -103,7 +103,7 @@ internal sealed partial class ClusterOptions
 
         if (text is null)
         {
-            var isDiskDecimal = trials.Cluster.DiskBytes is { } free && SizeText.IsDecimal(SizeText.InConfig(free));
+            var isDiskDecimal = trials.Cluster.DiskBytes is { } free && SizeText.IsDecimal(free);
             return (null, RetentionUnit.OfBytes(isDiskDecimal), isDiskDecimal);
         }
 
