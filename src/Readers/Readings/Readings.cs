@@ -119,7 +119,9 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
         var waiting = new Queue<Attempt>(attempts);
         while (waiting.TryDequeue(out var parent))
         {
-            foreach (var rival in parent.Route.Branches(parent.Rivals, firstRank: 1).SelectMany(route => Explore(route).All))
+            // The rivals of a doubt are less likely than all its alternatives.
+            var firstRank = 1 + (parent.Doubt?.Alternatives.Count ?? 0);
+            foreach (var rival in parent.Route.Branches(parent.Rivals, firstRank).SelectMany(route => Explore(route).All))
             {
                 found.Add(rival);
                 if (rival.Answer is { } answer && parent.Answer?.AgreesWith(answer) != true)

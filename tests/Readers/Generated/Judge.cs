@@ -18,6 +18,9 @@ internal sealed record Finding(int Seed, Subject Subject, Form Form, bool IsDire
 /// <param name="earlier">A release that answers in place of this one. It needs <paramref name="simulates"/>.</param>
 internal sealed class Judge(bool simulates, EarlierRelease? earlier = null) : IDisposable
 {
+    /// <summary>The fault of a question that lacks the truth, but says that the file has further readings.</summary>
+    public const string TruthIsUnlisted = "the truth is not among the likeliest readings";
+
     /// <summary>5 %, and a little for the rounding of the file's numbers and of the answer.</summary>
     private const double _tolerance = 0.055;
 
@@ -80,6 +83,11 @@ internal sealed class Judge(bool simulates, EarlierRelease? earlier = null) : ID
         if (reply.ExitCode == ExitCode.Done)
         {
             return "A WRONG ANSWER";
+        }
+
+        if (offered.Count == _mostOffers && reply.Errors.Contains("These are the likeliest readings", StringComparison.Ordinal))
+        {
+            return TruthIsUnlisted;
         }
 
         return offered.Count > 0 ? "a question without the truth" : "a refusal";
