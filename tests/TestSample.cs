@@ -18,5 +18,8 @@ internal static class TestSample
 
     public static int Size(int small, int full) => IsFull ? full : small;
 
+    /// <summary>All cases at full size, and otherwise only those that pass the filter.</summary>
+    public static IEnumerable<T> Cases<T>(IEnumerable<T> all, Func<T, bool> isInSmall) => IsFull ? all : all.Where(isInSmall);
+
     public static int Size(int small, int full, int longest) => IsLong ? longest : Size(small, full);
 }

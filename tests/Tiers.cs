@@ -1,3 +1,4 @@
+using System.Reflection;
 using Xunit.Abstractions;
 using Xunit.Sdk;
 
@@ -14,6 +15,16 @@ public sealed class BeforePublishingAttribute() : TierAttribute("publish");
 
 /// <summary>Uses <see cref="TestSample"/>. It stays in its tier, and <c>.ci/nightly</c> repeats it at full size on new seeds.</summary>
 public sealed class SampledAttribute() : TierAttribute("sampled");
+
+/// <summary>A case of a <c>[Sampled]</c> theory that only its full size has. Otherwise it is like <c>[InlineData]</c>.</summary>
+[AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
+public sealed class NightlyDataAttribute(params object?[] values) : DataAttribute
+{
+    public IReadOnlyList<object?> Values => values;
+
+    /// <inheritdoc/>
+    public override IEnumerable<object?[]> GetData(MethodInfo testMethod) => TestSample.IsFull ? [values] : [];
+}
 
 /// <summary>Gives a test or a class the trait <c>Tier</c>.</summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]

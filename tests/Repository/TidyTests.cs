@@ -48,11 +48,11 @@ public class TidyTests
     [Fact]
     public void Tests_whose_sample_changes_at_night_are_marked()
     {
-        string[] uses = ["TestSample.Size", "TestSample.Seed", "TestSample.IsFull", "Seeds.Fixed"];
+        string[] uses = ["TestSample.Size", "TestSample.Seed", "TestSample.IsFull", "TestSample.Cases", "[NightlyData(", "Seeds.Fixed"];
         AssertNone(
             from file in SourceFiles()
             let text = File.ReadAllText(file)
-            where Path.GetFileName(file) != "Seeds.cs" && uses.Any(text.Contains)
+            where Path.GetFileName(file) is not ("Seeds.cs" or "Tiers.cs") && uses.Any(text.Contains)
             where !text.Contains("[Sampled]", StringComparison.Ordinal)
             select file);
     }
