@@ -36,6 +36,10 @@ internal sealed class Shortcut
     /// <summary>Simulates every trial, under the version's own rules.</summary>
     public static Shortcut None(ProtocolVersion version) => new(version, version.Base);
 
+    /// <summary>For a version that has no twin.</summary>
+    public static Shortcut Alone(ProtocolVersion version) =>
+        new(version, ProtocolVersion.All.FirstOrDefault(other => DiffersOnlyInFailovers(version, other)) ?? version.Base);
+
     /// <summary>One for each version. Only a version that <paramref name="runs"/> can be a twin.</summary>
     public static Shortcut[] AllOf(SweepConfig config, Func<ProtocolVersion, bool> runs)
     {
@@ -43,8 +47,7 @@ internal sealed class Shortcut
         for (var index = 0; index < all.Length; index++)
         {
             var version = config.Protocols[index];
-            var alike = ProtocolVersion.All.FirstOrDefault(other => DiffersOnlyInFailovers(version, other)) ?? version.Base;
-            all[index] = new(version, alike);
+            all[index] = Alone(version);
             for (var earlier = 0; earlier < index; earlier++)
             {
                 var other = config.Protocols[earlier];
@@ -56,7 +59,7 @@ internal sealed class Shortcut
                 var difference = DifferenceOf(version, other, config.Specs);
                 if (difference < all[index]._difference)
                 {
-                    all[index] = new(version, alike, earlier, difference);
+                    all[index] = new(version, all[index]._withoutFailover, earlier, difference);
                 }
             }
         }

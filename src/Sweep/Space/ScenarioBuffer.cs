@@ -4,6 +4,7 @@ namespace WalSweep.Sweep.Space;
 internal sealed class ScenarioBuffer(ScenarioSource source)
 {
     private readonly Fault[] _timeline = new Fault[ScenarioSource.TimelineCapacity];
+    private ParameterValues _values = source.ConstantValues;
     private ScenarioParameters _parameters;
     private WeatherSummary _weather;
     private int _faultCount;
@@ -20,7 +21,9 @@ internal sealed class ScenarioBuffer(ScenarioSource source)
 
     public ScenarioBuffer Draw(long scenario)
     {
-        _faultCount = source.Draw(scenario, out _parameters, _timeline, Varied, out _weather);
+        // A caller may have changed the constant parameters of the last scenario.
+        _parameters = source.ConstantParameters;
+        _faultCount = source.DrawOver(scenario, ref _values, ref _parameters, _timeline, Varied, out _weather);
         return this;
     }
 }

@@ -68,7 +68,7 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
 
         void Simulate(BinaryWriter writer)
         {
-            var threads = ExtraSweep.Count(config, StartThread, AddBatch, stop);
+            var threads = BatchSimulator.CountAll(config, StartThread, AddBatch, stop);
             writer.WriteEach(threads, thread => writer.WriteAll<byte>(thread.Counts.Save()));
         }
 

@@ -30,10 +30,13 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
 
     private readonly VersionTrials _trials = new(sweep, loser, stop);
 
+    /// <summary>After this many scenarios, the sample ends as soon as it has enough losses to sort.</summary>
+    public int LeastScenarios { get; init; } = WorkBudget.Scenarios;
+
     /// <summary>Null if no scenario loses writes under these modes, or if the commonest loss takes too many steps.</summary>
     public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved) => saved.Of(
-        "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
-        writer => Simulate(modes, writer), Read);
+        "the commonest loss", sweep, $"{loser.Name} {LeastScenarios} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
+        writer => Simulate(modes, saved.Shared, writer), Read);
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
     private static string PatternOf(Example example)
@@ -57,9 +60,9 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         loss.Steps.Length <= _mostSteps && !loss.Steps.Any(step => step.Kind is FaultKind.BaseNewerStart or FaultKind.BaseNewerEnd);
 
     /// <summary>Writes a list with the simplest loss of the commonest kind. The list is empty if none can be drawn.</summary>
-    private void Simulate(IReadOnlyList<Durability> modes, BinaryWriter writer)
+    private void Simulate(IReadOnlyList<Durability> modes, SharedTrials shared, BinaryWriter writer)
     {
-        var losses = ScenariosWithLoss(_trials, modes);
+        var (losses, sampled) = FindLosses(modes, shared);
         var sorted = losses.Take(_mostSorted).ToList();
         var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
@@ -75,8 +78,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
             if (bestRule is not null)
             {
                 // A rule can also cause new losses, so all scenarios run again.
-                var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule), modes);
-                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
+                var lossesLeft = TrialsWith(bestRule).FinishRange(0, sampled).Count(trial => IsLoss(trial, modes));
+                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft };
             }
 
             writer.Write(chosen.Scenario);
@@ -97,19 +100,31 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         return stories.FirstOrDefault();
     }
 
-    private List<long> ScenariosWithLoss(VersionTrials trials, IReadOnlyList<Durability> modes)
+    private static bool IsLoss(FinishedTrial trial, IReadOnlyList<Durability> modes) =>
+        trial.Outcome.LostEntries > 0 && modes.Contains(trial.Durability);
+
+    /// <summary>The scenarios in which the version loses writes, and how many scenarios it took to find them.</summary>
+    private (List<long> Losses, long Sampled) FindLosses(IReadOnlyList<Durability> modes, SharedTrials shared)
     {
+        var least = Math.Min(LeastScenarios, sweep.Count);
+        var trials = shared.First(least, sweep, loser, stop).Concat(_trials.FinishRange(least, sweep.Count - least));
         List<long> losses = [];
-        for (long scenario = 0; scenario < sweep.Count; scenario++)
+        var sampled = 0L;
+        foreach (var trial in trials)
         {
-            var lostEntries = trials.Run(scenario).Result.LostEntries;
-            if (lostEntries > 0 && modes.Contains(trials.Parameters.Durability))
+            if (IsLoss(trial, modes))
             {
-                losses.Add(scenario);
+                losses.Add(sampled);
+            }
+
+            sampled++;
+            if (sampled >= least && losses.Count >= _mostSorted)
+            {
+                break;
             }
         }
 
-        return losses;
+        return (losses, sampled);
     }
 
     /// <summary>A scenario with all its faults as steps.</summary>

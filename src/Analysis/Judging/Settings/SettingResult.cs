@@ -78,9 +78,9 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
         var trials = new VersionTrials(source, version, stop);
         for (var index = 0; index < scenarios; index++)
         {
-            ref readonly var trial = ref trials.Run(index);
-            Sample.Add(in trial);
-            Add(in trial.Result, in trials.Parameters);
+            var trial = trials.Finish(index);
+            Sample.Add(trial);
+            Add(in trial.Outcome, in trials.Parameters);
         }
 
         CutOff = NotRecoveredShare < CutOffTrials.LeastShare ? default : CutOffTrials.Of(source, version, scenarios, stop);

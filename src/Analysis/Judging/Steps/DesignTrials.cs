@@ -17,6 +17,9 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
 {
     private int _failovers;
 
+    /// <summary>The most scenarios of <see cref="WithFailingPrimary"/>, if they are not the sweep's own.</summary>
+    public int MostFailovers { get; init; } = WorkBudget.Scenarios;
+
     /// <summary>The sweep, up to the last scenario that is simulated.</summary>
     public SweepConfig Sweep { get; } = whole.EndingAt(WorkBudget.ScenariosOf(whole.With(versions), WorkBudget.Scenarios, stop: stop));
 
@@ -47,7 +50,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         if (_failovers == 0)
         {
             // These trials can be far longer, because the test lifts the sweep's limits.
-            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
+            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), MostFailovers, stop: stop);
         }
 
         var test = SafetyTest.ConfigOf(own);
@@ -63,7 +66,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         MeasureResult[] Simulate()
         {
             var sample = new TrialSample(scenarios, skipsBestEffort, [.. DesignResult.Means]);
-            sample.Fill(new VersionTrials(config, version, stop));
+            sample.Fill(saved.Shared.First(scenarios, config, version, stop));
             return DesignResult.Summarise(sample);
         }
 

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
@@ -40,7 +39,7 @@ internal static class StepMeasures
     public static Measure NotExplicit { get; } = Share("not_explicit", "not explicit", trial => OneIf(!trial.Outcome.Explicit));
 
     /// <summary>The trials that rows do not call explicit only because a rule refused their copy.</summary>
-    public static Measure Refused { get; } = Share("refused", "copy refused", trial => OneIf(IsOnlyRefused(in trial.State)));
+    public static Measure Refused { get; } = Share("refused", "copy refused", trial => OneIf(IsOnlyRefused(trial)));
 
     /// <summary>The volume ends without a primary, although a node has every acknowledged write.</summary>
     public static Measure LeftWithoutPrimary { get; } =
@@ -65,10 +64,10 @@ internal static class StepMeasures
 
     private static double WithoutWritesS(FinishedTrial trial) => Measure.WithoutWrites.InTrial!(trial);
 
-    private static bool IsOnlyRefused(in TrialState trial)
+    private static bool IsOnlyRefused(FinishedTrial trial)
     {
-        var isHarmlessButNotExplicit = trial.Result is { Explicit: false, LostEntries: 0, LeakedEntries: 0 };
-        if (!isHarmlessButNotExplicit || CutOffTrials.StrandingOf(in trial) != Stranding.Refused)
+        var isHarmlessButNotExplicit = trial.Outcome is { Explicit: false, LostEntries: 0, LeakedEntries: 0 };
+        if (!isHarmlessButNotExplicit || trial.StrandedBy != Stranding.Refused)
         {
             return false;
         }

@@ -140,7 +140,7 @@ internal static class TradeOffSetting
                 return null;
             }
 
-            sample.Add(in trials.RunDrawn());
+            sample.Add(trials.FinishDrawn());
         }
 
         return sample;

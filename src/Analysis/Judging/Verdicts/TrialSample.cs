@@ -5,22 +5,6 @@ using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Verdicts;
 
-/// <summary>What a <see cref="Measure"/> can see of a trial.</summary>
-internal readonly ref struct FinishedTrial(in TrialState state)
-{
-    public readonly ref readonly TrialState State = ref state;
-
-    public readonly ref readonly Outcome Outcome = ref state.Result;
-
-    public Fate Fate { get; } = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
-
-    /// <summary>A set of <see cref="Promises"/>.</summary>
-    public int Broken { get; } = Promises.BrokenIn(in state);
-
-    /// <summary>1 or 0.</summary>
-    public double Breaks(Promise promise) => Promises.Has(Broken, promise) ? 1 : 0;
-}
-
 /// <summary>Every measure of one design in some scenarios. Two samples of the same scenarios are compared trial by trial.</summary>
 /// <param name="scenarios">How many trials will be added.</param>
 /// <param name="skipsBestEffort">Whether the measures of failovers leave out best effort, which promises nothing.</param>
@@ -51,32 +35,20 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         _ => ColumnOf(measure).Sums.Mean,
     };
 
-    /// <summary>Simulates consecutive scenarios until the sample is full.</summary>
-    public TrialSample Fill(VersionTrials trials, long first = 0)
+    /// <summary>Adds as many trials as the sample has scenarios.</summary>
+    public TrialSample Fill(IEnumerable<FinishedTrial> trials)
     {
-        while (_added < scenarios)
+        foreach (var trial in trials)
         {
-            Add(in trials.Run(first + _added));
+            Add(trial);
         }
 
         return this;
     }
 
-    /// <summary>Simulates the scenarios with these numbers.</summary>
-    public TrialSample Fill(VersionTrials trials, IEnumerable<long> numbers)
+    public void Add(FinishedTrial trial)
     {
-        foreach (var scenario in numbers)
-        {
-            Add(in trials.Run(scenario));
-        }
-
-        return this;
-    }
-
-    public void Add(in TrialState state)
-    {
-        var trial = new FinishedTrial(in state);
-        var isSkipped = skipsBestEffort && state.Parameters.Durability == Durability.BestEffort;
+        var isSkipped = skipsBestEffort && trial.Durability == Durability.BestEffort;
         foreach (var column in _columns)
         {
             if (!(isSkipped && column.IsOfFailovers))
@@ -251,9 +223,9 @@ internal sealed class TrialSample(int scenarios, bool skipsBestEffort, params Me
         public void Add(int index, double value)
         {
             _sums.Add(value);
-            if (Bits.Length > 0)
+            if (Bits.Length > 0 && value > 0)
             {
-                Bits[index / _bitsPerWord] |= (value > 0 ? 1UL : 0) << (index % _bitsPerWord);
+                Bits[index / _bitsPerWord] |= 1UL << (index % _bitsPerWord);
             }
         }
 

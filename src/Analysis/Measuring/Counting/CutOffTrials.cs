@@ -4,16 +4,6 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Counting;
 
-/// <summary>How a trial ends without recovery. Giving up and refusing a copy are decisions by a rule; stalling is not.</summary>
-internal enum Stranding
-{
-    Stalled,
-    GivenUp,
-    Refused,
-    NoPrimary,
-    CutOff,
-}
-
 /// <summary>
 /// Which part of a version's unrecovered trials a limit of the simulator cut off. That is no failure of the protocol. Saved counts do not
 /// say how a trial ended, so the first scenarios run again.
@@ -68,7 +58,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
                 continue;
             }
 
-            var (stranding, needsTime) = (StrandingOf(in trial), false);
+            var (stranding, needsTime) = (FinishedTrial.StrandingOf(in trial), false);
             if (ended is Ending.Stalled or Ending.Degraded or Ending.Unavailable)
             {
                 trials.Drawn.Parameters.HorizonS = Math.Max(trials.Parameters.HorizonS, _liftedHorizonS);
@@ -85,23 +75,6 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         return failures.Count == 0 ? default : new(byEvents / failures.Count, byHorizon / failures.Count)
         {
             Usual = failures.CountBy(one => one).MaxBy(same => same.Value).Key,
-        };
-    }
-
-    internal static Stranding StrandingOf(in TrialState trial)
-    {
-        var isRefused = false;
-        for (var node = 0; node <= trial.ReplicaCount; node++)
-        {
-            isRefused |= trial.ReplicaOf(node) is { State: ReplicaState.NeedsRebuild, RefusedAtS: >= 0 };
-        }
-
-        return trial.Result.Ended switch
-        {
-            Ending.EventBudget => Stranding.CutOff,
-            Ending.Failed => Stranding.GivenUp,
-            Ending.Unavailable => Stranding.NoPrimary,
-            _ => isRefused ? Stranding.Refused : Stranding.Stalled,
         };
     }
 }

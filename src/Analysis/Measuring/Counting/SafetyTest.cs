@@ -159,7 +159,7 @@ internal sealed class SafetyTest
         }
 
         var sum = new SafetyTally(config.Protocols.Count);
-        foreach (var tally in ExtraSweep.Count(config.EndingAt(scenarios), () => new SafetyTally(config.Protocols.Count), Add, stop))
+        foreach (var tally in BatchSimulator.CountAll(config.EndingAt(scenarios), () => new SafetyTally(config.Protocols.Count), Add, stop))
         {
             sum.AddSaved(tally.Save());
         }

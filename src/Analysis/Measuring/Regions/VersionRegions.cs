@@ -67,38 +67,33 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     internal static VersionRegions Simulate(
         SweepConfig config, ProtocolVersion version, int count, SavedTrials saved, CancellationToken stop)
     {
+        Ended[] SimulateAll() => [.. saved.Shared.First(count, config, version, stop).Select(EndOf)];
+
         var settings = version is Variant ? $"{version.Rules} {Design.Of(version).SettingsKey}" : "";
-        return saved.Of(
-            "the map of regions", config, $"{version.Name} {settings} {count}",
-            writer => WriteOutcomes(new(config, version, stop), count, writer),
-            reader => new VersionRegions(version, ReadTrials(config, version, count, reader)));
+        var ends = saved.ListOf("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
+        return new(version, WithTerms(ends, config, version));
     }
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
 
-    private static void WriteOutcomes(VersionTrials trials, int count, BinaryWriter writer)
+    private static Ended EndOf(FinishedTrial trial)
     {
-        for (var scenario = 0; scenario < count; scenario++)
-        {
-            ref readonly var outcome = ref trials.Run(scenario).Result;
-            var halfOutageS = trials.Drawn.Weather.FirstOutageS / 2;
-            var missedLittle = outcome.BacklogEntries < halfOutageS * trials.Parameters.WriteRatePerS;
-            writer.Write((byte)Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit));
-            writer.Write(missedLittle && outcome.BlockedS + outcome.UnavailableS > halfOutageS);
-        }
+        var halfOutageS = trial.FirstOutageS / 2;
+        var missedLittle = trial.Outcome.BacklogEntries < halfOutageS * trial.WriteRatePerS;
+        return new(trial.Fate, WritesStopped: missedLittle && trial.Outcome.BlockedS + trial.Outcome.UnavailableS > halfOutageS);
     }
 
-    /// <summary>Only outcomes are saved, because drawing a scenario again is cheap.</summary>
-    private static List<RegionTrial> ReadTrials(SweepConfig config, ProtocolVersion version, int count, BinaryReader reader)
+    /// <summary>Adds the formula's terms. They are not saved, because drawing a scenario again is cheap.</summary>
+    private static List<RegionTrial> WithTerms(Ended[] ends, SweepConfig config, ProtocolVersion version)
     {
         var swept = new ScenarioBuffer(config.CreateSource());
         var ofVariant = version is Variant ? new ScenarioBuffer(config.CreateSource(version)) : null;
         var hasTimer = version.Retention == RetentionRule.Holds;
         var keepsNoWal = version.Retention == RetentionRule.CheckpointOnly;
-        var trials = new List<RegionTrial>(count);
-        for (var scenario = 0; scenario < count; scenario++)
+        var trials = new List<RegionTrial>(ends.Length);
+        for (var scenario = 0; scenario < ends.Length; scenario++)
         {
-            var (fate, writesStopped) = ((Fate)reader.ReadByte(), reader.ReadBoolean());
+            var (fate, writesStopped) = ends[scenario];
             if (swept.Draw(scenario).Weather.Outages == 0)
             {
                 continue;
@@ -120,4 +115,6 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         var side = Trials.FindAll(trial => trial.MissedOverRetention <= 1 == whereWalFits);
         return side.Count >= _leastSideShare * Trials.Count && side.Count(trial => trial.FormulaIsRight) > side.Count / 2;
     }
+
+    private readonly record struct Ended(Fate Fate, bool WritesStopped);
 }

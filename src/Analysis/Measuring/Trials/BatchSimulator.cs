@@ -4,11 +4,17 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>Simulates a few of a sweep's scenarios in memory, with the results that a run would store. Each thread needs its own.</summary>
+/// <summary>
+/// Simulates scenarios under all of a config's versions, for the same counts as a sweep makes. Each thread needs its own. A study of one
+/// design uses <see cref="SharedTrials"/> instead.
+/// </summary>
 internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
 {
     /// <summary>The most scenarios at once: about a millisecond of work.</summary>
     internal const int Capacity = 256;
+
+    /// <summary>Each thread needs a few megabytes, so more than the usual threads start only if each gets many batches.</summary>
+    private const int _usualThreads = 8, _manyBatches = 100;
 
     private readonly ScenarioBatch _scenarios = new(source, config.Protocols.Count, Capacity, VariantDraws.Of(config, Capacity));
     private readonly TrialBatch _trials = new(config, Capacity);
@@ -24,7 +30,48 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     internal long Events { get; private set; }
 
     /// <summary>How many outages the first of the latest scenarios has.</summary>
-    internal int OutagesOfFirst => _scenarios.Slice(0, 1).Weather[0].Outages;
+    internal int OutagesOfFirst => _scenarios.WeatherAt(0).Outages;
+
+    /// <summary>Counts all of a config's scenarios, on several threads. <paramref name="add"/> gets the counts of one thread.</summary>
+    /// <returns>The counts of each thread. Which scenarios a thread counted differs from run to run.</returns>
+    /// <exception cref="TrialFailedException">A trial failed. If several do, it is always the same one that is reported.</exception>
+    internal static List<TCounts> CountAll<TCounts>(
+        SweepConfig config, Func<TCounts> create, Action<TCounts, TrialBatch> add, CancellationToken stop)
+    {
+        var source = config.CreateSource();
+        var batches = (int)((config.Count + Capacity - 1) / Capacity);
+        var failures = new TrialFailedException?[batches];
+        var latest = -1;
+        int TakeBatch() => Interlocked.Increment(ref latest);
+
+        TCounts CountOnOneThread()
+        {
+            var simulator = new BatchSimulator(config, source);
+            var counts = create();
+            for (var index = TakeBatch(); index < batches; index = TakeBatch())
+            {
+                var first = (long)index * Capacity;
+                try
+                {
+                    add(counts, simulator.Simulate(first, (int)Math.Min(Capacity, config.Count - first), stop));
+                }
+                catch (TrialFailedException failure)
+                {
+                    // Earlier batches are under way, and may fail too. Later ones need not start.
+                    failures[index] = failure;
+                    Interlocked.Exchange(ref latest, batches);
+                }
+            }
+
+            return counts;
+        }
+
+        var mostThreads = Math.Min(InParallel.Threads, Math.Max(_usualThreads, batches / _manyBatches));
+        var ofThreads = new TCounts[Math.Min(mostThreads, batches)];
+        InParallel.For(ofThreads.Length, new() { CancellationToken = stop }, thread => ofThreads[thread] = CountOnOneThread());
+        var earliest = Array.Find(failures, failure => failure is not null);
+        return earliest is null ? [.. ofThreads] : throw earliest;
+    }
 
     /// <summary>The trials of consecutive scenarios. They are valid until the next call.</summary>
     /// <exception cref="TrialFailedException">The simulator or a protocol failed.</exception>

@@ -21,6 +21,9 @@ internal sealed class SavedTrials
     private readonly ConcurrentDictionary<string, double> _progress = [];
     private int _simulated;
 
+    /// <summary>The trials from which results are made. They are not saved.</summary>
+    public SharedTrials Shared { get; } = new();
+
     /// <summary>How many results had to be simulated so far.</summary>
     public int Simulated => _simulated;
 

@@ -1,4 +1,5 @@
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
@@ -6,6 +7,11 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>Simulates any scenario of a config under one version, which the config need not list. Each thread needs its own.</summary>
 internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion version, CancellationToken stop)
 {
+    /// <summary>Batches grow from the shortest to the longest, so a caller that stops early wastes few trials.</summary>
+    private const int _shortestBatch = 16, _longestBatch = 512;
+
+    private readonly Shortcut _shortcut = Shortcut.Alone(version);
+    private readonly FinishedTrial _latest = new();
     private TrialState _state;
 
     public VersionTrials(SweepConfig config, ProtocolVersion version, CancellationToken stop)
@@ -13,14 +19,14 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     {
     }
 
-    /// <summary>The latest scenario.</summary>
+    /// <summary>The latest single scenario.</summary>
     public ScenarioBuffer Drawn { get; } = new(source);
 
     public ref readonly ScenarioParameters Parameters => ref Drawn.Parameters;
 
     public bool LosesDisk => Drawn.Faults.Any(fault => fault.Kind == FaultKind.DiskLoss);
 
-    /// <summary>The finished trial. It is valid until the next call.</summary>
+    /// <summary>The whole state at the end of a trial. It is valid until the next call.</summary>
     public ref readonly TrialState Run(long scenario)
     {
         Drawn.Draw(scenario);
@@ -30,9 +36,64 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// <summary>Simulates <see cref="Drawn"/> as it is now. A caller who has changed it must keep it valid.</summary>
     public ref readonly TrialState RunDrawn()
     {
-        stop.ThrowIfCancellationRequested();
         var scenario = Drawn.Scenario;
-        version.Base.Run(in scenario, Scopes.ForOutcomeOf(in scenario), ref _state);
+        Simulate(in scenario, Scopes.ForOutcomeOf(in scenario));
         return ref _state;
+    }
+
+    /// <summary>Like <see cref="Run"/>, for a caller that needs only the results.</summary>
+    public FinishedTrial Finish(long scenario)
+    {
+        Drawn.Draw(scenario);
+        return FinishDrawn();
+    }
+
+    /// <summary>Like <see cref="RunDrawn"/>, for a caller that needs only the results.</summary>
+    public FinishedTrial FinishDrawn()
+    {
+        _latest.Record(in RunDrawn(), Drawn.Weather.FirstOutageS);
+        return _latest;
+    }
+
+    /// <summary>
+    /// The trials of consecutive scenarios, in order. Each is valid until the next. This is faster than single trials, because similar
+    /// scenarios run one after the other, as in a sweep.
+    /// </summary>
+    public IEnumerable<FinishedTrial> FinishRange(long first, long count)
+    {
+        var capacity = (int)Math.Min(count, _longestBatch);
+        var batch = new ScenarioBatch(source, protocolCount: 0, capacity);
+        var finished = new FinishedTrial[capacity];
+        for (var done = 0L; done < count; done += batch.Count)
+        {
+            var length = (int)Math.Min(count - done, Math.Clamp(done, _shortestBatch, _longestBatch));
+            FinishBatch(batch, first + done, finished.AsSpan(0, length));
+            for (var place = 0; place < length; place++)
+            {
+                yield return finished[place];
+            }
+        }
+    }
+
+    private void FinishBatch(ScenarioBatch batch, long first, Span<FinishedTrial> finished)
+    {
+        batch.Clear();
+        for (var place = 0; place < finished.Length; place++)
+        {
+            batch.Draw(first + place);
+        }
+
+        foreach (ref readonly var drawn in batch.OrderByGroup())
+        {
+            Simulate(batch.ScenarioOf(in drawn), drawn.Scope);
+            finished[drawn.Place] ??= new();
+            finished[drawn.Place].Record(in _state, batch.WeatherAt(drawn.Place).FirstOutageS);
+        }
+    }
+
+    private void Simulate(in Scenario scenario, Scope scope)
+    {
+        stop.ThrowIfCancellationRequested();
+        _shortcut.RulesIn(scope).Run(in scenario, scope, ref _state);
     }
 }

@@ -56,8 +56,11 @@ internal sealed class DesignSample
 
     private static Measure ShareOf(Promise promise) => Measure.For(promise) ?? _noPrimary;
 
-    private static TrialSample Run(SweepConfig config, long first, int count, CancellationToken stop) =>
-        new TrialSample(count, config.Durability.Modes.Count > 1, _noPrimary).Fill(new(config, config.Protocols[0], stop), first);
+    private static TrialSample Run(SweepConfig config, long first, int count, CancellationToken stop)
+    {
+        var trials = new VersionTrials(config, config.Protocols[0], stop);
+        return new TrialSample(count, config.Durability.Modes.Count > 1, _noPrimary).Fill(trials.FinishRange(first, count));
+    }
 
     private TrialSample SampleOf(Measure measure) => measure.IsOfFailovers ? _withFailover : Own;
 }

@@ -14,7 +14,7 @@ internal static class SettingChoiceTable
         SweepFindings findings, ProtocolVersion version, Verdict verdict, List<SettingRanges> rows, bool marksBest)
     {
         var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
-        var outcomes = SimulateByRow(findings, version, rows);
+        var trials = SimulateByRow(findings, version, rows);
         var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
         var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
         bool IsMarkedBest(SettingRanges row) => marksBest && row.Name == verdict.Choice;
@@ -31,13 +31,13 @@ internal static class SettingChoiceTable
                 Measure.CaughtUp.Name, hasLaterRebuilds ? null : "catches up",
                 row => TableCells.Share(row.Costs.CaughtUp, row.Costs.Trials)
             },
-            { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(outcomes[row], OneIfNoRebuild, NumberText.Percent) },
+            { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(trials[row], OneIfNoRebuild, NumberText.Percent) },
             {
                 "worst_recovery_s", tailDecides ? null : "slowest replica, mean",
-                row => MeanCell(outcomes[row], outcome => outcome.WorstRecoveryS, NumberText.Duration)
+                row => MeanCell(trials[row], trial => trial.Outcome.WorstRecoveryS, NumberText.Duration)
             },
             { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value), "") },
-            { Measure.WalKept.Name, "peak WAL", row => MeanCell(outcomes[row], outcome => outcome.WalPeakBytes, NumberText.Bytes) },
+            { Measure.WalKept.Name, "peak WAL", row => MeanCell(trials[row], trial => trial.Outcome.WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), row => ReportCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
         };
         return columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true };
@@ -63,12 +63,12 @@ internal static class SettingChoiceTable
         return "";
     }
 
-    private static double OneIfNoRebuild(Outcome outcome) => outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0;
+    private static double OneIfNoRebuild(FinishedTrial trial) => trial.Outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0;
 
     /// <summary>The mean of the finite values, or a dash if there are none.</summary>
-    private static ReportCell MeanCell(List<Outcome> outcomes, Func<Outcome, double> valueOf, Func<double, string> format)
+    private static ReportCell MeanCell(List<FinishedTrial> trials, Func<FinishedTrial, double> valueOf, Func<double, string> format)
     {
-        var values = outcomes.Select(valueOf).Where(double.IsFinite).ToList();
+        var values = trials.Select(valueOf).Where(double.IsFinite).ToList();
         return new(values.Count == 0 ? "–" : format(values.Average()), "");
     }
 
@@ -76,29 +76,28 @@ internal static class SettingChoiceTable
     /// The counts do not have everything by setting, so the first scenarios run again. Each list is empty if this program cannot simulate
     /// the version.
     /// </summary>
-    private static Dictionary<SettingRanges, List<Outcome>> SimulateByRow(
+    private static Dictionary<SettingRanges, List<FinishedTrial>> SimulateByRow(
         SweepFindings findings, ProtocolVersion version, List<SettingRanges> rows)
     {
-        var outcomes = rows.ToDictionary(row => row, _ => new List<Outcome>());
+        var trials = rows.ToDictionary(row => row, _ => new List<FinishedTrial>());
         if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
         {
-            return outcomes;
+            return trials;
         }
 
-        var trials = new VersionTrials(findings.Config, version, findings.Extra.Stop);
-        var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
-        var events = 0L;
-        for (var scenario = 0; scenario < scenarios && events < WorkBudget.Events; scenario++)
+        var config = findings.Config.With([version]).EndingAt(findings.Scenarios);
+        var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
+        var drawn = new ScenarioBuffer(config.CreateSource(version));
+        foreach (var (scenario, trial) in findings.Extra.Saved.Shared.First(scenarios, config, version, findings.Extra.Stop).Index())
         {
-            var outcome = trials.Run(scenario).Result;
-            events += outcome.Events;
-            var matching = rows.Find(row => row.Contains(trials.Parameters));
+            drawn.Draw(scenario);
+            var matching = rows.Find(row => row.Contains(drawn.Parameters));
             if (matching is not null)
             {
-                outcomes[matching].Add(outcome);
+                trials[matching].Add(trial.Copy());
             }
         }
 
-        return outcomes;
+        return trials;
     }
 }

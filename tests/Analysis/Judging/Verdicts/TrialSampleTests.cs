@@ -16,7 +16,7 @@ public sealed class TrialSampleTests
         var exposed = new Measure("exposed", "", Topic.Time, "", "") { Statistic = "mean", InTrial = trial => trial.Outcome.ExposedS };
 
         var trials = new VersionTrials(ConfigReader.Load(Golden.PathOf("configs/failover.json")), ProtocolVersion.V15, default);
-        var sample = new TrialSample(rows.Count, skipsBestEffort: true, exposed).Fill(trials);
+        var sample = new TrialSample(rows.Count, skipsBestEffort: true, exposed).Fill(trials.FinishRange(0, rows.Count));
 
         var lost = synchronous.FindAll(row => row.Number("lost_entries") > 0);
         Assert.Equal((lost.Count, synchronous.Count), sample.CountOf(Measure.Lost));

@@ -98,7 +98,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             // The budget is for the usual number of scenarios, and grows with a longer study.
             var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
-            var study = Begin(sweep, version, affordable).Run(share => saved.NoteProgress(_name, share), stop);
+            var study = Begin(sweep, version, affordable).Run(saved, stop);
             study.Write(writer);
         }
 
@@ -156,9 +156,9 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return new ConstantSpec(((ConstantSpec)spec).Value * factor);
     }
 
-    private LimitStudy Run(Action<double> progress, CancellationToken stop)
+    private LimitStudy Run(SavedTrials saved, CancellationToken stop)
     {
-        var onAllScenarios = new LimitTrials(Config, Design.Of(Version), Scenarios, stop);
+        var onAllScenarios = new LimitTrials(Config, Design.Of(Version), Scenarios, saved.Shared, stop);
         var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
         List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.MovedBy!).Where(CanAdvise)];
         List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onAllScenarios.IsRaise)];
@@ -173,7 +173,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         List<LimitFinding> findings = [];
         foreach (var limit in V2Limit.All)
         {
-            progress(_progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
+            saved.NoteProgress(_name, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
             var advisedMove = study.Moves.Find(move => move.Setting == limit.MovedBy);
             var finding = onAllScenarios.CompareWithLifted(limit) with { Move = advisedMove };
             if (limit.Setting is not null && settings.Contains(limit.Setting))
@@ -184,7 +184,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             findings.Add(finding);
         }
 
-        return study with { Limits = findings, DecisiveDefaults = FindDecisiveDefaults(settings, stop) };
+        return study with { Limits = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved.Shared, stop) };
     }
 
     /// <summary>Searches for values of the settings, and confirms them. Adds the cure and the pick where they apply.</summary>
@@ -271,11 +271,11 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     }
 
     /// <summary>Repeats the search on a small sample, with one of the config's defaults changed at a time.</summary>
-    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, CancellationToken stop)
+    private List<Move> FindDecisiveDefaults(List<ParameterDefinition> settings, SharedTrials shared, CancellationToken stop)
     {
         Move? AdviseRetention(Design design)
         {
-            var trials = new LimitTrials(Config, design, Math.Min(Scenarios, _scenariosForDefaults), stop);
+            var trials = new LimitTrials(Config, design, Math.Min(Scenarios, _scenariosForDefaults), shared, stop);
             var search = new LimitSearch(trials, settings);
             var moves = search.Tighten(search.FindBestCase());
             return moves.Find(move => move.Setting == RetentionBytes);

@@ -9,7 +9,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>Runs the experiments of a <see cref="LimitStudy"/>: a config's own design with changes, on consecutive scenarios.</summary>
-internal sealed class LimitTrials(SweepConfig config, Design configured, int scenarios, CancellationToken stop)
+internal sealed class LimitTrials(SweepConfig config, Design configured, int scenarios, SharedTrials shared, CancellationToken stop)
 {
     private const long _mostEventsPerScenario = 500;
 
@@ -32,10 +32,10 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private long FirstScenario { get; init; }
 
-    public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), stop);
+    public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), shared, stop);
 
     /// <summary>As many scenarios again, which follow the config's last.</summary>
-    public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, stop) { FirstScenario = config.Count };
+    public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, shared, stop) { FirstScenario = config.Count };
 
     /// <summary>Fewer scenarios, if these moves make trials very long. A twentieth of the scenarios shows that.</summary>
     public LimitTrials AffordableWith(List<Move> moves)
@@ -76,8 +76,8 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
             return LimitFinding.FromSamples(limit, studied, StudyPoint.NewSample(0), StudyPoint.NewSample(0));
         }
 
-        var with = StudyPoint.NewSample(cases.Count).Fill(TrialsOf(design), cases);
-        var without = StudyPoint.NewSample(cases.Count).Fill(TrialsOf(design.With(limit.Lift)), cases);
+        var with = StudyPoint.NewSample(cases.Count).Fill(cases.Select(TrialsOf(design).Finish));
+        var without = StudyPoint.NewSample(cases.Count).Fill(cases.Select(TrialsOf(design.With(limit.Lift)).Finish));
         var finding = LimitFinding.FromSamples(limit, studied, with, without);
         return finding with { Pairs = SimulatePairs(limit, design, cases) };
     }
@@ -94,23 +94,27 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     {
         Design DesignAt(double value) => configured.With([.. otherChanges, new Move(limit.Setting!, value).Change]);
 
-        var trials = values.ConvertAll(value => TrialsOf(DesignAt(value)));
-        var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, skipsBestEffort: true));
-
         // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
         var canReuse = limit != V2Limit.Retention && !IsBaseOfAnother(limit.Setting);
+        if (!canReuse)
+        {
+            return values.ConvertAll(value => SimulateDesign(DesignAt(value)));
+        }
+
+        var trials = values.ConvertAll(value => TrialsOf(DesignAt(value)));
+        var samples = values.ConvertAll(_ => StudyPoint.NewSample(scenarios, skipsBestEffort: true));
         for (var scenario = 0; scenario < scenarios; scenario++)
         {
-            ref readonly var trial = ref trials[0].Run(scenario);
-            samples[0].Add(in trial);
+            var trial = trials[0].Finish(scenario);
+            samples[0].Add(trial);
             for (var index = 1; index < values.Count; index++)
             {
-                if (!canReuse || limit.IsAmong(trial.CausesSeen))
+                if (limit.IsAmong(trial.CausesSeen))
                 {
-                    trial = ref trials[index].Run(scenario);
+                    trial = trials[index].Finish(scenario);
                 }
 
-                samples[index].Add(in trial);
+                samples[index].Add(trial);
             }
         }
 
@@ -125,8 +129,26 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private VersionTrials TrialsOf(Design design) => new(config, design.AsVariant(), stop);
 
-    private TrialSample SimulateDesign(Design design) =>
-        StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(TrialsOf(design), FirstScenario);
+    private IEnumerable<FinishedTrial> AllTrialsOf(Design design) => FirstScenario == 0
+        ? shared.First(scenarios, config, design.AsVariant(), stop)
+        : TrialsOf(design).FinishRange(FirstScenario, scenarios);
+
+    private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(AllTrialsOf(design));
+
+    /// <summary>The causes that each scenario sees under a design. Trials run only as far as the caller reads.</summary>
+    private IEnumerable<ulong> CausesSeenUnder(Design design) => _causesSeen.GetValueOrDefault(design) ?? SimulateCauses(design);
+
+    private IEnumerable<ulong> SimulateCauses(Design design)
+    {
+        List<ulong> causes = [];
+        foreach (var trial in AllTrialsOf(design))
+        {
+            causes.Add(trial.CausesSeen);
+            yield return trial.CausesSeen;
+        }
+
+        _causesSeen[design] = causes;
+    }
 
     /// <summary>Whether the config gives another parameter as a multiple of this one.</summary>
     private bool IsBaseOfAnother(ParameterDefinition? setting) =>
@@ -151,23 +173,20 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
         var without = TrialsOf(lifted);
 
         // One side shows whether a scenario meets the limit at all. A full device is noted only by the side that blocks writes.
-        var watchesLifted = limit == V2Limit.FullDevice;
-        var watchedDesign = watchesLifted ? lifted : design;
-        var watchedTrials = watchesLifted ? without : with;
-        _causesSeen.TryAdd(watchedDesign, []);
-        var causesSeen = _causesSeen[watchedDesign];
+        var watched = limit == V2Limit.FullDevice ? lifted : design;
 
         List<long> cases = [];
         var events = 0L;
-        var scenario = 0;
-        for (; scenario < scenarios && events < MostEventsAfter(cases.Count); scenario++)
+        var scenario = -1;
+        foreach (var causes in CausesSeenUnder(watched))
         {
-            if (scenario == causesSeen.Count)
+            scenario++;
+            if (events >= MostEventsAfter(cases.Count))
             {
-                causesSeen.Add(watchedTrials.Run(scenario).CausesSeen);
+                return (cases, Studied: scenario);
             }
 
-            if (!limit.IsAmong(causesSeen[scenario]))
+            if (!limit.IsAmong(causes))
             {
                 continue;
             }
@@ -181,7 +200,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
             }
         }
 
-        return (cases, Studied: scenario);
+        return (cases, Studied: scenarios);
     }
 
     private TrialPairs SimulatePairs(V2Limit limit, Design design, List<long> cases)

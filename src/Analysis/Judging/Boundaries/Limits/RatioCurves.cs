@@ -46,7 +46,7 @@ internal static class RatioCurves
         List<StudyPoint> points = [];
         foreach (var (range, scenarios) in ranges.Index())
         {
-            var sample = StudyPoint.NewSample(scenarios.Length).Fill(trials, scenarios);
+            var sample = StudyPoint.NewSample(scenarios.Length).Fill(scenarios.Select(trials.Finish));
             var middle = Math.Round((edges[range] + edges[range + 1]) / 2, digits: 3);
             points.Add(StudyPoint.FromSample(sample, middle));
         }

@@ -134,7 +134,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void A_limit_stays_in_the_best_case_if_lifting_it_does_harm()
     {
         var config = ConfigOf(""" "retention_bytes": "15GiB", "reservation_ttl": "15s" """, "\"1h\"");
-        var trials = new LimitTrials(config, Design.Of(ProtocolVersion.V2), 10, default);
+        var trials = new LimitTrials(config, Design.Of(ProtocolVersion.V2), 10, new(), default);
         var best = new LimitSearch(trials, [RecoveryParameters.MaxRounds, RecoveryParameters.ReservationTtl]).FindBestCase();
         Assert.Equal("max_rounds=none", string.Join(' ', best));
     }
