@@ -5,7 +5,7 @@ using WalSweep.Tests.Cli;
 namespace WalSweep.Tests.Sweep.Running;
 
 /// <summary>
-/// Failures of shards (docs/cluster.md). Each ends with the bytes of an undisturbed run, or with a clear error. No result depends on a
+/// Failures of shards. Each ends with the bytes of an undisturbed run, or with a clear error. No result depends on a
 /// lock, because some network file systems have none.
 /// </summary>
 [Heavy]
