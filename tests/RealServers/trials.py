@@ -119,7 +119,7 @@ def run_lane(make_pair, work):
 
 
 def print_table(results):
-    """Prints the table of docs/sizing.md."""
+    """Prints the table of README.md."""
     print("\n| set-up | outages | caught up | advice ÷ log missed | highest, without rounding |\n|---|---|---:|---:|---:|")
     for name, (label, _) in SETUPS.items():
         for least, most in (SHORT_S, LONG_S):
