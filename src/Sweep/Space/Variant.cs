@@ -8,7 +8,7 @@ internal sealed class Variant(
     string name, string label, ProtocolVersion of, RuleSet rules, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> settings)
     : ProtocolVersion(name, label, comparedWith: of)
 {
-    /// <summary>V1.5 with the two gates that SeaweedFS built for it (docs/rules.md).</summary>
+    /// <summary>V1.5 with the two gates that SeaweedFS built for it (docs/other-versions.md).</summary>
     public static readonly Variant V15AsBuilt =
         new("v1_5_built", "V1.5 as built", V15, V15.Rules!.Value.With(Rule.Promotion, Behaviour.LagLimit).With(Rule.Fencing, Behaviour.V2));
 
