@@ -148,6 +148,9 @@ public class EndTests(ITestOutputHelper output)
         new(scenario.Parameters,
             [.. scenario.Timeline, new(startS, FaultKind.LinkDown, replica), new(startS + lengthS, FaultKind.LinkUp, replica)]);
 
-    private static void AssertEqual(in Outcome expected, in Outcome actual, string what) =>
-        Assert.True(OutcomeText.Of(expected) == OutcomeText.Of(actual), $"{what}\n{OutcomeText.Of(expected)}\n{OutcomeText.Of(actual)}");
+    private static void AssertEqual(in Outcome expected, in Outcome actual, string what)
+    {
+        var (wanted, found) = (OutcomeText.Of(expected), OutcomeText.Of(actual));
+        Assert.True(wanted == found, $"{what}\n{wanted}\n{found}");
+    }
 }

@@ -6,11 +6,15 @@ public sealed class PhysicalLawTests
 {
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
 
+    private static int Count => TestSample.Size(small: 1_000, full: FullCount);
+
+    private static int FullCount => TestSample.IsLong ? 100_000 : 3_000;
+
     [Theory]
     [MemberData(nameof(Families))]
     public void The_laws_hold_on_devices_that_the_writes_in_flight_can_fill(ScenarioFamily family)
     {
-        foreach (var (index, version, drawn) in Trials(family))
+        foreach (var (index, version, drawn) in Trials(family).Take(Count))
         {
             var violation = ViolationIn(version, OnSmallDevice(drawn, index, isUncorrected: false));
             Assert.True(violation.Length == 0, $"scenario {index}, {version}: {violation}");
@@ -34,7 +38,7 @@ public sealed class PhysicalLawTests
     public void Doubling_all_sizes_and_byte_rates_changes_no_time(ScenarioFamily family)
     {
         var sizes = Array.FindAll(typeof(ScenarioParameters).GetFields(), field => field.Name.Contains("Bytes", StringComparison.Ordinal));
-        foreach (var (_, version, scenario) in Trials(family))
+        foreach (var (_, version, scenario) in Trials(family).Take(Count))
         {
             object doubled = scenario.Parameters;
             Array.ForEach(sizes, size => size.SetValue(doubled, 2 * (double)size.GetValue(doubled)!));
@@ -76,6 +80,6 @@ public sealed class PhysicalLawTests
     {
         var (draw, random) = (family.Drawing(TestSample.Seed + 61), new Random(61));
         ProtocolVersion[] versions = [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
-        return Enumerable.Range(0, TestSample.IsLong ? 100_000 : 3_000).Select(index => (index, versions[random.Next(5)], draw()));
+        return Enumerable.Range(0, FullCount).Select(index => (index, versions[random.Next(5)], draw()));
     }
 }

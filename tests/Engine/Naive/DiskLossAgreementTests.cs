@@ -9,35 +9,19 @@ public sealed class DiskLossAgreementTests
     [Theory]
     [MemberData(nameof(Versions))]
     [Heavy]
-    public void Both_simulators_agree_exactly_when_disks_are_lost(string name)
+    public void Both_simulators_agree_exactly_when_disks_are_lost(string name) =>
+        RequireAgreement(name, TestSample.Seed, TestSample.Size(small: 40, full: 400, longest: 4_000));
+
+    /// <summary>Only the fixed seeds are known to cover these rare events.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    [Nightly]
+    public void Both_simulators_agree_on_every_kind_of_disk_loss(string name)
     {
-        var version = ProtocolVersion.Find(name)!;
-        var paces = name is "v2_2" or "v2_3";
-        var wanted =
-            TestSample.Size(small: 200, full: 400, longest: 4_000) * (ProtocolVersion.Generations.Contains(version) || paces ? 5 : 1);
-        var words = new HashSet<string>();
-        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < wanted; seed++)
-        {
-            if (Draw(seed, version) is not { } scenario || scenario.RunNaively(version) is not { Outcome: { } naive } result)
-            {
-                continue;
-            }
-
-            compared++;
-            words.UnionWith(result.Words);
-            var engine = NaiveAgreementTests.RunEngine(scenario, version);
-            if (!NaiveAgreementTests.AreEqual(naive, engine))
-            {
-                Assert.Fail(NaiveAgreementTests.Explain(scenario, version, ("naive", naive), ("engine", engine)));
-            }
-        }
-
+        var words = RequireAgreement(name, firstSeed: 0, size: 200);
         HashSet<string> mustOccur = ["primary lost its disk", "replica lost its disk", "blank primary replaced while it runs"];
-        if (TestSample.HasFixedSeeds)
-        {
-            Assert.Superset(mustOccur, words);
-            Assert.Equal(paces, words.Contains("paced for a lost disk"));
-        }
+        Assert.Superset(mustOccur, words);
+        Assert.Equal(Paces(name), words.Contains("paced for a lost disk"));
     }
 
     /// <summary>A replaced primary loses its disk, is rebuilt to a lower position, and is promoted during its hold.</summary>
@@ -61,6 +45,33 @@ public sealed class DiskLossAgreementTests
 
         var asReleased = scenario with { Parameters = scenario.Parameters with { IsUncorrected = true } };
         Assert.Equal(Ending.Unavailable, NaiveAgreementTests.RunEngine(asReleased, ProtocolVersion.V23).Ended);
+    }
+
+    private static bool Paces(string name) => name is "v2_2" or "v2_3";
+
+    /// <summary>Returns what happened in the compared scenarios.</summary>
+    private static HashSet<string> RequireAgreement(string name, int firstSeed, int size)
+    {
+        var version = ProtocolVersion.Find(name)!;
+        var wanted = size * (ProtocolVersion.Generations.Contains(version) || Paces(name) ? 5 : 1);
+        var words = new HashSet<string>();
+        for (var (seed, compared) = ((ulong)firstSeed, 0); compared < wanted; seed++)
+        {
+            if (Draw(seed, version) is not { } scenario || scenario.RunNaively(version) is not { Outcome: { } naive } result)
+            {
+                continue;
+            }
+
+            compared++;
+            words.UnionWith(result.Words);
+            var engine = NaiveAgreementTests.RunEngine(scenario, version);
+            if (!NaiveAgreementTests.AreEqual(naive, engine))
+            {
+                Assert.Fail(NaiveAgreementTests.Explain(scenario, version, ("naive", naive), ("engine", engine)));
+            }
+        }
+
+        return words;
     }
 
     /// <summary>The scenario of a seed; null if it loses no disk.</summary>

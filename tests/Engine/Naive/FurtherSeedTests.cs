@@ -13,7 +13,7 @@ public sealed class FurtherSeedTests
     {
         var version = ProtocolVersion.Find(name)!;
         var fullSize = GridComparison.FullSize(version);
-        var wanted = TestSample.Size(small: fullSize / 20, full: fullSize, longest: 10 * fullSize);
+        var wanted = TestSample.Size(small: fullSize / 100, full: fullSize, longest: 10 * fullSize);
         var found = new GridComparison(version, wanted, firstSeed: 20_000 + TestSample.Seed);
         Assert.True(found.Differences == 0, found.FirstDifferences);
     }

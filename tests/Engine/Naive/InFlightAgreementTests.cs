@@ -4,17 +4,30 @@ namespace WalSweep.Tests.Engine.Naive;
 [Sampled]
 public sealed class InFlightAgreementTests
 {
+    public static TheoryData<string> Versions => ["v1", "v1_5", "v2", "v2_3"];
+
     [Theory]
-    [InlineData("v1")]
-    [InlineData("v1_5")]
-    [InlineData("v2")]
-    [InlineData("v2_3")]
+    [MemberData(nameof(Versions))]
     [Heavy]
-    public void Both_simulators_agree_exactly_when_the_writes_in_flight_fill_the_device(string name)
+    public void Both_simulators_agree_exactly_when_the_writes_in_flight_fill_the_device(string name) =>
+        RequireAgreement(name, TestSample.Seed, TestSample.Size(small: 20, full: 100, longest: 3_000));
+
+    /// <summary>Only the fixed seeds are known to cover these rare events.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    [Nightly]
+    public void Both_simulators_agree_when_writes_in_flight_are_limited_and_drained(string name)
+    {
+        HashSet<string> mustOccur = ["in flight drained", "writes in flight limited"];
+        Assert.Superset(mustOccur, RequireAgreement(name, firstSeed: 0, wanted: 100));
+    }
+
+    /// <summary>Returns what happened in the compared scenarios.</summary>
+    private static HashSet<string> RequireAgreement(string name, int firstSeed, int wanted)
     {
         var version = ProtocolVersion.Find(name)!;
         var words = new HashSet<string>();
-        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < (TestSample.IsLong ? 3_000 : 100); seed++)
+        for (var (seed, compared) = ((ulong)firstSeed, 0); compared < wanted; seed++)
         {
             var scenario = WithSmallDevice(GridScenarios.Draw(seed, version), new GridRandom(~seed));
             if (!InFlight.CanFill(new TestScenario(scenario.Parameters, [.. scenario.Timeline]).Scenario)
@@ -32,11 +45,7 @@ public sealed class InFlightAgreementTests
             }
         }
 
-        HashSet<string> mustOccur = ["in flight drained", "writes in flight limited"];
-        if (TestSample.HasFixedSeeds)
-        {
-            Assert.Superset(mustOccur, words);
-        }
+        return words;
     }
 
     private static GridScenario WithSmallDevice(GridScenario scenario, GridRandom random)

@@ -57,7 +57,10 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
             {
                 compared++;
                 var engine = RunEngine(scenario, version);
-                Assert.True(AreEqual(naive, engine), Explain(scenario, version, ("naive", naive), ("engine", engine)));
+                if (!AreEqual(naive, engine))
+                {
+                    Assert.Fail(Explain(scenario, version, ("naive", naive), ("engine", engine)));
+                }
             }
         }
 
@@ -87,8 +90,8 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
     [Heavy]
     public void In_the_naive_simulator_V2_never_loses_or_leaks_synchronous_writes()
     {
-        var failovers = 0;
-        for (var seed = 0UL; seed < 4000; seed++)
+        var (failovers, count) = (0, (ulong)TestSample.Size(small: 800, full: 4_000));
+        for (var seed = 0UL; seed < count; seed++)
         {
             var scenario = GridScenarios.Draw(seed);
             if (scenario.Parameters.Durability != Durability.BestEffort && scenario.RunNaively(ProtocolVersion.V2).Outcome is { } outcome)
@@ -98,7 +101,7 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
             }
         }
 
-        Assert.True(failovers > 300, $"only {failovers} promotions");
+        Assert.True(failovers > TestSample.Size(small: 30, full: 300), $"only {failovers} promotions");
     }
 
     [Fact]

@@ -11,13 +11,36 @@ public sealed class RebuildRateAgreementTests
     [Theory]
     [MemberData(nameof(Versions))]
     [Heavy]
-    public void Both_simulators_agree_exactly_when_the_rebuild_rate_changes(string name)
+    public void Both_simulators_agree_exactly_when_the_rebuild_rate_changes(string name) =>
+        RequireAgreement(name, TestSample.Seed, TestSample.Size(small: 30, full: 300, longest: 3_000));
+
+    /// <summary>Only the fixed seeds are known to cover these rare events.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    [Nightly]
+    public void Both_simulators_agree_on_every_kind_of_rate_change(string name)
+    {
+        var words = RequireAgreement(name, firstSeed: 0, size: 300);
+        string[] ofAll = ["copy sped up", "copy slowed"];
+        string[] ofRefusals = ["rate rises after a refusal", "rate falls after a refusal"];
+        string[] mustOccur = name switch
+        {
+            "v1" or "v1_5" => [.. ofAll, "shared copies change rate"],
+            "v2" => [.. ofAll, .. ofRefusals, "shared copies change rate"],
+            "v2_1" or "v2_2" or "v2_3" => [.. ofAll, .. ofRefusals, "rebuild rate changes during a replay"],
+            _ => ofAll,
+        };
+        Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= _leastCount, $"too few compared scenarios: {word}"));
+    }
+
+    /// <summary>Returns what happened in the compared scenarios.</summary>
+    private static List<string> RequireAgreement(string name, int firstSeed, int size)
     {
         var version = ProtocolVersion.Find(name)!;
         var isGeneration = ProtocolVersion.Generations.Contains(version) || name is "v2_1" or "v2_2" or "v2_3";
-        var wanted = (TestSample.IsLong ? 10 : 1) * (isGeneration ? 1_500 : 300);
+        var wanted = size * (isGeneration ? 5 : 1);
         var words = new List<string>();
-        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < wanted; seed++)
+        for (var (seed, compared) = ((ulong)firstSeed, 0); compared < wanted; seed++)
         {
             var scenario = Draw(seed, version);
             if (scenario.RunNaively(version) is not { Outcome: { } naive } result)
@@ -34,19 +57,7 @@ public sealed class RebuildRateAgreementTests
             }
         }
 
-        string[] ofAll = ["copy sped up", "copy slowed"];
-        string[] ofRefusals = ["rate rises after a refusal", "rate falls after a refusal"];
-        string[] mustOccur = name switch
-        {
-            "v1" or "v1_5" => [.. ofAll, "shared copies change rate"],
-            "v2" => [.. ofAll, .. ofRefusals, "shared copies change rate"],
-            "v2_1" or "v2_2" or "v2_3" => [.. ofAll, .. ofRefusals, "rebuild rate changes during a replay"],
-            _ => ofAll,
-        };
-        if (TestSample.HasFixedSeeds)
-        {
-            Assert.All(mustOccur, word => Assert.True(words.Count(word.Equals) >= _leastCount, $"too few compared scenarios: {word}"));
-        }
+        return words;
     }
 
     /// <summary>The scenario of a seed, with up to four changes, each some time after another fault.</summary>

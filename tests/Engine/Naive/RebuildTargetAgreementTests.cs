@@ -4,17 +4,30 @@ namespace WalSweep.Tests.Engine.Naive;
 [Sampled]
 public sealed class RebuildTargetAgreementTests
 {
+    public static TheoryData<string> Versions => ["v1", "v1_5", "v2", "v2_3"];
+
     [Theory]
-    [InlineData("v1")]
-    [InlineData("v1_5")]
-    [InlineData("v2")]
-    [InlineData("v2_3")]
+    [MemberData(nameof(Versions))]
     [Heavy]
-    public void Both_simulators_agree_exactly_when_rebuilds_keep_the_old_data(string name)
+    public void Both_simulators_agree_exactly_when_rebuilds_keep_the_old_data(string name) =>
+        RequireAgreement(name, TestSample.Seed, TestSample.Size(small: 80, full: 400, longest: 5_000));
+
+    /// <summary>Only the fixed seeds are known to cover these rare events.</summary>
+    [Theory]
+    [MemberData(nameof(Versions))]
+    [Nightly]
+    public void Both_simulators_agree_on_every_use_of_the_old_data(string name)
+    {
+        HashSet<string> mustOccur = ["back on old data", "old data reported"];
+        Assert.Superset(mustOccur, RequireAgreement(name, firstSeed: 0, wanted: 400));
+    }
+
+    /// <summary>Returns what happened in the compared scenarios.</summary>
+    private static HashSet<string> RequireAgreement(string name, int firstSeed, int wanted)
     {
         var version = ProtocolVersion.Find(name)!;
         var words = new HashSet<string>();
-        for (var (seed, compared) = ((ulong)TestSample.Seed, 0); compared < (TestSample.IsLong ? 5_000 : 400); seed++)
+        for (var (seed, compared) = ((ulong)firstSeed, 0); compared < wanted; seed++)
         {
             var inPlace = (seed % 3 == 0 ? DiskLossAgreementTests.Draw(seed, version) : null) ?? GridScenarios.Draw(seed, version);
             var scenario = inPlace with { Parameters = inPlace.Parameters with { RebuildTarget = RebuildTarget.Beside } };
@@ -35,10 +48,6 @@ public sealed class RebuildTargetAgreementTests
             }
         }
 
-        HashSet<string> mustOccur = ["back on old data", "old data reported"];
-        if (TestSample.HasFixedSeeds)
-        {
-            Assert.Superset(mustOccur, words);
-        }
+        return words;
     }
 }

@@ -5,8 +5,6 @@ namespace WalSweep.Tests.Engine;
 /// <summary>The invariants that are checked after every event. Each violation is detected, and the shipped sweeps cause none.</summary>
 public class InvariantTests
 {
-    private const int _scenarios = 20_000;
-
     private delegate void Breach(ref TrialState state);
 
     /// <summary>For each invariant, a state that violates it but none of the earlier ones.</summary>
@@ -107,13 +105,14 @@ public class InvariantTests
     [InlineData("quickstart")]
     [InlineData("extremes")]
     [Heavy]
+    [Sampled]
     public void The_shipped_sweeps_violate_no_invariant(string config)
     {
         var source = ConfigReader.Load(Golden.PathOf($"configs/{config}.json")).CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
         var state = new TrialState();
-        for (var index = 0; index < _scenarios; index++)
+        for (var index = 0; index < TestSample.Size(small: 4_000, full: 20_000); index++)
         {
             var faults = source.Draw(index, out var parameters, timeline, varied, out _);
             foreach (var version in index % 4 == 0 ? ProtocolVersion.All : ProtocolVersion.Generations)

@@ -7,6 +7,16 @@ internal static class OutcomeText
 {
     private static readonly FieldInfo[] _fields = typeof(Outcome).GetFields();
 
-    public static string Of(Outcome outcome) =>
-        string.Join(' ', _fields.Select(field => string.Create(CultureInfo.InvariantCulture, $"{field.Name}={field.GetValue(outcome)}")));
+    public static string Of(Outcome outcome)
+    {
+        // Property tests call this for every trial, so the outcome is boxed once and not for each field.
+        object boxed = outcome;
+        var text = new StringBuilder(capacity: 640);
+        foreach (var field in _fields)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"{field.Name}={field.GetValue(boxed)} ");
+        }
+
+        return text.ToString(0, text.Length - 1);
+    }
 }

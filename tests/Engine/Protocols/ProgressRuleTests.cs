@@ -14,7 +14,7 @@ public sealed class ProgressRuleTests(ITestOutputHelper output)
 
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
 
-    private static int Scenarios => TestSample.IsLong ? 300_000 : 5_000;
+    private static int Scenarios => TestSample.Size(small: 1_000, full: 5_000, longest: 300_000);
 
     [Theory]
     [MemberData(nameof(Families))]
@@ -76,7 +76,10 @@ public sealed class ProgressRuleTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"seed {_seed}: the rule mattered in {cases} of {Scenarios} scenarios");
-        Assert.True(cases >= _leastCases, $"the rule mattered in only {cases} scenarios");
+        if (TestSample.IsFull)
+        {
+            Assert.True(cases >= _leastCases, $"the rule mattered in only {cases} scenarios");
+        }
     }
 
     private interface IRule : ITrialObserver

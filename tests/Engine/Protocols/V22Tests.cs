@@ -8,13 +8,14 @@ public class V22Tests(ITestOutputHelper output)
     private static readonly ProtocolVersion[] _earlier = [.. ProtocolVersion.Generations, ProtocolVersion.V21];
 
     [Theory]
-    [InlineData("earlier/overnight.release-4")]
-    [InlineData("extremes")]
+    [NightlyData("earlier/overnight.release-4")]
+    [NightlyData("extremes")]
     [InlineData("quickstart")]
     [InlineData("failover")]
-    [InlineData("disks")]
-    [InlineData("seaweedfs")]
+    [NightlyData("disks")]
+    [NightlyData("seaweedfs")]
     [Heavy]
+    [Sampled]
     public void V22_recovers_as_many_replicas_as_any_earlier_version_and_loses_no_more_writes_than_V21(string config)
     {
         var scenarios = Totals.Draw(config, 20_000);

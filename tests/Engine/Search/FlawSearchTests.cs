@@ -26,6 +26,7 @@ public sealed class FlawSearchTests(ITestOutputHelper output)
     [InlineData(Flaw.BlocksForGood)]
     [InlineData(Flaw.CopiesInVain)]
     [InlineData(Flaw.LosesWrites)]
+    [Heavy]
     public void The_search_finds_the_flaws_of_V22_and_shrinks_them(Flaw flaw)
     {
         var found = Enumerable.Range(_firstSeed, 60_000).Select(WideScenario.Draw)

@@ -25,10 +25,10 @@ public sealed class SequenceSearchTests
     }
 
     [Theory]
-    [InlineData("v1", 3)]
+    [NightlyData("v1", 3)]
     [InlineData("v1_5", 1)]
     [InlineData("v2", 2)]
-    [InlineData("v2_3", 4)]
+    [NightlyData("v2_3", 4)]
     public void Three_faults_give_the_counts_and_examples_of_plain_enumeration(string name, int cluster)
     {
         var space = _usual.SpaceOf(ProtocolVersion.Find(name)!, Durability.SyncQuorum, _usual.Clusters[cluster]);
@@ -51,7 +51,8 @@ public sealed class SequenceSearchTests
 
     [Fact]
     [Heavy]
-    public void A_few_random_clusters_and_protocols_give_the_counts_of_plain_enumeration() => CompareRandomSpaces(0, 16);
+    public void A_few_random_clusters_and_protocols_give_the_counts_of_plain_enumeration() =>
+        CompareRandomSpaces(0, TestSample.Size(small: 5, full: 16));
 
     [Fact]
     [Nightly]

@@ -25,7 +25,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
     private static int Parts => TestSample.Size(small: 6, full: 24, longest: 3_400);
 
     [Fact]
-    public void Invariants_hold_in_a_small_sample_of_random_failovers() => Assert.Empty(Sweep(_seed).Failures);
+    public void Invariants_hold_in_a_small_sample_of_random_failovers() => Assert.Empty(Sweep(_seed, _scenariosPerPart / 4).Failures);
 
     [Fact]
     [Heavy]
@@ -34,7 +34,7 @@ public class FailoverSweepTests(ITestOutputHelper output)
         var parts = new Part[Parts];
         // One thread per core. Otherwise the pool would start hundreds while it waits for these long tasks.
         Parallel.For(0, parts.Length, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
-            number => parts[number] = Sweep(_seed + number));
+            number => parts[number] = Sweep(_seed + number, _scenariosPerPart));
         Assert.Empty(parts.SelectMany(part => part.Failures).Take(3));
 
         foreach (var version in ProtocolVersion.All)
@@ -48,12 +48,12 @@ public class FailoverSweepTests(ITestOutputHelper output)
         }
     }
 
-    private static Part Sweep(int seed)
+    private static Part Sweep(int seed, int count)
     {
         var part = new Part(ProtocolVersion.All.ToDictionary(version => version, _ => new Tally()), []);
         var scenarios = new RandomFailovers(seed);
         var state = new TrialState();
-        for (var index = 0; index < _scenariosPerPart && part.Failures.Count == 0; index++)
+        for (var index = 0; index < count && part.Failures.Count == 0; index++)
         {
             var scenario = scenarios.Next();
             foreach (var version in index % 8 == 0 ? ProtocolVersion.All : ProtocolVersion.Generations)

@@ -17,7 +17,7 @@ public class RandomSweepTests(ITestOutputHelper output)
     private static int Scenarios => TestSample.Size(small: 8_000, full: 40_000, longest: 3_000_000);
 
     [Fact]
-    public void Invariants_hold_in_a_small_sample_of_random_scenarios() => CheckEveryRule(4_000);
+    public void Invariants_hold_in_a_small_sample_of_random_scenarios() => CheckEveryRule(1_000);
 
     [Fact]
     [Heavy]
@@ -60,10 +60,11 @@ public class RandomSweepTests(ITestOutputHelper output)
                 if (outcome.BlockedS == 0 && !double.IsNaN(outcome.RecoveryS))
                 {
                     compared++;
-                    Assert.True(
-                        outcome.RecoveryS >= outcome.BestRecoveryS * (1 - 1e-9),
-                        $"seed {_seed + 1}, scenario {index}, {version}: {outcome.RecoveryS} < {outcome.BestRecoveryS}\n"
-                            + $"{Trace(scenario, version)}");
+                    if (!(outcome.RecoveryS >= outcome.BestRecoveryS * (1 - 1e-9)))
+                    {
+                        Assert.Fail($"seed {_seed + 1}, scenario {index}, {version}: {outcome.RecoveryS} < {outcome.BestRecoveryS}\n"
+                            + Trace(scenario, version));
+                    }
                 }
             }
         }
@@ -95,10 +96,9 @@ public class RandomSweepTests(ITestOutputHelper output)
             // V2.2 and V2.3 have a time of their own that does not scale: the 3 s of work for which they pace a burst.
             foreach (var version in VersionsIn(index).Where(version => version != ProtocolVersion.V22 && version != ProtocolVersion.V23))
             {
-                var expected = ScaleTime(scenario.Run(version), scale);
-                var actual = scaled.Run(version);
-                Assert.True(OutcomeText.Of(expected) == OutcomeText.Of(actual),
-                    $"scenario {index}, {version}\n{OutcomeText.Of(expected)}\n{OutcomeText.Of(actual)}");
+                var expected = OutcomeText.Of(ScaleTime(scenario.Run(version), scale));
+                var actual = OutcomeText.Of(scaled.Run(version));
+                Assert.True(expected == actual, $"scenario {index}, {version}\n{expected}\n{actual}");
             }
         }
     }

@@ -33,10 +33,12 @@ public class SurvivalTests(ITestOutputHelper output)
             watch.Reset();
             var outcome = watch.Run(ProtocolVersion.V15, scenario.Scenario, ref state);
             var why = WhyItMayLose(watch, scenario);
-            Assert.True(why.Length > 0
-                || outcome.LostEntries == 0,
-                $"seed {_seed}, scenario {index}: V1.5 lost {outcome.LostEntries} entries\n"
-                    + $"{RandomSweepTests.Trace(scenario, ProtocolVersion.V15)}");
+            if (why.Length == 0 && outcome.LostEntries != 0)
+            {
+                var trace = RandomSweepTests.Trace(scenario, ProtocolVersion.V15);
+                Assert.Fail($"seed {_seed}, scenario {index}: V1.5 lost {outcome.LostEntries} entries\n{trace}");
+            }
+
             var (count, losses) = trials.GetValueOrDefault(why);
             trials[why] = (count + 1, losses + (outcome.LostEntries > 0 ? 1 : 0));
         }

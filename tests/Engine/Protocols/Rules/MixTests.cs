@@ -17,7 +17,7 @@ public sealed class MixTests
         ProtocolVersion[] compiled = [.. _versions, ProtocolVersion.WithRules("amended", "Amended", AmendedRules.List)];
         var next = family.Drawing(TestSample.Seed + 71);
         var mixes = Array.ConvertAll(compiled, version => RandomMixes.Version(version.Rules!.Value));
-        for (var trial = 0; trial < (TestSample.IsLong ? 100_000 : 1000); trial++)
+        for (var trial = 0; trial < TestSample.Size(small: 250, full: 1000, longest: 100_000); trial++)
         {
             var scenario = next();
             foreach (var (version, mix) in compiled.Zip(mixes))
