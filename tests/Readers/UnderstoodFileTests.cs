@@ -26,6 +26,7 @@ public sealed class UnderstoodFileTests : IDisposable
         AssertShortQuestion(_files.Volumes("name,size,used size,write_rate\na,100,20,512\nb,30,7,90\n"));
 
     [Fact]
+    [Heavy]
     public void A_log_and_a_history_that_both_ask_have_at_most_four_offers()
     {
         string log = _files.Save("host,duration\na,45\nb,20\nc,17\n", "log.csv");

@@ -16,12 +16,14 @@ public class ConfigLockTests
 
     [Fact]
     [Heavy]
+    [Sampled]
     public void Reading_a_lock_gives_the_same_sweep()
     {
         const int seed = 31;
         var random = new RandomConfig(seed);
         var read = 0;
-        for (var i = 0; i < 400; i++)
+        var count = TestSample.Size(small: 100, full: 400);
+        for (var i = 0; i < count; i++)
         {
             var text = random.Next();
             if (Configs.ErrorsOf(text).Length > 0)
@@ -43,7 +45,7 @@ public class ConfigLockTests
             Assert.Equal(scene.Describe(), sceneAgain.Describe());
         }
 
-        Assert.InRange(read, 100, 400);
+        Assert.InRange(read, TestSample.Size(small: 10, full: 100), count);
     }
 
     [Fact]

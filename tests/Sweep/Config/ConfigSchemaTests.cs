@@ -41,12 +41,14 @@ public class ConfigSchemaTests
 
     [Fact]
     [Heavy]
+    [Sampled]
     public void The_schema_accepts_every_config_that_the_reader_accepts()
     {
         const int seed = 5;
         var random = new RandomConfig(seed);
         var accepted = 0;
-        for (var i = 0; i < 500; i++)
+        var count = TestSample.Size(small: 100, full: 500);
+        for (var i = 0; i < count; i++)
         {
             var text = random.Next();
             if (Configs.ErrorsOf(text).Length == 0)
@@ -57,7 +59,7 @@ public class ConfigSchemaTests
             }
         }
 
-        Assert.InRange(accepted, 100, 500);
+        Assert.InRange(accepted, TestSample.Size(small: 10, full: 100), count);
     }
 
     [Theory]

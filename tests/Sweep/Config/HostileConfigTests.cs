@@ -140,13 +140,15 @@ public class HostileConfigTests
     }
 
     [Fact]
+    [Sampled]
     public void Any_mutation_of_a_good_file_is_read_or_refused_but_never_crashes()
     {
         const int seed = 99;
         var random = new Random(seed);
         var good = Encoding.UTF8.GetBytes(Golden.Read("configs/extremes.json"));
         var refused = 0;
-        for (var i = 0; i < 3_000; i++)
+        var count = TestSample.Size(small: 600, full: 3_000);
+        for (var i = 0; i < count; i++)
         {
             var text = good.ToArray();
             for (var change = random.Next(1, 4); change > 0; change--)
@@ -157,6 +159,6 @@ public class HostileConfigTests
             refused += Configs.ErrorsOf(random.Next(10) == 0 ? text[..random.Next(text.Length)] : text).Length > 0 ? 1 : 0;
         }
 
-        Assert.InRange(refused, 1_000, 2_999);
+        Assert.InRange(refused, count / 3, count - 1);
     }
 }

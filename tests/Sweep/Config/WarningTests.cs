@@ -57,6 +57,7 @@ public sealed class WarningTests
 
     [Fact]
     [Heavy]
+    [Sampled]
     public void Commands_print_a_warning_once_and_still_succeed()
     {
         using var folder = new TemporaryFolder();
@@ -64,10 +65,13 @@ public sealed class WarningTests
         File.WriteAllText(script, Scripts.With("\"parameters\": {\"retention_bytes\": \"1MB\"}"));
         var config = folder["sweep.json"];
         File.WriteAllText(config, "{\"name\": \"x\", \"count\": 2, \"parameters\": {\"retention_bytes\": \"1MB\"}}");
+
+        // The report takes most of the time, and comes after the warning.
+        string[] report = TestSample.IsFull ? [] : ["--no-report"];
         foreach (var arguments in (string[][])
         [
             ["compare", script], ["replay", script], ["diff", script, "v1", "v2"], ["replay", config, "--scenario", "1"],
-            ["run", config, "--out", folder["out"]],
+            ["run", config, "--out", folder["out"], .. report],
         ])
         {
             var (exitCode, _, errors) = TestCli.Run(arguments);

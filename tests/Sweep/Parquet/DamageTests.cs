@@ -7,6 +7,9 @@ public sealed class DamageTests
     /// <summary>A small table with every type and encoding that we write.</summary>
     private static readonly TestTable _small = TestTables.Named().Single(t => t.Name == "runs_of_3_small");
 
+    /// <summary>An odd stride goes through all eight places in a byte. A stride of 7 also goes through every byte.</summary>
+    private static int BitStride => TestSample.Size(small: 101, full: 7, longest: 1);
+
     [Theory]
     [Heavy]
     [InlineData("runs_of_3_small")]
@@ -18,9 +21,7 @@ public sealed class DamageTests
         byte[] file = table.Write();
         string whole = ReadAll(file);
         HashSet<int> headers = HeaderBytes(file);
-
-        // A stride of 7 goes through every byte, and through all eight places in a byte.
-        for (int bit = 0; bit < file.Length * 8; bit += TestSample.IsLong ? 1 : 7)
+        for (int bit = 0; bit < file.Length * 8; bit += BitStride)
         {
             file[bit >> 3] ^= (byte)(1 << (bit & 7));
             string? read = TryReadAll(file, out _);
@@ -34,11 +35,11 @@ public sealed class DamageTests
 
     [Fact]
     [Heavy]
-    public void Every_flipped_bit_of_a_compressed_file_is_detected()
+    public void A_flipped_bit_of_a_compressed_file_is_detected()
     {
         byte[] file = _small.WriteCompressed();
         ReadAll(file);
-        for (int bit = 0; bit < file.Length * 8; bit += TestSample.IsLong ? 1 : 7)
+        for (int bit = 0; bit < file.Length * 8; bit += BitStride)
         {
             file[bit >> 3] ^= (byte)(1 << (bit & 7));
             Assert.True(TryReadAll(file, out _) is null, $"bit {bit} flipped: not noticed");
@@ -93,7 +94,7 @@ public sealed class DamageTests
     [Heavy]
     public void A_randomly_damaged_file_is_read_or_rejected_within_bounded_memory()
     {
-        int count = TestSample.IsLong ? 1_000_000 : 2_000;
+        int count = TestSample.Size(small: 150, full: 2_000, longest: 1_000_000);
         byte[][] files = [.. Sources()];
         List<ForgedPage.Page>[] pages = [.. files.Select(ForgedPage.PagesOf)];
         foreach (int seed in Enumerable.Range(TestSample.Seed, count))

@@ -10,11 +10,15 @@ namespace WalSweep.Tests.Sweep.Parquet;
 /// not from our reader. The tables cover edge cases, and the parts are real sweep output.
 /// </summary>
 [Heavy]
+[Sampled]
 public sealed class InteropTests(ITestOutputHelper output)
 {
     private static SweepConfig DrawnDurability => Configs.With("\"durability\": {\"choice\": [\"best_effort\", \"sync_all\"]}");
 
     private static readonly JsonSerializerOptions _camelCase = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase };
+
+    private static readonly string[] _smallSample =
+        ["no_rows", "random_nulls", "all_null", "unicode_metadata", "extremes", "constants", "runs_of_3_small"];
 
     [NodeFact]
     public void Three_other_Parquet_readers_find_the_same_values_and_statistics()
@@ -23,14 +27,20 @@ public sealed class InteropTests(ITestOutputHelper output)
         string folder = Directory.CreateTempSubdirectory("walsweep-interop-").FullName;
         try
         {
-            TestTable[] tables = [.. TestTables.Named(), .. Enumerable.Range(0, TestSample.IsLong ? 400 : 12).Select(TestTables.Drawn)];
+            TestTable[] tables =
+            [
+                .. TestSample.Cases(TestTables.Named(), named => _smallSample.Contains(named.Name)),
+                .. Enumerable.Range(0, TestSample.Size(small: 1, full: 12, longest: 400)).Select(TestTables.Drawn),
+            ];
             foreach (TestTable table in tables)
             {
                 Write(table, Path.Combine(folder, table.Name));
                 Write(table, table.WriteCompressed(), Path.Combine(folder, table.Name + "_compressed"), isCompressed: true);
             }
 
-            SimulatedPart[] parts = [new("quickstart", 3000), new("extremes", 1500), new("failover", 400), new(DrawnDurability, 400)];
+            SimulatedPart[] parts = TestSample.IsFull
+                ? [new("quickstart", 3000), new("extremes", 1500), new("failover", 400), new(DrawnDurability, 400)]
+                : [new("failover", 400)];
             Assert.Contains(
                 parts.SelectMany(part => part.Table.Values), column => column.Contains(null) && column.Any(value => value is not null));
             foreach (SimulatedPart part in parts)

@@ -17,7 +17,7 @@ public sealed class RoundTripTests
     [Heavy]
     public void Random_tables_survive_a_round_trip()
     {
-        int count = TestSample.IsLong ? 20_000 : 300;
+        int count = TestSample.Size(small: 50, full: 300, longest: 20_000);
         foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
             Check(TestTables.Drawn(seed));
@@ -123,8 +123,10 @@ public sealed class RoundTripTests
                 for (int i = 0; i < cursor.RowCount; i++)
                 {
                     object? expected = table.Values[c][cursor.FirstRow + i], found = TestTable.Get(cursor[c], i, cursor.Names(c));
-                    Assert.True(Same(expected, found),
-                        $"{table}, {table.Schema.Columns[c]}, row {cursor.FirstRow + i}: expected {expected}, found {found}");
+                    if (!Same(expected, found))
+                    {
+                        Assert.Fail($"{table}, {table.Schema.Columns[c]}, row {cursor.FirstRow + i}: expected {expected}, found {found}");
+                    }
                 }
             }
         }

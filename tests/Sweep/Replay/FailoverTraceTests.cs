@@ -160,6 +160,7 @@ public sealed class FailoverTraceTests
     /// If a replica in sync ends with entries that the serving primary lacks, the row must not say that the lineage is clean.
     /// </summary>
     [Fact]
+    [Heavy]
     public void The_final_logs_agree_with_the_lineage_clean_column()
     {
         var leaks = 0;

@@ -23,7 +23,7 @@ public sealed partial class JsonTraceTests
     [Heavy]
     public void The_trace_format_page_lists_exactly_the_keys_that_are_printed()
     {
-        var found = new SortedDictionary<string, SortedSet<string>>();
+        var found = new Dictionary<string, HashSet<string>>();
         foreach (var line in Scripts.Shipped.SelectMany(name => Versions.SelectMany(version => Lines(name, version.Name))))
         {
             Add(KindOf(line), line);
@@ -33,9 +33,11 @@ public sealed partial class JsonTraceTests
         found["trial"].Add("scenario");
         found["comparison.differences"] = ["column", "stored", "replayed"];
         var documented = DocumentedKeys();
-        Assert.Equal(found.Keys, documented.Keys);
-        Assert.All(found, kind => Assert.Equal(kind.Value, documented[kind.Key]));
+        Assert.Equal(Sorted(found.Keys), Sorted(documented.Keys));
+        Assert.All(found, kind => Assert.Equal(Sorted(kind.Value), Sorted(documented[kind.Key])));
         Assert.All(found.Values.SelectMany(keys => keys), key => Assert.Matches("^[a-z][a-z0-9_]*$", key));
+
+        static List<string> Sorted(IEnumerable<string> keys) => [.. keys.Order(StringComparer.Ordinal)];
 
         void Add(string kind, JsonElement value)
         {

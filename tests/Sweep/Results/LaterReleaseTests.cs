@@ -9,6 +9,19 @@ namespace WalSweep.Tests.Sweep.Results;
 /// </summary>
 public sealed class LaterReleaseTests
 {
+    /// <summary>The counts that the releases reported.</summary>
+    private static readonly (string Name, string Line, int[] Releases)[] _reported =
+    [
+        ("overnight", "v2,100,64,35,0,1,99,6,0,0,0,0,99,8.1875,6343.70545561875,", [3, 4]),
+        ("overnight", "v2,100,68,31,0,1,99,4,0,0,0,0,99,2.265625,4368.6723951883405,", [5, 6]),
+        ("overnight", "v1_5_tuned,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", [5, 6]),
+        ("overnight", "v1_5_hardened,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", [6]),
+        ("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,", [3, 4, 5]),
+        ("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", [3, 4, 5, 6]),
+        ("boundaries", "v2,100,73,25,0,2,99,4,0,0,0,0,98,2.265625,2496.462784104279,", [7, 8]),
+        ("boundaries", "v2_amended,100,90,10,0,0,100,0,0,0,0,0,100,2.171875,1336,", [7, 8]),
+    ];
+
     public static TheoryData<int, string> Finished => new()
     {
         { 3, "overnight" }, { 3, "disks" }, { 3, "failover" }, { 4, "overnight" }, { 4, "disks" }, { 4, "failover" },
@@ -16,36 +29,45 @@ public sealed class LaterReleaseTests
         { 8, "boundaries" },
     };
 
-    /// <summary>The counts are those that the releases reported.</summary>
     [Theory]
-    [InlineData("overnight", "v2,100,64,35,0,1,99,6,0,0,0,0,99,8.1875,6343.70545561875,", 3, 4)]
-    [InlineData("overnight", "v2,100,68,31,0,1,99,4,0,0,0,0,99,2.265625,4368.6723951883405,", 5, 6)]
-    [InlineData("overnight", "v1_5_tuned,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 5, 6)]
-    [InlineData("overnight", "v1_5_hardened,100,97,2,1,0,80,0,0,0,0,0,100,1.3515625,716,", 6)]
-    [InlineData("disks", "v2,100,94,3,0,3,97,5,2,131,0,0,98,6.09375,2256,", 3, 4, 5)]
-    [InlineData("failover", "v2,100,54,38,3,5,96,2,4,636,0,0,96,21.375,1432,", 3, 4, 5, 6)]
-    [InlineData("boundaries", "v2,100,73,25,0,2,99,4,0,0,0,0,98,2.265625,2496.462784104279,", 7, 8)]
-    [InlineData("boundaries", "v2_amended,100,90,10,0,0,100,0,0,0,0,0,100,2.171875,1336,", 7, 8)]
+    [InlineData(3, "failover")]
+    [InlineData(4, "disks")]
+    [InlineData(5, "overnight")]
+    [InlineData(6, "overnight")]
+    [InlineData(7, "boundaries")]
+    [InlineData(8, "boundaries")]
+    [NightlyData(3, "overnight")]
+    [NightlyData(3, "disks")]
+    [NightlyData(4, "overnight")]
+    [NightlyData(4, "failover")]
+    [NightlyData(5, "disks")]
+    [NightlyData(5, "failover")]
+    [NightlyData(6, "failover")]
     [Heavy]
-    public void The_report_on_a_released_folder_keeps_its_original_counts(string name, string line, params int[] releases)
+    [Sampled]
+    public void The_report_on_a_released_folder_keeps_its_original_counts(int release, string name)
     {
-        foreach (int release in releases)
-        {
-            using var folder = CopyOf(release, name);
-            Succeed("report", folder.Path, "--no-slides");
-            Assert.Contains($"\n{line}", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
-        }
+        using var folder = CopyOf(release, name);
+        Succeed("report", folder.Path, "--no-slides");
+        string summary = File.ReadAllText(folder["report/summary.csv"]);
+        var reported = _reported.Where(one => one.Name == name && one.Releases.Contains(release)).ToList();
+        Assert.NotEmpty(reported);
+        Assert.All(reported, one => Assert.Contains($"\n{one.Line}", summary, StringComparison.Ordinal));
     }
 
     [Theory]
     [Heavy]
     [MemberData(nameof(Finished))]
+    [Sampled]
     public void Status_verify_analyze_and_replay_accept_a_released_folder(int release, string name)
     {
         using var folder = CopyOf(release, name);
         Assert.EndsWith("missing     nothing\n", Succeed("status", folder.Path), StringComparison.Ordinal);
         Succeed("verify", folder.Path);
-        Succeed("analyze", folder.Path, "--rows");
+
+        // Some tables simulate for seconds, so the small sample prints only one.
+        string[] tables = TestSample.IsFull ? [] : ["--table", "summary"];
+        Succeed(["analyze", folder.Path, "--rows", .. tables]);
         string replay = Succeed("replay", folder.Path, "--scenario", "0", "--protocol", "v2");
         Assert.EndsWith("\nEqual to the stored row.\n", replay, StringComparison.Ordinal);
     }
@@ -85,7 +107,7 @@ public sealed class LaterReleaseTests
         int counts = release switch { 3 => 10, 4 or 5 => 11, _ => 12 };
         Assert.StartsWith($"counts {counts},", before.TallyFormat, StringComparison.Ordinal);
         Succeed("run", name, "--count", "150", "--out", folder.Path, "--no-report");
-        Assert.Contains("\nv2,150,", Succeed("analyze", folder.Path, "--format", "csv"), StringComparison.Ordinal);
+        Assert.Contains("\nv2,150,", Succeed("analyze", folder.Path, "--table", "summary", "--format", "csv"), StringComparison.Ordinal);
         Assert.Equal(before, FolderAudit.FindIdentity(layout));
 
         // Any other change could make that release refuse its own folder.

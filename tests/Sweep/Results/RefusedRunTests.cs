@@ -52,7 +52,7 @@ public sealed class RefusedRunTests
         StoredFolder.Copy(AllRows, folder.Path, StoredFolder.OtherModel);
         var layout = new ResultsLayout(folder.Path);
         Assert.Equal(ExitCode.Done, TestCli.Run("status", folder.Path).ExitCode);
-        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows").ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows", "--table", "summary").ExitCode);
         Assert.Equal(ExitCode.Done, TestCli.Run("report", "--no-slides", folder.Path).ExitCode);
         Assert.Contains($"\nmodel_version,{StoredFolder.OtherModel}\n", File.ReadAllText(Path.Combine(layout.ReportFolder, "sweep.csv")),
             StringComparison.Ordinal);
@@ -124,6 +124,7 @@ public sealed class RefusedRunTests
     [InlineData(true, "150")]
     [InlineData(false, "150")]
     [Heavy]
+    [Sampled]
     public void A_default_folder_from_an_earlier_version_is_renamed_and_kept(bool isOtherModel, string count)
     {
         using var folder = new TemporaryFolder();
@@ -137,7 +138,9 @@ public sealed class RefusedRunTests
             StoredFolder.Replace(config, "\"seed\": 752791", "\"seed\": 1");
         }
 
-        var (exitCode, errors) = RunIn(folder, "run", config);
+        // The report takes most of the time, and comes after the renaming.
+        string[] report = TestSample.IsFull ? [] : ["--no-report"];
+        var (exitCode, errors) = RunIn(folder, ["run", config, .. report]);
         Assert.True(exitCode == ExitCode.Done, errors);
         string kept = Path.Combine("results", "all-rows-2");
         MessageAssert.Names(errors, $"{Path.Combine("results", "all-rows")} ", "earlier version", kept);
@@ -154,6 +157,7 @@ public sealed class RefusedRunTests
     [Theory]
     [InlineData("150", false, "count", " 200 ", " 150")]
     [InlineData("200", true, "receipt", "by mistake")]
+    [Heavy]
     public void A_user_mistake_does_not_rename_a_folder_written_by_another_commit(string count, bool hasStrayReceipt, params string[] facts)
     {
         using var folder = new TemporaryFolder();

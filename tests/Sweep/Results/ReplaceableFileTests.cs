@@ -102,6 +102,7 @@ public sealed class ReplaceableFileTests
     }
 
     [Fact]
+    [Heavy]
     public void Files_of_a_results_folder_are_never_overwritten_by_other_output()
     {
         using var folder = new TemporaryFolder();

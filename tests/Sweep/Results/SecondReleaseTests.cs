@@ -12,7 +12,8 @@ public sealed class SecondReleaseTests
     [Theory]
     [Heavy]
     [InlineData(Single, "600")]
-    [InlineData(Bundled, "67109864")]
+    [NightlyData(Bundled, "67109864")]
+    [Sampled]
     public void The_report_on_a_Release_2_folder_covers_all_scenarios_and_says_what_is_missing(string name, string scenarios)
     {
         using var folder = new TemporaryFolder();

@@ -31,10 +31,11 @@ public sealed class StoredFolderTests
     /// <summary>The counts are those that the old program reported.</summary>
     [Theory]
     [Heavy]
-    [InlineData(AllRows, "v1_5,200,31,40,122,7,49,42,3,419725,0,0,198,86.5,251,")]
+    [NightlyData(AllRows, "v1_5,200,31,40,122,7,49,42,3,419725,0,0,198,86.5,251,")]
     [InlineData(AllRows, "v2,200,48,146,0,6,200,0,0,0,0,0,198,72.5,233,")]
-    [InlineData(Every10th, "v2,400,147,106,0,147,400,55,0,0,0,0,253,8.0625,67.25339686620157,")]
-    [InlineData(Choices, "v2,400,127,91,0,182,400,114,0,0,0,0,218,11.0625,66.10636000000002,")]
+    [NightlyData(Every10th, "v2,400,147,106,0,147,400,55,0,0,0,0,253,8.0625,67.25339686620157,")]
+    [NightlyData(Choices, "v2,400,127,91,0,182,400,114,0,0,0,0,218,11.0625,66.10636000000002,")]
+    [Sampled]
     public void The_report_and_tables_of_an_old_folder_keep_its_original_counts(string name, string line)
     {
         using var folder = new TemporaryFolder();
@@ -59,7 +60,7 @@ public sealed class StoredFolderTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
-        var (exitCode, output, errors) = TestCli.Run("analyze", folder.Path, "--rows", "--format", "csv");
+        var (exitCode, output, errors) = TestCli.Run("analyze", folder.Path, "--rows", "--table", "summary", "--format", "csv");
         Assert.True(exitCode == ExitCode.Done, errors);
         Assert.Contains(line, output, StringComparison.Ordinal);
     }
@@ -86,14 +87,15 @@ public sealed class StoredFolderTests
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(name, folder.Path);
         Assert.Equal(ExitCode.Done, TestCli.Run("verify", folder.Path).ExitCode);
-        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows").ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder.Path, "--rows", "--table", "summary").ExitCode);
     }
 
     /// <summary>Unless the model has changed: then see <see cref="RefusedRunTests"/>.</summary>
     [Theory]
     [Heavy]
     [InlineData(AllRows)]
-    [InlineData(Every10th)]
+    [NightlyData(Every10th)]
+    [Sampled]
     public void Run_finds_an_old_folder_complete_and_can_extend_it(string name)
     {
         using var folder = new TemporaryFolder();
@@ -119,9 +121,10 @@ public sealed class StoredFolderTests
     /// <summary>Old counts belong to ranges of values, even where later releases count each choice separately.</summary>
     [Theory]
     [Heavy]
-    [InlineData(AllRows)]
+    [NightlyData(AllRows)]
     [InlineData(Every10th)]
     [InlineData(Choices)]
+    [Sampled]
     public void The_report_rewrites_the_cell_files_of_an_old_folder_with_the_same_data(string name)
     {
         using var folder = new TemporaryFolder();
@@ -130,7 +133,7 @@ public sealed class StoredFolderTests
         Dictionary<string, string> Data() => Directory.GetFiles(cells).ToDictionary(path => path, path =>
             Path.GetExtension(path) == ".parquet" ? string.Join('\n', Parquet.TestTable.LinesOf(path)) : File.ReadAllText(path));
         var before = Data();
-        Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path, "--no-slides").ExitCode);
         Assert.Equal(before, Data());
     }
 
@@ -141,14 +144,14 @@ public sealed class StoredFolderTests
     {
         using var folder = new TemporaryFolder();
         StoredFolder.Copy(Choices, folder.Path);
-        Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path).ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("report", folder.Path, "--no-slides").ExitCode);
         const string Notice = "An earlier release counted this sweep";
         Assert.Contains(
             Notice, File.ReadAllText(Path.Combine(new ResultsLayout(folder.Path).ReportFolder, "index.html")), StringComparison.Ordinal);
         Assert.Contains("retention_bytes,v2,536870912,1073741824,", TestCli.Run("analyze", folder.Path, "--format", "csv").Output,
             StringComparison.Ordinal);
 
-        Assert.Equal(ExitCode.Done, TestCli.Run("run", StoredFolder.PathOf(Choices + ".json"), "--out", folder["new"]).ExitCode);
+        TestCli.Expect(ExitCode.Done, "run", StoredFolder.PathOf(Choices + ".json"), "--out", folder["new"], "--no-slides");
         Assert.DoesNotContain(
             Notice, File.ReadAllText(Path.Combine(new ResultsLayout(folder["new"]).ReportFolder, "index.html")), StringComparison.Ordinal);
         Assert.Contains("retention_bytes,v2,536870912,536870912,", TestCli.Run("analyze", folder["new"], "--format", "csv").Output,
@@ -195,7 +198,7 @@ public sealed class StoredFolderTests
         File.WriteAllText(path, config.ToJsonString());
 
         Assert.Equal(ExitCode.Done, TestCli.Run("status", folder["out"]).ExitCode);
-        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder["out"], "--rows").ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run("analyze", folder["out"], "--rows", "--table", "summary").ExitCode);
         Assert.Equal(
             ExitCode.Done, TestCli.Run("run", StoredFolder.PathOf(AllRows + ".json"), "--out", folder["out"], "--no-report").ExitCode);
         Assert.Contains("\"promotion_hold\": ", File.ReadAllText(path), StringComparison.Ordinal);

@@ -25,7 +25,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
     {
         byte[] intact = new SimulatedPart(name, stored: 200).Bytes;
         var damaged = new DamagedSweep(intact);
-        int whole = damaged.Read(intact, out _, out _)!.Value, count = TestSample.IsLong ? 300_000 : 3_000;
+        int whole = damaged.Read(intact, out _, out _)!.Value, count = TestSample.Size(small: 200, full: 3_000, longest: 300_000);
         var tally = new Tally();
         foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {
@@ -49,7 +49,7 @@ public sealed class RowScanDamageTests(ITestOutputHelper output)
         byte[] intact = new SimulatedPart(name, stored: 200).Bytes;
         List<ForgedPage.Page> pages = [.. ForgedPage.PagesOf(intact).Where(page => page.ContentBytes > 0)];
         var damaged = new DamagedSweep(intact);
-        int count = TestSample.IsLong ? 200_000 : 2_000;
+        int count = TestSample.Size(small: 100, full: 2_000, longest: 200_000);
         var tally = new Tally();
         foreach (int seed in Enumerable.Range(TestSample.Seed, count))
         {

@@ -78,6 +78,7 @@ public sealed class RowScanErrorTests
     }
 
     [Fact]
+    [Heavy]
     public void A_single_misplaced_row_is_found_at_any_position()
     {
         for (int at = 0; at < 60; at++)

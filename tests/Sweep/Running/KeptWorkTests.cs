@@ -61,6 +61,7 @@ public sealed class KeptWorkTests : IDisposable
     public void A_killed_merge_loses_nothing() => AssertMergeLosesNothing(before: 11, after: 20);
 
     [Fact]
+    [Nightly]
     public void A_killed_merge_of_bundled_receipts_loses_nothing() =>
         AssertMergeLosesNothing(before: (62 * _partLength) + 3, after: 65 * _partLength);
 

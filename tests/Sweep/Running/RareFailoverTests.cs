@@ -22,12 +22,14 @@ public sealed class RareFailoverTests
         """);
 
     [Fact]
+    [Heavy]
     public void Skipping_failover_columns_changes_no_row()
     {
         Assert.Equal(Simulate(poison: true).Rows, Simulate(poison: false).Rows);
     }
 
     [Fact]
+    [Heavy]
     public void Skipping_failover_columns_changes_no_count()
     {
         var (scene, tally) = (new Scene(_config), new SweepTally(_config));

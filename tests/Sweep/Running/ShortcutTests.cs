@@ -55,7 +55,7 @@ public sealed class ShortcutTests
     {
         var (scenarios, random, copied) = (new RandomScenarios(TestSample.Seed + 76), new Random(76), new int[3]);
         double Around(double value) => value * Math.Pow(4, (2 * random.NextDouble()) - 1);
-        for (var index = 0; index < 20_000 * Scale; index++)
+        for (var index = 0; index < TestSample.Size(small: 4_000, full: 20_000 * Scale); index++)
         {
             var drawn = scenarios.Next();
             var own = drawn.Parameters with
@@ -83,6 +83,7 @@ public sealed class ShortcutTests
             }
         }
 
-        Assert.All(copied, count => Assert.True(count > 100, $"only {count} trials could be copied"));
+        var least = TestSample.Size(small: 0, full: 100);
+        Assert.All(copied, count => Assert.True(count > least, $"only {count} trials could be copied"));
     }
 }

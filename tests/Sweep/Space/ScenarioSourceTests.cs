@@ -14,7 +14,7 @@ public class ScenarioSourceTests
     public void Every_accepted_random_config_draws_valid_scenarios()
     {
         var seed = TestSample.Seed + 7_041;
-        var many = TestSample.IsLong ? 30_000 : 1_500;
+        var many = TestSample.Size(small: 300, full: 1_500, longest: 30_000);
         var random = new RandomConfig(seed);
         var accepted = 0;
         for (var i = 0; i < many; i++)
@@ -38,7 +38,7 @@ public class ScenarioSourceTests
         }
 
         // The reader must not pass by rejecting everything.
-        Assert.InRange(accepted, many / 4, many);
+        Assert.InRange(accepted, TestSample.Size(small: many / 10, full: many / 4), many);
     }
 
     [Theory]
