@@ -15,6 +15,9 @@ public sealed class AnalyzeVerbTests
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 3000), "--out", folder["out"], "--no-report");
         var text = Expect(ExitCode.Done, "analyze", folder["out"]).Output;
         Assert.Contains("\nOutcomes and recovery times by version\n", text, StringComparison.Ordinal);
+
+        // The report saves its simulations, so the commands below need not repeat them.
+        Expect(ExitCode.Done, "report", folder["out"], "--no-slides");
         Assert.Equal(text, Expect(ExitCode.Done, "analyze", folder["out"], "--rows", "--threads", "2").Output);
         Assert.Contains("\n## Outcomes compared\n\n| compared with | version | question |",
             Expect(ExitCode.Done, "analyze", folder["out"], "--format", "md").Output, StringComparison.Ordinal);
@@ -32,7 +35,6 @@ public sealed class AnalyzeVerbTests
         Assert.All(json, table => Assert.Equal(csv[table.Key].Length - 1, table.Count()));
         var summary = json["summary"].Single(row => row.GetProperty("protocol").GetString() == "v2");
         Assert.Equal(3000, summary.GetProperty("trials").GetInt64());
-        Expect(ExitCode.Done, "report", folder["out"]);
         Assert.Equal(File.ReadAllText(Path.Combine(folder["out"], "report", "summary.csv")).TrimEnd('\n').Split('\n'), csv["summary"]);
     }
 
@@ -40,7 +42,7 @@ public sealed class AnalyzeVerbTests
     public void The_table_option_lists_the_tables_or_prints_only_the_named_one()
     {
         using var folder = new TemporaryFolder();
-        Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 300), "--out", folder["out"]);
+        Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 300), "--out", folder["out"], "--no-slides");
         string[] names =
             [.. Expect(ExitCode.Done, "analyze", folder["out"], "--table").Output.TrimEnd('\n').Split('\n').Select(line =>
                 line.Split(' ')[0])];
@@ -76,8 +78,8 @@ public sealed class AnalyzeVerbTests
         counts.TotalsOf(0).BlockedS.Add(1);
         receipt["tally"] = Convert.ToBase64String(counts.Save());
         File.WriteAllText(layout.ReceiptPath(0), receipt.ToJsonString());
-        Assert.Equal(ExitCode.Done, Run("analyze", folder["out"]).ExitCode);
-        var (exitCode, _, errors) = Run("analyze", folder["out"], "--rows");
+        Assert.Equal(ExitCode.Done, Run("analyze", folder["out"], "--table", "summary").ExitCode);
+        var (exitCode, _, errors) = Run("analyze", folder["out"], "--rows", "--table", "summary");
         Assert.Equal(ExitCode.Unequal, exitCode);
         MessageAssert.Names(errors, "do not match", "counts");
     }

@@ -18,7 +18,7 @@ public sealed class CellFileVerbTests
     {
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Stormy(folder, 3000);
-        string written = Expect(ExitCode.Done, "run", config, "--out", folder["a"], "--threads", "1", "--verbose").Errors;
+        string written = Expect(ExitCode.Done, "run", config, "--out", folder["a"], "--threads", "1", "--verbose", "--no-slides").Errors;
         Assert.All(
             _files, file => Assert.Contains($"wrote {Path.Combine(CellsOf(folder["a"]), file)}\n", written, StringComparison.Ordinal));
         Expect(ExitCode.Done, "run", config, "--out", folder["b"], "--threads", "3", "--no-report");
@@ -29,7 +29,7 @@ public sealed class CellFileVerbTests
 
         // First without a cells folder, then over a damaged file and next to a user's file.
         Directory.Delete(CellsOf(folder["b"]), recursive: true);
-        Expect(ExitCode.Done, "report", folder["b"]);
+        Expect(ExitCode.Done, "report", folder["b"], "--no-slides");
         Assert.Equal(first, TemporaryFolder.HashesOf(CellsOf(folder["b"])));
         File.WriteAllText(Path.Combine(CellsOf(folder["b"]), _files[0]), "old");
         File.WriteAllText(Path.Combine(CellsOf(folder["b"]), "mine.txt"), "mine");
@@ -40,7 +40,7 @@ public sealed class CellFileVerbTests
 
         // Cell files are not mistaken for rows.
         Expect(ExitCode.Done, "status", folder["b"]);
-        Expect(ExitCode.Done, "analyze", folder["b"], "--rows");
+        Expect(ExitCode.Done, "analyze", folder["b"], "--rows", "--table", "summary");
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class CellFileVerbTests
     {
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Stormy(folder, 100);
-        Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
+        Expect(ExitCode.Done, "run", config, "--out", folder["out"], "--no-slides");
         var path = Path.Combine(folder["out"], inTheWay);
         if (inTheWay == "cells")
         {
@@ -78,8 +78,8 @@ public sealed class CellFileVerbTests
 
         var page = Path.Combine(folder["out"], "report", "index.html");
         File.Delete(page);
-        Assert.Contains(path, Expect(runExitCode, "run", config, "--out", folder["out"]).Errors, StringComparison.Ordinal);
-        Assert.Contains(path, Expect(reportExitCode, "report", folder["out"]).Errors, StringComparison.Ordinal);
+        Assert.Contains(path, Expect(runExitCode, "run", config, "--out", folder["out"], "--no-slides").Errors, StringComparison.Ordinal);
+        Assert.Contains(path, Expect(reportExitCode, "report", folder["out"], "--no-slides").Errors, StringComparison.Ordinal);
         Assert.False(File.Exists(page));
     }
 
@@ -90,14 +90,14 @@ public sealed class CellFileVerbTests
     {
         using var folder = new TemporaryFolder();
         var config = ConfigFiles.Stormy(folder, 3000);
-        Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
+        Expect(ExitCode.Done, "run", config, "--out", folder["out"], "--no-slides");
         var (rows, cells) = (TemporaryFolder.StampsOf(folder["out"]), TemporaryFolder.HashesOf(CellsOf(folder["out"])));
         var recovery = Path.Combine(CellsOf(folder["out"]), _files[1]);
         Assert.True(new FileInfo(recovery).Length > LimitKiB << 10);
         File.WriteAllText(recovery, "old");
         foreach (var (call, exitCode) in (ReadOnlySpan<(string[], int)>)
         [
-            (["report", folder["out"]], ExitCode.Incomplete),
+            (["report", folder["out"], "--no-slides"], ExitCode.Incomplete),
             (["run", config, "--out", folder["out"], "--no-report"], ExitCode.Incomplete),
         ])
         {
@@ -109,7 +109,7 @@ public sealed class CellFileVerbTests
             Assert.Equal([OwnFiles.ListName, .. _files], TemporaryFolder.HashesOf(CellsOf(folder["out"])).Keys);
         }
 
-        Expect(ExitCode.Done, "run", config, "--out", folder["out"]);
+        Expect(ExitCode.Done, "run", config, "--out", folder["out"], "--no-slides");
         Assert.Equal(rows, TemporaryFolder.StampsOf(folder["out"]));
         Assert.Equal(cells, TemporaryFolder.HashesOf(CellsOf(folder["out"])));
     }

@@ -66,7 +66,7 @@ public sealed class CommandLineTests
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Stormy(folder, 3000);
-        var first = Run("run", config, "--out", folder["out"], "--threads", "2");
+        var first = Run("run", "--no-slides", config, "--out", folder["out"], "--threads", "2");
         Assert.Equal(ExitCode.Done, first.ExitCode);
         Assert.Matches(@" +V1 +V1\.5 +V2\n(.+\n)+Catch-up instead of a rebuild\?( +\S+ %){3}\n", first.Output);
         Assert.Contains("Simulated 3,000 scenarios in ", first.Errors, StringComparison.Ordinal);
@@ -74,7 +74,7 @@ public sealed class CommandLineTests
         Assert.Single(Directory.GetFiles(Path.Combine(folder["out"], "runs"), "*.json"));
 
         var before = TemporaryFolder.StampsOf(folder["out"]);
-        var second = Run("run", config, "--out", folder["out"], "--threads", "1");
+        var second = Run("run", "--no-slides", config, "--out", folder["out"], "--threads", "1");
         Assert.Equal((ExitCode.Done, first.Output), (second.ExitCode, second.Output));
         Assert.Contains("Nothing to simulate", second.Errors, StringComparison.Ordinal);
         Assert.Equal(before, TemporaryFolder.StampsOf(folder["out"]));
@@ -302,14 +302,14 @@ public sealed class CommandLineTests
     {
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Stormy(folder, 100);
-        var first = Run("run", config, "--out", folder["out"]);
+        var first = Run("run", "--no-slides", config, "--out", folder["out"]);
         string receipt = Path.Combine(folder["out"], "receipts", "shard=00000", "part-00000.json");
         File.WriteAllText(receipt,
             System.Text.RegularExpressions.Regex.Replace(File.ReadAllText(receipt), "\"tally\": \"[^\"]*\"", "\"tally\": \"AAEB\""));
-        var (exitCode, _, errors) = Run("run", config, "--out", folder["out"]);
+        var (exitCode, _, errors) = Run("run", "--no-slides", config, "--out", folder["out"]);
         Assert.Equal(ExitCode.Unequal, exitCode);
         MessageAssert.Names(errors, $"{receipt}: ", "damaged", "Remove", "same command");
         File.Delete(receipt);
-        Assert.Equal(first.Output, Run("run", config, "--out", folder["out"]).Output);
+        Assert.Equal(first.Output, Run("run", "--no-slides", config, "--out", folder["out"]).Output);
     }
 }

@@ -46,7 +46,7 @@ public sealed class ConcurrentReportTests : IDisposable
     [PosixFact]
     public void A_second_report_waits_and_leaves_the_files_of_the_first_alone()
     {
-        string config = ConfigFiles.Stormy(_folder, 100);
+        string config = ConfigFiles.Calm(_folder, 100);
         Assert.Equal(ExitCode.Done, Walsweep.Run("run", config, "--out", _folder["out"], "--no-report").ExitCode);
         string unfinished = Path.Combine(Layout.ReportFolder, ".index.html.tmp");
         foreach (string[] call in (string[][])

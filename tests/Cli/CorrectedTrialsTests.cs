@@ -1,5 +1,6 @@
 using System.Text.Json;
 using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Cli;
@@ -66,20 +67,15 @@ public sealed class CorrectedTrialsTests : IDisposable
     {
         var (before, after) = (MixedConfig(40), MixedConfig(60));
         var layout = new ResultsLayout(Run("old", isUncorrected ? before.Uncorrected() : before));
-        List<TrialRow> FirstRows()
-        {
-            using var reader = RowReader.Open(layout.RowsPath(0));
-            return [.. Enumerable.Range(0, 40).Select(row => TrialRow.Read(reader, row))];
-        }
-
-        var rowsBefore = FirstRows();
+        var rowsBefore = StoredRows.Of(layout.Root);
 
         // Raises the folder's count, as an interrupted run does.
         SweepFolder.Open(layout.Root, after).Dispose();
         string[] arguments = command == "run" ? [layout.ConfigLockPath, "--out", layout.Root] : [layout.Root, Run("new", after)];
         string errors = TestCli.Expect(ExitCode.Done, [command, .. arguments, "--no-report"]).Errors;
 
-        int changed = rowsBefore.Zip(FirstRows()).Count(row => row.First.DifferencesFrom(row.Second).Count > 0);
+        var rowsAfter = StoredRows.Of(layout.Root);
+        int changed = rowsBefore.Index().Count(row => !row.Item.SequenceEqual(rowsAfter[row.Index]));
         Assert.Equal(isUncorrected, changed is > 0 and < 40);
         Assert.Equal(isUncorrected, errors.Contains("Corrections", StringComparison.Ordinal));
         Assert.Equal(isUncorrected, errors.Contains($"\n{changed} of the 40 rows", StringComparison.Ordinal));

@@ -55,7 +55,7 @@ public sealed class OpenReportTests
     /// <returns>The exit code, and whether it says that there is no desktop.</returns>
     private static (int ExitCode, bool IsWithoutDesktop) RunWithBrowser(Func<string, bool> open, params string[] arguments)
     {
-        var (exitCode, _, errors) = TestCli.RunWith(streams => streams with { OpenPage = open }, arguments);
+        var (exitCode, _, errors) = TestCli.RunWith(streams => streams with { OpenPage = open }, [.. arguments, "--no-slides"]);
         return (exitCode, errors.Contains("no desktop", StringComparison.Ordinal));
     }
 }

@@ -40,7 +40,7 @@ public sealed class ProcessTests
     {
         using var folder = new TemporaryFolder();
         string firstPart = ConfigFiles.Calm(folder, PartPlan.ScenariosPerFullPart);
-        Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-slides", firstPart, "--out", folder["out"], "--threads", "1").ExitCode);
+        Assert.Equal(ExitCode.Done, Walsweep.Run("run", "--no-report", firstPart, "--out", folder["out"], "--threads", "1").ExitCode);
         var before = TemporaryFolder.StampsOf(folder["out"]);
         string writerLock = new ResultsLayout(folder["out"]).WriterLockPath;
         File.Delete(writerLock);
@@ -48,7 +48,7 @@ public sealed class ProcessTests
         string both = ConfigFiles.Calm(folder, 2 * PartPlan.ScenariosPerFullPart);
         string fill = $"mkfifo '{folder["pipe"]}'; exec 2<>'{folder["pipe"]}'; dd if=/dev/zero of='{folder["pipe"]}' bs=1024 count=1024 "
             + "oflag=nonblock 2>/dev/null";
-        using (var run = Walsweep.StartIn(fill, "run", "--no-slides", both, "--out", folder["out"], "--threads", "1"))
+        using (var run = Walsweep.StartIn(fill, "run", "--no-report", both, "--out", folder["out"], "--threads", "1"))
         {
             // Signal handlers are installed before the folder is locked.
             run.WaitUntil(() => File.Exists(writerLock));
@@ -64,7 +64,7 @@ public sealed class ProcessTests
 
         Assert.Equal(before, TemporaryFolder.StampsOf(folder["out"]));
         Assert.Equal(ExitCode.Done, Walsweep.Run("status", folder["out"]).ExitCode);
-        var again = Walsweep.Run("run", "--no-slides", both, "--out", folder["out"], "--threads", "1");
+        var again = Walsweep.Run("run", "--no-report", both, "--out", folder["out"], "--threads", "1");
         Assert.Equal(ExitCode.Done, again.ExitCode);
         MessageAssert.Names(again.Errors, "Resuming: 65,536 ");
     }

@@ -170,14 +170,14 @@ public sealed class ReportVerbTests
     public void Report_follows_folders_that_are_symbolic_links()
     {
         using var folder = new TemporaryFolder();
-        Assert.Equal(ExitCode.Done, Run("run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"]).ExitCode);
+        Assert.Equal(ExitCode.Done, Run("run", ConfigFiles.Stormy(folder, 100), "--out", folder["out"], "--no-slides").ExitCode);
         foreach (string name in (string[])["report", "cells"])
         {
             var expected = TemporaryFolder.HashesOf(Path.Combine(folder["out"], name));
             Directory.Delete(Path.Combine(folder["out"], name), recursive: true);
             Directory.CreateDirectory(folder[name]);
             Directory.CreateSymbolicLink(Path.Combine(folder["out"], name), folder[name]);
-            Assert.Equal(ExitCode.Done, Run("report", folder["out"]).ExitCode);
+            Assert.Equal(ExitCode.Done, Run("report", folder["out"], "--no-slides").ExitCode);
             Assert.Equal(folder[name], new DirectoryInfo(Path.Combine(folder["out"], name)).LinkTarget);
             Assert.Equal(expected, TemporaryFolder.HashesOf(folder[name]));
         }

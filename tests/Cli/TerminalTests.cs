@@ -67,7 +67,7 @@ public sealed partial class TerminalTests
 
     private static string Run(string noColour, string config, string folder)
     {
-        using var run = Walsweep.StartOnTerminal(noColour, "run", config, "--out", folder);
+        using var run = Walsweep.StartOnTerminal(noColour, "run", config, "--out", folder, "--no-slides");
         Assert.Equal(ExitCode.Done, run.WaitForExit());
         Assert.Contains("\u2501", run.Output, StringComparison.Ordinal); // a progress bar
         string page = Path.Combine(folder, "report", "index.html");

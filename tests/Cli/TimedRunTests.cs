@@ -85,7 +85,7 @@ public sealed class TimedRunTests : IDisposable
         var hints = TestCli.Expect(ExitCode.Incomplete, "status", _folder["out"]).Errors;
         Assert.InRange(CountIn(hints), 4000, _endless);
         Assert.Matches("Resume it with: .* --for 1min\n", hints);
-        var totals = TestCli.Expect(ExitCode.Incomplete, "analyze", _folder["out"], "--format", "csv").Output;
+        var totals = TestCli.Expect(ExitCode.Incomplete, "analyze", _folder["out"], "--table", "summary", "--format", "csv").Output;
         Assert.Contains($"\nv2,{CountIn(hints)},", totals, StringComparison.Ordinal);
         TestCli.Expect(ExitCode.Done, "verify", _folder["out"]);
         Assert.InRange(CountIn(TestCli.Expect(ExitCode.Done, [.. run, "--for", "1ms"]).Errors), 4001, _endless);

@@ -12,15 +12,16 @@ public sealed class ReviewTests
     {
         var report = ReportOf("boundaries", 20_000);
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
+        var pages = PagesOf(pdf);
         MessageAssert.Fits(
             "Build V2…\nV2 catches up while…\nLineage cuts…\n…only V2 gives up\nV1.5 promotes…\n…a replay would beat…\n"
                 + "Use a retention…\n…writes outrun…\n…V2 needs a round limit…\nV2 is sound…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
-        Assert.All(slides.Zip(PagesOf(pdf)), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
-        Assert.All(PagesOf(pdf), page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(PagesOf(pdf)[0], Packed("V2 with choices"));
-        MessageAssert.Names(PagesOf(pdf)[5], Packed("had no WAL left to replay, so the remedy is retention"));
+        Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
+        Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
+        MessageAssert.Names(pages[0], Packed("V2 with choices"));
+        MessageAssert.Names(pages[5], Packed("had no WAL left to replay, so the remedy is retention"));
         Assert.Equal(pdf, ReviewOf(report));
     }
 

@@ -35,11 +35,10 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
     {
         // A line without a mean has only replicas that never recovered.
         string[][] answer = [.. Answer("lead-query").Where(row => row[4] != "NULL")];
-        string report = TestCli.Run("analyze", quickstart.Results, "--format", "csv").Output;
         string[][] Reported(string table) =>
         [
-            .. report.Split($"# {table}\n")[1].Split("\n\n")[0].Split('\n').Select(line => line.Split(','))
-                .Where(row => row is ["v1_5", "v2", ..]),
+            .. TestCli.Run("analyze", quickstart.Results, "--table", table, "--format", "csv").Output.Split('\n')
+                .Select(line => line.Split(',')).Where(row => row is ["v1_5", "v2", ..]),
         ];
         string[][] fates = Reported("fates");
         double Stored(bool oldCopies, bool newCopies) =>
