@@ -13,7 +13,7 @@ public sealed class AblationSweepTests
     private static string Names => string.Join(", ", ProtocolVersion.All.Select(version => $"\"{version.Name}\""));
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void All_versions_can_run_in_one_sweep()
     {
         using var folder = new TemporaryFolder();

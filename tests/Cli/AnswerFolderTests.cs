@@ -19,6 +19,9 @@ public sealed class AnswerFolderTests : IDisposable
         ["configs"] = ("configs quickstart", "walsweep.schema.json"),
     };
 
+    /// <summary>Their examples search for several seconds, so only the full sample has them.</summary>
+    private static readonly string[] _slowVerbs = ["check", "size", "why"];
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -27,13 +30,15 @@ public sealed class AnswerFolderTests : IDisposable
     public static TheoryData<string> Commands => new(
         from verb in CommandLine.Verbs
         where verb.Name is not ("run" or "plan" or "plot")
+        where TestSample.IsFull || !_slowVerbs.Contains(verb.Name)
         where verb.Build(new(TextWriter.Null, TextWriter.Null, false, false, 80, true)).Options.Any(option => option.Name == "--out")
         select verb.Name);
 
     [Theory]
     [MemberData(nameof(Commands))]
     [Heavy]
-    public void Every_command_keeps_a_users_file_and_lists_its_own(string verb)
+    [Sampled]
+    public void A_command_keeps_a_users_file_and_lists_its_own(string verb)
     {
         var (command, name) = Assert.Contains(verb, _examples);
         File.WriteAllText(_folder[name], "mine");
@@ -69,7 +74,7 @@ public sealed class AnswerFolderTests : IDisposable
     }
 
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void Running_out_of_space_exits_with_3()
     {
         foreach (var command in (string[])[_check, _rules])

@@ -78,7 +78,7 @@ public sealed class CheckVerbTests
     }
 
     [Theory]
-    [InlineData("The most that fits in a day is ", "--faults", "9", "--threads", "1")]
+    [NightlyData("The most that fits in a day is ", "--faults", "9", "--threads", "1")]
     [InlineData("a whole number from 1 to 12", "--faults", "0")]
     [InlineData("one of link, crash, isolation, control, disk", "--kinds", "links")]
     [InlineData("one of best_effort, sync_quorum, sync_all", "--durability", "sync")]
@@ -86,6 +86,7 @@ public sealed class CheckVerbTests
     [InlineData("extent_fraction above 0", "--kinds", "payload")]
     [InlineData("such as 200k or 10M", "--random", "1.5")]
     [InlineData("is a scripted scenario", "flapping")]
+    [Sampled]
     public void Mistakes_are_named(string expected, params string[] arguments) =>
         Assert.Contains(expected, TestCli.Expect(ExitCode.Usage, ["check", .. arguments]).Errors, StringComparison.Ordinal);
 

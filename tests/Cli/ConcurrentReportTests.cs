@@ -15,6 +15,7 @@ public sealed class ConcurrentReportTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [PosixFact]
+    [Nightly]
     public void Concurrent_reports_all_succeed_and_write_the_same_files_as_one()
     {
         string config = ConfigFiles.Stormy(_folder, 3000);

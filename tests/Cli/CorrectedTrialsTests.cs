@@ -62,7 +62,8 @@ public sealed class CorrectedTrialsTests : IDisposable
     [InlineData("run", true)]
     [InlineData("run", false)]
     [InlineData("merge", true)]
-    [InlineData("merge", false)]
+    [NightlyData("merge", false)]
+    [Sampled]
     public void Replacing_a_short_part_says_how_many_of_its_rows_changed(string command, bool isUncorrected)
     {
         var (before, after) = (MixedConfig(40), MixedConfig(60));

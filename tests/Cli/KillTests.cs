@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Cli;
 public sealed class KillTests(ITestOutputHelper log)
 {
     private static readonly int Seed = TestSample.Seed + 20_240_607;
-    private const int Parts = 24;
+    private static readonly int Parts = TestSample.Size(small: 8, full: 24);
     private const int ShortestPartMs = 40;
 
     [PosixFact]
@@ -16,9 +16,8 @@ public sealed class KillTests(ITestOutputHelper log)
     public void A_sweep_killed_once_resumes_to_the_same_bytes() => KillAndResume(kills: 1);
 
     [PosixFact]
-    [Heavy]
-    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() =>
-        KillAndResume(kills: TestSample.Size(small: 4, full: 20, longest: 200));
+    [Nightly]
+    public void A_sweep_killed_repeatedly_resumes_to_the_same_bytes() => KillAndResume(kills: TestSample.IsLong ? 200 : 20);
 
     private void KillAndResume(int kills)
     {

@@ -7,11 +7,12 @@ namespace WalSweep.Tests.Cli;
 public sealed class LocaleTests
 {
     [LinuxTheory]
-    [InlineData("report", "DIR", "--figure", "recovery")]
-    [InlineData("analyze", "DIR", "--format", "md")]
+    [NightlyData("report", "DIR", "--figure", "recovery")]
+    [NightlyData("analyze", "DIR", "--format", "md")]
     [InlineData("configs", "redis_backlog")]
     [InlineData("status", "größe")]
     [Heavy]
+    [Sampled]
     public void Redirected_output_is_UTF8_in_a_Latin1_locale(params string[] words)
     {
         using var folder = new TemporaryFolder();

@@ -16,7 +16,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
 
     /// <summary>A run with a quarter of the limit must fail, which shows that the limit is enforced.</summary>
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void Reading_rows_and_writing_a_report_use_bounded_memory()
     {
         using var folder = new TemporaryFolder();
@@ -43,7 +43,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
     }
 
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void A_sweep_in_a_small_container_gives_the_same_bytes_or_names_the_option_that_helps()
     {
         using var folder = new TemporaryFolder();

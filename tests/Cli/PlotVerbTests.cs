@@ -168,7 +168,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_figure_of_the_report_warns_if_it_cannot_use_an_axis()
     {
         string ErrorsOf(string figure) =>

@@ -58,9 +58,10 @@ public sealed class PngPicturesTests : IDisposable
 
     [Theory]
     [Heavy]
-    [InlineData("knobs", 60, false)]
+    [NightlyData("knobs", 60, false)]
     [InlineData("retention", 60, false)]
     [InlineData("retention", 3000, true)]
+    [Sampled]
     public void The_settings_slide_is_drawn_only_if_there_are_bars_to_compare(string config, int count, bool isDrawn)
     {
         Expect(ExitCode.Done, "run", config, "--count", $"{count}", "--set", "protocols=[\"v2\"]", "--out", _folder["out"]);
@@ -68,7 +69,7 @@ public sealed class PngPicturesTests : IDisposable
     }
 
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void No_space_for_the_slides_keeps_the_old_deck_and_exits_with_3()
     {
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);

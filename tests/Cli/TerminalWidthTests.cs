@@ -10,8 +10,9 @@ public sealed partial class TerminalWidthTests
 
     [Theory]
     [InlineData(80)]
-    [InlineData(120)]
+    [NightlyData(120)]
     [Heavy]
+    [Sampled]
     public void Every_table_fits_the_width_and_keeps_its_numbers(int width)
     {
         using var folder = new TemporaryFolder();

@@ -14,9 +14,10 @@ public sealed class TimedRunTests : IDisposable
 
     [Theory]
     [InlineData("\"all\"")]
-    [InlineData("""{ "every": 3 }""")]
+    [NightlyData("""{ "every": 3 }""")]
     [InlineData("""{ "every": 100 }""")]
     [Heavy]
+    [Sampled]
     public void Each_timed_run_adds_scenarios_and_its_count_gives_the_same_bytes(string rows)
     {
         var config = ConfigFiles.Stormy(_folder, _endless, rows);

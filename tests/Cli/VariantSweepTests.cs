@@ -27,6 +27,7 @@ public sealed class VariantSweepTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Settings))]
+    [Sampled]
     public void Its_rows_and_counts_equal_those_of_a_separate_sweep(string version, string settings)
     {
         Run("run", Config(Variant(version, settings)), "--out", _folder["both"], "--no-report", "--check");
@@ -44,7 +45,9 @@ public sealed class VariantSweepTests : IDisposable
             AssertSame(Table("alone", table), Table("both", table).FindAll(row => row["protocol"] == "mine"));
         }
 
-        Run("analyze", _folder["both"], "--rows");
+        // One table is enough to recount the rows. The others need the report's simulations.
+        string[] recount = ["analyze", _folder["both"], "--rows"];
+        Run(TestSample.IsFull ? recount : [.. recount, "--table", "summary"]);
     }
 
     [Theory]
@@ -151,9 +154,10 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Theory]
-    [InlineData("\"v1_5\", \"v2\", ")]
+    [NightlyData("\"v1_5\", \"v2\", ")]
     [InlineData("\"v1\", ")]
     [InlineData("")]
+    [Sampled]
     public void The_report_defines_it_whichever_versions_run_beside_it(string others)
     {
         string variant = $$"""{ "name": "v1_5_mine", "label": "<Mine>", "of": "v1_5", "parameters": {{_tuned}} }""";
@@ -231,6 +235,7 @@ public sealed class VariantSweepTests : IDisposable
     }
 
     [Fact]
+    [Nightly]
     public void Why_writes_the_value_that_was_drawn_for_it()
     {
         string config = Config(Variant("v2", """{ "retention_bytes": { "choice": ["256MiB", "1GiB"] } }"""));

@@ -7,9 +7,13 @@ namespace WalSweep.Tests.Repository;
 /// <summary>Follows the guide from an empty folder, as a new user would.</summary>
 public sealed partial class GuideTests
 {
+    /// <summary>These take minutes together, so only the full sample has them. No other command reads their files.</summary>
+    private static readonly string[] _slowCommands = ["settings ", "run boundaries ", "merge ", "check ", "compare found/", "rules "];
+
     [Fact]
     [Heavy]
-    public void Every_command_of_the_guide_prints_the_lines_that_the_guide_shows()
+    [Sampled]
+    public void The_commands_of_the_guide_print_the_lines_that_it_shows()
     {
         using var folder = new TemporaryFolder();
         var pages = Directory.GetFiles(Golden.PathOf("docs/guide"), "*.md").Order(StringComparer.Ordinal);
@@ -23,7 +27,7 @@ public sealed partial class GuideTests
         var commands = Command().Matches(guide);
         Assert.Equal(Regex.Count(guide, @"(?m)^\$ "), commands.Count);
         Assert.NotEmpty(commands);
-        Assert.All(commands, command =>
+        Assert.All(TestSample.Cases(commands, IsQuick), command =>
         {
             using var run = Walsweep.StartInFolder(folder[""], command.Groups["arguments"].Value.Split(' '));
 
@@ -37,6 +41,9 @@ public sealed partial class GuideTests
             }
         });
     }
+
+    private static bool IsQuick(Match command) =>
+        !Array.Exists(_slowCommands, slow => command.Groups["arguments"].Value.StartsWith(slow, StringComparison.Ordinal));
 
     /// <summary>Tables are padded to the width of the terminal, and Windows has its own slashes.</summary>
     private static string Plain(string text) => Regex.Replace(text, @"\s+", " ").Replace('\\', '/').Trim();

@@ -22,7 +22,7 @@ public sealed class PackageVersionTests
     }
 
     [PosixFact]
-    [Heavy]
+    [Nightly]
     public void Each_commit_has_its_own_version_and_later_ones_are_higher()
     {
         const long Second = 1_798_300_000;

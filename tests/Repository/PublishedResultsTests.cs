@@ -67,7 +67,7 @@ public sealed class PublishedResultsTests
     [Theory]
     [InlineData("v1_5")]
     [InlineData("v2")]
-    [Heavy]
+    [Nightly]
     public void WAL_runs_out_during_a_session_as_often_as_the_results_README_says(string version)
     {
         const int Scenarios = 100_000;

@@ -10,13 +10,14 @@ public sealed class LabelTests
 {
     /// <summary>With WALSWEEP_MAPS set to a folder, the slides are saved there as a PDF.</summary>
     [Theory]
-    [InlineData("overnight", 12_000)]
+    [NightlyData("overnight", 12_000)]
     [InlineData("quickstart", 3000)]
-    [InlineData("retention", 3000)]
-    [InlineData("knobs", 3000)]
-    [InlineData("failover", 1000)]
-    [InlineData("ablations", 1000)]
+    [NightlyData("retention", 3000)]
+    [NightlyData("knobs", 3000)]
+    [NightlyData("failover", 1000)]
+    [NightlyData("ablations", 1000)]
     [Heavy]
+    [Sampled]
     public void Every_slide_and_figure_has_legible_labels_and_the_versions_of_its_title(string name, int count)
     {
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), [new("--count", "count", $"{count}")]);

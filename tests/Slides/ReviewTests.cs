@@ -26,7 +26,7 @@ public sealed class ReviewTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void No_title_depends_on_the_horizon()
     {
         static List<string> Titles(string horizon) =>

@@ -1,7 +1,7 @@
 namespace WalSweep.Tests.Repository.Claims;
 
 /// <summary>The numbers in results/README.md that the published tables do not have.</summary>
-[Heavy]
+[Nightly]
 public sealed class GuessesTests
 {
     private static readonly SweepConfig _sweep = PublishedClaimsTests.Sweep;

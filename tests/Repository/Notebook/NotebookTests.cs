@@ -19,6 +19,7 @@ public sealed partial class NotebookTests(ITestOutputHelper output, Quickstart q
     /// the tables too.
     /// </summary>
     [PythonFact]
+    [Nightly]
     public void The_saved_notebook_outputs_match_a_fresh_run_on_the_quickstart()
     {
         string folder = Directory.CreateDirectory(Path.Combine(quickstart.Root, "examples/notebook")).FullName;
