@@ -184,6 +184,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
+    [Heavy]
     public void A_failing_standard_output_is_reported_in_one_line()
     {
         using var folder = new TemporaryFolder();

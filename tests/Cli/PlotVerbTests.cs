@@ -57,6 +57,7 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     }
 
     [Fact]
+    [Heavy]
     public void The_thread_count_changes_no_byte()
     {
         RunTwoParts("--no-report");

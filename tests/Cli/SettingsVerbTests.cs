@@ -84,6 +84,7 @@ public sealed class SettingsVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void A_user_config_takes_precedence_over_the_shipped_question()
     {
         using var folder = new TemporaryFolder();
@@ -106,6 +107,7 @@ public sealed class SettingsVerbTests
     }
 
     [Fact]
+    [Heavy]
     public void A_shipped_config_with_too_many_scenarios_is_not_treated_as_a_typo()
     {
         string errors = ErrorsInEmptyFolder("settings", "retention", "--count", "100M");

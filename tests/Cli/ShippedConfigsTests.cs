@@ -25,6 +25,7 @@ public sealed class ShippedConfigsTests
     }
 
     [PosixFact]
+    [Heavy]
     public void A_user_file_takes_precedence_over_a_shipped_config()
     {
         using var folder = new TemporaryFolder();

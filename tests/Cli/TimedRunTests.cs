@@ -30,6 +30,7 @@ public sealed class TimedRunTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void A_timed_run_ends_at_the_count_and_does_not_simulate_again_what_was_counted()
     {
         string[] run = ["run", ConfigFiles.Stormy(_folder, 5_000, """{ "every": 100 }"""), "--out", _folder["out"], "--no-report"];
