@@ -275,8 +275,8 @@ public sealed partial class OpeningTests
             BrokenInSample = flaws.Where(one => one.Version == name).ToDictionary(one => one.Promise, one => one.Kept),
         };
         var check = _flawless.Value with { Versions = [.. config.Protocols.Zip(versions, ResultOf)] };
-        var summary = counts.Summarize(config.Protocols, hasFailover: false);
-        var opening = SweepAnswer.For(new(config, 1_000, summary, counts) { Safety = new() { Check = check } });
+        var findings = SimulatedFindings.In(counts, config, 1_000, hasFailover: false);
+        var opening = SweepAnswer.For(findings with { Safety = new() { Check = check } });
         return string.Join('\n', opening.Warnings.Prepend(opening.Headline)).Replace('\u00a0', ' ');
     }
 

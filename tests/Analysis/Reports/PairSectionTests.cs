@@ -21,10 +21,8 @@ public sealed class PairSectionTests
               {{Weather}} }
             """);
 
-    private readonly List<Outcome[]> _trials = [];
-    private readonly SweepFindings _findings;
-
-    public PairSectionTests() => _findings = Sweep(_all, _trials);
+    private static readonly List<Outcome[]> _trials = [];
+    private static readonly SweepFindings _findings = Sweep(_all, _trials);
 
     public static TheoryData<string, string, string, string[]> Sections => new()
     {
@@ -338,7 +336,7 @@ public sealed class PairSectionTests
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
-    private List<Dictionary<string, string>> RowsOf(string section, string name)
+    private static List<Dictionary<string, string>> RowsOf(string section, string name)
     {
         return Rows(section == "pairs" ? PairSection.Build(_findings) : AblationSection.Build(_findings), name);
     }

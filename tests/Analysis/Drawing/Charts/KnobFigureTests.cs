@@ -9,14 +9,23 @@ public sealed class KnobFigureTests
 {
     private const string _svg = "{http://www.w3.org/2000/svg}";
 
+    private static readonly KnobFigureContent _content = new(
+        "knobs", "What each setting of a knob costs", "synthetic", SyntheticSettings.Versions, 1,
+        KnobSettings.Of([SyntheticSettings.Pair()]));
+
+    private static readonly FrontierFigureContent _efficient = Efficient(KnobPair.Of(SyntheticSettings.Pair(), 1));
+
+    private static readonly PairsFigureContent _pairs =
+        new("knobs-pairs", "Every two knobs", "synthetic", [_efficient.Panel, Efficient(KnobPair.Of(WithRoundsFrom(16), 1)).Panel]);
+
     [Theory]
     [InlineData(FigureShape.Wide, "")]
     [InlineData(FigureShape.Narrow, "-narrow")]
     public void Small_figures_match_their_golden_files(FigureShape shape, string suffix)
     {
-        Golden.Check($"tests/Analysis/Drawing/Charts/golden/knobs{suffix}.svg", Drawn.Alone(new KnobFigure(Content(), shape)));
-        Golden.Check($"tests/Analysis/Drawing/Charts/golden/frontier{suffix}.svg", Drawn.Alone(new FrontierFigure(Efficient(), shape)));
-        Golden.Check($"tests/Analysis/Drawing/Charts/golden/knobs-pairs{suffix}.svg", Drawn.Alone(new PairsFigure(Pairs(), shape)));
+        Golden.Check($"tests/Analysis/Drawing/Charts/golden/knobs{suffix}.svg", Drawn.Alone(new KnobFigure(_content, shape)));
+        Golden.Check($"tests/Analysis/Drawing/Charts/golden/frontier{suffix}.svg", Drawn.Alone(new FrontierFigure(_efficient, shape)));
+        Golden.Check($"tests/Analysis/Drawing/Charts/golden/knobs-pairs{suffix}.svg", Drawn.Alone(new PairsFigure(_pairs, shape)));
     }
 
     /// <summary>The default setting is efficient in the first pair, but not in the second.</summary>
@@ -25,7 +34,7 @@ public sealed class KnobFigureTests
     [InlineData(FigureShape.Narrow)]
     public void Each_pair_of_knobs_has_a_map_that_marks_efficient_settings_and_outlines_the_defaults(FigureShape shape)
     {
-        var content = Pairs();
+        var content = _pairs;
         var svg = Parse(Drawn.Alone(new PairsFigure(content, shape)));
         Assert.Equal(1 + content.Panels.Sum(panel => panel.Pair.Efficient.Count),
             svg.Descendants(_svg + "rect").Count(rect => IsOf(rect, "knob-dot")));
@@ -52,9 +61,9 @@ public sealed class KnobFigureTests
     public void A_pair_map_and_the_frontier_give_the_same_numbers_for_a_setting()
     {
         using var output = new MemoryStream();
-        var grids = SvgWriter.WriteForPage(new PairsFigure(Pairs(), FigureShape.Wide), output);
+        var grids = SvgWriter.WriteForPage(new PairsFigure(_pairs, FigureShape.Wide), output);
         using var other = new MemoryStream();
-        var grid = Assert.Single(SvgWriter.WriteForPage(new FrontierFigure(Efficient(), FigureShape.Wide), other));
+        var grid = Assert.Single(SvgWriter.WriteForPage(new FrontierFigure(_efficient, FigureShape.Wide), other));
         Assert.Equal(2, grids.Count);
         Assert.Equal(grid.ValuesAt(1, 2)!, grids[0].ValuesAt(1, 2)!);
         Assert.Equal(grid.Fields, grids[0].Fields);
@@ -97,7 +106,7 @@ public sealed class KnobFigureTests
     [Fact]
     public void Each_version_has_a_group_with_its_lines_and_its_legend_entry()
     {
-        var groups = Parse(Drawn.ForPage(new KnobFigure(Content(), FigureShape.Wide))).Descendants(_svg + "g")
+        var groups = Parse(Drawn.ForPage(new KnobFigure(_content, FigureShape.Wide))).Descendants(_svg + "g")
             .Where(group => group.Attribute("data-versions") is not null)
             .GroupBy(group => (string)group.Attribute("data-versions")!, group => group.Elements()).ToList();
         Assert.Equal(["v1_5", "v2"], groups.Select(group => group.Key));
@@ -117,7 +126,7 @@ public sealed class KnobFigureTests
     [Fact]
     public void The_default_is_labelled_and_drawn_at_its_place_on_the_axis()
     {
-        var svg = Parse(Drawn.Alone(new KnobFigure(Content(), FigureShape.Wide)));
+        var svg = Parse(Drawn.Alone(new KnobFigure(_content, FigureShape.Wide)));
         Assert.Equal(["default 64\u00a0MiB", "default 32"],
             svg.Descendants(_svg + "text").Select(text => text.Value).Where(text => text.StartsWith("default ", StringComparison.Ordinal)));
         XElement[] lines = [.. svg.Descendants(_svg + "path").Where(path => IsOf(path, "curve"))];
@@ -133,11 +142,11 @@ public sealed class KnobFigureTests
     {
         var beyond = new Axis("max_rounds", "max rounds", AxisUnit.None, AxisScale.Logarithmic, 2, 16, 3);
         var knob = new KnobSettings(Knob.Of(beyond)!, [[default, default, default], [default, default, default]]);
-        var svg = Parse(Drawn.Alone(new KnobFigure(Content() with { Knobs = [knob] }, FigureShape.Wide)));
+        var svg = Parse(Drawn.Alone(new KnobFigure(_content with { Knobs = [knob] }, FigureShape.Wide)));
         Assert.Contains(svg.Descendants(_svg + "text"), text => text.Value == "default 32, not reached");
         Assert.Equal(6, svg.Descendants(_svg + "text").Count(text => text.Value == "too few scenarios"));
         Assert.Single(svg.Descendants(_svg + "path"), path => IsOf(path, "curve"));
-        Assert.Contains("max rounds: too few scenarios.", new KnobFigure(Content() with { Knobs = [knob] }, FigureShape.Wide).Description,
+        Assert.Contains("max rounds: too few scenarios.", new KnobFigure(_content with { Knobs = [knob] }, FigureShape.Wide).Description,
             StringComparison.Ordinal);
     }
 
@@ -149,7 +158,7 @@ public sealed class KnobFigureTests
             new(200, 100, 1, 1, 1, 1 << 20, new Interval(1 << 19, 1 << 21), recoveryS, new Interval(recoveryS / 2, recoveryS * 2));
         var rounds = new Axis("max_rounds", "max rounds", AxisUnit.None, AxisScale.Logarithmic, 8, 64, 3);
         KnobFigure Figure(double last) => new(
-            Content() with
+            _content with
             {
                 Knobs = [new KnobSettings(Knob.Of(rounds)!, [[Costs(10), Costs(20), Costs(last)], [Costs(10), Costs(20), Costs(last)]])],
             }, FigureShape.Wide);
@@ -166,7 +175,7 @@ public sealed class KnobFigureTests
     [Fact]
     public void Settings_are_plotted_at_their_costs_and_the_defaults_are_marked()
     {
-        var content = Efficient();
+        var content = _efficient;
         var svg = Parse(Drawn.Alone(new FrontierFigure(content, FigureShape.Wide)));
         XElement[] points =
             [.. svg.Descendants(_svg + "rect").Where(rect => rect.Element(_svg + "title") is not null && !IsOf(rect.Parent!, "cells"))];
@@ -197,7 +206,7 @@ public sealed class KnobFigureTests
     public void The_numbers_of_a_setting_appear_only_once_in_a_page()
     {
         using var output = new MemoryStream();
-        var grids = SvgWriter.WriteForPage(new FrontierFigure(Efficient(), FigureShape.Narrow), output);
+        var grids = SvgWriter.WriteForPage(new FrontierFigure(_efficient, FigureShape.Narrow), output);
         var grid = Assert.Single(grids);
         Assert.Equal(
             ["1,600", "efficient", "192\u00a0MiB·s", "0\u00a0%", "13\u00a0%", "20\u00a0%", "0\u00a0%", "22\u00a0s"],
@@ -215,7 +224,7 @@ public sealed class KnobFigureTests
     [Fact]
     public void The_note_on_a_setting_appears_in_all_of_its_tooltips()
     {
-        var content = Efficient() with
+        var content = _efficient with
         {
             Panel = new SettingsPanel(SyntheticSettings.Versions[1], KnobPair.Of(SyntheticSettings.Pair(), 1), new CellNotes(
                 _ => [new CellField("typical", "replay ", " v2", IsCommand: true)], (_, x, y) => [x == 0 ? "" : $"{(10 * x) + y}"])),
@@ -273,9 +282,9 @@ public sealed class KnobFigureTests
     {
         IFigure[] figures =
         [
-            new KnobFigure(Content() with { Title = text, Subtitle = text }, FigureShape.Narrow),
-            new FrontierFigure(Efficient() with { Title = text, Subtitle = text }, FigureShape.Narrow),
-            new PairsFigure(Pairs() with { Title = text, Subtitle = text }, FigureShape.Narrow),
+            new KnobFigure(_content with { Title = text, Subtitle = text }, FigureShape.Narrow),
+            new FrontierFigure(_efficient with { Title = text, Subtitle = text }, FigureShape.Narrow),
+            new PairsFigure(_pairs with { Title = text, Subtitle = text }, FigureShape.Narrow),
         ];
         foreach (var svg in figures.SelectMany(figure => new[] { Drawn.Alone(figure), Drawn.ForPage(figure) }))
         {
@@ -300,21 +309,12 @@ public sealed class KnobFigureTests
         }
     }
 
-    private static KnobFigureContent Content() => new(
-        "knobs", "What each setting of a knob costs", "synthetic", SyntheticSettings.Versions, 1,
-        KnobSettings.Of([SyntheticSettings.Pair()]));
-
-    private static FrontierFigureContent Efficient() => Efficient(KnobPair.Of(SyntheticSettings.Pair(), 1));
-
     private static FrontierFigureContent Efficient(KnobPair pair) =>
         new("frontier", "Efficient settings", "synthetic", new SettingsPanel(SyntheticSettings.Versions[1], pair));
 
-    private static PairsFigureContent Pairs() =>
-        new("knobs-pairs", "Every two knobs", "synthetic", [Efficient().Panel, Efficient(KnobPair.Of(WithRoundsFrom(16), 1)).Panel]);
-
     private static IEnumerable<IFigure> Figures() =>
         new[] { FigureShape.Wide, FigureShape.Narrow }.SelectMany(shape =>
-            new IFigure[] { new KnobFigure(Content(), shape), new FrontierFigure(Efficient(), shape), new PairsFigure(Pairs(), shape) });
+            new IFigure[] { new KnobFigure(_content, shape), new FrontierFigure(_efficient, shape), new PairsFigure(_pairs, shape) });
 
     /// <summary>The same counts on a shifted axis, where the default of 32 is not efficient because more rounds cost less.</summary>
     private static MapCounts WithRoundsFrom(double least)

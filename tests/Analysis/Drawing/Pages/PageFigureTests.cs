@@ -8,35 +8,16 @@ using static WalSweep.Tests.TestCli;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>The figures of a sweep with several maps. Each must make sense alone, and its cells must suggest working commands.</summary>
-public sealed partial class PageFigureTests : IDisposable
+public sealed partial class PageFigureTests(PageFigureTests.Report report) : IClassFixture<PageFigureTests.Report>
 {
     private const string Svg = "{http://www.w3.org/2000/svg}";
-    private const string Title = "One replica drops out";
-
-    private readonly TemporaryFolder _folder = new();
-    private readonly string _report;
-
-    public PageFigureTests()
-    {
-        string config = ConfigFiles.Write(_folder, $$"""
-            {
-              "name": "figures", "title": "{{Title}}", "count": 2000,
-              "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] },
-                "catchup_rate": { "of": "write_rate", "times": { "log_uniform": [1.5, 5] } } },
-              "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "address_change_probability": 0.5 }
-            }
-            """);
-        Assert.Equal(ExitCode.Done, Run("run", "--no-slides", config, "--out", _folder["out"]).ExitCode);
-        _report = Path.Combine(_folder["out"], "report");
-    }
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     [Heavy]
     public void Every_figure_has_a_unique_title_for_screen_readers()
     {
-        string[] files = [.. Directory.GetFiles(_report, "*.svg").Where(path => !path.EndsWith("-narrow.svg", StringComparison.Ordinal))];
+        string[] files =
+            [.. Directory.GetFiles(report.Files, "*.svg").Where(path => !path.EndsWith("-narrow.svg", StringComparison.Ordinal))];
         Dictionary<string, string> titles = files.ToDictionary(path => Path.GetFileNameWithoutExtension(path), path =>
             RegionFigureTests.Parse(File.ReadAllText(path)).Element(Svg + "title")!.Value);
         string[] maps = ["regions-detail", "regions-load", "plane-detail", "differences", "differences-load", "differences-plane"];
@@ -49,7 +30,7 @@ public sealed partial class PageFigureTests : IDisposable
     [Heavy]
     public void The_example_scenario_of_a_cell_lies_in_it_and_has_its_most_frequent_outcome()
     {
-        var config = SweepFolder.ReadLocked(new ResultsLayout(_folder["out"]))!;
+        var config = SweepFolder.ReadLocked(new ResultsLayout(report.Root))!;
         var source = config.CreateSource();
         var timeline = new Fault[ScenarioSource.TimelineCapacity];
         var varied = new double[source.VariedCount];
@@ -101,16 +82,41 @@ public sealed partial class PageFigureTests : IDisposable
                 typical.GetProperty("before").GetString() + cell[fields.Count - 1].GetString() + typical.GetProperty("after").GetString();
             string[] words = command.Split(' ');
             Assert.Equal(["walsweep", "diff", "results/figures", "--scenario"], words[..4]);
-            var (code, text, _) = Run(["diff", _folder["out"], .. words[3..]]);
+            var (code, text, _) = Run(["diff", report.Root, .. words[3..]]);
             Assert.Equal(ExitCode.Done, code);
             Assert.Contains("The versions differ from", text, StringComparison.Ordinal);
         }
     }
 
     private List<JsonElement> Grids() =>
-        [.. Cells().Matches(File.ReadAllText(Path.Combine(_report, "index.html")))
+        [.. Cells().Matches(File.ReadAllText(Path.Combine(report.Files, "index.html")))
             .SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
 
     [GeneratedRegex("""<script type="application/json" class="cells">(.*?)</script>""", RegexOptions.Singleline)]
     private static partial Regex Cells();
+
+    /// <summary>The tests only read it.</summary>
+    public sealed class Report : IDisposable
+    {
+        private readonly TemporaryFolder _folder = new();
+
+        public Report()
+        {
+            string config = ConfigFiles.Write(_folder, """
+                {
+                  "name": "figures", "title": "One replica drops out", "count": 2000,
+                  "parameters": { "write_rate": { "log_uniform": ["100/s", "50k/s"] },
+                    "catchup_rate": { "of": "write_rate", "times": { "log_uniform": [1.5, 5] } } },
+                  "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "address_change_probability": 0.5 }
+                }
+                """);
+            Expect(ExitCode.Done, "run", "--no-slides", config, "--out", Root);
+        }
+
+        internal string Root => _folder["out"];
+
+        internal string Files => Path.Combine(Root, "report");
+
+        public void Dispose() => _folder.Dispose();
+    }
 }

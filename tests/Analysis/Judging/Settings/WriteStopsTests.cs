@@ -53,7 +53,7 @@ public sealed class WriteStopsTests : IDisposable
     [Heavy]
     public void Run_says_it_before_any_word_on_retention(string versions)
     {
-        var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--out", _folder["results"]);
+        var (output, _) = TestCli.Expect(ExitCode.Done, "run", Pair(versions), "--no-slides", "--out", _folder["results"]);
 
         var beforeRetention = output[..output.IndexOf("retention", StringComparison.Ordinal)];
         Assert.Contains(_fact, beforeRetention, StringComparison.Ordinal);

@@ -203,7 +203,7 @@ public sealed class ExploreServerTests
 
     [Fact]
     public void A_frame_warns_of_trials_that_the_simulator_cut_off() => MessageAssert.InOrder(
-        (string)Frame(Of("overnight").Explorer, "from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
+        (string)Frame(Of("overnight").Explorer, "view=caught_up&from=100&count=100&sync_interval=100ms").Head["warnings"]![0]!,
         "Raise event_budget", "under 4 versions");
 
     [Theory]
@@ -215,16 +215,19 @@ public sealed class ExploreServerTests
         Assert.Equal(isCapped, caption.Contains("caps the retention at 16", StringComparison.Ordinal));
     }
 
-    private static string Sentence(string name, string query) => (string)Frame(Of(name).Explorer, $"count=1&{query}").Head["sentence"]!;
+    private static string Sentence(string name, string query) =>
+        (string)Frame(Of(name).Explorer, $"view=caught_up&count=1&{query}").Head["sentence"]!;
 
     private static NameValueCollection Query(string text) => HttpUtility.ParseQueryString(text);
 
     private static (JsonNode Head, byte[] Dots) Frame(Explorer explorer, string query) =>
         ExploreProcess.Split(explorer.Answer("frame", new(Query(query)), default)!.Value.Content);
 
+    /// <summary>A finished frame runs the safety test, which a small count keeps short.</summary>
     private static (Explorer Explorer, SweepConfig Config) Of(string name)
     {
-        var config = ConfigReader.Load(ShippedConfigs.PathOf(name));
-        return (new(config, name, ShippedConfigs.PathOf(name), [], CommandText.Of), config);
+        ConfigChange[] few = [new("--set", "count", "1000")];
+        var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), few);
+        return (new(config, name, ShippedConfigs.PathOf(name), few, CommandText.Of), config);
     }
 }
