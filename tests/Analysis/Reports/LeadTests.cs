@@ -14,7 +14,7 @@ public sealed class LeadTests
     [InlineData(
         """ "restart_notice": "1h" """, """ "outage": "5s", "restart_probability": 1, "address_change_probability": 1 """,
         "V2 recovers its replicas in every scenario, and V1.5 in none. The gap comes from V2's faster restarts")]
-    [InlineData(
+    [NightlyData(
         """ "retention_bytes": "1TiB", "retention_time": "none" """, """ "outage": "3h" """,
         "V2 blocks writes for over a minute in no scenario, and V1.5 in all. The gap comes from V2's reservations.")]
     [InlineData(
@@ -24,10 +24,11 @@ public sealed class LeadTests
         """ "volume_bytes": "2TiB" """, """ "outage": "1min" """,
         "V1.5 recovers its replicas in every scenario, and V2 in none. The gap comes from V2's reservations, and V2 can close it by",
         "streaming WAL", "Is the outcome explicit? 0 % 100 %")]
-    [InlineData(
+    [NightlyData(
         """ "extent_fraction": 0.5 """, """ "outage": "8s", "payload_loss_probability": 1, "payload_loss_delay": "7s" """,
         "V1.5 catches up in every scenario, and V2 in none. The gap comes from V2's reservations.")]
     [InlineData(""" "replicas": 2 """, """ "outage": "5s" """, "V1.5 and V2 hardly differ", "V2 is safer")]
+    [Sampled]
     public void The_first_sentence_has_both_numbers_and_the_cause(string parameters, string weather, params string[] facts)
     {
         using var sweep = Sweep(parameters, weather);

@@ -102,7 +102,8 @@ public sealed class NeverRecoversTests
     [Theory]
     [Heavy]
     [InlineData("plan")]
-    [InlineData("run")]
+    [NightlyData("run")]
+    [Sampled]
     public void Commands_warn_about_unworkable_clusters_before_simulating(string verb)
     {
         using var folder = new TemporaryFolder();

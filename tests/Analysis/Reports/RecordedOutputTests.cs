@@ -5,13 +5,18 @@ namespace WalSweep.Tests.Analysis.Reports;
 /// <summary>A script still finds every release's files, CSV columns, versions, JSON keys and JSON types.</summary>
 public sealed class RecordedOutputTests
 {
-    public static TheoryData<string> Sweeps => [.. OutputRecord.Reports.Commands()];
+    /// <summary>The other sweeps have every column and key that these have.</summary>
+    private static readonly string[] _onlyAtNight = ["ablations", "extremes", "failover", "regions", "smartwal"];
+
+    public static TheoryData<string> Sweeps =>
+        [.. TestSample.Cases(OutputRecord.Reports.Commands(), sweep => !_onlyAtNight.Contains(sweep))];
 
     public static TheoryData<string> Questions => [.. RecordedCommands.Questions];
 
     [Theory]
     [Heavy]
     [MemberData(nameof(Sweeps))]
+    [Sampled]
     public void A_report_keeps_every_released_output(string sweep)
     {
         using var folder = new TemporaryFolder();

@@ -10,14 +10,17 @@ namespace WalSweep.Tests.Analysis.Reports;
 public sealed class ReproduceSectionTests
 {
     [Fact]
-    public void The_figure_option_prints_each_figure_by_name()
+    [Sampled]
+    public void The_figure_option_prints_a_figure_by_name()
     {
         using var folder = new TemporaryFolder();
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(folder, 2000), "--out", folder["out"]);
         string[] figures =
             [.. Directory.GetFiles(Path.Combine(folder["out"], "report"), "*.svg").Select(path => Path.GetFileNameWithoutExtension(path)!)];
         Assert.Equal(20, figures.Length);
-        Assert.All(figures, figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
+        Assert.All(
+            TestSample.Cases(figures, figure => figure is "regions" or "regions-narrow"),
+            figure => AssertGives(folder["out"], $"{figure}.svg", "report", folder["out"], "--figure", figure));
 
         // It prints the figure and writes no files.
         Directory.Delete(Path.Combine(folder["out"], "report"), recursive: true);

@@ -16,8 +16,9 @@ public sealed class SafetyTestTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("\"sync_quorum\"")]
+    [NightlyData("\"sync_quorum\"")]
     [InlineData("""{ "choice": ["best_effort", "sync_all", "sync_quorum"] }""")]
+    [Sampled]
     public void Its_figures_equal_a_recount_from_the_rows_of_its_own_sweep(string durability)
     {
         Run($"\"durability\": {durability}, \"rows\": {{ \"every\": 7 }}, \"weather\": {{ {_bothFail} }}");
@@ -92,8 +93,9 @@ public sealed class SafetyTestTests : IDisposable
         Assert.Contains("none in 2,000", Run("""  "parameters": { "horizon": "1min" }""").Output, StringComparison.Ordinal);
 
     [Theory]
-    [InlineData("""  "parameters": { "event_budget": 20 }""")]
+    [NightlyData("""  "parameters": { "event_budget": 20 }""")]
     [InlineData("""  "protocols": ["v1_5", { "name": "x", "of": "v2", "parameters": { "horizon": "3700s", "event_budget": 20 } }]""")]
+    [Sampled]
     public void Limits_that_would_cut_its_trials_short_are_lifted(string limits)
     {
         Run($"{limits}, \"weather\": {{ {_bothFail} }}");

@@ -46,8 +46,9 @@ public sealed class SupersededTests : IDisposable
 
     [Theory]
     [Heavy]
-    [InlineData("--set", "superseded=show")]
+    [NightlyData("--set", "superseded=show")]
     [InlineData("--protocols", "v2,v2_2,v2_3")]
+    [Sampled]
     public void They_are_shown_to_a_reader_who_asks(string option, string value)
     {
         var table = TestCli.RunAt(200, "run", "quickstart", "--count", "300", "--no-slides", "--out", _folder["out"], option, value).Output;

@@ -39,7 +39,8 @@ public sealed class SvgSafetyTests
     {
         Gen<char> characters = Gen.OneOf(
             Gen.Elements([.. "<>&\"']![-/= \t\n\0\u001b\ud800\udc00\ufffe\u202e"]), Gen.Choose(0, 0xffff).Select(code => (char)code));
-        Check.One(Seeds.Fixed, Prop.ForAll(characters.ArrayOf().ToArbitrary(), text => IsHarmless(new string(text))));
+        var sample = Seeds.Fixed.WithMaxTest(TestSample.Size(small: 40, full: 200));
+        Check.One(sample, Prop.ForAll(characters.ArrayOf().ToArbitrary(), text => IsHarmless(new string(text))));
     }
 
     [Fact]

@@ -18,7 +18,11 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
           "weather": { "outage": { "log_uniform": ["1s", "8h"] } } }
         """);
 
-    public static TheoryData<string> Sweeps => [.. ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server])];
+    public static TheoryData<string> Sweeps =>
+    [
+        .. TestSample.Cases(
+            ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server]), name => name is "regions" or "boundaries"),
+    ];
 
     /// <summary>The formula is outage ^ <paramref name="outages"/> × write rate ^ <paramref name="rates"/> = a constant.</summary>
     [Theory]
@@ -80,7 +84,8 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(Sweeps))]
     [Heavy]
-    public void Random_points_of_each_shipped_map_have_the_outcome_of_their_region(string name)
+    [Sampled]
+    public void Random_points_of_a_shipped_map_have_the_outcome_of_their_region(string name)
     {
         var (views, random) = (new ClusterSection(ConfigReader.Load(ShippedConfigs.PathOf(name)), default).Views, new Random(1));
         var (fewestRight, mostTrials) = (int.MaxValue, views.SelectMany(view => view.Panels).Max(panel => panel.Trials));
@@ -101,9 +106,10 @@ public sealed class ClusterMapTests(ITestOutputHelper output)
     /// <summary>With WALSWEEP_MAPS set to a folder, the pictures are saved there.</summary>
     [Fact]
     [Heavy]
+    [Sampled]
     public void On_random_configs_labels_stay_apart_and_points_equal_their_replay()
     {
-        foreach (var seed in Enumerable.Range(0, 20))
+        foreach (var seed in Enumerable.Range(0, TestSample.Size(small: 4, full: 20)))
         {
             var config = Configs.Parse(new PlausibleConfigs(seed).Next(count: 1).ToJsonString());
             var map = MapOf(config, seed % MapFault.All.Count);

@@ -8,7 +8,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
     [BrowserFact]
-    public async Task The_page_of_every_shipped_sweep_has_no_layout_faults()
+    public async Task The_pages_of_shipped_sweeps_have_no_layout_faults()
     {
         // The schema is no config, and walsweep server writes no page.
         string[] configs =
@@ -18,8 +18,7 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
         ];
         Assert.InRange(configs.Length, 10, 100);
         List<string> faults = [];
-        string[] smallSample = ["regions", "boundaries", "failover"];
-        foreach (var config in configs.Where(path => TestSample.IsFull || smallSample.Contains(Path.GetFileNameWithoutExtension(path))))
+        foreach (var config in TestSample.Cases(configs, path => Path.GetFileName(path) == "boundaries.json"))
         {
             using var folder = new TemporaryFolder();
 

@@ -13,9 +13,13 @@ public sealed class TimelineFigureTests
 
     private static readonly string[] _elements = ["svg", "title", "desc", "style", "pattern", "path", "rect", "g", "text"];
 
+    private static readonly string[] _smallSample =
+        ["brief_disconnect", "flapping", "promotion_lineage", "restart_during_rebuild", "restart_new_address", "zombie_primary"];
+
     private static IEnumerable<(string Name, ReplaySource Source, ProtocolVersion Version)> All =>
-        Scripts.Shipped.Select(name => (name, (ReplaySource)Replays.Script(name)))
-            .Concat(Enumerable.Range(0, 12)
+        TestSample.Cases(Scripts.Shipped, name => _smallSample.Contains(name))
+            .Select(name => (name, (ReplaySource)Replays.Script(name)))
+            .Concat(Enumerable.Range(0, TestSample.Size(small: 2, full: 12))
                 .Select(index => ($"scenario {index}", (ReplaySource)SweepReplay.Draw(SmallSweep.Config(100), index, "small"))))
             .SelectMany(one => ProtocolVersion.Generations.Select(version => (one.Item1, one.Item2, version)));
 
@@ -52,6 +56,7 @@ public sealed class TimelineFigureTests
     /// </summary>
     [Fact]
     [Heavy]
+    [Sampled]
     public void Nothing_overlaps_or_is_drawn_outside_the_frame()
     {
         foreach (var (name, source, version) in All)
@@ -95,6 +100,7 @@ public sealed class TimelineFigureTests
     /// <summary>Every event of the trace has its mark's number in the legend, with its time.</summary>
     [Fact]
     [Heavy]
+    [Sampled]
     public void Every_event_is_numbered_and_listed()
     {
         foreach (var (name, source, version) in All)

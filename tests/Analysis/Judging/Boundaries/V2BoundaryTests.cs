@@ -56,7 +56,8 @@ public sealed class V2BoundaryTests
     /// <summary>V2 refuses a copy whose WAL exceeds the rebuild reservation, which is the device unless a config says otherwise.</summary>
     [Theory]
     [InlineData("auto", 1, "fills the device", "wal_capacity_bytes")]
-    [InlineData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
+    [NightlyData("8GiB", 0.5, "fills 50\u00a0% of the device", "rebuild_reservation_bytes")]
+    [Sampled]
     public void V2_refuses_a_copy_whose_WAL_does_not_fit(string reservation, double limit, string words, string setting)
     {
         var findings = Sweep($"{AnyVolume}, \"rebuild_reservation_bytes\": \"{reservation}\"", """ "outage": "2h" """);

@@ -60,7 +60,7 @@ public sealed class FindingsTests
     /// <summary>The longest sample goes as far as the manual says: five steps on three nodes, and four on five.</summary>
     [Theory]
     [InlineData(2, 4)]
-    [InlineData(4, 3)]
+    [NightlyData(4, 3)]
     public void With_established_epochs_both_designs_are_safe(int replicas, int faults)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("examples/rules/established.json"),
@@ -83,7 +83,7 @@ public sealed class FindingsTests
     }
 
     [Theory]
-    [InlineData("boundaries", Promises.All)]
+    [NightlyData("boundaries", Promises.All)]
     [InlineData("seaweedfs", Promises.OfWrites)]
     public void V2_amended_keeps_its_promises_on_the_shipped_clusters(string name, int promises)
     {
@@ -94,7 +94,7 @@ public sealed class FindingsTests
 
     [Theory]
     [InlineData("in_place", true)]
-    [InlineData("beside", false)]
+    [NightlyData("beside", false)]
     public void With_payloads_outside_the_WAL_V2_amended_loses_writes_only_if_it_rebuilds_in_place(string target, bool loses)
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"),
@@ -105,7 +105,7 @@ public sealed class FindingsTests
 
     [Theory]
     [InlineData(Durability.SyncQuorum)]
-    [InlineData(Durability.SyncAll)]
+    [NightlyData(Durability.SyncAll)]
     public void V2_loses_no_write_in_random_sequences_if_it_rebuilds_beside_the_old_data(Durability mode)
     {
         var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.rebuild_target", "beside")]);

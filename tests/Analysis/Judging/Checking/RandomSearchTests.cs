@@ -23,8 +23,9 @@ public sealed class RandomSearchTests
 
     [Theory]
     [InlineData(_twoRules, _slow)]
-    [InlineData(_fourRules, $"{_slow}, {_payloads}")]
+    [NightlyData(_fourRules, $"{_slow}, {_payloads}")]
     [Heavy]
+    [Sampled]
     public void A_loss_is_found_and_shrunk_and_every_example_replays(string rules, string parameters)
     {
         var found = Run(PlanOf(rules, parameters) with { Random = 100_000 });

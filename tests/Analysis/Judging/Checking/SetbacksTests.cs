@@ -10,13 +10,27 @@ public sealed class SetbacksTests
         "protocols": [{ "name": "four", "of": "v2_amended", "rules": { "rebuild_retries": "v2" } }, "v2_amended"]
         """;
 
+    /// <summary>A mutant's run needs all of these, and it does not read <see cref="NightlyDataAttribute"/>.</summary>
+    public static TheoryData<string, int> Clusters
+    {
+        get
+        {
+            var clusters = new TheoryData<string, int> { { "", 1 }, { """ "rebuild_attempts": { "choice": [3, 50] } """, 3 } };
+            if (TestSample.IsFull)
+            {
+                clusters.Add(""" "min_write_share": 0 """, 1);
+                clusters.Add(""" "replicas": 4 """, 1);
+                clusters.Add(""" "rebuild_attempts": 10 """, 10);
+            }
+
+            return clusters;
+        }
+    }
+
     [Theory]
     [Heavy]
-    [InlineData("", 1)]
-    [InlineData(""" "min_write_share": 0 """, 1)]
-    [InlineData(""" "replicas": 4 """, 1)]
-    [InlineData(""" "rebuild_attempts": 10 """, 10)]
-    [InlineData(""" "rebuild_attempts": { "choice": [3, 50] } """, 3)]
+    [MemberData(nameof(Clusters))]
+    [Sampled]
     public void Without_its_fifth_rule_V2_amended_can_be_left_without_a_primary(string parameters, int attempts)
     {
         var found = Run(PlanOf(parameters)).Versions;
@@ -38,7 +52,8 @@ public sealed class SetbacksTests
 
     [Fact]
     [Heavy]
-    public void A_report_finds_that_flaw_with_any_seed() => Assert.All(Enumerable.Range(1, 20), seed =>
+    [Sampled]
+    public void A_report_finds_that_flaw_with_any_seed() => Assert.All(Enumerable.Range(1, TestSample.Size(small: 3, full: 20)), seed =>
     {
         var config = ConfigReader.LoadChanged(Golden.PathOf("configs/boundaries.json"), [new("--set", "seed", $"{seed}")]);
         var plan = CheckPlan.OfReport(config, [Variant.V2Amended.AsInRelease7()], Durability.SyncQuorum);

@@ -24,7 +24,9 @@ public sealed class WideningTests(ITestOutputHelper log)
 
     [Fact]
     [Heavy]
-    public void Widening_hides_no_flaw_in_a_small_sample() => Assert.All(Enumerable.Range(0, 8), seed => Assert.Null(HiddenBy(seed)));
+    [Sampled]
+    public void Widening_hides_no_flaw_in_a_small_sample() =>
+        Assert.All(Enumerable.Range(0, TestSample.Size(small: 2, full: 8)), seed => Assert.Null(HiddenBy(seed)));
 
     [Fact]
     [Nightly]

@@ -12,7 +12,7 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
     [Heavy]
     public void Verdicts_on_generated_configs_agree_with_a_recount()
     {
-        var usual = $"{TestSample.Size(small: 6, full: 30)}@{TestSample.Seed}";
+        var usual = $"{TestSample.Size(small: 2, full: 30)}@{TestSample.Seed}";
         var asked = (Environment.GetEnvironmentVariable("WALSWEEP_VERDICTS") ?? usual).Split('@').Select(int.Parse).ToList();
         var (faults, judged) = (new List<string>(), 0);
         foreach (var seed in Enumerable.Range(asked.ElementAtOrDefault(1), asked[0]))
@@ -39,9 +39,9 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData("the rows give")]
-    [InlineData("a large price of v2_2 is missing")]
-    [InlineData("clearly better than v1")]
-    [InlineData("promotion_hold helps neither side")]
+    [NightlyData("a large price of v2_2 is missing")]
+    [NightlyData("clearly better than v1")]
+    [NightlyData("promotion_hold helps neither side")]
     [Heavy]
     public void The_checker_finds_a_planted_fault(string fault)
     {

@@ -8,11 +8,12 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class MisleadingConfigTests
 {
     [Theory]
-    [InlineData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "set the retention to")]
+    [NightlyData("small_volume", "V2 is safer than V1.5", "V2 by retention", "64 MiB", "64 GiB", "set the retention to")]
     [InlineData("retention", "V2.2 by retention", "64 MiB – 128 MiB", "best", "128 MiB – 256 MiB")]
-    [InlineData("bigvol_rare", "V1.5 recovers", "and V2 in 12 %", "V2.2 leaves fewer replicas unrecovered than V2.1")]
+    [NightlyData("bigvol_rare", "V1.5 recovers", "and V2 in 12 %", "V2.2 leaves fewer replicas unrecovered than V2.1")]
     [InlineData("blips", "V2.2", "p99", "56.8 min", "7.41 s")]
-    [InlineData("rare_burst", "V2.2", "blocks writes longer", "12.8 min")]
+    [NightlyData("rare_burst", "V2.2", "blocks writes longer", "12.8 min")]
+    [Sampled]
     public void The_sentence_agrees_with_the_rows(string name, params string[] facts)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(name));
@@ -52,7 +53,8 @@ public sealed class MisleadingConfigTests
 
     [Theory]
     [InlineData("small_volume", "count=1000", "V2.2 ")]
-    [InlineData("never", "parameters.retention_bytes={'choice':['64MiB','1GiB']}", "No replica recovers")]
+    [NightlyData("never", "parameters.retention_bytes={'choice':['64MiB','1GiB']}", "No replica recovers")]
+    [Sampled]
     public void No_retention_is_advised_without_evidence(string name, string setting, string start)
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of(name), "--protocols", "v2,v2_2", "--set", "count=400", "--set", setting);

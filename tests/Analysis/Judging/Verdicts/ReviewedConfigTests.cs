@@ -46,7 +46,8 @@ public sealed class ReviewedConfigTests
 
     [Theory]
     [InlineData("v1_5,v2", "V2 is safer than V1.5")]
-    [InlineData("v1_5", "V1.5 can lose acknowledged writes")]
+    [NightlyData("v1_5", "V1.5 can lose acknowledged writes")]
+    [Sampled]
     public void Lost_writes_come_before_the_advice_on_any_setting(string versions, string start)
     {
         using var sweep = new JudgedSweep(
@@ -57,8 +58,9 @@ public sealed class ReviewedConfigTests
     }
 
     [Theory]
-    [InlineData("1GiB", "gives up")]
+    [NightlyData("1GiB", "gives up")]
     [InlineData("4TiB", "refuses the copy")]
+    [Sampled]
     public void Ending_by_a_rule_is_told_apart_from_stalling(string volume, string ending)
     {
         using var sweep = new JudgedSweep($$"""

@@ -29,10 +29,11 @@ public sealed class SweepRowsTests
         ["one version, nothing varies"] = Configs.Parse($$"""{ "name": "one", "count": {{Count}}, "protocols": ["v2"] }"""),
     };
 
-    public static TheoryData<string> Sweeps => [.. _sweeps.Keys];
+    public static TheoryData<string> Sweeps => [.. TestSample.Cases(_sweeps.Keys, name => name == "everything varies")];
 
     [Theory]
     [MemberData(nameof(Sweeps))]
+    [Sampled]
     public void Rows_and_receipts_give_the_same_counts(string name)
     {
         using var folder = new TemporaryFolder();

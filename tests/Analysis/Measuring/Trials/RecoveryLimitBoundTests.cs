@@ -35,7 +35,8 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void No_trial_of_a_random_cluster_beats_the_limit() => Check(RandomClusters(TestSample.Seed + 42, Scale * 20_000));
+    public void No_trial_of_a_random_cluster_beats_the_limit() =>
+        Check(RandomClusters(TestSample.Seed + 42, Scale * TestSample.Size(small: 5_000, full: 20_000)));
 
     /// <summary>With steady writes and no delays, V2.1 misses the limit only where it chooses the slower way.</summary>
     [Fact]

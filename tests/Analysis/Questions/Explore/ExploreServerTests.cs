@@ -12,7 +12,12 @@ namespace WalSweep.Tests.Analysis.Explore;
 [Heavy]
 public sealed class ExploreServerTests
 {
-    public static TheoryData<string> Sweeps => [.. ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server])];
+    public static TheoryData<string> Sweeps =>
+    [
+        .. TestSample.Cases(
+            ShippedConfigs.Names(ShippedConfigs.Sweeps).Except([ShippedConfigs.Server]),
+            name => name is "regions" or "failover" or "knobs"),
+    ];
 
     [Fact]
     public async Task The_server_answers_only_valid_requests_from_its_own_page()
@@ -75,7 +80,8 @@ public sealed class ExploreServerTests
 
     [Theory]
     [MemberData(nameof(Sweeps))]
-    public void Every_shipped_sweep_has_maps_whose_dots_are_its_scenarios(string name)
+    [Sampled]
+    public void A_shipped_sweep_has_maps_whose_dots_are_its_scenarios(string name)
     {
         var (explorer, config) = Of(name);
         var (head, dots) = Frame(explorer, "count=200&scenario=123&view=caught_up");

@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Analysis.Plotting;
 
 /// <summary>DuckDB counts the cells of generated plots again. It takes only the edges of the bins from our CSV file.</summary>
 [Heavy]
+[Sampled]
 public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITestOutputHelper output)
     : IClassFixture<PlottedSweep>, IClassFixture<FaultSweep>
 {
@@ -62,7 +63,7 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
     ];
 
     [NodeFact]
-    public void Forty_generated_plots_agree_with_DuckDB_in_every_cell() => Recount(sweep.Root, 40, Plot);
+    public void Generated_plots_agree_with_DuckDB_in_every_cell() => Recount(sweep.Root, 40, Plot);
 
     [NodeFact]
     public void Outcomes_over_derived_values_and_faults_agree_with_DuckDB() => Recount(faults.Root, 24, (random, number, csv) =>
@@ -135,10 +136,12 @@ public sealed class PlotRecountTests(PlottedSweep sweep, FaultSweep faults, ITes
             """);
     }
 
-    private void Recount(string root, int count, Func<Random, int, string, (string Command, string Query)> generate)
+    /// <summary>The small sample is the first ten plots, which have every measure.</summary>
+    private void Recount(string root, int fullCount, Func<Random, int, string, (string Command, string Query)> generate)
     {
         using var folder = new TemporaryFolder();
         var random = new Random(94);
+        var count = TestSample.Size(small: _measures.Length, full: fullCount);
         var plots = Enumerable.Range(0, count).Select(number => generate(random, number, folder[$"{number}.csv"])).ToList();
         File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(plots.Select(plot => plot.Query)));
         Node.Install(output);

@@ -101,10 +101,11 @@ public sealed class AdviceTests
 
     /// <summary>The scenario has a config's defaults, and only what the answer says to set. Without the other settings it fails.</summary>
     [Theory]
-    [InlineData("v2", "1.16MB/s", "5.8MB/s", 172_800)]
+    [NightlyData("v2", "1.16MB/s", "5.8MB/s", 172_800)]
     [InlineData("v2", "20MB/s", "40MB/s", 400.51)]
-    [InlineData("v1_5", "1MB/s", "1.05MB/s", 7200)]
+    [NightlyData("v1_5", "1MB/s", "1.05MB/s", 7200)]
     [InlineData("v2_1", "30MB/s", "90GB/s", 3600)]
+    [Sampled]
     public void The_replica_catches_up_only_when_the_other_advised_settings_are_applied(
         string protocol, string writeRate, string catchupRate, double outageS)
     {

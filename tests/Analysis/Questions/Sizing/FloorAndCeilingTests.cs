@@ -52,11 +52,12 @@ public sealed class FloorAndCeilingTests
         Assert.Contains(expected, Answer($"{_server} --retention {retention}"), StringComparison.Ordinal);
 
     [Fact]
+    [Sampled]
     public void Each_case_is_the_answer_for_that_name_and_no_line_fills_the_disk()
     {
         var random = new Random(86);
         var actions = new HashSet<string>();
-        for (int index = 0; index < 150; index++)
+        for (int index = 0; index < TestSample.Size(small: 30, full: 150); index++)
         {
             var (todayMb, freeMb) = (16 << random.Next(12), random.Next(500, 12_000));
             JsonNode Ask(string name) => Json($"{_server} --disk {freeMb}MiB --retention {name}{todayMb}");
@@ -76,8 +77,11 @@ public sealed class FloorAndCeilingTests
             Assert.Equal(LinesOf(bare).Length > 0, (string?)bare["action"] is "raise" or "lower");
         }
 
-        Assert.Equal(7, actions.Count);
         Assert.DoesNotContain($"{_floor} lower", actions);
+        if (TestSample.IsFull)
+        {
+            Assert.Equal(7, actions.Count);
+        }
     }
 
     /// <summary>An hour and the time to reconnect span 13 forced switches of 16 MiB. With the headroom, that makes 15.</summary>

@@ -18,12 +18,13 @@ public sealed partial class HarmlessAdviceTests
     };
 
     [Fact]
+    [Sampled]
     public void No_line_lowers_a_setting_or_fills_the_disk_against_the_advice()
     {
         var random = new Random(75);
         long Between(double least, double most) => (long)(least * Math.Pow(most / least, random.NextDouble()));
         var actions = new List<string>();
-        for (int index = 0; index < 600; index++)
+        for (int index = 0; index < TestSample.Size(small: 120, full: 600); index++)
         {
             string system = ((string[])["postgres", "postgres", "redis", "valkey", "galera"])[random.Next(5)];
             long? today = random.Next(3) == 0 ? null : Between(1, 1e6) << 20;
@@ -31,8 +32,11 @@ public sealed partial class HarmlessAdviceTests
             actions.Add(Check(new(system, Between(1e3, 1e8), Between(5, 2e5), today, disk, HasCopy: random.Next(5) == 0)));
         }
 
-        var frequent = actions.CountBy(action => action).Where(action => action.Value >= 10).Select(action => action.Key);
-        Assert.Equal(["keep", "no_size", "raise"], frequent.Order());
+        if (TestSample.IsFull)
+        {
+            var frequent = actions.CountBy(action => action).Where(action => action.Value >= 10).Select(action => action.Key);
+            Assert.Equal(["keep", "no_size", "raise"], frequent.Order());
+        }
     }
 
     private static string Check(Cluster cluster)

@@ -68,14 +68,15 @@ public sealed class OpeningTests
     [InlineData("v2", "300kB/s", "450kB/s", "4h", "5GB", "150MB/s", "5MB")]
     [InlineData("v2", "30MB/s", "25MB/s", "20min", "80GB", "400MB/s", "1GB")]
     [InlineData("v2", "10MB/s", "11MB/s", "8min", "50GB", "100MB/s", "1GB")]
-    [InlineData("v2", "50MB/s", "200MB/s", "1d", "1TB", "500MB/s", "8GB")]
+    [NightlyData("v2", "50MB/s", "200MB/s", "1d", "1TB", "500MB/s", "8GB")]
     [InlineData("v1_5", "2MB/s", "10MB/s", "2min", "400GB", "50MB/s", "1GB")]
     [InlineData("v1_5", "2MB/s", "10MB/s", "40min", "400GB", "50MB/s", "1GB")]
     [InlineData("v1_5", "2MB/s", "10MB/s", "40min", "360GB", "25MB/s", "10GB")]
-    [InlineData("v2", "10MB/s", "15MB/s", "8h", "400GB", "200MB/s", "1GB")]
+    [NightlyData("v2", "10MB/s", "15MB/s", "8h", "400GB", "200MB/s", "1GB")]
     [InlineData("v2", "10MB/s", "15MB/s", "2h", "20GB", "200MB/s", "100GB")]
-    [InlineData("v1_5", "1MB/s", "1.3MB/s", "6h", "20GB", "100MB/s", "50MB")]
+    [NightlyData("v1_5", "1MB/s", "1.3MB/s", "6h", "20GB", "100MB/s", "50MB")]
     [Heavy]
+    [Sampled]
     public void Following_the_first_two_lines_recovers_every_replica_and_is_no_slower(
         string protocol, string writes, string replay, string outage, string volume, string copyRate, string retention)
     {

@@ -66,9 +66,10 @@ public sealed class WriteHistoryTests : IDisposable
 
     /// <summary>Most periods are idle, and their rows are left out, as CloudWatch does.</summary>
     [Theory]
-    [InlineData(1, 48, 1.0)]
+    [NightlyData(1, 48, 1.0)]
     [InlineData(2, 48, 0.99)]
-    [InlineData(3, 12, 0.9)]
+    [NightlyData(3, 12, 0.9)]
+    [Sampled]
     public void Sizes_match_the_sums_over_a_sliding_window(int seed, int periods, double share)
     {
         var random = new Random(seed);
@@ -121,9 +122,10 @@ public sealed class WriteHistoryTests : IDisposable
 
     /// <summary>Half the outages last 1 min. Of those of 6 h, about a fifth meet the nightly job.</summary>
     [Theory]
-    [InlineData("40%", 30e6, 31e6)]
+    [NightlyData("40%", 30e6, 31e6)]
     [InlineData("80%", 10.8e9, 10.9e9)]
     [InlineData("99%", 81e9, 81.1e9)]
+    [Sampled]
     public void With_an_outage_log_both_the_length_and_the_start_vary(string target, double least, double most)
     {
         File.WriteAllText(_folder["log.csv"], "duration\n1min\n6h\n");

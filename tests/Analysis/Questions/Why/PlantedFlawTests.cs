@@ -10,7 +10,8 @@ public sealed class PlantedFlawTests
     [Theory]
     [Heavy]
     [InlineData("overnight")]
-    [InlineData("extremes")]
+    [NightlyData("extremes")]
+    [Sampled]
     public void A_product_of_two_parameters_is_found(string config)
     {
         var spot = Investigate<FailsOnALongPipeline>(config);
@@ -22,7 +23,8 @@ public sealed class PlantedFlawTests
     [Theory]
     [Heavy]
     [InlineData("overnight")]
-    [InlineData("extremes")]
+    [NightlyData("extremes")]
+    [Sampled]
     public void A_range_of_one_parameter_is_found(string config)
     {
         var spot = Investigate<FailsOnSomeCycles>(config);

@@ -125,8 +125,9 @@ public sealed class LimitsOfSweepTests(ITestOutputHelper output)
     /// <param name="retentionTime">Long, so that V1.5 drops WAL because of lag, or short, so that it does because of silence.</param>
     [Theory]
     [InlineData("10min")]
-    [InlineData("2s")]
+    [NightlyData("2s")]
     [Heavy]
+    [Sampled]
     public void The_simulator_agrees_with_every_analytic_limit_when_one_link_is_lost(string retentionTime)
     {
         string[] versions = ["v1_5", "v2", "v2_no_reservation", "v2_no_convergence_budget"];

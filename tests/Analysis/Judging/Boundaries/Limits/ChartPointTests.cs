@@ -27,16 +27,21 @@ public sealed class ChartPointTests
 
     [Fact]
     [Heavy]
-    public void Each_curve_is_that_of_a_sweep_with_variants()
+    [Sampled]
+    public void The_curves_are_those_of_sweeps_with_variants()
     {
         using var folder = new TemporaryFolder();
         TestCli.Expect(ExitCode.Done, "run", "boundaries", "--count", $"{_count}", "--no-slides", "--out", folder.Path);
         var charts = StoredRows.OfCsv(File.ReadAllText(folder["report/v2-chart-points.csv"])).ToLookup(point => point["chart"]);
         string[] numbers = ["retention_bytes", "max_rounds", "reservation_ttl"], overRatios = ["chase", .. _lifts.Keys];
         Assert.All([.. numbers, .. overRatios, "replay_or_copy"], name => Assert.NotEmpty(charts[name]));
-        Assert.All(numbers.SelectMany(name => charts[name].GroupBy(point => point["line"])), line => CheckValues([.. line]));
-        Assert.All(overRatios, name => CheckRanges([.. charts[name]]));
-        CheckChoices([.. charts["replay_or_copy"]]);
+        var lines = TestSample.Cases(numbers, name => name == "max_rounds").SelectMany(name => charts[name].GroupBy(one => one["line"]));
+        Assert.All(lines, line => CheckValues([.. line]));
+        Assert.All(TestSample.Cases(overRatios, name => name == "no_progress_rounds"), name => CheckRanges([.. charts[name]]));
+        if (TestSample.IsFull)
+        {
+            CheckChoices([.. charts["replay_or_copy"]]);
+        }
     }
 
     /// <summary>NaN if the row does not count.</summary>
