@@ -38,7 +38,7 @@ public sealed class LeadTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void V1_5_and_V2_come_before_a_version_that_beats_both()
     {
         using var sweep = Sweep(""" "retention_bytes": "4GiB" """, """ "outage": "10min" """, """ "v1_5", "v2", "v2_amended" """);
@@ -60,6 +60,7 @@ public sealed class LeadTests
     }
 
     [Fact]
+    [Heavy]
     public void A_rebuild_after_a_first_catch_up_is_counted()
     {
         using var sweep = Sweep(""" "replicas": 2 """, """ "outage": { "choice": ["5s", "1min"] }, "outages": 2, "outage_gap": "10min" """);

@@ -129,7 +129,7 @@ public sealed class NeverRecoversTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_failover_page_shows_the_time_without_a_primary()
     {
         var simulated = new SimulatedFindings(ConfigReader.Load(Golden.PathOf("configs/earlier/failover.release-4.json")), Scenarios);

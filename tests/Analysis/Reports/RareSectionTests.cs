@@ -13,7 +13,7 @@ public sealed class RareSectionTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_sweep_that_stores_few_rows_lists_what_all_its_rows_show()
     {
         string[] sweep =
@@ -66,7 +66,7 @@ public sealed class RareSectionTests : IDisposable
 
     /// <summary>Both replicas drop out briefly and often, during bursts of writes.</summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Too_few_copies_under_V2_become_the_finding_and_its_choices_cure_them()
     {
         const int Scenarios = 30_000;

@@ -19,7 +19,7 @@ public sealed class ReportWorkTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
         TestCli.Expect(
@@ -45,7 +45,7 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_map_whose_trials_are_long_is_left_out_and_the_report_says_so()
     {
         Run($"\"count\": 1, {_slowSyncs}");
@@ -53,6 +53,7 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void One_table_waits_for_no_simulation_that_it_does_not_show()
     {
         Run("\"count\": 200", "--no-report");
@@ -70,7 +71,7 @@ public sealed class ReportWorkTests : IDisposable
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_safety_test_that_its_budget_cuts_short_says_so()
     {
         var config = SmallSweep.LongTrials(count: 50_000);

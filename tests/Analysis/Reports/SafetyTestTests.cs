@@ -123,6 +123,7 @@ public sealed class SafetyTestTests : IDisposable
         "V2 is safer than leased");
 
     [Fact]
+    [Nightly]
     public void Its_own_sweep_opens_with_what_the_versions_lose()
     {
         Run($"\"weather\": {{ {_bothFail} }}");
@@ -145,6 +146,7 @@ public sealed class SafetyTestTests : IDisposable
 
     /// <summary>The expected shares come from separate sweeps for each version's settings, before there were variants.</summary>
     [Fact]
+    [Nightly]
     public void One_run_gives_the_fair_comparison()
     {
         const string Device = """parameters.wal_capacity_bytes={"log_uniform": ["20GiB", "256GiB"]}""";

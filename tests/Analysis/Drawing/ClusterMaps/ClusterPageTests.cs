@@ -50,7 +50,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
     }
 
     [BrowserFact]
-    [Heavy]
+    [Nightly]
     public async Task The_card_hides_no_panel_and_its_command_replays_its_times()
     {
         TestCli.Expect(ExitCode.Done, "report", _folder.Path, "--no-slides", "--at", "volume_bytes=100GiB");

@@ -82,6 +82,7 @@ public sealed class OwnClusterTests
     }
 
     [Fact]
+    [Heavy]
     public void Varied_retentions_are_side_by_side_even_if_the_device_caps_one()
     {
         var map = new ClusterSection(Configs.Parse(Json(_retentions, "40min")), default).First!;

@@ -5,7 +5,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 /// <summary>Nothing overlaps, overflows or is clipped, on a desktop and on a phone.</summary>
 [Heavy]
 [Sampled]
-public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
+public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
     public async Task The_pages_of_shipped_sweeps_have_no_layout_faults()
@@ -35,9 +35,11 @@ public sealed class BrowserLayoutTests(Browser browser, SweptPage report) : ICla
     }
 
     [BrowserFact]
+    [Nightly]
     public async Task The_layout_check_detects_each_kind_of_fault()
     {
         const string Label = "document.querySelector('#regions-figure .strong')";
+        using var report = new SweptPage();
         foreach (var (fault, damage) in ((string, string)[])
         [
             ("overlap", $"const one = {Label}, next = one.cloneNode(true); one.after(next); "

@@ -12,6 +12,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
     private const int _screenPx = 800;
 
     [BrowserFact]
+    [Nightly]
     public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 5_999, boundaries: 9);
 
     [BrowserFact]

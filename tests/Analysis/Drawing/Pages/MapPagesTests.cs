@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>On every kind of map, a cell's card must match the standalone SVG file, which needs no script.</summary>
-[Heavy]
+[Nightly]
 public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : IClassFixture<Browser>, IClassFixture<MapPagesTests.Sweep>
 {
     [BrowserFact]

@@ -9,6 +9,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
 {
     [BrowserFact]
+    [Nightly]
     public async Task The_figures_of_one_setting_fit_desktop_and_phone_and_have_no_map()
     {
         using var folder = new TemporaryFolder();

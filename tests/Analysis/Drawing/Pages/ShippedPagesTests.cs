@@ -6,7 +6,7 @@ namespace WalSweep.Tests.Analysis.Pages;
 /// <summary>
 /// The pages of the shipped knobs and ablations sweeps, with fewer scenarios, in a browser. Every map must show cards for its cells.
 /// </summary>
-[Heavy]
+[Nightly]
 public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
 {
     private const string _marks =

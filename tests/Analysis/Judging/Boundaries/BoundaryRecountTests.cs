@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>DuckDB counts the rows of the overnight sweep again, by the definitions in docs/boundaries.md.</summary>
-[Heavy]
+[Nightly]
 public sealed class BoundaryRecountTests(ITestOutputHelper output)
 {
     /// <summary>The constants are those of the config: entries of 4 KiB, a snapshot lag of 4 MiB, and 5 min.</summary>

@@ -50,6 +50,7 @@ public sealed class FindingsTests
         Assert.Contains(SafetyCheck.Run(V15With(_safetyRules.Except([without]))), one => one.IsBroken && one.Promise <= Promise.CameBack));
 
     [Fact]
+    [Nightly]
     public void With_those_and_the_lease_only_the_primary_can_be_missing()
     {
         var results = SafetyCheck.Run(V15With([.. _safetyRules, Rule.Fencing]));
@@ -117,6 +118,7 @@ public sealed class FindingsTests
     }
 
     [Fact]
+    [Nightly]
     public void V2_amended_keeps_all_five_promises_if_it_may_stop_writes()
     {
         var config = ConfigReader.ParseChanged(CheckPlan.DefaultConfig, "check", [new("--set", "parameters.min_write_share", "0")]);

@@ -29,7 +29,7 @@ public sealed class SettingFixTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_report_counts_the_losses_that_rebuilding_beside_prevents()
     {
         static string Page(string target)

@@ -44,7 +44,7 @@ public sealed class SettingClaimTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_setting_that_is_much_better_is_named()
     {
         var (_, _, claims, failed, _) = Repeat(MuchWorse);

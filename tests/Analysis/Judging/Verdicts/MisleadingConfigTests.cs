@@ -85,6 +85,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void In_a_sweep_of_rules_safety_comes_first()
     {
         using var sweep = new JudgedSweep("ablations-failover", "--count", "1k");
@@ -92,6 +93,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void More_scenarios_do_not_reverse_a_verdict() => Assert.All((string[])["1k", "10k", "100k"], count =>
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("hardware"), "--count", count);
@@ -99,6 +101,7 @@ public sealed class MisleadingConfigTests
     });
 
     [Fact]
+    [Nightly]
     public void If_nothing_recovers_that_is_the_answer()
     {
         using var sweep = new JudgedSweep(MisleadingConfigs.Of("never"), "--count", "200");
@@ -114,6 +117,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void An_event_budget_that_could_change_the_answer_comes_first()
     {
         using var sweep = new JudgedSweep("overnight", "--count", "300", "--set", "parameters.sync_interval=100ms");
@@ -122,6 +126,7 @@ public sealed class MisleadingConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void Redirected_output_has_the_verdict_and_its_exception_for_best_effort()
     {
         using var folder = new TemporaryFolder();

@@ -106,6 +106,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void The_run_of_a_safety_test_that_was_cut_short_claims_no_safety_either()
     {
         var config = Configs.Parse("""
@@ -134,6 +135,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void Every_listed_version_has_a_column()
     {
         using var sweep = new JudgedSweep(_tuned);
@@ -184,6 +186,7 @@ public sealed class ReviewedConfigTests
     }
 
     [Fact]
+    [Nightly]
     public void The_checker_finds_a_fault_planted_in_the_headline_or_in_any_cell()
     {
         using var sweep = new JudgedSweep(_restarts);

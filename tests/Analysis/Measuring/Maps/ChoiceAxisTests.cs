@@ -83,6 +83,7 @@ public sealed class ChoiceAxisTests
     /// At 5,000 writes of 4 KiB a second, a 40 s outage leaves a backlog of 781 MiB. So 800 MiB is enough and 512 MiB is not.
     /// </summary>
     [Fact]
+    [Heavy]
     public void Close_settings_with_different_outcomes_are_not_merged()
     {
         var config = Configs.Parse("""
@@ -104,6 +105,7 @@ public sealed class ChoiceAxisTests
 
     /// <summary>The default of max_catchup_time is no limit. A second is too short for most catch-ups.</summary>
     [Fact]
+    [Heavy]
     public void A_limit_is_compared_with_none()
     {
         var findings = new SimulatedFindings(With(RecoveryParameters.MaxCatchupTime, double.PositiveInfinity, 1), 4000).Findings;

@@ -70,6 +70,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    [Nightly]
     public Task A_bad_URL_shows_the_unchanged_maps_and_a_visible_error() =>
         UseAsync(["quickstart", "--set", "count=2000"], async (page, server) =>
     {
@@ -87,6 +88,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    [Nightly]
     public Task The_commands_on_the_page_reproduce_its_numbers_and_timelines() =>
         ReproduceAsync("failover", "time without writes, mean");
 
@@ -95,6 +97,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
         ReproduceAsync("quickstart", "writes blocked, mean");
 
     [BrowserFact]
+    [Nightly]
     public Task Everything_works_by_keyboard() => UseAsync(["quickstart", "--set", "count=2000"], async (page, _) =>
     {
         async Task<string> PressAsync(params string[] keys)
@@ -126,6 +129,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    [Nightly]
     public Task The_page_says_when_maps_and_numbers_cover_different_scenarios() =>
         UseAsync(["quickstart", "--set", "count=5000"], async (page, _) =>
     {
@@ -145,6 +149,7 @@ public sealed class ExplorePageTests(Browser browser) : IClassFixture<Browser>
     });
 
     [BrowserFact]
+    [Nightly]
     public Task The_map_of_catch_ups_is_black_where_replicas_do_not_recover() =>
         UseAsync(["quickstart", "--set", "count=2000", "--set", "parameters.catchup_rate=2k/s"], async (page, _) =>
     {

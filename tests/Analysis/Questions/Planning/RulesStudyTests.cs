@@ -65,7 +65,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Recoverability_is_a_safety_rule_with_payloads_outside_the_WAL_and_not_exercised_without()
     {
         var question = _usual with { From = _safe, Scenarios = 200, Changes = Only("recoverability") };
@@ -103,7 +103,7 @@ public sealed class RulesStudyTests
 
     /// <summary>A replica that is away for an hour catches up only if its WAL is kept both far and long enough.</summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_planted_pair_is_one_step_and_a_planted_useless_rule_is_left_out()
     {
         static Change Planted(string name, ParameterDefinition setting, double value) =>
@@ -170,6 +170,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
+    [Heavy]
     public void With_mixed_durability_it_says_that_best_effort_is_left_out()
     {
         var config = Parse(""" "durability": { "choice": ["best_effort", "sync_all"] } """);
@@ -186,7 +187,7 @@ public sealed class RulesStudyTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_target_that_is_not_safe_is_named_with_its_flaw_and_the_most_that_its_rules_give()
     {
         var question = new RulesQuestion(_overnight, ProtocolVersion.V15, ProtocolVersion.V2) { Scenarios = 300, Faults = 3 };

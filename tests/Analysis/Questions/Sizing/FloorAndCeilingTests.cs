@@ -86,6 +86,7 @@ public sealed class FloorAndCeilingTests
 
     /// <summary>An hour and the time to reconnect span 13 forced switches of 16 MiB. With the headroom, that makes 15.</summary>
     [Fact]
+    [Heavy]
     public void Recorded_positions_do_not_take_a_forced_switch_for_the_rate()
     {
         using var files = new SizeFiles();

@@ -36,7 +36,7 @@ public sealed class PlantedFlawTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void A_quotient_of_two_parameters_is_found()
     {
         var spot = Investigate<FailsOnAFastDisk>("overnight");
@@ -46,7 +46,7 @@ public sealed class PlantedFlawTests
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void An_example_names_a_default_that_triggers_the_flaw()
     {
         var spot = Investigate<FailsOnSlowCycles>("overnight");

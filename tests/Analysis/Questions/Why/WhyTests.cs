@@ -147,7 +147,7 @@ public sealed class WhyTests
     /// A short burst makes V2 give up, and it then refuses the copy. The example files must run and meet their expectations.
     /// </summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Why_finds_that_a_burst_strands_a_replica()
     {
         using var folder = new TemporaryFolder();

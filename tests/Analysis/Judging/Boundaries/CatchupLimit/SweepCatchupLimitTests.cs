@@ -17,7 +17,7 @@ public sealed class SweepCatchupLimitTests(ITestOutputHelper output)
     /// so in the plane of backlog ÷ R and w/c the catch-up limit is at 1 in every row.
     /// </summary>
     [Fact]
-    [Heavy]
+    [Nightly]
     public void The_band_covers_the_retention_limit_in_every_row()
     {
         var scenarios = TestSample.IsLong ? 100_000 : 12_000;

@@ -3,7 +3,6 @@ using WalSweep.Tests.Sweep.Config;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
-[Sampled]
 public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     public static TheoryData<string> Limits => [.. V2Limit.All.Select(limit => limit.Name)];
@@ -107,6 +106,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     /// <summary>The WAL of a copy does not fit the device, and the replay after it needs more than 32 rounds.</summary>
     [Fact]
+    [Heavy]
     public void A_device_that_hides_a_limit_grows_with_it()
     {
         var study = StudyOf(""" "catchup_rate": "1.2k/s", "volume_bytes": "2TiB" """, "\"10h\"");
@@ -185,10 +185,10 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     }
 
     [Fact]
-    [Heavy]
+    [Nightly]
     public void Other_seeds_agree_to_within_one_step()
     {
-        var reached = Enumerable.Range(101, TestSample.Size(small: 2, full: 10))
+        var reached = Enumerable.Range(101, 10)
             .SelectMany(seed => LimitStudy.For(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
             .Where(found => found.Advice != LimitAdvice.NotReached);
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
