@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
+
 namespace WalSweep.Tests.Repository;
 
-/// <summary>Limits on the length of files, lines and functions.</summary>
+/// <summary>Rules for the layout of the code that no analyzer checks in the build.</summary>
 public class TidyTests
 {
     private const int _mostLinesOfAFile = 400;
@@ -35,6 +37,23 @@ public class TidyTests
         AssertNone(SourceFiles().Where(IsProduct).SelectMany(LongFunctions));
     }
 
+    /// <summary><c>dotnet format</c> mends this and the next, but takes minutes to check them.</summary>
+    [Fact]
+    public void Usings_are_in_order()
+    {
+        AssertNone(SourceFiles().Where(file =>
+        {
+            var usings = File.ReadAllLines(file).Where(line => line.StartsWith("using ", StringComparison.Ordinal) && !IsStatement(line));
+            return !usings.SequenceEqual(usings.OrderBy(GroupOfUsing).ThenBy(line => line.TrimEnd(';'), StringComparer.OrdinalIgnoreCase));
+        }));
+    }
+
+    [Fact]
+    public void No_private_field_is_qualified_with_this()
+    {
+        AssertNone(SourceFiles().Where(file => Regex.IsMatch(File.ReadAllText(file), @"\bthis\._")));
+    }
+
     /// <summary>On Windows, these calls fail for a file that is open in Excel. Linux cannot show that.</summary>
     [Fact]
     public void Files_are_read_through_SharedFile()
@@ -65,6 +84,20 @@ public class TidyTests
             .Where(path => !path.Split(Path.DirectorySeparatorChar).Contains("bin")).Select(path => Path.GetFileName(path));
         AssertNone(projects.Except(["OldProgram.csproj", "Desktop.csproj", "WalSweep.Peers.csproj"])
             .Where(name => !Golden.Read(".ci/All.slnx").Contains($"/{name}", StringComparison.Ordinal)));
+    }
+
+    private static bool IsStatement(string line) => line.StartsWith("using var ", StringComparison.Ordinal);
+
+    /// <summary>Namespaces come first, then static usings, then aliases. In the first two groups, System comes first.</summary>
+    private static (int Kind, bool IsOther) GroupOfUsing(string line)
+    {
+        if (line.Contains('=', StringComparison.Ordinal))
+        {
+            return (2, false);
+        }
+
+        var isStatic = line.StartsWith("using static ", StringComparison.Ordinal);
+        return (isStatic ? 1 : 0, !line.Contains(" System", StringComparison.Ordinal));
     }
 
     private static bool IsProduct(string file) =>
