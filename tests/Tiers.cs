@@ -7,7 +7,7 @@ namespace WalSweep.Tests;
 /// <summary>Too slow for <c>dotnet test</c>, so <c>.ci/run</c> runs it. See docs/testing.md for the tiers.</summary>
 public sealed class HeavyAttribute() : TierAttribute("heavy");
 
-/// <summary>Only makes sense at its full size, so only <c>.ci/nightly</c> runs it.</summary>
+/// <summary>Slow, and cannot shrink, so only <c>.ci/nightly</c> runs it.</summary>
 public sealed class NightlyAttribute() : TierAttribute("nightly");
 
 /// <summary>Checks a published claim, so <c>results/publish</c> runs it.</summary>

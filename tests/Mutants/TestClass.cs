@@ -38,11 +38,15 @@ internal sealed class TestClass(Type type)
 
     private static IEnumerable<object?[]> Rows(MethodInfo method)
     {
-        var attributes = method.GetCustomAttributes().ToDictionary(attribute => attribute, attribute => attribute.GetType().Name);
-        return attributes.ContainsValue("FactAttribute") ? [[]]
-            : attributes.ContainsValue("TheoryAttribute") ? attributes.Where(pair =>
-                pair.Value is "InlineDataAttribute" or "MemberDataAttribute").SelectMany(pair => Data(pair.Key, method))
-            : [];
+        var attributes = method.GetCustomAttributes().ToList();
+        if (attributes.Exists(attribute => attribute.GetType().Name == "FactAttribute"))
+        {
+            return [[]];
+        }
+
+        var isTheory = attributes.Exists(attribute => attribute.GetType().Name == "TheoryAttribute");
+        var sources = attributes.Where(attribute => attribute.GetType().Name.EndsWith("DataAttribute", StringComparison.Ordinal));
+        return isTheory ? sources.SelectMany(source => Data(source, method)) : [];
     }
 
     private static IEnumerable<object?[]> Data(Attribute attribute, MethodInfo method) =>
