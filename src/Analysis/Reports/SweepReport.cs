@@ -58,7 +58,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
         var sections = ReportSections.Arrange([.. story.OfType<ReportSection>(), .. others], answer.OwnSection);
         var hasFailures = findings.Summary.Protocols.Any(line => line.Fates.NotRecovered > 0);
         var note = string.Join('\n', VariantText.Definitions(config).Append(config.Note));
-        List<string> cautions = [.. answer.Sentences.Skip(1), .. answer.Warnings];
+        var cautions = Cautions(answer, findings);
         return new ReportPage(config.Title, note, Origin, [.. cautions, .. answer.Notes], config.Protocols, sections)
         {
             Finding = answer.Sentences[0],
@@ -82,6 +82,13 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
 
     internal SweepFindings Findings() => LazyInitializer.EnsureInitialized(
         ref _findings, () => new(config, scenarios, Summarize(), counts) { Extra = new(config, counts, Start, Stop) });
+
+    /// <summary>The paragraph under the page's heading. Stopped writes come first, because they make versions look alike.</summary>
+    private static List<string> Cautions(SweepAnswer answer, SweepFindings findings)
+    {
+        var stoppedWrites = findings.Scenarios == 0 ? null : findings.Extra.WriteStops.Value?.Text;
+        return [.. answer.Sentences.Skip(1).Concat(answer.Warnings).OrderBy(sentence => sentence != stoppedWrites)];
+    }
 
     private IEnumerable<string> Warnings(SweepFindings findings, bool hasFailures)
     {

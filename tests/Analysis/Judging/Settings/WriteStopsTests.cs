@@ -61,12 +61,13 @@ public sealed class WriteStopsTests : IDisposable
 
     [Fact]
     [Heavy]
-    public void It_pushes_no_warning_on_safety_off_the_screen()
+    public void It_leads_the_page_and_pushes_no_warning_on_safety_off_the_screen()
     {
         var (output, _) = TestCli.Expect(
             ExitCode.Done, "run", Pair("\"v1_5\", \"v2\""), "--no-slides", "--out", _folder["results"]);
 
         MessageAssert.InOrder(output, _fact, "V2 can be left without a primary", "V1.5 lost no write in this sample");
+        Assert.Contains($"class=\"cautions\">{_fact}", File.ReadAllText(_folder["results/report/index.html"]), StringComparison.Ordinal);
     }
 
     private static WriteStops? Find(string mode, int replicas, double together) => WriteStops.Find(
