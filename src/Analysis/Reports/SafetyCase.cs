@@ -106,11 +106,7 @@ internal sealed record SafetyCase
 
         var (config, stop) = (findings.SafetyTest?.Config ?? findings.Config, findings.Extra.Stop);
         var sample = config.EndingAt(WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: stop));
-        var search = new CommonLoss(sample, loser, check.Plan.Versions, stop)
-        {
-            LeastScenarios = WorkBudget.FailoversFor(findings.Scenarios),
-        };
-        return search.Find(VersionMeasure.ModesOf(findings), findings.Extra.Saved);
+        return new CommonLoss(sample, loser, check.Plan.Versions, stop).Find(VersionMeasure.ModesOf(findings), findings.Extra.Saved);
     }
 
     /// <summary>The promises that the sweep's own scenarios break, or those of its safety test.</summary>

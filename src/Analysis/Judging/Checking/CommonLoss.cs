@@ -30,12 +30,9 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
 
     private readonly VersionTrials _trials = new(sweep, loser, stop);
 
-    /// <summary>After this many scenarios, the sample ends as soon as it has enough losses to sort.</summary>
-    public int LeastScenarios { get; init; } = WorkBudget.Scenarios;
-
     /// <summary>Null if no scenario loses writes under these modes, or if the commonest loss takes too many steps.</summary>
     public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved) => saved.Of(
-        "the commonest loss", sweep, $"{loser.Name} {LeastScenarios} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
+        "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
         writer => Simulate(modes, saved.Shared, writer), Read);
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
@@ -62,7 +59,7 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     /// <summary>Writes a list with the simplest loss of the commonest kind. The list is empty if none can be drawn.</summary>
     private void Simulate(IReadOnlyList<Durability> modes, SharedTrials shared, BinaryWriter writer)
     {
-        var (losses, sampled) = FindLosses(modes, shared);
+        var losses = ScenariosWithLoss(shared.First(sweep.Count, sweep, loser, stop), modes);
         var sorted = losses.Take(_mostSorted).ToList();
         var byPattern = sorted.GroupBy(scenario => PatternOf(AsCounterexample(scenario).WithFewestFaults()));
         var commonest = byPattern.MaxBy(alike => alike.Count())?.ToList() ?? [];
@@ -78,8 +75,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
             if (bestRule is not null)
             {
                 // A rule can also cause new losses, so all scenarios run again.
-                var lossesLeft = TrialsWith(bestRule).FinishRange(0, sampled).Count(trial => IsLoss(trial, modes));
-                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft };
+                var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule).FinishRange(0, sweep.Count), modes);
+                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
             }
 
             writer.Write(chosen.Scenario);
@@ -100,31 +97,18 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         return stories.FirstOrDefault();
     }
 
-    private static bool IsLoss(FinishedTrial trial, IReadOnlyList<Durability> modes) =>
-        trial.Outcome.LostEntries > 0 && modes.Contains(trial.Durability);
-
-    /// <summary>The scenarios in which the version loses writes, and how many scenarios it took to find them.</summary>
-    private (List<long> Losses, long Sampled) FindLosses(IReadOnlyList<Durability> modes, SharedTrials shared)
+    private static List<long> ScenariosWithLoss(IEnumerable<FinishedTrial> trials, IReadOnlyList<Durability> modes)
     {
-        var least = Math.Min(LeastScenarios, sweep.Count);
-        var trials = shared.First(least, sweep, loser, stop).Concat(_trials.FinishRange(least, sweep.Count - least));
         List<long> losses = [];
-        var sampled = 0L;
-        foreach (var trial in trials)
+        foreach (var (scenario, trial) in trials.Index())
         {
-            if (IsLoss(trial, modes))
+            if (trial.Outcome.LostEntries > 0 && modes.Contains(trial.Durability))
             {
-                losses.Add(sampled);
-            }
-
-            sampled++;
-            if (sampled >= least && losses.Count >= _mostSorted)
-            {
-                break;
+                losses.Add(scenario);
             }
         }
 
-        return (losses, sampled);
+        return losses;
     }
 
     /// <summary>A scenario with all its faults as steps.</summary>

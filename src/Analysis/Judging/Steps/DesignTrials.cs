@@ -17,9 +17,6 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
 {
     private int _failovers;
 
-    /// <summary>The most scenarios of <see cref="WithFailingPrimary"/>, if they are not the sweep's own.</summary>
-    public int MostFailovers { get; init; } = WorkBudget.Scenarios;
-
     /// <summary>The sweep, up to the last scenario that is simulated.</summary>
     public SweepConfig Sweep { get; } = whole.EndingAt(WorkBudget.ScenariosOf(whole.With(versions), WorkBudget.Scenarios, stop: stop));
 
@@ -50,7 +47,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         if (_failovers == 0)
         {
             // These trials can be far longer, because the test lifts the sweep's limits.
-            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), MostFailovers, stop: stop);
+            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
         }
 
         var test = SafetyTest.ConfigOf(own);
@@ -65,8 +62,11 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
     {
         MeasureResult[] Simulate()
         {
-            var sample = new TrialSample(scenarios, skipsBestEffort, [.. DesignResult.Means]);
-            sample.Fill(saved.Shared.First(scenarios, config, version, stop));
+            // The config of a safety test lists any design that it tests, but other studies want only the sweep's own.
+            var trials = SharedTrials.IsListed(version, whole)
+                ? saved.Shared.First(scenarios, config, version, stop)
+                : new VersionTrials(config, version, stop).FinishRange(0, scenarios);
+            var sample = new TrialSample(scenarios, skipsBestEffort, [.. DesignResult.Means]).Fill(trials);
             return DesignResult.Summarise(sample);
         }
 

@@ -30,13 +30,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
         }
 
         var plan = new StepPlan(sweep.Specs, from, to);
-        if (plan.Steps.Count == 0)
-        {
-            return null;
-        }
-
-        var trials = new DesignTrials(sweep, plan.Versions, saved, stop) { MostFailovers = WorkBudget.FailoversFor(sweep.Count) };
-        return new(plan, trials);
+        return plan.Steps.Count == 0 ? null : new StepWalk(plan, new DesignTrials(sweep, plan.Versions, saved, stop));
     }
 
     /// <summary>Simulates every step now, on all processors, so that later questions find the results.</summary>

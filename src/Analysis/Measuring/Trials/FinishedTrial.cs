@@ -1,6 +1,9 @@
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>What the studies of a report can see of a trial. It is far smaller than the trial's state, so many can be kept.</summary>
+/// <summary>
+/// What a study can see of a trial. <see cref="VersionTrials"/> reuses these objects for later trials, so call <see cref="Copy"/> to keep
+/// one.
+/// </summary>
 internal sealed class FinishedTrial
 {
     private Outcome _outcome;

@@ -9,15 +9,21 @@ namespace WalSweep.Analysis.Trials;
 /// </summary>
 internal sealed class SharedTrials
 {
-    /// <summary>About 25 MB. Beyond that, each study simulates its own trials, with the same results.</summary>
-    private const int _mostKept = 6 * WorkBudget.Scenarios;
+    private const int _bytesPerTrial = 220;
+
+    /// <summary>Kept trials take at most this many bytes, and at most one part in this many of the memory.</summary>
+    private const int _mostBytes = 18 << 20, _partsOfMemory = 32;
 
     /// <summary>By the digest of a config that has only that design.</summary>
     private readonly ConcurrentDictionary<string, List<FinishedTrial>> _kept = [];
 
-    private long _requested;
+    private long _keptCount;
 
-    /// <summary>The trials in the order of their scenarios. Each is valid until the next.</summary>
+    /// <summary>Beyond this many trials, each study simulates its own, with the same results.</summary>
+    public long MostKept { get; init; } =
+        Math.Min(_mostBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / _bytesPerTrial;
+
+    /// <summary>The trials in the order of their scenarios. An object may be reused for a later trial.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
         var trials = new VersionTrials(config, version, stop);
@@ -33,7 +39,7 @@ internal sealed class SharedTrials
     }
 
     /// <summary>Whether the config has a version of the same design, under whatever name.</summary>
-    private static bool IsListed(ProtocolVersion version, SweepConfig config)
+    public static bool IsListed(ProtocolVersion version, SweepConfig config)
     {
         if (version.Rules is null)
         {
@@ -50,13 +56,24 @@ internal sealed class SharedTrials
         lock (kept)
         {
             var missing = Math.Max(0, wanted - kept.Count);
-            var requested = Interlocked.Add(ref _requested, missing);
-            if (missing > 0 && requested <= _mostKept)
+            var hasRoom = TryReserve(missing);
+            if (hasRoom)
             {
                 kept.AddRange(trials.FinishRange(kept.Count, missing).Select(trial => trial.Copy()));
             }
 
             return kept[..Math.Min(wanted, kept.Count)];
         }
+    }
+
+    private bool TryReserve(int count)
+    {
+        var total = Interlocked.Add(ref _keptCount, count);
+        if (total > MostKept)
+        {
+            Interlocked.Add(ref _keptCount, -count);
+        }
+
+        return total <= MostKept;
     }
 }

@@ -41,14 +41,14 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
         return ref _state;
     }
 
-    /// <summary>Like <see cref="Run"/>, for a caller that needs only the results.</summary>
+    /// <summary>Like <see cref="Run"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial Finish(long scenario)
     {
         Drawn.Draw(scenario);
         return FinishDrawn();
     }
 
-    /// <summary>Like <see cref="RunDrawn"/>, for a caller that needs only the results.</summary>
+    /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial FinishDrawn()
     {
         _latest.Record(in RunDrawn(), Drawn.Weather.FirstOutageS);
@@ -56,8 +56,8 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>
-    /// The trials of consecutive scenarios, in order. Each is valid until the next. This is faster than single trials, because similar
-    /// scenarios run one after the other, as in a sweep.
+    /// The trials of consecutive scenarios, in order. The objects are reused for later trials. This is faster than single trials,
+    /// because similar scenarios run one after the other, as in a sweep.
     /// </summary>
     public IEnumerable<FinishedTrial> FinishRange(long first, long count)
     {

@@ -16,16 +16,6 @@ internal static class WorkBudget
 
     private const int _probes = 16;
 
-    /// <summary>The fewest scenarios of <see cref="FailoversFor"/>, and how many of a longer sweep's scenarios earn one.</summary>
-    private const int _fewestFailovers = 5_000, _sweptPerFailover = 100;
-
-    /// <summary>
-    /// How many scenarios with a failing primary may explain a loss. They take four times as long as others, so a short sweep gets fewer.
-    /// A claim that a version loses nothing always needs the usual number.
-    /// </summary>
-    internal static int FailoversFor(long sweptScenarios) =>
-        (int)Math.Clamp(sweptScenarios / _sweptPerFailover, _fewestFailovers, Scenarios);
-
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static int ScenariosOf(SweepConfig config, int most, long events = Events, CancellationToken stop = default)

@@ -88,6 +88,7 @@ internal static class SettingChoiceTable
         var config = findings.Config.With([version]).EndingAt(findings.Scenarios);
         var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
         var drawn = new ScenarioBuffer(config.CreateSource(version));
+        var events = 0L;
         foreach (var (scenario, trial) in findings.Extra.Saved.Shared.First(scenarios, config, version, findings.Extra.Stop).Index())
         {
             drawn.Draw(scenario);
@@ -95,6 +96,12 @@ internal static class SettingChoiceTable
             if (matching is not null)
             {
                 trials[matching].Add(trial.Copy());
+            }
+
+            events += trial.Outcome.Events;
+            if (events >= WorkBudget.Events)
+            {
+                break;
             }
         }
 

@@ -62,6 +62,19 @@ public sealed class SharedTrialsTests
     public void Trials_beyond_those_that_are_kept_follow_in_order() =>
         AssertEqualToSingleTrials(new(), _regions, ProtocolVersion.V1, WorkBudget.Scenarios + 100);
 
+    [Fact]
+    public void A_design_that_does_not_fit_gets_the_same_trials_and_leaves_the_room_to_others()
+    {
+        var shared = new SharedTrials { MostKept = 30 };
+        FinishedTrial FirstOf(ProtocolVersion version, int count) => shared.First(count, _regions, version, default).First();
+
+        AssertEqualToSingleTrials(shared, _regions, ProtocolVersion.V1, count: 20);
+        AssertEqualToSingleTrials(shared, _regions, ProtocolVersion.V1, count: 50);
+
+        Assert.NotSame(FirstOf(ProtocolVersion.V15, 20), FirstOf(ProtocolVersion.V15, 20));
+        Assert.Same(FirstOf(ProtocolVersion.V2, 10), FirstOf(ProtocolVersion.V2, 10));
+    }
+
     private static void AssertEqualToSingleTrials(SharedTrials shared, SweepConfig config, ProtocolVersion version, int count)
     {
         var drawn = new ScenarioBuffer(config.CreateSource(version));

@@ -135,7 +135,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(AllTrialsOf(design));
 
-    /// <summary>The causes that each scenario sees under a design. Trials run only as far as the caller reads.</summary>
+    /// <summary>The causes that each scenario sees under a design. They are remembered once a caller has read them all.</summary>
     private IEnumerable<ulong> CausesSeenUnder(Design design) => _causesSeen.GetValueOrDefault(design) ?? SimulateCauses(design);
 
     private IEnumerable<ulong> SimulateCauses(Design design)
