@@ -3,10 +3,10 @@ using WalSweep.Tests.Engine.Search;
 
 namespace WalSweep.Tests.Engine;
 
-/// <summary>What V2.3 promises, and what each of its rules is worth (docs/other-versions.md).</summary>
+/// <summary>What V2.3 promises, and what each of its rules is worth.</summary>
 public sealed partial class V23Tests
 {
-    private const string Page = "docs/other-versions.md";
+    private const string Page = "tests/Engine/Search/README.md";
     private const double _gib = 1 << 30;
 
     private static readonly Flaw[] _flaws = [Flaw.LosesWrites, Flaw.BlocksForGood, Flaw.CopiesInVain];
