@@ -16,7 +16,7 @@ public sealed class MemoryTests(ITestOutputHelper log)
 
     /// <summary>A run with a quarter of the limit must fail, which shows that the limit is enforced.</summary>
     [PosixFact]
-    [Nightly]
+    [Heavy]
     public void Reading_rows_and_writing_a_report_use_bounded_memory()
     {
         using var folder = new TemporaryFolder();

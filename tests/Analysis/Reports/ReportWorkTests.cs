@@ -19,7 +19,7 @@ public sealed class ReportWorkTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Nightly]
+    [Heavy]
     public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
     {
         TestCli.Expect(

@@ -76,10 +76,7 @@ public sealed class ProgressRuleTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"seed {_seed}: the rule mattered in {cases} of {Scenarios} scenarios");
-        if (TestSample.IsFull)
-        {
-            Assert.True(cases >= _leastCases, $"the rule mattered in only {cases} scenarios");
-        }
+        Assert.True(cases >= TestSample.Size(small: 1, full: _leastCases), $"the rule mattered in only {cases} scenarios");
     }
 
     private interface IRule : ITrialObserver

@@ -16,7 +16,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     /// A question offers four readings, and a few files have more. About one file in 1,000 has its truth among the others. On new seeds,
     /// one in this many may, so that chance does not fail a night.
     /// </summary>
-    private const int _filesPerUnlistedTruth = 100;
+    private const int _filesPerUnlistedTruth = 130;
 
     private static readonly int[]? _asked = Environment.GetEnvironmentVariable("WALSWEEP_EXPORTS")?.Split('@')
         .Select(number => int.Parse(number, CultureInfo.InvariantCulture)).ToArray();
@@ -28,7 +28,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
     internal static int FirstSeed => _asked is [_, int seed] ? seed : Export.FirstTrickySeed + TestSample.Seed;
 
     [Fact]
-    public void Every_file_gives_the_truth_or_offers_it()
+    public void No_answer_is_wrong_and_questions_offer_the_truth()
     {
         output.WriteLine(Count == 1 ? Export.Of(new(FirstSeed)).File.Text : $"{Count} files from seed {FirstSeed}");
         AssertNoFault(WithoutBadLuck(_read.Value));

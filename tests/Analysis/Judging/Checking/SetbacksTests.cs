@@ -10,26 +10,13 @@ public sealed class SetbacksTests
         "protocols": [{ "name": "four", "of": "v2_amended", "rules": { "rebuild_retries": "v2" } }, "v2_amended"]
         """;
 
-    /// <summary>A mutant's run needs all of these, and it does not read <see cref="NightlyDataAttribute"/>.</summary>
-    public static TheoryData<string, int> Clusters
-    {
-        get
-        {
-            var clusters = new TheoryData<string, int> { { "", 1 }, { """ "rebuild_attempts": { "choice": [3, 50] } """, 3 } };
-            if (TestSample.IsFull)
-            {
-                clusters.Add(""" "min_write_share": 0 """, 1);
-                clusters.Add(""" "replicas": 4 """, 1);
-                clusters.Add(""" "rebuild_attempts": 10 """, 10);
-            }
-
-            return clusters;
-        }
-    }
-
     [Theory]
     [Heavy]
-    [MemberData(nameof(Clusters))]
+    [InlineData("", 1)]
+    [InlineData(""" "rebuild_attempts": { "choice": [3, 50] } """, 3)]
+    [NightlyData(""" "min_write_share": 0 """, 1)]
+    [NightlyData(""" "replicas": 4 """, 1)]
+    [NightlyData(""" "rebuild_attempts": 10 """, 10)]
     [Sampled]
     public void Without_its_fifth_rule_V2_amended_can_be_left_without_a_primary(string parameters, int attempts)
     {

@@ -31,10 +31,8 @@ public sealed class GeneratedVerdictTests(ITestOutputHelper output)
         }
 
         Assert.True(faults.Count == 0, string.Join('\n', faults));
-        if (TestSample.HasFixedSeeds)
-        {
-            Assert.InRange(judged, asked[0] * 9 / 10, asked[0]);
-        }
+        var leastShareJudged = TestSample.HasFixedSeeds ? 0.9 : 0.5;
+        Assert.InRange(judged, leastShareJudged * asked[0], asked[0]);
     }
 
     [Theory]

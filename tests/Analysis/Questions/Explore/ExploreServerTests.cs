@@ -232,7 +232,7 @@ public sealed class ExploreServerTests
     /// <summary>A finished frame runs the safety test, which a small count keeps short.</summary>
     private static (Explorer Explorer, SweepConfig Config) Of(string name)
     {
-        ConfigChange[] few = [new("--set", "count", "1000")];
+        ConfigChange[] few = TestSample.IsFull ? [] : [new("--set", "count", "1000")];
         var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf(name), few);
         return (new(config, name, ShippedConfigs.PathOf(name), few, CommandText.Of), config);
     }
