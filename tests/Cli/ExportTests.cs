@@ -55,6 +55,7 @@ public sealed class ExportTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void Two_instances_sampled_at_different_times_are_not_merged()
     {
         string file = Table("time,instance,wal MB/s", 20, row => $"{At(60 * row)},db-1,20\n{At((60 * row) + 7)},db-2,1");

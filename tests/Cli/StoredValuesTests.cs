@@ -23,6 +23,7 @@ public sealed class StoredValuesTests : IDisposable
     [InlineData("\"column\": \"new_s\"", true)]
     [InlineData("\"column\": \"refused today\"", true)]
     [InlineData("\"column\": \"old_s\"", false)]
+    [Heavy]
     public void An_earlier_folder_is_extended_with_its_stored_values(string reading, bool hasNotice)
     {
         MakeEarlier();

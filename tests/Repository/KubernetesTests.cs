@@ -10,6 +10,7 @@ public sealed class KubernetesTests
     private static V1JobSpec Job => KubernetesYaml.Deserialize<V1Job>(Golden.Read("cluster/kubernetes.yaml"), strict: true).Spec;
 
     [Fact]
+    [Heavy]
     public void Each_job_index_runs_its_own_shard()
     {
         var job = Job;

@@ -7,6 +7,7 @@ public sealed class PictureTests
 {
     /// <summary>The style sheet of all figures names colours by class, and has others for a dark screen.</summary>
     [Fact]
+    [Heavy]
     public void A_figure_is_rendered_with_the_light_theme_colours()
     {
         using var picture = SKBitmap.Decode(FigurePicture.Of(SvgWriter.ToBytes(new Swatches())));

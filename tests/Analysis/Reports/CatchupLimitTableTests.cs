@@ -11,6 +11,7 @@ public sealed class CatchupLimitTableTests
     [Theory]
     [InlineData("", false)]
     [InlineData(""", "restart_probability": 1, "address_change_probability": 1 """, true)]
+    [Heavy]
     public void Cells_compared_and_disagreeing_are_counted_for_each_row_and_version(string weather, bool disagrees)
     {
         var config = Configs.Parse($$"""

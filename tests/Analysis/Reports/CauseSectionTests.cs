@@ -46,6 +46,7 @@ public sealed class CauseSectionTests
     }
 
     [Fact]
+    [Heavy]
     public void The_table_of_paired_outcomes_matches_the_trials()
     {
         var table = PairSection.Build(_failover.Findings).Tables.Single(table => table.Name == "fates");

@@ -19,6 +19,7 @@ public sealed class RebuildRiskTests
     }
 
     [Fact]
+    [Heavy]
     public void The_table_counts_the_trials_with_synchronous_durability()
     {
         var mixed = Sweep("\"disk_loss_probability\": 0.5", 1_000);

@@ -12,6 +12,7 @@ public sealed class SafetySectionTests
     ];
 
     [Fact]
+    [Heavy]
     public void Losses_and_leaks_by_mode_and_version_match_the_trials()
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/failover.json"));

@@ -49,6 +49,7 @@ public sealed partial class SettingSectionTests
     }
 
     [Fact]
+    [Heavy]
     public void The_row_of_each_setting_matches_its_trials()
     {
         var rows = RowsOf("knobs");

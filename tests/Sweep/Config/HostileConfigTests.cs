@@ -118,6 +118,7 @@ public class HostileConfigTests
     [Theory]
     [InlineData(1_000_000, "at most 250000 values")]
     [InlineData(200_000, "and 199900 more errors")]
+    [Heavy]
     public void A_million_keys_give_a_bounded_report(int keys, string expected)
     {
         var text = new StringBuilder(Start);

@@ -73,6 +73,7 @@ public sealed class RoundTripTests
     }
 
     [Fact]
+    [Heavy]
     public void Dictionaries_of_every_bit_width_survive_a_round_trip()
     {
         var random = new Random(6);

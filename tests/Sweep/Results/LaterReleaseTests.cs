@@ -86,6 +86,7 @@ public sealed class LaterReleaseTests
 
     [Theory]
     [MemberData(nameof(Finished))]
+    [Heavy]
     public void A_missing_part_is_rebuilt_with_the_same_bytes_as_in_its_release(int release, string name)
     {
         using var folder = CopyOf(release, name);

@@ -44,6 +44,7 @@ public sealed class RowScanTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
+    [Heavy]
     public void Scanned_rows_match_a_direct_simulation_of_their_scenarios(int threads)
     {
         const int Scenarios = (3 * SmallSweep.ScenariosPerPart) + 100;

@@ -21,6 +21,7 @@ public sealed class ShortcutTests
     [InlineData("overnight")]
     [InlineData("extremes")]
     [InlineData("failover")]
+    [Heavy]
     public void A_part_has_the_rows_and_counts_of_a_run_that_simulates_every_trial(string name)
     {
         var config = ConfigReader.LoadChanged(

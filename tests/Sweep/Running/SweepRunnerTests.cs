@@ -62,6 +62,7 @@ public sealed class SweepRunnerTests
     }
 
     [Fact]
+    [Heavy]
     public void A_larger_count_extends_a_sweep_without_touching_full_parts()
     {
         using var folder = new TemporaryFolder();
@@ -225,6 +226,7 @@ public sealed class SweepRunnerTests
     [Theory]
     [InlineData(1, 27_000, 26_112)]
     [InlineData(3, 79_000, 26_027)]
+    [Heavy]
     public void Row_groups_end_at_the_same_rows_as_in_Release_1(int every, int scenarios, int storedInFirstGroup)
     {
         var config = ConfigReader.Load(Golden.PathOf("configs/earlier/quickstart.release-3.json"));

@@ -51,6 +51,7 @@ public sealed class OwnClusterTests
     }
 
     [Fact]
+    [Heavy]
     public void If_nothing_differs_the_title_says_so_and_other_views_are_marked()
     {
         var config = Configs.Parse(Json(_writes + """ "retention_bytes": "3GiB" """, "20s"));
@@ -62,6 +63,7 @@ public sealed class OwnClusterTests
     }
 
     [Fact]
+    [Heavy]
     public void With_a_fixed_write_rate_the_title_names_the_edge_at_that_rate()
     {
         const string Settings = """ "write_rate": "2k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "reservation_ttl": "2min" """;

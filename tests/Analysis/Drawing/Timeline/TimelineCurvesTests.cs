@@ -46,6 +46,7 @@ public sealed class TimelineCurvesTests
     /// back within a term.
     /// </summary>
     [Fact]
+    [Heavy]
     public void Curves_are_ordered_in_time_the_head_is_continuous_and_commits_never_go_back()
     {
         foreach (var name in Scripts.Shipped)

@@ -33,6 +33,7 @@ public sealed class TimelineFigureTests
     [InlineData("tr-TR")]
     [InlineData("de-DE")]
     [InlineData("ar-SA")]
+    [Heavy]
     public void Bytes_do_not_depend_on_the_culture(string culture) =>
         Assert.Equal(Timelines.Draw("flapping", ProtocolVersion.V1),
             SweepSummaryTests.In(culture, () => Timelines.Draw("flapping", ProtocolVersion.V1)));

@@ -37,6 +37,7 @@ public sealed class RandomSearchTests
     }
 
     [Fact]
+    [Heavy]
     public void The_answer_depends_on_the_seed_but_not_on_the_threads()
     {
         var plan = PlanOf(_twoRules) with { Random = 9_999 };

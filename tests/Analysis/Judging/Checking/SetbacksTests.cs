@@ -31,6 +31,7 @@ public sealed class SetbacksTests
     [Theory]
     [InlineData(32, false)]
     [InlineData(33, true)]
+    [Heavy]
     public void A_counter_that_is_too_large_to_use_up_is_named(int attempts, bool isNamed)
     {
         var words = CheckText.Lines(Run(PlanOf($"\"rebuild_attempts\": {attempts}") with { Random = 1 }), 120).Select(line => line.Trim());

@@ -43,6 +43,7 @@ public sealed class SweepSearchTests : IDisposable
     }
 
     [Fact]
+    [Heavy]
     public void Scenarios_that_are_cut_short_leave_recovery_undecided()
     {
         var config = ConfigFiles.Write(_folder, """

@@ -7,6 +7,7 @@ namespace WalSweep.Tests.Analysis.Verdicts;
 public sealed class TrialSampleTests
 {
     [Fact]
+    [Heavy]
     public void Its_measures_and_a_new_one_equal_a_recount_from_the_rows()
     {
         using var folder = new TemporaryFolder();
@@ -27,6 +28,7 @@ public sealed class TrialSampleTests
     }
 
     [Fact]
+    [Heavy]
     public void A_report_simulates_a_measure_that_its_counts_lack()
     {
         using var sweep = new JudgedSweep("regions", "--count", "500");

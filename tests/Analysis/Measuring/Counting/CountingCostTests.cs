@@ -40,6 +40,7 @@ public sealed class CountingCostTests(ITestOutputHelper output)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Heavy]
     public void Allocations_do_not_grow_with_the_rows_of_a_row_group(bool isOfOneMap)
     {
         const int Unit = 400;

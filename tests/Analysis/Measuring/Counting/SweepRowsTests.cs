@@ -34,6 +34,7 @@ public sealed class SweepRowsTests
     [Theory]
     [MemberData(nameof(Sweeps))]
     [Sampled]
+    [Heavy]
     public void Rows_and_receipts_give_the_same_counts(string name)
     {
         using var folder = new TemporaryFolder();

@@ -185,6 +185,7 @@ public sealed class CompareTests
 
     /// <summary>The suggested command must work. It shows the events up to the failure, or all of them if nothing fails, as here.</summary>
     [Fact]
+    [Heavy]
     public void A_simulator_failure_is_an_internal_error_with_a_replay_command()
     {
         using var folder = new TemporaryFolder();

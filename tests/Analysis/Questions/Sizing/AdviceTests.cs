@@ -106,6 +106,7 @@ public sealed class AdviceTests
     [NightlyData("v1_5", "1MB/s", "1.05MB/s", 7200)]
     [InlineData("v2_1", "30MB/s", "90GB/s", 3600)]
     [Sampled]
+    [Heavy]
     public void The_replica_catches_up_only_when_the_other_advised_settings_are_applied(
         string protocol, string writeRate, string catchupRate, double outageS)
     {

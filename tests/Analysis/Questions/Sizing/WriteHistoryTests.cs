@@ -45,6 +45,7 @@ public sealed class WriteHistoryTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Forms))]
+    [Heavy]
     public void Every_format_of_a_history_gives_the_same_size(string text, string options) =>
         Assert.InRange(Bytes($"--outage 6h {options}".Trim(), "--writes", Write(text)), 81e9, 81.03e9);
 
@@ -93,6 +94,7 @@ public sealed class WriteHistoryTests : IDisposable
     [InlineData("time,wal\n@0,5 MB/s\n@1,5 MB/s\n@2,5 MB/s\n@3,5 MB/s\n@9,5 MB/s", "1h", "1 gap counts as idle: 50 % of the history.")]
     [InlineData("time,offset\n@0,50000000\n@1,90000000\n@2,100\n@3,40000000", "1h --writes-are counter", "The counter restarts once.")]
     [InlineData("time,lsn\n@0,1/0\n@1,2/0\n@9,3/0", "2h", "up to 8 h pass between two samples")]
+    [Heavy]
     public void Gaps_counter_restarts_and_sparse_samples_get_a_warning(string csv, string options, string expected)
     {
         var path = Write(Regex.Replace(csv, "@([0-9])", "2026-03-02 0$1:00"));
@@ -126,6 +128,7 @@ public sealed class WriteHistoryTests : IDisposable
     [InlineData("80%", 10.8e9, 10.9e9)]
     [InlineData("99%", 81e9, 81.1e9)]
     [Sampled]
+    [Heavy]
     public void With_an_outage_log_both_the_length_and_the_start_vary(string target, double least, double most)
     {
         File.WriteAllText(_folder["log.csv"], "duration\n1min\n6h\n");

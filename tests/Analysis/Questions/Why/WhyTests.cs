@@ -97,6 +97,7 @@ public sealed class WhyTests
 
     /// <summary>The upper limit for 0 of n is about 3.7 ÷ n.</summary>
     [Fact]
+    [Heavy]
     public void An_event_that_never_happens_gets_an_upper_bound() => MessageAssert.InOrder(
         WeakSpot.Find(Config(Diagonal), ProtocolVersion.V2, "loses_data").ToString(),
         "V2 loses data", "0 of 80,000", "under 0.0046 %", "95 %");

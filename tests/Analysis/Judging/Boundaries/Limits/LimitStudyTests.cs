@@ -76,6 +76,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     /// <summary>The missed WAL exceeds the device. A copy takes 26 min.</summary>
     [Fact]
+    [Heavy]
     public void A_time_limit_that_no_rebuild_can_meet_is_raised() => Assert.Equal(
         "rebuild_reservation_ttl=1h", Advice(StudyOf(""" "volume_bytes": "300GiB", "rebuild_reservation_ttl": "10min" """, "\"3h\"")));
 
@@ -91,6 +92,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     /// <summary>One outage in 50 needs a replay of 2.5 min, where a copy takes about 1 min. All others need a copy anyway.</summary>
     [Fact]
+    [Heavy]
     public void The_tail_decides_where_the_mean_hardly_moves_and_the_defaults_behind_it_are_named()
     {
         const string Outages = """{ "choice": { "values": ["10min", "5h"], "weights": [1, 49] } }""";
@@ -162,6 +164,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     /// <summary>Half of the replays are slower than the writes, so no retention saves those replicas.</summary>
     [Fact]
+    [Heavy]
     public void A_mean_time_never_stands_alone_where_replicas_do_not_recover()
     {
         var study = StudyOf(""" "catchup_rate": { "choice": ["500/s", "100k/s"] }, "volume_bytes": "300GiB" """, "\"1min\"");
