@@ -28,7 +28,7 @@ internal sealed class FinishedTrial
 
     public double FirstOutageS { get; private set; }
 
-    /// <summary>1 or 0.</summary>
+    /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
     public double Breaks(Promise promise) => Promises.Has(_broken, promise) ? 1 : 0;
 
     public FinishedTrial Copy() => (FinishedTrial)MemberwiseClone();

@@ -4,11 +4,13 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>
-/// Gives every study of a report the trials of a design on a config's first scenarios. Most studies start from the config's own
-/// versions, so their trials are simulated once and kept. Several threads may use it.
+/// Gives a report's studies the trials of a design on a config's first scenarios. Most start from the config's own versions, so those
+/// trials are simulated once and kept. Several threads may use it. A study that picks or changes single scenarios uses
+/// <see cref="VersionTrials"/> instead.
 /// </summary>
 internal sealed class SharedTrials
 {
+    /// <summary>About the size of a <see cref="FinishedTrial"/>.</summary>
     private const int _bytesPerTrial = 220;
 
     /// <summary>Kept trials take at most this many bytes, and at most one part in this many of the memory.</summary>
@@ -23,7 +25,7 @@ internal sealed class SharedTrials
     public long MostKept { get; init; } =
         Math.Min(_mostBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / _bytesPerTrial;
 
-    /// <summary>The trials in the order of their scenarios. An object may be reused for a later trial.</summary>
+    /// <summary>The trials in the order of their scenarios. Do not change them. An object may be reused for a later trial.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
         var trials = new VersionTrials(config, version, stop);
@@ -32,6 +34,7 @@ internal sealed class SharedTrials
             return trials.FinishRange(0, count);
         }
 
+        // Few studies read more than the usual sample, so no more is kept.
         var key = ConfigLock.Digest(config.With([Design.Of(version).AsVariant()]));
         var kept = _kept.GetOrAdd(key, _ => []);
         var shared = Extend(kept, (int)Math.Min(count, WorkBudget.Scenarios), trials);
@@ -41,6 +44,7 @@ internal sealed class SharedTrials
     /// <summary>Whether the config has a version of the same design, under whatever name.</summary>
     public static bool IsListed(ProtocolVersion version, SweepConfig config)
     {
+        // Another program's protocol has no rules to compare.
         if (version.Rules is null)
         {
             return false;
@@ -50,7 +54,7 @@ internal sealed class SharedTrials
         return config.Protocols.Any(listed => listed.Rules == version.Rules && Design.Of(listed) == design);
     }
 
-    /// <summary>Simulates the trials that a list lacks, if there is room. Returns as many of those wanted as it then has.</summary>
+    /// <summary>Simulates the trials that a list lacks, if all of them fit. Returns as many of those wanted as it then has.</summary>
     private List<FinishedTrial> Extend(List<FinishedTrial> kept, int wanted, VersionTrials trials)
     {
         lock (kept)

@@ -19,7 +19,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     {
     }
 
-    /// <summary>The latest single scenario.</summary>
+    /// <summary>The latest single scenario. <see cref="FinishRange"/> does not change it.</summary>
     public ScenarioBuffer Drawn { get; } = new(source);
 
     public ref readonly ScenarioParameters Parameters => ref Drawn.Parameters;
@@ -62,6 +62,8 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     public IEnumerable<FinishedTrial> FinishRange(long first, long count)
     {
         var capacity = (int)Math.Min(count, _longestBatch);
+
+        // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
         var batch = new ScenarioBatch(source, protocolCount: 0, capacity);
         var finished = new FinishedTrial[capacity];
         for (var done = 0L; done < count; done += batch.Count)
