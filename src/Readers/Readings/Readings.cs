@@ -76,7 +76,9 @@ internal sealed class Readings<T>(string path, Func<ColumnChoice, OrDoubt<T>> re
     {
         if (failure is not null)
         {
-            var cause = $"It cannot be read {failure.Route.Meaning}: {failure.Refusal!.Message}";
+            var refusal = failure.Refusal!.Problems[0];
+            var place = refusal.LineNumber > 0 ? FormattableString.Invariant($", because of line {refusal.LineNumber}") : "";
+            var cause = $"It cannot be read {failure.Route.Meaning}{place}: {refusal.Message}";
             problem = problem with { Message = $"{problem.Message}.\n{cause}" };
         }
 

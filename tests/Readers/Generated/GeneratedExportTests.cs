@@ -62,7 +62,7 @@ public sealed class GeneratedExportTests(ITestOutputHelper output)
         int[] seeds =
         [
             362, 2913, 7496, 8575, 14181, 26510, 35838, 36924, 37249, 45131, 46857, 54306, 63021, 68179, 77612, 84778, 85518, 86673,
-            2002947, 2010409, 2043604, 512411510,
+            2002947, 2010409, 2043604, 436699106, 512411510,
         ];
         AssertNoFault([.. seeds.Select(judge.Try)]);
     }
