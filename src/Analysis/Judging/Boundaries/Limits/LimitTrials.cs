@@ -177,10 +177,8 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
         List<long> cases = [];
         var events = 0L;
-        var scenario = -1;
-        foreach (var causes in CausesSeenUnder(watched))
+        foreach (var (scenario, causes) in CausesSeenUnder(watched).Index())
         {
-            scenario++;
             if (events >= MostEventsAfter(cases.Count))
             {
                 return (cases, Studied: scenario);
