@@ -117,7 +117,10 @@ public sealed class SpaceRules
     {
         foreach (var definition in ParameterSpace.All)
         {
-            Check([definition], () => RangeError(definition));
+            if (!_unsound.Contains(definition) && RangeError(definition) is { } error)
+            {
+                Breach(error, definition);
+            }
         }
     }
 
@@ -223,7 +226,7 @@ public sealed class SpaceRules
     /// <summary>Skips a rule whose parameters already have an error: one mistake, one message.</summary>
     private void Check(ParameterDefinition[] concerned, Func<string?> findError)
     {
-        if (!concerned.Any(_unsound.Contains) && findError() is { } error)
+        if (!_unsound.Overlaps(concerned) && findError() is { } error)
         {
             Breach(error, concerned);
         }

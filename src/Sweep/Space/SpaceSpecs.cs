@@ -15,6 +15,15 @@ public sealed class SpaceSpecs
         }
     }
 
+    private SpaceSpecs(SpaceSpecs original, IReadOnlyDictionary<ParameterDefinition, ParameterSpec> changes)
+    {
+        original._bySlot.CopyTo(_bySlot, 0);
+        foreach (var (definition, spec) in changes)
+        {
+            _bySlot[definition.Purpose] = spec;
+        }
+    }
+
     /// <summary>The spec of one parameter.</summary>
     public ParameterSpec this[ParameterDefinition definition] => _bySlot[definition.Purpose];
 
@@ -55,8 +64,7 @@ public sealed class SpaceSpecs
         whole ? Math.Floor((baseValue * ratio) + 0.5) : baseValue * ratio;
 
     /// <summary>A copy in which some parameters have other specs.</summary>
-    internal SpaceSpecs With(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> changes) =>
-        new(ParameterSpace.All.ToDictionary(one => one, one => changes.GetValueOrDefault(one, this[one])));
+    internal SpaceSpecs With(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> changes) => new(this, changes);
 
     internal SpaceSpecs With(ParameterDefinition parameter, ParameterSpec spec) =>
         With(new Dictionary<ParameterDefinition, ParameterSpec> { [parameter] = spec });
@@ -68,24 +76,26 @@ public sealed class SpaceSpecs
     /// <param name="circular">Those left out because they are in a reference cycle or depend on one.</param>
     internal List<ParameterDefinition> EvaluationOrder(out List<ParameterDefinition> circular)
     {
-        var order = new List<ParameterDefinition>();
-        circular = [.. ParameterSpace.All];
-        int before;
-        do
+        var order = new List<ParameterDefinition>(ParameterSpace.All.Count);
+        var isOrdered = new bool[ParameterSpace.Slots];
+        var waiting = ParameterSpace.All;
+        while (true)
         {
-            before = circular.Count;
-            foreach (var definition in ParameterSpace.All)
+            circular = [];
+            foreach (var definition in waiting)
             {
-                if (circular.Contains(definition)
-                    && (this[definition] is not RelativeSpec relative || !circular.Contains(relative.BaseParameter)))
-                {
-                    order.Add(definition);
-                    circular.Remove(definition);
-                }
+                var isReady = this[definition] is not RelativeSpec relative || isOrdered[relative.BaseParameter.Purpose];
+                isOrdered[definition.Purpose] = isReady;
+                (isReady ? order : circular).Add(definition);
             }
+
+            if (circular.Count == waiting.Count)
+            {
+                return order;
+            }
+
+            waiting = circular;
         }
-        while (circular.Count < before);
-        return order;
     }
 
     private static (double Min, double Max) Direct(ParameterSpec spec) => spec switch
