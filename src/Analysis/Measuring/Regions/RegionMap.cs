@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Regions;
 
@@ -63,7 +64,21 @@ internal sealed record RegionMap(Axis X, Axis Y, int RetentionCount, List<Region
 }
 
 /// <summary>A cell's outcomes. <c>Example</c> is its first scenario with the commonest outcome.</summary>
-internal sealed record RegionCell(OutcomeCounts Outcomes, int Example);
+internal sealed record RegionCell(OutcomeCounts Outcomes, int Example)
+{
+    internal static RegionCell Count(List<RegionTrial> trials)
+    {
+        var byFate = new int[Fates.Count];
+        foreach (var trial in trials)
+        {
+            byFate[(int)trial.Fate]++;
+        }
+
+        var most = byFate.Max();
+        var example = trials.First(trial => byFate[(int)trial.Fate] == most);
+        return new(OutcomeCounts.Count(trials), example.Scenario);
+    }
+}
 
 /// <summary>One version at one of the sweep's retentions, or in all scenarios if it has a retention of its own.</summary>
 internal sealed class RegionPanel
@@ -77,19 +92,9 @@ internal sealed class RegionPanel
         RetentionBytes = RegionSample.Median(trials.Select(trial => trial.RetentionBytes));
         SweptRetentionBytes = version.HasOwnRetention ? RetentionBytes : sweptRetentionBytes!.Value;
         HasOneRetention = trials.Count(trial => trial.RetentionBytes == RetentionBytes) > trials.Count / 2;
-        var timersS = version.Trials.Select(trial => trial.TimerS).Where(double.IsFinite);
-        TimerS = version.HasTimer ? RegionSample.Median(timersS) : double.PositiveInfinity;
+        TimerS = version.TimerS;
         HasOneTimer = trials.TrueForAll(trial => trial.TimerS == TimerS);
-
-        _cells = new RegionCell[x.CellCount, y.CellCount];
-        foreach (var column in trials.GroupBy(trial => x.CellOf(trial.OutageS)).Where(column => column.Key >= 0))
-        {
-            foreach (var cell in column.GroupBy(trial => y.CellOf(trial.WriteBytesPerS)).Where(cell => cell.Key >= 0))
-            {
-                var commonest = cell.GroupBy(trial => (int)trial.Fate).MaxBy(same => same.Count())!;
-                _cells[column.Key, cell.Key] = new(OutcomeCounts.Count([.. cell]), commonest.First().Scenario);
-            }
-        }
+        _cells = CountCells(trials, x, y);
     }
 
     internal ProtocolVersion Version { get; }
@@ -112,4 +117,29 @@ internal sealed class RegionPanel
 
     /// <summary>Null for a cell without scenarios.</summary>
     internal RegionCell? this[int column, int row] => _cells[column, row];
+
+    private static RegionCell?[,] CountCells(List<RegionTrial> trials, Axis x, Axis y)
+    {
+        var byCell = new List<RegionTrial>?[x.CellCount, y.CellCount];
+        foreach (var trial in trials)
+        {
+            var column = x.CellOf(trial.OutageS);
+            var row = y.CellOf(trial.WriteBytesPerS);
+            if (column >= 0 && row >= 0)
+            {
+                (byCell[column, row] ??= []).Add(trial);
+            }
+        }
+
+        var cells = new RegionCell?[x.CellCount, y.CellCount];
+        for (var column = 0; column < x.CellCount; column++)
+        {
+            for (var row = 0; row < y.CellCount; row++)
+            {
+                cells[column, row] = byCell[column, row] is { } inCell ? RegionCell.Count(inCell) : null;
+            }
+        }
+
+        return cells;
+    }
 }

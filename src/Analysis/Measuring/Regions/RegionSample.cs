@@ -52,7 +52,8 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
             designs.Add(untimed.AsVariant(WithoutTimerName, "V1.5 without its timer"));
         }
 
-        var results = InParallel.Map(designs, design => VersionRegions.Simulate(config, design, count, saved, stop), stop);
+        var terms = FormulaTerms.Draw(config.CreateSource(), count);
+        var results = InParallel.Map(designs, design => VersionRegions.Simulate(config, design, terms, saved, stop), stop);
         List<VersionRegions> shown = [.. results.Take(versions.Count)];
         var main = shown.Find(result => result.Version == ProtocolVersion.V2) ?? shown.FindLast(result => !result.HasOwnRetention)
             ?? shown[^1];

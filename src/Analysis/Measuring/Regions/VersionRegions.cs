@@ -24,6 +24,27 @@ internal sealed record RegionTrial(
     internal bool FormulaIsRight => FormulaSaysCatchup == (Fate == Fate.CaughtUp);
 }
 
+/// <summary>What the formula needs of a scenario. It is not saved, because drawing a scenario again is cheap.</summary>
+internal readonly record struct FormulaTerms(
+    bool HasOutage, double OutageS, double WriteBytesPerS, double RetentionBytes, double WindowBytes, double DeviceBytes, double TimerS)
+{
+    internal static FormulaTerms[] Draw(ScenarioSource source, int count)
+    {
+        var drawn = new ScenarioBuffer(source);
+        var terms = new FormulaTerms[count];
+        for (var scenario = 0; scenario < count; scenario++)
+        {
+            var weather = drawn.Draw(scenario).Weather;
+            ref readonly var p = ref drawn.Parameters;
+            terms[scenario] = new(
+                weather.Outages > 0, weather.FirstOutageS, p.WriteRatePerS * p.EntryBytes, p.RetentionBytes, p.CheckpointWindowBytes,
+                p.WalCapacityBytes, p.RetentionTimeS);
+        }
+
+        return terms;
+    }
+}
+
 /// <summary>How some trials ended.</summary>
 internal sealed record OutcomeCounts(int CaughtUp, int Rebuilt, int NotRecovered)
 {
@@ -58,20 +79,26 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     internal bool HasOwnRetention => Version.Retention == RetentionRule.CheckpointOnly
         || (Version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
 
-    internal bool HasTimer => Trials.Exists(trial => trial.OutageS >= trial.TimerS);
+    internal bool HasTimer => double.IsFinite(TimerS);
+
+    /// <summary>The median <c>retention_time</c>; infinite if no outage reaches it.</summary>
+    internal double TimerS { get; } = MedianTimerS(Trials);
 
     /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
     internal bool FollowsFormula =>
         RightShare >= _leastRightShare && IsMostlyRight(whereWalFits: true) && IsMostlyRight(whereWalFits: false);
 
     internal static VersionRegions Simulate(
-        SweepConfig config, ProtocolVersion version, int count, SavedTrials saved, CancellationToken stop)
+        SweepConfig config, ProtocolVersion version, FormulaTerms[] swept, SavedTrials saved, CancellationToken stop)
     {
+        var count = swept.Length;
         Ended[] SimulateAll() => [.. saved.Shared.First(count, config, version, stop).Select(EndOf)];
 
         var settings = version is Variant ? $"{version.Rules} {Design.Of(version).SettingsKey}" : "";
         var ends = saved.ListOf("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
-        return new(version, WithTerms(ends, config, version));
+        var hasSettings = version is Variant { Settings.Count: > 0 };
+        var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
+        return new(version, WithTerms(ends, swept, own, version));
     }
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
@@ -83,31 +110,34 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return new(trial.Fate, WritesStopped: missedLittle && trial.Outcome.BlockedS + trial.Outcome.UnavailableS > halfOutageS);
     }
 
-    /// <summary>Adds the formula's terms. They are not saved, because drawing a scenario again is cheap.</summary>
-    private static List<RegionTrial> WithTerms(Ended[] ends, SweepConfig config, ProtocolVersion version)
+    private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] swept, FormulaTerms[] ofVersion, ProtocolVersion version)
     {
-        var swept = new ScenarioBuffer(config.CreateSource());
-        var ofVariant = version is Variant ? new ScenarioBuffer(config.CreateSource(version)) : null;
         var hasTimer = version.Retention == RetentionRule.Holds;
         var keepsNoWal = version.Retention == RetentionRule.CheckpointOnly;
         var trials = new List<RegionTrial>(ends.Length);
         for (var scenario = 0; scenario < ends.Length; scenario++)
         {
-            var (fate, writesStopped) = ends[scenario];
-            if (swept.Draw(scenario).Weather.Outages == 0)
+            var own = ofVersion[scenario];
+            if (!own.HasOutage)
             {
                 continue;
             }
 
-            ref var own = ref (ofVariant?.Draw(scenario) ?? swept).Parameters;
-            var retentionBytes = Math.Min(keepsNoWal ? own.CheckpointWindowBytes : own.RetentionBytes, own.WalCapacityBytes);
-            var timerS = hasTimer ? own.RetentionTimeS : double.PositiveInfinity;
-            trials.Add(new(
-                scenario, swept.Weather.FirstOutageS, own.WriteRatePerS * own.EntryBytes, swept.Parameters.RetentionBytes, retentionBytes,
-                timerS, fate, writesStopped));
+            var (fate, writesStopped) = ends[scenario];
+            var retentionBytes = Math.Min(keepsNoWal ? own.WindowBytes : own.RetentionBytes, own.DeviceBytes);
+            var timerS = hasTimer ? own.TimerS : double.PositiveInfinity;
+            var sweptBytes = swept[scenario].RetentionBytes;
+            trials.Add(new(scenario, own.OutageS, own.WriteBytesPerS, sweptBytes, retentionBytes, timerS, fate, writesStopped));
         }
 
         return trials;
+    }
+
+    private static double MedianTimerS(List<RegionTrial> trials)
+    {
+        var isReached = trials.Exists(trial => trial.OutageS >= trial.TimerS);
+        var timersS = trials.Select(trial => trial.TimerS).Where(double.IsFinite);
+        return isReached ? RegionSample.Median(timersS) : double.PositiveInfinity;
     }
 
     private bool IsMostlyRight(bool whereWalFits)
