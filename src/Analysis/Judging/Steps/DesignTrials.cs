@@ -50,8 +50,9 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
             _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
         }
 
+        // Only the trials of listed versions are kept, and other studies want only the sweep's own.
         var test = SafetyTest.ConfigOf(own);
-        return Run(test, test.Protocols[0], _failovers, SkipsBestEffort);
+        return Run(test.With(whole.Protocols), test.Protocols[0], _failovers, SkipsBestEffort);
     }
 
     /// <summary>A design on so many scenarios of the sweep or of its safety test, under every durability mode.</summary>
@@ -62,10 +63,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
     {
         MeasureResult[] Simulate()
         {
-            // The config of a safety test lists any design that it tests, but other studies want only the sweep's own.
-            var trials = SharedTrials.IsListed(version, whole)
-                ? saved.Shared.First(scenarios, config, version, stop)
-                : new VersionTrials(config, version, stop).FinishRange(0, scenarios);
+            var trials = saved.Shared.First(scenarios, config, version, stop);
             var sample = new TrialSample(scenarios, skipsBestEffort, [.. DesignResult.Means]).Fill(trials);
             return DesignResult.Summarise(sample);
         }

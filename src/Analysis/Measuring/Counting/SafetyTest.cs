@@ -158,8 +158,10 @@ internal sealed class SafetyTest
             saved.NoteProgress(_name, (double)batch.Ordinals[0] / scenarios);
         }
 
-        var sum = new SafetyTally(config.Protocols.Count);
-        foreach (var tally in BatchSimulator.CountAll(config.EndingAt(scenarios), () => new SafetyTally(config.Protocols.Count), Add, stop))
+        SafetyTally NewTally() => new(config.Protocols.Count);
+
+        var sum = NewTally();
+        foreach (var tally in BatchSimulator.CountAll(config.EndingAt(scenarios), NewTally, Add, stop, saved.Shared))
         {
             sum.AddSaved(tally.Save());
         }

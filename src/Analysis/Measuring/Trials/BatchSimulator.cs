@@ -5,8 +5,7 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>
-/// Simulates scenarios under all of a config's versions, for the same counts as a sweep makes. Each thread needs its own. A study of one
-/// design uses <see cref="SharedTrials"/> instead.
+/// Simulates scenarios under all of a config's versions, for the same counts as a sweep makes. Each thread needs its own.
 /// </summary>
 internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
 {
@@ -26,18 +25,27 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     /// <summary>The versions to simulate. The trials of the others are left empty.</summary>
     internal Func<ProtocolVersion, bool> Runs { get; init; } = _ => true;
 
+    /// <summary>For each version, the trials of the first scenarios that <see cref="SharedTrials"/> has. They do not run again.</summary>
+    private List<FinishedTrial>[]? Known { get; init; }
+
     /// <summary>The events of all trials so far.</summary>
     internal long Events { get; private set; }
 
     /// <summary>How many outages the first of the latest scenarios has.</summary>
     internal int OutagesOfFirst => _scenarios.WeatherAt(0).Outages;
 
-    /// <summary>Counts all of a config's scenarios, on several threads. <paramref name="add"/> gets the counts of one thread.</summary>
+    /// <summary>
+    /// Counts all of a config's scenarios, on several threads. <paramref name="add"/> gets the counts of one thread. Pass
+    /// <paramref name="shared"/> if other studies use the same scenarios.
+    /// </summary>
     /// <returns>The counts of each thread. Which scenarios a thread counted differs from run to run.</returns>
     /// <exception cref="TrialFailedException">A trial failed. If several do, it is always the same one that is reported.</exception>
     internal static List<TCounts> CountAll<TCounts>(
-        SweepConfig config, Func<TCounts> create, Action<TCounts, TrialBatch> add, CancellationToken stop)
+        SweepConfig config, Func<TCounts> create, Action<TCounts, TrialBatch> add, CancellationToken stop, SharedTrials? shared = null)
     {
+        List<FinishedTrial> KnownOf(ProtocolVersion version) => shared?.KeepFirst(config.Count, config, version, stop) ?? [];
+
+        var known = InParallel.Map(config.Protocols, KnownOf, stop);
         var source = config.CreateSource();
         var batches = (int)((config.Count + Capacity - 1) / Capacity);
         var failures = new TrialFailedException?[batches];
@@ -46,7 +54,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
 
         TCounts CountOnOneThread()
         {
-            var simulator = new BatchSimulator(config, source);
+            var simulator = new BatchSimulator(config, source) { Known = known };
             var counts = create();
             for (var index = TakeBatch(); index < batches; index = TakeBatch())
             {
@@ -84,22 +92,15 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         }
 
         var order = _scenarios.OrderByGroup();
-        _shortcuts ??= Shortcut.AllOf(config, Runs);
-        foreach (var (index, version) in config.Protocols.Index().Where(version => Runs(version.Item)))
+        for (var index = 0; index < config.Protocols.Count; index++)
         {
-            foreach (ref readonly var drawn in order)
+            if (Known is not null && first + count <= Known[index].Count)
             {
-                stop.ThrowIfCancellationRequested();
-                try
-                {
-                    Run(_shortcuts[index], index, in drawn);
-                }
-#pragma warning disable CA1031 // A protocol of another program can throw anything. It is passed on with the trial's number.
-                catch (Exception failure)
-#pragma warning restore CA1031
-                {
-                    throw new TrialFailedException(config.Name, config.Seed, first + drawn.Place, version.Name, failure);
-                }
+                CopyKnown(Known[index], (int)first, index);
+            }
+            else if (Runs(config.Protocols[index]))
+            {
+                RunAll(order, first, index, stop);
             }
         }
 
@@ -108,10 +109,32 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         return _trials;
     }
 
-    private void Run(Shortcut shortcut, int index, in DrawnScenario drawn)
+    private void CopyKnown(List<FinishedTrial> known, int first, int index)
     {
-        ref var outcome = ref _scenarios.OutcomeAt(drawn.Place, index);
-        outcome = shortcut.OutcomeOf(_scenarios, in drawn, index, ref _state);
-        Events += outcome.Events;
+        for (var place = 0; place < _scenarios.Count; place++)
+        {
+            _scenarios.OutcomeAt(place, index) = known[first + place].Outcome;
+        }
+    }
+
+    private void RunAll(ReadOnlySpan<DrawnScenario> order, long first, int index, CancellationToken stop)
+    {
+        _shortcuts ??= Shortcut.AllOf(config, Runs);
+        foreach (ref readonly var drawn in order)
+        {
+            stop.ThrowIfCancellationRequested();
+            try
+            {
+                ref var outcome = ref _scenarios.OutcomeAt(drawn.Place, index);
+                outcome = _shortcuts[index].OutcomeOf(_scenarios, in drawn, index, ref _state);
+                Events += outcome.Events;
+            }
+#pragma warning disable CA1031 // A protocol of another program can throw anything. It is passed on with the trial's number.
+            catch (Exception failure)
+#pragma warning restore CA1031
+            {
+                throw new TrialFailedException(config.Name, config.Seed, first + drawn.Place, config.Protocols[index].Name, failure);
+            }
+        }
     }
 }

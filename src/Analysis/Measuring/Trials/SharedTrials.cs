@@ -14,7 +14,7 @@ internal sealed class SharedTrials
     private const int _bytesPerTrial = 220;
 
     /// <summary>Kept trials take at most this many bytes, and at most one part in this many of the memory.</summary>
-    private const int _mostBytes = 18 << 20, _partsOfMemory = 32;
+    private const int _mostBytes = 32 << 20, _partsOfMemory = 32;
 
     /// <summary>By the digest of a config that has only that design.</summary>
     private readonly ConcurrentDictionary<string, List<FinishedTrial>> _kept = [];
@@ -28,21 +28,44 @@ internal sealed class SharedTrials
     /// <summary>The trials in the order of their scenarios. Do not change them. An object may be reused for a later trial.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
-        var trials = new VersionTrials(config, version, stop);
+        var kept = KeepFirst(count, config, version, stop);
+        if (kept.Count == count)
+        {
+            return kept;
+        }
+
+        var others = new VersionTrials(config, version, stop).FinishRange(kept.Count, count - kept.Count);
+        return kept.Concat(others);
+    }
+
+    /// <summary>As many of the first trials as can be kept, which may be none.</summary>
+    public List<FinishedTrial> KeepFirst(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
+    {
         if (!IsListed(version, config))
         {
-            return trials.FinishRange(0, count);
+            return [];
         }
 
         // Few studies read more than the usual sample, so no more is kept.
+        var wanted = (int)Math.Min(count, WorkBudget.Scenarios);
         var key = ConfigLock.Digest(config.With([Design.Of(version).AsVariant()]));
         var kept = _kept.GetOrAdd(key, _ => []);
-        var shared = Extend(kept, (int)Math.Min(count, WorkBudget.Scenarios), trials);
-        return shared.Count == count ? shared : shared.Concat(trials.FinishRange(shared.Count, count - shared.Count));
+        lock (kept)
+        {
+            var missing = Math.Max(0, wanted - kept.Count);
+            var hasRoom = TryReserve(missing);
+            if (hasRoom && missing > 0)
+            {
+                var trials = new VersionTrials(config, version, stop).FinishRange(kept.Count, missing);
+                kept.AddRange(trials.Select(trial => trial.Copy()));
+            }
+
+            return kept[..Math.Min(wanted, kept.Count)];
+        }
     }
 
     /// <summary>Whether the config has a version of the same design, under whatever name.</summary>
-    public static bool IsListed(ProtocolVersion version, SweepConfig config)
+    private static bool IsListed(ProtocolVersion version, SweepConfig config)
     {
         // Another program's protocol has no rules to compare.
         if (version.Rules is null)
@@ -52,22 +75,6 @@ internal sealed class SharedTrials
 
         var design = Design.Of(version);
         return config.Protocols.Any(listed => listed.Rules == version.Rules && Design.Of(listed) == design);
-    }
-
-    /// <summary>Simulates the trials that a list lacks, if all of them fit. Returns as many of those wanted as it then has.</summary>
-    private List<FinishedTrial> Extend(List<FinishedTrial> kept, int wanted, VersionTrials trials)
-    {
-        lock (kept)
-        {
-            var missing = Math.Max(0, wanted - kept.Count);
-            var hasRoom = TryReserve(missing);
-            if (hasRoom)
-            {
-                kept.AddRange(trials.FinishRange(kept.Count, missing).Select(trial => trial.Copy()));
-            }
-
-            return kept[..Math.Min(wanted, kept.Count)];
-        }
     }
 
     private bool TryReserve(int count)
