@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace WalSweep.Analysis.Text;
 
 /// <summary>
@@ -17,10 +15,6 @@ public static class DisplayText
 
     private const char _ellipsis = '…';
 
-    /// <summary>Nearly all of the many thousand texts of a report have only these characters, which need no cleaning.</summary>
-    private static readonly SearchValues<char> _usual = SearchValues.Create(
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789 \u00a0.,:;()/%<>=+-_–−·µ⁻⁶");
-
     /// <summary>
     /// The text with line breaks and tabs as spaces, and with unpaired surrogates, control characters, directional controls
     /// (which could reorder the words around them) and non-characters replaced by U+FFFD.
@@ -30,7 +24,7 @@ public static class DisplayText
     public static string Clean(string? text, int maxLength = MaxLength)
     {
         text ??= "";
-        if (text.Length <= maxLength && !text.AsSpan().ContainsAnyExcept(_usual))
+        if (text.Length <= maxLength && IsUsual(text))
         {
             return text.Trim();
         }
@@ -64,15 +58,7 @@ public static class DisplayText
         double ems = 0;
         foreach (Rune rune in text.EnumerateRunes())
         {
-            ems += rune.Value switch
-            {
-                'i' or 'j' or 'l' or 'I' or '.' or ',' or ':' or ';' or '\'' or '|' or '/' => 0.33,
-                ' ' or '\u00a0' or 't' or 'f' or 'r' or '(' or ')' or '-' or '·' => 0.37,
-                'm' or 'w' or 'M' or 'W' or '%' or '…' => 0.92,
-                >= 'A' and <= 'Z' => 0.68,
-                < 0x0530 => 0.60,
-                _ => 1.0,
-            };
+            ems += EmsOf(rune);
         }
 
         return ems * sizePx;
@@ -104,6 +90,16 @@ public static class DisplayText
         return lines;
     }
 
+    private static double EmsOf(Rune rune) => rune.Value switch
+    {
+        'i' or 'j' or 'l' or 'I' or '.' or ',' or ':' or ';' or '\'' or '|' or '/' => 0.33,
+        ' ' or '\u00a0' or 't' or 'f' or 'r' or '(' or ')' or '-' or '·' => 0.37,
+        'm' or 'w' or 'M' or 'W' or '%' or '…' => 0.92,
+        >= 'A' and <= 'Z' => 0.68,
+        < 0x0530 => 0.60,
+        _ => 1.0,
+    };
+
     private static string Shorten(string text, double widthPx, double sizePx) =>
         text[..FittingLength(text, widthPx - sizePx, sizePx)].TrimEnd(' ') + _ellipsis;
 
@@ -114,7 +110,7 @@ public static class DisplayText
         double usedPx = 0;
         foreach (Rune rune in text.EnumerateRunes())
         {
-            usedPx += WidthPx(rune.ToString(), sizePx);
+            usedPx += EmsOf(rune) * sizePx;
             if (usedPx > widthPx && length > 0)
             {
                 break;
@@ -124,6 +120,20 @@ public static class DisplayText
         }
 
         return length;
+    }
+
+    /// <summary>Nearly all of the many thousand texts of a report have only these characters, which need no cleaning.</summary>
+    private static bool IsUsual(string text)
+    {
+        foreach (var character in text)
+        {
+            if (character is not ((>= ' ' and <= '~') or (>= '\u00a0' and <= '\u00ff') or '–' or '−' or '⁻' or '⁶'))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private static bool IsBreak(Rune rune) =>

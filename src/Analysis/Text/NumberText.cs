@@ -99,7 +99,7 @@ public static class NumberText
     public static string Counted(long count, string noun) => $"{Count(count)} {noun}{(count == 1 ? "" : "s")}";
 
     /// <summary>A whole number with thousands separators.</summary>
-    public static string Count(long count) => count.ToString("#,0", CultureInfo.InvariantCulture);
+    public static string Count(long count) => count.ToString(count is >= 0 and < 1000 ? null : "#,0", CultureInfo.InvariantCulture);
 
     /// <summary>A share 0…1 as a rounded percentage. Only exactly 0 and 1 become 0 % and 100 %.</summary>
     public static string Percent(double share)
@@ -118,7 +118,7 @@ public static class NumberText
             >= 100 => "100",
             > 99.9 => ">99.9",
             >= 99.5 => percent.ToString("0.0", CultureInfo.InvariantCulture),
-            _ => percent.ToString("0", CultureInfo.InvariantCulture),
+            _ => Whole(percent),
         };
         return text + _space + "%";
     }
@@ -173,6 +173,15 @@ public static class NumberText
 
     /// <summary>A p-value, or "&lt; 10⁻⁶".</summary>
     public static string Probability(double p) => p < 1e-6 ? "< 10⁻⁶" : p.ToString("0.######", CultureInfo.InvariantCulture);
+
+    /// <summary>Rounds a small positive number. Avoids the format "0", which is slow, except near a half, where they may differ.</summary>
+    private static string Whole(double value)
+    {
+        var whole = (int)Math.Round(value);
+        return Math.Abs(value - whole) < 0.499
+            ? whole.ToString(CultureInfo.InvariantCulture)
+            : value.ToString("0", CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Adds the sign to a magnitude. A leading comparison stays first, and flips for a negative sign.</summary>
     private static string Signed(bool isNegative, string text)

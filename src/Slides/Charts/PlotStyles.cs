@@ -7,21 +7,16 @@ namespace WalSweep.Slides;
 /// <summary>The page's styles for ScottPlot, so that both have the same colours and dashes. Sizes grow with the text.</summary>
 internal sealed class PlotStyles
 {
-    private readonly Dictionary<(string Selector, string Property), string> _values = [];
+    private static readonly Dictionary<string, Dictionary<string, string>> _pageRules =
+        Parse(Theme.PageRules(isDark: false) + Series.StyleRules(isDark: false));
+
+    private readonly Dictionary<string, Dictionary<string, string>> _ownRules;
 
     /// <summary><paramref name="ownRules"/> has one rule per line, such as <c>.ws .tick{fill:#565d66}</c>.</summary>
     internal PlotStyles(float textPx, string ownRules = "")
     {
         TextPx = textPx;
-        var sheet = Theme.PageRules(isDark: false) + Series.StyleRules(isDark: false) + ownRules;
-        foreach (var line in sheet.Replace(" path.", " .", StringComparison.Ordinal).Split('\n', StringSplitOptions.RemoveEmptyEntries))
-        {
-            var rule = line.Split('{', '}');
-            foreach (var declaration in rule[1].Split(';').Select(text => text.Split(':')))
-            {
-                Array.ForEach(rule[0].Split(','), selector => _values[(selector, declaration[0])] = declaration[1]);
-            }
-        }
+        _ownRules = Parse(ownRules);
     }
 
     internal static Color Ink { get; } = Color.FromSKColor(SlideTheme.Ink);
@@ -44,7 +39,7 @@ internal sealed class PlotStyles
     {
         StrokeJoin = SKStrokeJoin.Round,
         Pattern = Find(style, "stroke-dasharray") is { } dashes
-            ? new([.. dashes.Split(' ').Select(length => Scale * Number(length))], 0, dashes)
+            ? new(Array.ConvertAll(dashes.Split(' '), length => Scale * Number(length)), 0, dashes)
             : LinePattern.Solid,
     };
 
@@ -53,6 +48,26 @@ internal sealed class PlotStyles
         {
             HaloPx = Find(style, "paint-order") is null ? 0 : Pixels(style, "stroke-width"),
         };
+
+    /// <summary>The values of a style sheet, by selector and property.</summary>
+    private static Dictionary<string, Dictionary<string, string>> Parse(string sheet)
+    {
+        Dictionary<string, Dictionary<string, string>> rules = [];
+        foreach (var line in sheet.Replace(" path.", " .", StringComparison.Ordinal).Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            var rule = line.Split('{', '}');
+            foreach (var selector in rule[0].Split(','))
+            {
+                rules.TryAdd(selector, []);
+                foreach (var declaration in rule[1].Split(';').Select(text => text.Split(':')))
+                {
+                    rules[selector][declaration[0]] = declaration[1];
+                }
+            }
+        }
+
+        return rules;
+    }
 
     private static float Number(string text) => float.Parse(text, CultureInfo.InvariantCulture);
 
@@ -65,7 +80,15 @@ internal sealed class PlotStyles
     /// <summary>The last class that sets a property wins.</summary>
     private string? Find(string style, string property)
     {
-        var value = style.Split(' ').Select(name => _values.GetValueOrDefault(($".ws .{name}", property))).OfType<string>().LastOrDefault();
+        string? value = null;
+        foreach (var name in style.Split(' '))
+        {
+            var selector = $".ws .{name}";
+            value = _ownRules.GetValueOrDefault(selector)?.GetValueOrDefault(property)
+                ?? _pageRules.GetValueOrDefault(selector)?.GetValueOrDefault(property)
+                ?? value;
+        }
+
         return value == "none" ? null : value;
     }
 }

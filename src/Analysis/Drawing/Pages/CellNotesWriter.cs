@@ -19,6 +19,11 @@ internal sealed class CellNotesWriter
 
     private readonly OrderedDictionary<string, int> _texts = new(StringComparer.Ordinal);
 
+    /// <summary>Most values occur in many cells, so each is packed only once.</summary>
+    private readonly Dictionary<string, string> _packed = new(StringComparer.Ordinal);
+
+    private readonly StringBuilder _cell = new();
+
     /// <summary>No serializer: inspecting the types would take longer than the writing.</summary>
     internal void Write(IReadOnlyList<CellGrid> grids, Utf8JsonWriter json)
     {
@@ -37,7 +42,7 @@ internal sealed class CellNotesWriter
             {
                 if (grid.ValuesAt(x, y) is { } values)
                 {
-                    json.WriteStringValue(string.Join(',', values.Select(Html.Shown).Select(Packed)));
+                    json.WriteStringValue(CellOf(values));
                 }
                 else
                 {
@@ -52,6 +57,24 @@ internal sealed class CellNotesWriter
         json.WriteEndArray();
         WriteTexts("texts", _texts.Keys, json);
         json.WriteEndObject();
+    }
+
+    private string CellOf(IReadOnlyList<string> values)
+    {
+        _cell.Clear();
+        for (var index = 0; index < values.Count; index++)
+        {
+            var value = values[index] ?? "";
+            if (!_packed.TryGetValue(value, out var packed))
+            {
+                packed = Packed(Html.Shown(value));
+                _packed.Add(value, packed);
+            }
+
+            _cell.Append(index == 0 ? "" : ",").Append(packed);
+        }
+
+        return _cell.ToString();
     }
 
     /// <summary>A count with thousands separators gets the prefix G, and the script restores them.</summary>

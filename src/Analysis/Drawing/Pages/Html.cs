@@ -72,7 +72,8 @@ internal static class Html
             write(json);
         }
 
-        return Own("script", Encoding.UTF8.GetString(buffer.ToArray()), ("type", "application/json"), ("class", styleClass));
+        var text = Encoding.UTF8.GetString(buffer.GetBuffer(), 0, (int)buffer.Length);
+        return Own("script", text, ("type", "application/json"), ("class", styleClass));
     }
 
     /// <summary>Cleans a text to one line without control or directional characters.</summary>

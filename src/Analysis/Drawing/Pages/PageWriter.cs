@@ -61,6 +61,11 @@ public static class PageWriter
     {
         var html = Html.Write(page);
         bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes - SlideLinks.MostBytes;
+        if (!IsTooLarge())
+        {
+            return html;
+        }
+
         List<XElement> figures = [.. page.Descendants("details").Elements("figure").Where(one => one.Element("figcaption")!.HasElements)];
         static int Folds(XElement part) => part.Ancestors("details").Count();
 

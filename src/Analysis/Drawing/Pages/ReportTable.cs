@@ -38,19 +38,30 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
     {
         RequireRectangle();
         output.Write(CsvText.Line(Columns.Select(column => column.Name)));
+        var values = new string[Columns.Count];
         foreach (var row in Rows)
         {
-            output.Write(CsvText.Line(row.Cells.Select(cell => cell.Value)));
+            for (var column = 0; column < values.Length; column++)
+            {
+                values[column] = row.Cells[column].Value;
+            }
+
+            output.Write(CsvText.Line(values));
         }
     }
 
     /// <summary>The indexes of the visible columns, in display order.</summary>
-    internal int[] ShownColumns() =>
-    [
-        .. Columns.Index().Where(column => column.Item.Heading is not null)
-            .OrderBy(column => Columns.Index().FirstOrDefault(other => other.Item.Name == column.Item.ShownAfter, column).Index)
-            .Select(column => column.Index),
-    ];
+    internal int[] ShownColumns()
+    {
+        List<ReportColumn> columns = [.. Columns];
+        int PlaceOf(int column)
+        {
+            var before = columns.FindIndex(other => other.Name == columns[column].ShownAfter);
+            return before >= 0 ? before : column;
+        }
+
+        return [.. Enumerable.Range(0, columns.Count).Where(column => columns[column].Heading is not null).OrderBy(PlaceOf)];
+    }
 
     internal void RequireRectangle()
     {

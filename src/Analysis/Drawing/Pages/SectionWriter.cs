@@ -80,7 +80,7 @@ internal static class SectionWriter
     {
         using var buffer = new MemoryStream();
         var grids = SvgWriter.WriteForPage(figure, buffer);
-        return new Drawing(Encoding.UTF8.GetString(buffer.ToArray()), grids);
+        return new Drawing(Encoding.UTF8.GetString(buffer.GetBuffer(), 0, (int)buffer.Length), grids);
     }
 
     private static XElement FigureOf(ReportFigure figure, Dictionary<IFigure, Drawing> drawn, XElement caption)

@@ -28,10 +28,15 @@ internal static class TableCells
     internal static ReportCell Value(double value, AxisUnit unit) => Number(value, NumberText.Value(value, unit));
 
     /// <summary>Files get all digits. NaN is empty there, and infinity is "inf", which other programs read as a number.</summary>
-    internal static ReportCell Number(double number, string text) =>
-        new(
-            text,
-            double.IsNaN(number) ? "" : double.IsPositiveInfinity(number) ? "inf" : number.ToString("R", CultureInfo.InvariantCulture));
+    internal static ReportCell Number(double number, string text) => new(text, number switch
+    {
+        double.NaN => "",
+        double.PositiveInfinity => "inf",
+
+        // Many numbers are counts, and an integer is much faster to format.
+        >= 1 and <= int.MaxValue when double.IsInteger(number) => ((int)number).ToString(CultureInfo.InvariantCulture),
+        _ => number.ToString("R", CultureInfo.InvariantCulture),
+    });
 
     internal static ReportCell Percent(double share) => Number(share, NumberText.Percent(share));
 

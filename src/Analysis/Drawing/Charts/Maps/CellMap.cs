@@ -36,7 +36,7 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
     {
         Cells = (x, y) => Looks[x, y],
         StrandedShares = (x, y) => Looks[x, y]?.StrandedShare ?? 0,
-        Tooltips = hasTooltips ? Texts.Text : null,
+        Tooltips = hasTooltips ? Texts.Tooltips() : null,
         Lines =
         [
             .. from curve in Curves

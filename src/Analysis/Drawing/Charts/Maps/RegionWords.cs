@@ -24,8 +24,14 @@ internal static class RegionWords
     /// <summary>A version's hover texts: its scenarios, the shares of the outcomes in two lines, and the notes of its panel.</summary>
     internal static CellGrid Texts(string name, CellKinds cells, int version, CellNotes? notes, int panel)
     {
-        static long[] CountsOf(FateCounts cell) => [.. Fates.All.Select(outcome => cell[outcome])];
-        return Texts(name, cells, Fates.All.Select(Fates.Label), (x, y) => CountsOf(cells.CellAt(version, x, y)), notes, panel);
+        Fate[] outcomes = [.. Fates.All];
+        long[] CountsAt(int x, int y)
+        {
+            var cell = cells.CellAt(version, x, y);
+            return Array.ConvertAll(outcomes, outcome => cell[outcome]);
+        }
+
+        return Texts(name, cells, Array.ConvertAll(outcomes, Fates.Label), CountsAt, notes, panel);
     }
 
     /// <summary>The same for any kinds of scenarios, with a count for each label.</summary>
@@ -42,12 +48,18 @@ internal static class RegionWords
         {
             var counts = countsAt(x, y);
             var total = counts.Sum();
-            var shares = counts.Select(count => NumberText.Percent((double)count / total));
+            var shares = Array.ConvertAll(counts, count => NumberText.Percent((double)count / total));
             return total == 0 ? null : [NumberText.Count(total), .. shares, .. notes?.ValuesAt(panel, x, y) ?? []];
         }
 
-        static string[]? Tooltip(long[] counts) => counts.Sum() == 0 ? null : [.. counts.Prepend(counts.Sum()).Select(NumberText.Count)];
-        return new CellGrid(name, cells.X, cells.Y, fields, SharesAt, NothingHere) { TooltipAt = (x, y) => Tooltip(countsAt(x, y)) };
+        string[]? TooltipAt(int x, int y)
+        {
+            var counts = countsAt(x, y);
+            var total = counts.Sum();
+            return total == 0 ? null : [NumberText.Count(total), .. Array.ConvertAll(counts, NumberText.Count)];
+        }
+
+        return new CellGrid(name, cells.X, cells.Y, fields, SharesAt, NothingHere) { TooltipAt = TooltipAt };
     }
 
     /// <summary>Describes the axes, the share that caught up, and the catch-up limit.</summary>

@@ -26,12 +26,22 @@ public sealed record CellGrid(
     /// </summary>
     internal Func<int, int, IReadOnlyList<string>?>? TooltipAt { get; init; }
 
-    /// <summary>A cell's text in one line, for the tooltips of an SVG file.</summary>
-    internal string Text(int x, int y)
+    /// <summary>Gives a cell's text in one line, by column and row, for the tooltips of an SVG file.</summary>
+    internal Func<int, int, string> Tooltips()
     {
-        // A loop, because a report has many thousands of these.
-        var text = new StringBuilder(AxisText.Ranges(X, x, Y, y));
-        var values = (TooltipAt ?? ValuesAt)(x, y) ?? [];
+        // A report has many thousands of cells, so the range of each column and row is formatted only once.
+        var columns = RangesOf(X);
+        var rows = RangesOf(Y);
+        return (x, y) => TextOf(Y.CellCount > 1 ? $"{columns[x]}, {rows[y]}" : columns[x], (TooltipAt ?? ValuesAt)(x, y) ?? []);
+    }
+
+    private static string[] RangesOf(Axis axis) =>
+        [.. Enumerable.Range(0, axis.CellCount).Select(cell => $"{axis.Label} {AxisText.Range(axis, cell)}")];
+
+    private string TextOf(string ranges, IReadOnlyList<string> values)
+    {
+        const int UsualLength = 200;
+        var text = new StringBuilder(ranges, UsualLength).Append(": ");
         var isFirst = true;
         for (var index = 0; index < values.Count; index++)
         {

@@ -16,9 +16,17 @@ internal sealed record Panel(PlotArea Area)
     /// <summary>The versions shown, separated by spaces; null for none. A page hides the panel if the reader hides one of them.</summary>
     internal string? Versions { get; init; }
 
-    internal IReadOnlyList<Tick> XTicks { get; init; } = Ticks.Choose(Area.X, Area.Box.Width, Theme.NoteSizePx, isVertical: false);
+    internal IReadOnlyList<Tick> XTicks
+    {
+        get => field ??= Ticks.Choose(Area.X, Area.Box.Width, Theme.NoteSizePx, isVertical: false);
+        init;
+    }
 
-    internal IReadOnlyList<Tick> YTicks { get; init; } = Ticks.Choose(Area.Y, Area.Box.Height, Theme.NoteSizePx, isVertical: true);
+    internal IReadOnlyList<Tick> YTicks
+    {
+        get => field ??= Ticks.Choose(Area.Y, Area.Box.Height, Theme.NoteSizePx, isVertical: true);
+        init;
+    }
 
     internal string XTitle { get; init; } = AxisText.Title(Area.X);
 

@@ -55,6 +55,12 @@ public static class Theme
     private static readonly string[] _dashes =
         ["7 4", "1 2", "12 3 2 3", "16 4", "3 7", "2 2 2 6", "16 4 7 4", "12 3 2 3 2 3", "7 3 7 3 2 3"];
 
+    /// <summary>Every figure and slide needs these rules, so they are written only once.</summary>
+    private static readonly Lazy<string> _typeRules = new(TypeRules);
+
+    private static readonly Lazy<string> _lightRules = new(() => ColourRules(isDark: false));
+    private static readonly Lazy<string> _darkRules = new(() => ColourRules(isDark: true));
+
     internal static int DashesCount => _dashes.Length;
 
     /// <summary>The name of an outcome's colour.</summary>
@@ -83,12 +89,12 @@ public static class Theme
 
     /// <summary>The style sheet of a standalone figure. <paramref name="ownRules"/> is called with <c>isDark</c>.</summary>
     internal static string StyleSheet(string hatchId, Func<bool, string> ownRules) =>
-        $"{TypeRules()}.ws .{NoDataStyle}{{fill:url(#{hatchId})}}\n"
-        + $"{ColourRules(isDark: false)}{ownRules(false)}"
-        + $"@media screen and (prefers-color-scheme:dark){{\n{ColourRules(isDark: true)}{ownRules(true)}}}\n";
+        $"{_typeRules.Value}.ws .{NoDataStyle}{{fill:url(#{hatchId})}}\n"
+        + $"{_lightRules.Value}{ownRules(false)}"
+        + $"@media screen and (prefers-color-scheme:dark){{\n{_darkRules.Value}{ownRules(true)}}}\n";
 
     /// <summary>The rules that all figures of a page share, for a light or dark background.</summary>
-    internal static string PageRules(bool isDark) => (isDark ? "" : TypeRules()) + ColourRules(isDark);
+    internal static string PageRules(bool isDark) => isDark ? _darkRules.Value : _typeRules.Value + _lightRules.Value;
 
     private static string TypeRules() => string.Create(
         CultureInfo.InvariantCulture,

@@ -14,6 +14,9 @@ internal sealed class RegionMapFigure : Figure
 
     private const double _headingPx = 26, _ticksPx = 18, _axisPx = 46;
 
+    private static readonly string[] _blendStyles =
+        [.. Enumerable.Range(0, _steps + 1).Select(step => FormattableString.Invariant($"blend{step}"))];
+
     private readonly RegionMap _map;
     private readonly string _folder;
 
@@ -72,7 +75,7 @@ internal sealed class RegionMapFigure : Figure
         _ => Math.Min(3, map.Panels.Count),
     };
 
-    private static string BlendStyle(int step) => FormattableString.Invariant($"blend{step}");
+    private static string BlendStyle(int step) => _blendStyles[step];
 
     private static string Blend(int step) => Theme.Blend(OutcomeColours.CaughtUp, 100 * step / _steps, OutcomeColours.Rebuilt);
 
@@ -176,8 +179,8 @@ internal sealed class RegionMapFigure : Figure
                 return null;
             }
 
-            int[] counts = [outcomes.Total, outcomes.CaughtUp, outcomes.Rebuilt, outcomes.NotRecovered];
-            return [.. counts.Select(count => NumberText.Count(count)), panel.Version.IsBuiltIn ? $"{example}" : ""];
+            long[] counts = [outcomes.Total, outcomes.CaughtUp, outcomes.Rebuilt, outcomes.NotRecovered];
+            return [.. Array.ConvertAll(counts, NumberText.Count), panel.Version.IsBuiltIn ? $"{example}" : ""];
         }
 
         return new(Heading(panel), _map.X, _map.Y, fields, ValuesAt, RegionWords.NothingHere);

@@ -14,13 +14,13 @@ public sealed class FrontierFigure : Figure
     private static readonly SettingCost[] _costs = [SettingCost.Needless, SettingCost.Aborted, SettingCost.Recovery];
     private readonly SettingsPanel _settings;
     private readonly KnobPair _pair;
-    private readonly CellGrid _texts;
+    private readonly Func<int, int, string> _tooltipAt;
 
     /// <summary>Lays the figure out.</summary>
     public FrontierFigure(FrontierFigureContent content, FigureShape shape)
         : base(content.Name, content.Title, content.Subtitle, shape)
     {
-        (_settings, _pair, _texts) = (content.Panel, content.Panel.Pair, SettingsMap.Texts(content.Panel));
+        (_settings, _pair, _tooltipAt) = (content.Panel, content.Panel.Pair, SettingsMap.Texts(content.Panel).Tooltips());
 
         // A map of one setting would be a single bar, so its points carry their own numbers instead.
         var maps = HasMap ? 1 : 0;
@@ -87,7 +87,7 @@ public sealed class FrontierFigure : Figure
         {
             var (style, size) = _pair.IsEfficient(setting) ? (SettingTheme.Efficient, _efficientPx) : (SettingTheme.Beaten, _beatenPx);
             canvas.Rectangle(BoxPx.Around(At(setting), size), style,
-                canvas.TellsOfGrids && HasMap ? SettingWords.Setting(_pair, setting) : _texts.Text(setting.X, setting.Y));
+                canvas.TellsOfGrids && HasMap ? SettingWords.Setting(_pair, setting) : _tooltipAt(setting.X, setting.Y));
         }
 
         if (_pair.Defaults is { } defaults && drawn.Contains(defaults.Setting))

@@ -17,7 +17,7 @@ internal static class SettingsMap
         var picture = new MapPicture
         {
             Cells = (x, y) => pair.At((x, y)).HasEnoughTrials ? new(styleOf((x, y))) : null,
-            Tooltips = texts.Text,
+            Tooltips = texts.Tooltips(),
         };
         return panel with
         {
