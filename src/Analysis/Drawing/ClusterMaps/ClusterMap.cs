@@ -119,15 +119,17 @@ internal sealed class ClusterMap
     internal static List<List<ClusterPanel>> Trace(
         List<ClusterMap> maps, IReadOnlyList<ProtocolVersion> versions, int cells, CancellationToken stop)
     {
-        var wanted = (from map in maps
-                      from version in versions
-                      select (Map: map, Version: version, Key: (map.Fault, map.TrialsOf(version, stop).Identity()))).ToList();
-        var distinct = wanted.DistinctBy(one => one.Key).ToList();
+        var wanted = maps.ConvertAll(map => versions.Select(version => new WantedPanel(map, version, stop)).ToList());
+        var distinct = wanted.SelectMany(panels => panels).DistinctBy(panel => panel.Trials).ToList();
         var events = Math.Min(_mostEventsOfPanel, _mostEvents / Math.Max(1, distinct.Count));
-        var traced = distinct.Zip(InParallel.Map(distinct, one => one.Map.Trace(one.Version, cells, events, stop), stop))
-            .ToDictionary(one => one.First.Key, one => one.Second);
-        return maps.ConvertAll(map => wanted.Where(one => one.Map == map && traced[one.Key] is not null)
-            .Select(one => traced[one.Key]! with { Version = one.Version }).ToList());
+        var traced = InParallel.Map(distinct, panel => panel.Map.Trace(panel.Version, cells, events, stop), stop);
+        ClusterPanel? Traced(WantedPanel panel)
+        {
+            var same = traced[distinct.FindIndex(other => other.Trials.Equals(panel.Trials))];
+            return same is null ? null : same with { Version = panel.Version };
+        }
+
+        return wanted.ConvertAll(panels => panels.Select(Traced).OfType<ClusterPanel>().ToList());
     }
 
     /// <summary>A map for each version. <see cref="MapRow.Merged"/> joins those that are the same.</summary>
@@ -176,14 +178,14 @@ internal sealed class ClusterMap
 
     private string Describe(ParameterDefinition[] varied)
     {
-        (ParameterDefinition Parameter, string Words)[] main =
+        Fact[] main =
         [
-            (RecoveryParameters.VolumeBytes, "# volume"), (VolumeParameters.WalCapacityBytes, "# WAL device"),
-            (VolumeParameters.RetentionBytes, "# retention"), (VolumeParameters.WriteRate, "writes #"),
-            (VolumeParameters.CatchupRate, "replays #"), (RecoveryParameters.RebuildRate, "copies #"), (Outage, "outage of #"),
+            new(RecoveryParameters.VolumeBytes, "# volume"), new(VolumeParameters.WalCapacityBytes, "# WAL device"),
+            new(VolumeParameters.RetentionBytes, "# retention"), new(VolumeParameters.WriteRate, "writes #"),
+            new(VolumeParameters.CatchupRate, "replays #"), new(RecoveryParameters.RebuildRate, "copies #"), new(Outage, "outage of #"),
         ];
         var others = Changed.Except(MapFault.All.SelectMany(fault => fault.Certain))
-            .Select(one => (Parameter: one, Words: $"{one.Key} #"));
+            .Select(parameter => new Fact(parameter, $"{parameter.Key} #"));
         var facts = main.UnionBy(others, fact => fact.Parameter).Where(fact => !varied.Contains(fact.Parameter))
             .Select(fact => fact.Words.Replace("#", TextOf(fact.Parameter), StringComparison.Ordinal));
         var fault = (ValueOf(RestartProbability), ValueOf(AddressChangeProbability)) switch
@@ -247,4 +249,18 @@ internal sealed class ClusterMap
         AutoSpec => SpecReader.Auto,
         _ => MapAxis.Text(ValueOf(parameter), parameter.Unit),
     };
+
+    /// <summary>A parameter in words, in which # stands for its value.</summary>
+    private sealed record Fact(ParameterDefinition Parameter, string Words);
+
+    /// <summary>One version's panel of a map, before it is traced.</summary>
+    private sealed class WantedPanel(ClusterMap map, ProtocolVersion version, CancellationToken stop)
+    {
+        internal ClusterMap Map { get; } = map;
+
+        internal ProtocolVersion Version { get; } = version;
+
+        /// <summary>Equal for two panels that have the same trials.</summary>
+        internal object Trials { get; } = new { map.Fault, Identity = map.TrialsOf(version, stop).Identity() };
+    }
 }

@@ -61,9 +61,10 @@ internal sealed record ClusterTitle(string Text, IReadOnlyList<ProtocolVersion> 
     {
         var limit = part.IsWhole ? panel.Outlines.Edges.Where(PointKind.EndsCatchup).Sum(edge => Polyline.Length(edge.Points)) : 0;
         var hasEdge = part.FatesOf(panel).Count > 1;
-        return panel.NamedEdges.Where(edge => hasEdge && edge.EndsCatchup && part.Meets(edge.Points)).GroupBy(edge => edge.Words.Clause)
-            .Select(same => (same.Key, Length: same.Sum(edge => Polyline.Length(edge.Points))))
-            .OrderByDescending(edge => edge.Length).FirstOrDefault(edge => edge.Length > 0.4 * limit).Key;
+        static double LengthOf(IEnumerable<NamedEdge> edges) => edges.Sum(edge => Polyline.Length(edge.Points));
+        var limiting = panel.NamedEdges.Where(edge => hasEdge && edge.EndsCatchup && part.Meets(edge.Points));
+        var longest = limiting.GroupBy(edge => edge.Words.Clause).MaxBy(LengthOf);
+        return longest is not null && LengthOf(longest) > 0.4 * limit ? longest.Key : null;
     }
 
     /// <summary>The share that catches up. It is never rounded to all or none.</summary>

@@ -73,9 +73,9 @@ internal sealed class ClusterTrials
             return _parameters;
         }
 
-        var corners = (At(0, 0), At(0, 1), At(1, 0), At(1, 1));
+        var corners = new { LowerLeft = At(0, 0), UpperLeft = At(0, 1), LowerRight = At(1, 0), UpperRight = At(1, 1) };
         object design = _version.Rules is not { } rules ? _version : canFailOver ? rules : Unreached.WithoutFailover(rules);
-        return (design, corners);
+        return new { design, corners };
     }
 
     internal MapPoint PointAt(PointPx place)

@@ -83,9 +83,9 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
 
     private List<NamedEdge> NamesOf(Edge edge)
     {
-        List<PointPx> line = [.. Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step)];
-        var pieces = line.Zip(line.Skip(1)).Where(piece => piece.First != piece.Second).ToList();
-        var found = new List<(Threshold Threshold, List<PointPx> Points)>();
+        var line = Polyline.Spaced(Polyline.Simplified([.. edge.Points], _pixel / 2), _step);
+        var pieces = Polyline.PiecesOf(line).Where(piece => piece.From != piece.To).ToList();
+        var found = new List<Stretch>();
         foreach (var (from, to) in pieces)
         {
             var threshold = trials.IsExhausted ? null : ThresholdOf(edge, from, to);
@@ -95,13 +95,14 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
             }
             else if (threshold is not null)
             {
-                found.Add((threshold, [from, to]));
+                found.Add(new(threshold, [from, to]));
             }
         }
 
         found.RemoveAll(one => one.Points.Count < _leastPoints);
         List<List<PointPx>> gaps = [];
-        foreach (var (from, to) in pieces.Where(piece => !found.Exists(one => one.Points.IndexOf(piece.Second) > 0)))
+        bool IsNamed(LinePiece piece) => found.Exists(stretch => stretch.Points.FindIndex(point => point == piece.To) > 0);
+        foreach (var (from, to) in pieces.Where(piece => !IsNamed(piece)))
         {
             if (gaps.Count == 0 || gaps[^1][^1] != from)
             {
@@ -126,8 +127,9 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
     private double VisibleLength(Edge edge, List<PointPx> stretch)
     {
         int KindAt(PointPx place) => outlines.KindAt(place.X, place.Y);
-        return stretch.Zip(stretch.Skip(1), (from, to) =>
-            KindAt(Beside(from, to, 1)) == edge.Left && KindAt(Beside(from, to, -1)) == edge.Right ? Polyline.Distance(from, to) : 0).Sum();
+        bool IsVisible(LinePiece piece) =>
+            KindAt(Beside(piece.From, piece.To, 1)) == edge.Left && KindAt(Beside(piece.From, piece.To, -1)) == edge.Right;
+        return Polyline.PiecesOf(stretch).Where(IsVisible).Sum(piece => Polyline.Distance(piece.From, piece.To));
     }
 
     /// <summary>What the simulator reports on the worse side of a stretch that no single threshold explains.</summary>
@@ -138,8 +140,8 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
             return new("writes start to wait", "writes start to wait");
         }
 
-        var causes = stretch.Zip(stretch.Skip(1)).TakeWhile(_ => !trials.IsExhausted)
-            .Select(piece => trials.PointAt(Beside(piece.First, piece.Second, -1))).Where(point => point.Kind == edge.Right)
+        var causes = Polyline.PiecesOf(stretch).TakeWhile(_ => !trials.IsExhausted)
+            .Select(piece => trials.PointAt(Beside(piece.From, piece.To, -1))).Where(point => point.Kind == edge.Right)
             .CountBy(point => point.Outcome.Reason).Where(cause => cause.Key != Cause.Recovered).OrderByDescending(cause => cause.Value);
         var words = causes.Select(cause => CauseWords.Of(cause.Key)).FirstOrDefault($"the replica is {PointKind.Looks[edge.Right].Label}");
         return new(words, words);
@@ -205,4 +207,7 @@ internal sealed class EdgeNamer(ClusterTrials trials, Outlines outlines, IReadOn
             Clause = threshold.Clause.Replace("#", value, StringComparison.Ordinal),
         };
     }
+
+    /// <summary>A part of an edge that one threshold draws.</summary>
+    private sealed record Stretch(Threshold Threshold, List<PointPx> Points);
 }

@@ -36,6 +36,6 @@ internal sealed record OwnPart(double? X, double? Y)
     internal List<Fate> FatesOf(ClusterPanel panel) =>
         [.. (IsWhole ? panel.Outlines.Regions.Select(region => PointKind.FateOf(region.Kind)) : SampleOf(panel)).Distinct()];
 
-    internal bool Meets(List<PointPx> edge) =>
-        Lines.TrueForAll(line => edge.Zip(edge.Skip(1)).Any(piece => Polyline.Distance((line[0], line[1]), piece) < _near));
+    internal bool Meets(List<PointPx> edge) => Lines.TrueForAll(line =>
+        Polyline.PiecesOf(edge).Any(piece => Polyline.Distance((line[0], line[1]), (piece.From, piece.To)) < _near));
 }

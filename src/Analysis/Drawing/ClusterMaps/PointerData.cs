@@ -22,10 +22,15 @@ internal static class PointerData
         var (across, up) = (Lattice(views[0].Map.Across), Lattice(views[0].Map.Up));
 
         // Panels that share their outlines have the same trials.
-        var distinct = views.SelectMany(view => view.Panels, (view, panel) => (view.Map, Panel: panel))
-            .DistinctBy(one => one.Panel.Outlines).ToList();
-        var points = distinct.Zip(InParallel.Map(distinct, one => Simulate(one.Map.TrialsOf(one.Panel.Version, stop), across, up), stop))
-            .ToDictionary(one => one.First.Panel.Outlines, one => one.Second);
+        List<PanelOfMap> all = [];
+        foreach (var (map, panels) in views)
+        {
+            all.AddRange(panels.Select(panel => new PanelOfMap(map, panel)));
+        }
+
+        var distinct = all.DistinctBy(at => at.Panel.Outlines).ToList();
+        var points = InParallel.Map(distinct, at => Simulate(at.Map.TrialsOf(at.Panel.Version, stop), across, up), stop);
+        List<string[]> PointsOf(ClusterPanel panel) => points[distinct.FindIndex(at => at.Panel.Outlines == panel.Outlines)];
 
         // Most texts, and many rows of points, occur again and again.
         var (texts, rows) = (new OrderedDictionary<string, int>(), new OrderedDictionary<string, int>());
@@ -45,7 +50,7 @@ internal static class PointerData
                 ["command"] = string.Join(' ', ["walsweep", "replay", folder, .. view.Map.Arguments]),
                 ["retention"] = NumberText.Bytes(view.Map.RetentionBytes),
                 ["labels"] = List(view.Panels, panel => Html.Shown(panel.Version.Label)),
-                ["panels"] = List(view.Panels, panel => List(points[panel.Outlines].Chunk(across.Length), Row)),
+                ["panels"] = List(view.Panels, panel => List(PointsOf(panel).Chunk(across.Length), Row)),
             }),
             ["rows"] = List(rows.Keys, row => row),
             ["texts"] = List(texts.Keys, text => text),
@@ -65,9 +70,10 @@ internal static class PointerData
     private static List<string[]> Simulate(ClusterTrials trials, double[] across, double[] up)
     {
         var points = new List<string[]>();
-        foreach (var (x, y) in up.SelectMany(y => across.Select(x => (x, y))))
+        for (var point = 0; point < across.Length * up.Length; point++)
         {
-            var outcome = trials.Run(x, y);
+            var (row, column) = Math.DivRem(point, across.Length);
+            var outcome = trials.Run(across[column], up[row]);
             var kind = PointKind.Of(in outcome);
             var isUnnoticed = kind < PointKind.NotRecovered && double.IsNaN(outcome.RecoveryS);
             points.Add(
@@ -81,4 +87,6 @@ internal static class PointerData
 
         return points;
     }
+
+    private sealed record PanelOfMap(ClusterMap Map, ClusterPanel Panel);
 }

@@ -30,8 +30,16 @@ internal static class CatchupLimitMarks
         }
     }
 
-    internal static BoxPx[] BoxesOf(BoundaryComparison? compared, PlotArea area) =>
-        [.. compared?.Disagreeing.Select(cell => FlagIn(area.CellBox(cell.X, cell.Y))) ?? []];
+    internal static BoxPx[] BoxesOf(BoundaryComparison? compared, PlotArea area)
+    {
+        List<BoxPx> boxes = [];
+        foreach (var cell in compared?.Disagreeing ?? [])
+        {
+            boxes.Add(FlagIn(area.CellBox(cell.X, cell.Y)));
+        }
+
+        return [.. boxes];
+    }
 
     /// <summary>Draws the legend's sample.</summary>
     internal static void DrawBar(ICanvas canvas, BoxPx sample)
@@ -44,14 +52,20 @@ internal static class CatchupLimitMarks
 
     private static BoxPx FlagIn(BoxPx box) => BoxPx.Around(box.Middle, Math.Min(FlagSidePx, Math.Min(box.Width, box.Height) - 2));
 
-    internal static IEnumerable<(PointPx From, PointPx To)> LinesOf(BoundaryBand? band, PlotArea area)
+    internal static IEnumerable<LinePiece> LinesOf(BoundaryBand? band, PlotArea area)
     {
-        foreach (var (row, limit) in (band?.Rows ?? []).Index().Where(row => row.Item.IsOnMap))
+        for (var row = 0; row < band?.Rows.Count; row++)
         {
+            var limit = band.Rows[row];
+            if (!limit.IsOnMap)
+            {
+                continue;
+            }
+
             var cell = area.CellBox(0, row);
             double At(double cells) => area.Box.X + (cells * cell.Width);
-            yield return (new(At(limit.BandCells.Low), cell.Middle.Y), new(At(limit.BandCells.High), cell.Middle.Y));
-            yield return (new(At(limit.EstimateCells), cell.Y + 1), new(At(limit.EstimateCells), cell.Bottom - 1));
+            yield return new(new(At(limit.BandCells.Low), cell.Middle.Y), new(At(limit.BandCells.High), cell.Middle.Y));
+            yield return new(new(At(limit.EstimateCells), cell.Y + 1), new(At(limit.EstimateCells), cell.Bottom - 1));
         }
     }
 }

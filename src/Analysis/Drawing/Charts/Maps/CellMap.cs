@@ -12,7 +12,7 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
     private const int _mostCellsWithTooltips = 1500;
 
     /// <inheritdoc cref="HeadedMap.Shares"/>
-    internal required IReadOnlyList<(string Style, string Label, long Count)> Shares { get; init; }
+    internal required IReadOnlyList<ColourShare> Shares { get; init; }
 
     internal IReadOnlyList<ReferenceCurve> Curves { get; init; } = [];
 
@@ -32,22 +32,26 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
         return new(maps.ConvertAll(Headed), new(x), new(y), size, topPx);
     }
 
-    private MapPicture PictureIn(PlotArea area, bool hasTooltips) => new()
+    private MapPicture PictureIn(PlotArea area, bool hasTooltips)
     {
-        Cells = (x, y) => Looks[x, y],
-        StrandedShares = (x, y) => Looks[x, y]?.StrandedShare ?? 0,
-        Tooltips = hasTooltips ? Texts.Tooltips() : null,
-        Lines =
-        [
-            .. from curve in Curves
-               from part in area.Clip(curve.Points)
-               select new MapLine([.. part], Theme.CurveStyle(curve.Dashes), Tooltip: curve.Meaning),
-        ],
-        Marks = (canvas, _) => CatchupLimitMarks.Draw(canvas, Band, Compared, area),
-        Labels = PlaceLabels(area, CatchupLimitMarks.BoxesOf(Compared, area)),
-    };
+        List<ClippedCurve> curves = [.. Curves.Select(curve => new ClippedCurve(curve, area.Clip(curve.Points)))];
+        return new()
+        {
+            Cells = (x, y) => Looks[x, y],
+            StrandedShares = (x, y) => Looks[x, y]?.StrandedShare ?? 0,
+            Tooltips = hasTooltips ? Texts.Tooltips() : null,
+            Lines =
+            [
+                .. from clipped in curves
+                   from part in clipped.Parts
+                   select new MapLine([.. part], Theme.CurveStyle(clipped.Curve.Dashes), Tooltip: clipped.Curve.Meaning),
+            ],
+            Marks = (canvas, _) => CatchupLimitMarks.Draw(canvas, Band, Compared, area),
+            Labels = PlaceLabels(area, curves, CatchupLimitMarks.BoxesOf(Compared, area)),
+        };
+    }
 
-    private List<MapLabel> PlaceLabels(PlotArea area, BoxPx[] flags)
+    private List<MapLabel> PlaceLabels(PlotArea area, List<ClippedCurve> curves, BoxPx[] flags)
     {
         var labels = new MapLabels(area.Box);
         foreach (var (from, to) in CatchupLimitMarks.LinesOf(Band, area))
@@ -55,19 +59,23 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
             labels.Avoid([from, to], radiusPx: 1);
         }
 
-        var curves = Curves.Select(curve => (curve.Label, Parts: area.Clip(curve.Points))).ToList();
-        foreach (var part in curves.SelectMany(curve => curve.Parts))
+        List<List<PointPx>> allParts = [.. curves.SelectMany(clipped => clipped.Parts)];
+        foreach (var part in allParts)
         {
-            labels.Avoid(Polyline.Simplified([.. part], 0.3), radiusPx: 1);
+            labels.Avoid([.. Polyline.Simplified([.. part], 0.3)], radiusPx: 1);
         }
 
-        foreach (var (name, parts) in curves.Where(curve => curve.Label.Length > 0 && curve.Parts.Count > 0))
+        foreach (var (curve, parts) in curves.Where(clipped => clipped.Curve.Label.Length > 0 && clipped.Parts.Count > 0))
         {
-            var others = curves.SelectMany(curve => curve.Parts).Except(parts);
-            labels.NameCurve(name, [.. parts.SelectMany(part => Polyline.Spaced(part, 3))], others, flags);
+            List<PointPx> points = [];
+            parts.ForEach(part => points.AddRange(Polyline.Spaced(part, 3)));
+            labels.NameCurve(curve.Label, points, allParts.Except(parts), flags);
         }
 
         labels.NameCells(area.X.CellCount, area.Y.CellCount, (x, y) => Looks[x, y]?.Name);
         return labels.WithHalos(flags);
     }
+
+    /// <summary>A curve with its parts inside the map.</summary>
+    private sealed record ClippedCurve(ReferenceCurve Curve, List<List<PointPx>> Parts);
 }

@@ -82,7 +82,7 @@ public sealed class DifferenceFigure : Figure
         var texts = RegionWords.Texts(
             NameOf(pair), kinds, _kinds.Select(pair.Changes.Label), (x, y) => [.. cells[x, y].Counts], _content.Notes, index);
         var shares = _kinds.Select(kind =>
-            (DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]));
+            new ColourShare(DifferenceTheme.StyleOf(kind, Theme.ShadeCount - 1), pair.Changes.Label(kind), pair.Changes.Counts[kind]));
         return new($"{pair.First.Name} {pair.Second.Name}", HeadingOf(pair), texts, looks) { Shares = [.. shares] };
     }
 

@@ -59,11 +59,22 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
 
     private static string[] Halves(string text)
     {
-        var spaces = Enumerable.Range(0, text.Length).Where(at => text[at] == ' ');
-        var cut = spaces.DefaultIfEmpty(-1).MinBy(at => Math.Abs((2 * at) - text.Length));
+        int OffMiddle(int at) => Math.Abs((2 * at) - text.Length);
+        var cut = -1;
+        for (var at = 0; at < text.Length; at++)
+        {
+            if (text[at] == ' ' && (cut < 0 || OffMiddle(at) < OffMiddle(cut)))
+            {
+                cut = at;
+            }
+        }
+
         return cut < 0 ? [text] : [text[..cut], text[(cut + 1)..]];
     }
 }
+
+/// <summary>A place to try for a name. Its room counts by its weight.</summary>
+internal sealed record LabelPlace(PointPx At, double Weight);
 
 /// <summary>Finds room for the names on a map, clear of its lines and each other. A name without room is left to the legend.</summary>
 internal sealed class MapLabels
@@ -81,7 +92,7 @@ internal sealed class MapLabels
     private readonly BoxPx _box;
 
     /// <summary>The frame, the edges and the labels so far.</summary>
-    private readonly List<(PointPx From, PointPx To, double RadiusPx)> _obstacles = [];
+    private readonly List<Obstacle> _obstacles = [];
 
     /// <summary>The obstacle nearest to the last place. It is tried first, because it usually rules out the next place too.</summary>
     private int _nearest;
@@ -95,35 +106,35 @@ internal sealed class MapLabels
     internal List<MapLabel> Placed { get; } = [];
 
     /// <summary>A grid of places. Their weights let the middle win among places with equal room.</summary>
-    internal static IEnumerable<(PointPx At, double Weight)> PlacesIn(BoxPx box, int columns, int rows)
+    internal static IEnumerable<LabelPlace> PlacesIn(BoxPx box, int columns, int rows)
     {
         for (var place = 0; place < columns * rows; place++)
         {
             var (row, column) = Math.DivRem(place, columns);
             var at = new PointPx(box.X + (box.Width * column / columns), box.Y + (box.Height * row / rows));
-            yield return (at, 1 - (0.001 * (Math.Abs((2 * row) - rows) + Math.Abs((2 * column) - columns))));
+            yield return new(at, 1 - (0.001 * (Math.Abs((2 * row) - rows) + Math.Abs((2 * column) - columns))));
         }
     }
 
-    internal void Avoid(IReadOnlyList<PointPx> line, double radiusPx = 0)
+    internal void Avoid(ReadOnlySpan<PointPx> line, double radiusPx = 0)
     {
-        for (var at = 1; at < line.Count; at++)
+        for (var at = 1; at < line.Length; at++)
         {
-            _obstacles.Add((line[at - 1], line[at], radiusPx));
+            _obstacles.Add(new(line[at - 1], line[at], radiusPx));
         }
     }
 
     internal void Add(MapLabel[]? lines, double apartPx = 0)
     {
         Placed.AddRange(lines ?? []);
-        _obstacles.AddRange((lines ?? []).Select(line => (line.Spine.From, line.Spine.To, MapLabel.RadiusPx + apartPx)));
+        _obstacles.AddRange((lines ?? []).Select(line => new Obstacle(line.Spine.From, line.Spine.To, MapLabel.RadiusPx + apartPx)));
     }
 
     /// <summary>Whether some lines of text touch nothing, when moved by <paramref name="shift"/>.</summary>
     internal bool IsFree(MapLabel[] lines, PointPx shift = default) => RoomPx(lines, shift, leastPx: 0, mostPx: 0) >= 0;
 
     /// <summary>Moves lines from the origin to the allowed place with most room; null if they fit nowhere.</summary>
-    internal MapLabel[]? Roomiest(MapLabel[] lines, IEnumerable<(PointPx At, double Weight)> places, Func<PointPx, bool> isAllowed)
+    internal MapLabel[]? Roomiest(MapLabel[] lines, IEnumerable<LabelPlace> places, Func<PointPx, bool> isAllowed)
     {
         var (best, mostPx) = (default(PointPx), 0.0);
         foreach (var (at, weight) in places)
@@ -191,7 +202,7 @@ internal sealed class MapLabels
     });
 
     private static bool Crosses(List<PointPx> line, PointPx from, PointPx to) =>
-        line.Zip(line.Skip(1)).Any(piece => Polyline.Distance(piece, (from.Moved(from.DirectionTo(to), 1), to)) == 0);
+        Polyline.PiecesOf(line).Any(piece => Polyline.Distance((piece.From, piece.To), (from.Moved(from.DirectionTo(to), 1), to)) == 0);
 
     private static bool Covers(MapLabel line, BoxPx[] flags) =>
         Array.Exists(flags, BoxPx.Spanned(line.Spine.From, line.Spine.To, MapLabel.RadiusPx).Overlaps);
@@ -200,12 +211,16 @@ internal sealed class MapLabels
         Array.ConvertAll(lines, line => line with { Middle = line.Middle.Moved(shift, 1) });
 
     /// <summary>Horizontal lines with their anchor at the origin.</summary>
-    private static MapLabel[] Upright(string[] lines, Anchor anchor) =>
-    [
-        .. from line in MapLabel.Lines(lines, default, new(1, 0), kind: 0, isOfEdge: anchor != Anchor.Middle)
-           let widthPx = DisplayText.WidthPx(line.Text, Theme.LabelSizePx * DisplayText.BoldFactor) - (MapLabel.RadiusPx / 2)
-           select line with { Middle = new(-MapLabel.ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor },
-    ];
+    private static MapLabel[] Upright(string[] lines, Anchor anchor)
+    {
+        MapLabel Anchored(MapLabel line)
+        {
+            var widthPx = DisplayText.WidthPx(line.Text, Theme.LabelSizePx * DisplayText.BoldFactor) - (MapLabel.RadiusPx / 2);
+            return line with { Middle = new(-MapLabel.ToAnchorPx(anchor, widthPx), line.Middle.Y), WidthPx = widthPx, Anchor = anchor };
+        }
+
+        return Array.ConvertAll(MapLabel.Lines(lines, default, new(1, 0), kind: 0, isOfEdge: anchor != Anchor.Middle), Anchored);
+    }
 
     /// <summary>The free space around some lines of text. To save time, it is exact only between the two limits.</summary>
     private double RoomPx(MapLabel[] lines, PointPx shift, double leastPx, double mostPx)
@@ -219,13 +234,13 @@ internal sealed class MapLabels
             for (var (tried, at) = (0, _nearest); tried < _obstacles.Count && room >= leastPx; tried++, at++)
             {
                 at = at == _obstacles.Count ? 0 : at;
-                var (from, to, radiusPx) = _obstacles[at];
-                if (!BoxPx.Spanned(from, to, radiusPx + room).Overlaps(around))
+                var obstacle = _obstacles[at];
+                if (!obstacle.Box.Grown(obstacle.RadiusPx + room).Overlaps(around))
                 {
                     continue;
                 }
 
-                var gapPx = Polyline.Distance(spine, (from, to)) - radiusPx - MapLabel.RadiusPx;
+                var gapPx = Polyline.Distance(spine, (obstacle.From, obstacle.To)) - obstacle.RadiusPx - MapLabel.RadiusPx;
                 if (gapPx < room)
                 {
                     room = gapPx;
@@ -235,5 +250,12 @@ internal sealed class MapLabels
         }
 
         return room;
+    }
+
+    /// <summary>Everything within a radius of a segment.</summary>
+    private sealed record Obstacle(PointPx From, PointPx To, double RadiusPx)
+    {
+        /// <summary>The box around the segment alone.</summary>
+        internal BoxPx Box { get; } = BoxPx.Spanned(From, To, 0);
     }
 }

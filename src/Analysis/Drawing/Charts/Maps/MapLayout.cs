@@ -2,6 +2,9 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
+/// <summary>How many scenarios of a map have one colour.</summary>
+internal sealed record ColourShare(string Style, string Label, long Count);
+
 /// <summary>A map before it has a place. Its heading breaks only between the parts.</summary>
 internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotArea, MapPicture> PictureIn)
 {
@@ -11,7 +14,7 @@ internal sealed record HeadedMap(IReadOnlyList<string> HeadingParts, Func<PlotAr
     internal CellGrid? Texts { get; init; }
 
     /// <summary>All its scenarios by colour, for a bar below the heading.</summary>
-    internal IReadOnlyList<(string Style, string Label, long Count)> Shares { get; init; } = [];
+    internal IReadOnlyList<ColourShare> Shares { get; init; } = [];
 }
 
 /// <summary>The width of a figure, and the least width and the height of its maps. A group of neighbours stays in one row.</summary>
@@ -35,7 +38,8 @@ internal sealed class MapLayout
 
     internal MapLayout(IReadOnlyList<HeadedMap> maps, ChartAxis x, ChartAxis y, MapSize size, double topPx)
     {
-        var labelsPx = y.TicksAlong(size.PanelHeightPx, isVertical: true).Max(tick => DisplayText.WidthPx(tick.Label, Theme.NoteSizePx));
+        var labels = y.TicksAlong(size.PanelHeightPx, isVertical: true).ConvertAll(tick => tick.Label);
+        var labelsPx = labels.Max(label => DisplayText.WidthPx(label, Theme.NoteSizePx));
         var leftPx = Math.Ceiling(36 + labelsPx);
         var leastPx = Math.Max(size.LeastPanelPx, LeastWidthPx(maps.SelectMany(map => map.HeadingParts), x.Title));
         var roomPx = size.WidthPx - leftPx - 10 + _gapPx;

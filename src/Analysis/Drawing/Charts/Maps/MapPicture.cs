@@ -3,6 +3,9 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>A line on a map. A wider one in the style <c>Ground</c> lies under it, so that it shows on every colour.</summary>
 internal sealed record MapLine(PointPx[] Points, string Style, string Ground = "halo", string Tooltip = "");
 
+/// <summary>The outlines of all regions of one kind.</summary>
+internal sealed record MapRegion(IEnumerable<List<PointPx>> Outlines, string Style);
+
 /// <summary>Paints a map, from the bottom up: cells or regions, lines, marks and labels. Every map of a page is one.</summary>
 internal sealed record MapPicture
 {
@@ -15,7 +18,7 @@ internal sealed record MapPicture
     /// <summary>The tooltips of the cells in an SVG file. Without them, equal neighbours are merged.</summary>
     internal Func<int, int, string>? Tooltips { get; init; }
 
-    internal IReadOnlyList<(IEnumerable<List<PointPx>> Outlines, string Style)> Regions { get; init; } = [];
+    internal IReadOnlyList<MapRegion> Regions { get; init; } = [];
 
     internal IReadOnlyList<MapLine> Lines { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -40,7 +41,7 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         foreach (var (kind, points) in Regions)
         {
             var from = points[^1];
-            foreach (var to in points)
+            foreach (var to in CollectionsMarshal.AsSpan(points))
             {
                 for (var at = 0; (from.Y > y) != (to.Y > y) && at < xs.Length; at++)
                 {
@@ -62,7 +63,7 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
     {
         const double Pixel = 1.0 / 300;
         static bool IsNear(PointPx point, Edge edge) =>
-            edge.Points.Zip(edge.Points.Skip(1)).Any(piece => Polyline.Distance((point, point), piece) < Pixel);
+            Polyline.PiecesOf(edge.Points).Any(piece => Polyline.Distance((point, point), (piece.From, piece.To)) < Pixel);
         static bool Covers(Outlines one, Outlines two) =>
             two.Regions.TrueForAll(region => one.Regions.Exists(own => own.Kind == region.Kind))
             && two.Edges.TrueForAll(edge => edge.Points.TrueForAll(point =>
@@ -85,6 +86,9 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         /// <summary>A point on it, from −1 at its start to 1 at its end.</summary>
         public PointPx At(int along) => new(X + ((1 + Dy + (along * Dx)) / 2.0), Y + ((1 - Dx + (along * Dy)) / 2.0));
     }
+
+    /// <summary>A part of an outline that has one kind of region on its other side.</summary>
+    private sealed record Stretch(int Other, List<PointPx> Points);
 
     /// <summary>A cell's mark holds its kind plus one, and which of its sides were traced.</summary>
     private sealed class Tracer(int cells, Func<double, double, int> kindAt, byte[] marks)
@@ -171,14 +175,14 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         private void Follow(Side start)
         {
             var (kind, side) = (KindOf(start.X, start.Y), start);
-            var stretches = new List<(int Other, List<PointPx> Points)>();
+            var stretches = new List<Stretch>();
             for (var before = default(Side); stretches.Count == 0 || side != start; (before, side) = (side, Next(side, kind)))
             {
                 marks[(side.Y * cells) + side.X] |= (byte)side.Bit;
                 var other = KindOf(side.Opposite.X, side.Opposite.Y);
                 if (stretches.Count == 0 || stretches[^1].Other != other)
                 {
-                    stretches.Add((other, [side.At(-1)]));
+                    stretches.Add(new(other, [side.At(-1)]));
                 }
 
                 if (other != _outside)
@@ -206,23 +210,29 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
             return KindOf(x + dx + dy, y + dy - dx) == kind ? new(x + dx + dy, y + dy - dx, dy, -dx) : new(x + dx, y + dy, dx, dy);
         }
 
-        private void Add(int kind, List<(int Other, List<PointPx> Points)> stretches)
+        private void Add(int kind, List<Stretch> stretches)
         {
             // The walk usually began in the middle of a stretch.
             if (stretches is [var first, .., var last] && first.Other == last.Other)
             {
-                last.Points.AddRange(first.Points.Skip(first.Other == _outside ? 0 : 1));
+                last.Points.AddRange(first.Other == _outside ? first.Points : first.Points[1..]);
                 stretches.RemoveAt(0);
             }
 
             var outline = new List<PointPx>();
-            foreach (var (index, (other, points)) in stretches.Index())
+            for (var index = 0; index < stretches.Count; index++)
             {
+                var (other, points) = stretches[index];
+
                 // Both neighbours simplify an edge in the same direction, so that no gap opens between them.
                 PointPx[] whole = [.. points, stretches[(index + 1) % stretches.Count].Points[0]];
                 Array.Reverse(whole, 0, kind < other ? 0 : whole.Length);
                 var line = Polyline.Simplified(whole, _tolerance).ConvertAll(point => new PointPx(point.X / cells, point.Y / cells));
-                outline.AddRange((kind < other ? line : Enumerable.Reverse(line)).SkipLast(1));
+                for (var at = 0; at < line.Count - 1; at++)
+                {
+                    outline.Add(kind < other ? line[at] : line[^(at + 1)]);
+                }
+
                 if (kind < other)
                 {
                     _edges.Add(new(kind, other, line));

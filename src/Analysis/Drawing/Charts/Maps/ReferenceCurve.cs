@@ -23,13 +23,14 @@ public sealed record ReferenceCurve(string Label, string Meaning, IReadOnlyList<
     /// <summary>The curve x = f(y). It has a gap where f is not finite.</summary>
     public static ReferenceCurve ForInverse(string label, string meaning, Axis y, Func<double, double> f)
     {
-        double XOf(double value)
+        List<(double X, double Y)> points = [];
+        foreach (var (value, drawnAt) in y.CurveValues(_segmentCount))
         {
             var x = f(value);
-            return double.IsFinite(x) ? x : double.NaN;
+            points.Add((double.IsFinite(x) ? x : double.NaN, drawnAt));
         }
 
-        return new ReferenceCurve(label, meaning, [.. y.CurveValues(_segmentCount).Select(at => (XOf(at.Value), at.DrawnAt))]);
+        return new ReferenceCurve(label, meaning, points);
     }
 
     /// <summary>A horizontal line.</summary>

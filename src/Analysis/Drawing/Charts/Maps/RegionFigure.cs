@@ -49,9 +49,10 @@ public sealed class RegionFigure : Figure
         var texts = RegionWords.Texts(version.Protocol.Label, cells, index, _content.Notes, index);
         var looks = MapShares.Each(cells.X.CellCount, cells.Y.CellCount, (x, y) => CellLook.Of(cells.CellAt(index, x, y)));
         var caughtUp = $"{NumberText.Percent(version.ShareOf(Fate.CaughtUp))} {Fates.Label(Fate.CaughtUp)}";
+        ColourShare ShareOf(Fate fate) => new(Theme.FateStyle(fate, Theme.ShadeCount - 1), Fates.Label(fate), version.Fates[fate]);
         return new(version.Protocol.Name, [$"{version.Protocol.Label}:", caughtUp], texts, looks)
         {
-            Shares = [.. Fates.All.Select(fate => (Theme.FateStyle(fate, Theme.ShadeCount - 1), Fates.Label(fate), version.Fates[fate]))],
+            Shares = [.. Fates.All.Select(ShareOf)],
             Curves = [.. _content.Curves.Where(curve => curve.IsOver(index))],
             Band = _content.Bands.ElementAtOrDefault(index),
             Compared = _content.Compared.ElementAtOrDefault(index),
@@ -73,7 +74,7 @@ public sealed class RegionFigure : Figure
             marks.Add(new("the limits say otherwise", CatchupLimitMarks.FlagSidePx + 2, CatchupLimitMarks.DrawFlag));
         }
 
-        if (_content.Regions.AllCells().Any(cell => cell.Total == 0))
+        if (looks.Count < maps.Sum(map => map.Looks.Length))
         {
             marks.Add(LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle));
         }
@@ -98,7 +99,7 @@ public sealed class RegionFigure : Figure
         }
 
         // A variant has curves of its own, often with the same names.
-        var curves = _content.Curves.DistinctBy(curve => (curve.Label, curve.Dashes));
+        var curves = _content.Curves.DistinctBy(curve => new { curve.Label, curve.Dashes });
         return [colours, [.. curves.Select(curve => LegendItem.OfLine(curve.Label, Theme.CurveStyle(curve.Dashes)))], marks];
     }
 }

@@ -14,10 +14,16 @@ internal static class RegionWords
 
     internal const string NoScenarios = "no scenarios";
 
-    internal static IEnumerable<FateCounts> AllCells(this CellKinds regions) =>
-        from version in Enumerable.Range(0, regions.ProtocolCount)
-        from cell in PlotArea.CellsOf(regions.X, regions.Y)
-        select regions.CellAt(version, cell.X, cell.Y);
+    internal static IEnumerable<FateCounts> AllCells(this CellKinds regions)
+    {
+        for (var version = 0; version < regions.ProtocolCount; version++)
+        {
+            foreach (var (x, y) in PlotArea.CellsOf(regions.X, regions.Y))
+            {
+                yield return regions.CellAt(version, x, y);
+            }
+        }
+    }
 
     internal static string Axes(CellKinds cells) => $"{cells.X.Label} and {cells.Y.Label}";
 
@@ -68,8 +74,8 @@ internal static class RegionWords
         var regions = content.Regions;
         var shares = string.Join(", ",
             content.Summary.Protocols.Select(version => $"{version.Protocol.Label} {NumberText.Percent(version.ShareOf(Fate.CaughtUp))}"));
-        var ends = string.Join("; ", content.Bands.Zip(content.Summary.Protocols)
-            .Select(version => EndsOf(version.First, version.Second, regions)).Where(words => words.Length > 0));
+        var ends = string.Join("; ", content.Bands.Zip(content.Summary.Protocols, (band, version) => EndsOf(band, version, regions))
+            .Where(words => words.Length > 0));
         return $"{NumberText.Counted(regions.ProtocolCount, "map")} over {AxisText.Span(regions.X)} and {AxisText.Span(regions.Y)}. "
             + $"{DisplayText.Capital(Fates.Label(Fate.CaughtUp))}: {shares}."
             + (ends.Length > 0 ? $" Most catch up to {ends}." : "");
@@ -78,16 +84,22 @@ internal static class RegionWords
     /// <summary>Where most replicas stop catching up, in the lowest and the highest row that has a bar.</summary>
     private static string EndsOf(BoundaryBand band, ProtocolSummary summary, CellKinds regions)
     {
-        string[] ends =
-        [
-            .. from row in band.Rows.Index()
-               where row.Item.IsOnMap
-               let x = regions.X.ValueAt(row.Item.EstimateCells / regions.X.CellCount)
-               let y = regions.Y.ValueAt((row.Index + 0.5) / regions.Y.CellCount)
-               select $"{NumberText.Value(x, regions.X.Unit)} at {NumberText.Value(y, regions.Y.Unit)}",
-        ];
-        return ends.Length == 0
-            ? ""
-            : $"{string.Join(" and ", ends.Take(1).Concat(ends.Skip(1).TakeLast(1)))} under {summary.Protocol.Label}";
+        List<string> ends = [];
+        for (var row = 0; row < band.Rows.Count; row++)
+        {
+            if (band.Rows[row].IsOnMap)
+            {
+                var x = regions.X.ValueAt(band.Rows[row].EstimateCells / regions.X.CellCount);
+                var y = regions.Y.ValueAt((row + 0.5) / regions.Y.CellCount);
+                ends.Add($"{NumberText.Value(x, regions.X.Unit)} at {NumberText.Value(y, regions.Y.Unit)}");
+            }
+        }
+
+        return ends switch
+        {
+            [] => "",
+            [var only] => $"{only} under {summary.Protocol.Label}",
+            [var lowest, .., var highest] => $"{lowest} and {highest} under {summary.Protocol.Label}",
+        };
     }
 }

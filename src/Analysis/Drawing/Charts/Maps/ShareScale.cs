@@ -51,12 +51,19 @@ internal sealed class ShareScale
         var outlines = Outlines.Trace(_cells, (x, y) => StepOf(shareAt(x, y)));
 
         // Bands are named, not contours: where contours crowd, a number beside one would seem to belong to the next band.
-        var names = from edge in outlines.Edges
-                    where edge.Right <= _contours.Length
-                    from band in (int[])[edge.Left, edge.Right]
-                    where Looks[band].Names.Count == 0
-                    select new EdgeName(Looks[band].Label, edge.Points) { Band = band };
-        return new(version, heading, outlines, [.. names]);
+        List<EdgeName> names = [];
+        foreach (var edge in outlines.Edges.Where(edge => edge.Right <= _contours.Length))
+        {
+            foreach (var band in (int[])[edge.Left, edge.Right])
+            {
+                if (Looks[band].Names.Count == 0)
+                {
+                    names.Add(new(Looks[band].Label, edge.Points) { Band = band });
+                }
+            }
+        }
+
+        return new(version, heading, outlines, names);
     }
 
     private int StepOf(double share)

@@ -62,7 +62,7 @@ internal sealed class TracedMap
         (_outlines, _looks, _box) = (outlines, looks, box);
         _marks = [.. (marks ?? []).Select(line => Array.ConvertAll(line, InBox))];
         _labels = new(box);
-        foreach (var line in Edges.Concat<IReadOnlyList<PointPx>>(_marks))
+        foreach (var line in Edges.Select(edge => edge.ToArray()).Concat(_marks))
         {
             _labels.Avoid(line);
         }
@@ -110,7 +110,7 @@ internal sealed class TracedMap
 
     internal MapPicture Picture => new()
     {
-        Regions = [.. Regions.Select(region => (region.AsEnumerable(), $"map-area {_looks[region.Key].Style}"))],
+        Regions = [.. Regions.Select(region => new MapRegion(region, $"map-area {_looks[region.Key].Style}"))],
         Lines = _marks.ConvertAll(line => new MapLine(line, "map-mark", "map-mark-ground")),
         Labels = Labels.ConvertAll(one => one with { Style = $"{(one.IsOfEdge ? "edge" : "area")}-name on-{_looks[one.Kind].Style}" }),
     };
@@ -155,13 +155,16 @@ internal sealed class TracedMap
     /// <summary>Beside its edge. The far side of the text must be free too, or it could be taken for another edge's name.</summary>
     private MapLabel[]? Along(EdgeName name)
     {
-        List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
-        var lengthPx = Polyline.Length(line);
-        foreach (var (lines, place) in MapLabel.Breaks(name.Text).Take(2)
-            .SelectMany(lines => _placesAlong.Select(place => (lines, place))))
+        var line = Polyline.Spaced(InBox(name.Points), 2);
+        return MapLabel.Breaks(name.Text).Take(2).Select(lines => Along(line, lines, name.Band)).FirstOrDefault(label => label is not null);
+    }
+
+    private MapLabel[]? Along(List<PointPx> line, string[] lines, int? band)
+    {
+        // The text may stick out at each end by a sixth of its width.
+        var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / Polyline.Length(line);
+        foreach (var place in _placesAlong)
         {
-            // The text may stick out at each end by a sixth of its width.
-            var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / lengthPx;
             if (place - half < 0 || place + half > 1)
             {
                 continue;
@@ -178,7 +181,7 @@ internal sealed class TracedMap
                 MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
                 var label = At(offPx);
                 if (_labels.IsFree(label)
-                    && (name.Band is { } band ? label[0].Kind == band : _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
+                    && (band is not null ? label[0].Kind == band : _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
                 {
                     return label;
                 }
@@ -191,25 +194,47 @@ internal sealed class TracedMap
     /// <summary>A short upright text next to an edge. If no place is free, it may cross an edge, but never a label or the frame.</summary>
     private MapLabel[]? Beside(EdgeName name, string text)
     {
-        List<PointPx> line = [.. Polyline.Spaced(InBox(name.Points), 2)];
-        PointPx[] ways = [new(0, -0.8), new(0, 0.8), new(1.2, 0), new(-1.2, 0), new(1, -0.8), new(-1, 0.8), new(1, 0.8), new(-1, -0.8)];
-        var places = (from distancePx in (double[])[11, 15]
-                      from place in _placesAlong.Append(0.05).Append(0.95)
-                      from way in ways
-                      let middle = line[(int)(place * (line.Count - 1))].Moved(way, distancePx)
-                      where _box.Contains(new(middle.X - 9, middle.Y - 7, 18, 14), 0)
-                      select EdgeLabel([text], middle, new(1, 0))).ToList();
-        return places.Find(label => _labels.IsFree(label)) ?? places.Find(label =>
+        var labels = LabelsBeside(Polyline.Spaced(InBox(name.Points), 2), text);
+        return labels.FirstOrDefault(label => _labels.IsFree(label)) ?? labels.FirstOrDefault(label =>
             label[0].Kind >= 0 && Labels.TrueForAll(other => Polyline.Distance(label[0].Spine, other.Spine) >= 2 * MapLabel.RadiusPx));
+    }
+
+    /// <summary>A text at each place around a line that is within the frame, from the best.</summary>
+    private IEnumerable<MapLabel[]> LabelsBeside(List<PointPx> line, string text)
+    {
+        double[] distancesPx = [11, 15];
+        double[] places = [.. _placesAlong, 0.05, 0.95];
+        PointPx[] ways = [new(0, -0.8), new(0, 0.8), new(1.2, 0), new(-1.2, 0), new(1, -0.8), new(-1, 0.8), new(1, 0.8), new(-1, -0.8)];
+        foreach (var distancePx in distancesPx)
+        {
+            foreach (var place in places)
+            {
+                foreach (var way in ways)
+                {
+                    var middle = line[(int)(place * (line.Count - 1))].Moved(way, distancePx);
+                    if (_box.Contains(new(middle.X - 9, middle.Y - 7, 18, 14), 0))
+                    {
+                        yield return EdgeLabel([text], middle, new(1, 0));
+                    }
+                }
+            }
+        }
     }
 
     /// <summary>Where it has most room. Places are spread over each region's bounding box, so that thin bands get some too.</summary>
     private MapLabel[]? Within(int kind, string name)
     {
         var label = new MapLabel(name, default, new(1, 0), kind, IsOfEdge: false);
-        var boxes = Regions[kind].Select(points => BoxPx.Spanned(
-            new(points.Min(at => at.X), points.Min(at => at.Y)), new(points.Max(at => at.X), points.Max(at => at.Y)), 0));
-        var places = boxes.Where(box => box.Width > label.WidthPx).SelectMany(box => MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
+        List<LabelPlace> places = [];
+        foreach (var region in _outlines.Regions.Where(region => region.Kind == kind))
+        {
+            var box = Polyline.BoxAround(InBox(region.Points));
+            if (box.Width > label.WidthPx)
+            {
+                places.AddRange(MapLabels.PlacesIn(box, _placesAcross, _placesAcross));
+            }
+        }
+
         return _labels.Roomiest([label], places, middle => KindAt(middle) == kind);
     }
 }

@@ -1,12 +1,15 @@
 namespace WalSweep.Analysis.Charts;
 
+/// <summary>The blocks that cover all cells of one style.</summary>
+internal sealed record StyledBlocks(string Style, List<CellBlock> Blocks);
+
 /// <summary>A rectangle of cells that look alike, given by its lower left cell and size. Merging cells keeps figures small.</summary>
 internal readonly record struct CellBlock(int Column, int Row, int Columns, int Rows)
 {
     /// <summary>Covers the cells of each style with blocks, skipping those whose style is null.</summary>
-    internal static IEnumerable<(string Style, List<CellBlock> Blocks)> Of(PlotArea area, Func<int, int, string?> styleOf)
+    internal static IEnumerable<StyledBlocks> Of(PlotArea area, Func<int, int, string?> styleOf)
     {
-        var styles = new SortedDictionary<string, List<CellBlock>>(StringComparer.Ordinal);
+        var styles = new Dictionary<string, List<CellBlock>>(StringComparer.Ordinal);
         for (var y = 0; y < area.Y.CellCount; y++)
         {
             for (int x = 0, length; x < area.X.CellCount; x += length)
@@ -26,7 +29,7 @@ internal readonly record struct CellBlock(int Column, int Row, int Columns, int 
             }
         }
 
-        return styles.Select(style => (style.Key, style.Value));
+        return styles.Keys.Order(StringComparer.Ordinal).Select(style => new StyledBlocks(style, styles[style]));
     }
 
     internal BoxPx BoxIn(PlotArea area)

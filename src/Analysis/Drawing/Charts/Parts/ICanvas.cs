@@ -43,7 +43,15 @@ public interface ICanvas
     internal void Region(IEnumerable<List<PointPx>> outlines, string style)
     {
         // One polygon will do, because the links between the lines have no area.
-        Area([.. outlines.SelectMany(line => (PointPx[])[outlines.First()[0], .. line, line[0]])], style);
+        List<PointPx> polygon = [];
+        foreach (var line in outlines)
+        {
+            polygon.Add(outlines.First()[0]);
+            polygon.AddRange(line);
+            polygon.Add(line[0]);
+        }
+
+        Area([.. polygon], style);
         foreach (var line in outlines)
         {
             Line([.. line, line[0]], style);

@@ -1,4 +1,9 @@
+using System.Runtime.CompilerServices;
+
 namespace WalSweep.Analysis.Charts;
+
+/// <summary>The straight part of a line between two neighbouring points.</summary>
+internal sealed record LinePiece(PointPx From, PointPx To);
 
 internal static class Polyline
 {
@@ -24,7 +29,12 @@ internal static class Polyline
     internal static List<PointPx> Simplified(ReadOnlySpan<PointPx> line, double mostPx)
     {
         var isKept = new bool[line.Length];
-        var open = new Stack<(int From, int To)>(line.IsEmpty ? [] : [(0, line.Length - 1)]);
+        var open = new Stack<(int From, int To)>();
+        if (!line.IsEmpty)
+        {
+            open.Push((0, line.Length - 1));
+        }
+
         while (open.TryPop(out var part))
         {
             isKept[part.From] = isKept[part.To] = true;
@@ -42,31 +52,52 @@ internal static class Polyline
             }
         }
 
-        return [.. line.ToArray().Where((_, at) => isKept[at])];
+        List<PointPx> kept = [];
+        for (var at = 0; at < line.Length; at++)
+        {
+            if (isKept[at])
+            {
+                kept.Add(line[at]);
+            }
+        }
+
+        return kept;
     }
 
     /// <summary>The point of a segment that is nearest to <paramref name="point"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static PointPx Nearest(PointPx from, PointPx to, PointPx point)
     {
         var (x, y) = (to.X - from.X, to.Y - from.Y);
-        var along = from == to ? 0 : Math.Clamp((((point.X - from.X) * x) + ((point.Y - from.Y) * y)) / ((x * x) + (y * y)), 0, 1);
+        var along = x == 0 && y == 0 ? 0 : Math.Clamp((((point.X - from.X) * x) + ((point.Y - from.Y) * y)) / ((x * x) + (y * y)), 0, 1);
         return new PointPx(from.X + (along * x), from.Y + (along * y));
     }
 
     /// <summary>Adds points until neighbours are at most <paramref name="mostPx"/> apart.</summary>
-    internal static IEnumerable<PointPx> Spaced(IReadOnlyList<PointPx> line, double mostPx)
+    internal static List<PointPx> Spaced(List<PointPx> line, double mostPx)
     {
-        yield return line[0];
-        foreach (var (from, to) in line.Zip(line.Skip(1)))
+        List<PointPx> spaced = [line[0]];
+        foreach (var (from, to) in PiecesOf(line))
         {
             var stepCount = 1 + (int)(ApartPx(from, to) / mostPx);
             for (var step = 1; step <= stepCount; step++)
             {
-                yield return new PointPx(from.X + ((to.X - from.X) * step / stepCount), from.Y + ((to.Y - from.Y) * step / stepCount));
+                spaced.Add(new(from.X + ((to.X - from.X) * step / stepCount), from.Y + ((to.Y - from.Y) * step / stepCount)));
             }
+        }
+
+        return spaced;
+    }
+
+    internal static IEnumerable<LinePiece> PiecesOf(List<PointPx> line)
+    {
+        for (var at = 1; at < line.Count; at++)
+        {
+            yield return new(line[at - 1], line[at]);
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double Distance(PointPx one, PointPx other) =>
         Math.Sqrt(((one.X - other.X) * (one.X - other.X)) + ((one.Y - other.Y) * (one.Y - other.Y)));
 
@@ -81,7 +112,28 @@ internal static class Polyline
             : Math.Min(Math.Min(Off(one, other.From), Off(one, other.To)), Math.Min(Off(other, one.From), Off(other, one.To)));
     }
 
-    internal static double Length(List<PointPx> line) => line.Zip(line.Skip(1), Distance).Sum();
+    internal static double Length(List<PointPx> line)
+    {
+        var length = 0.0;
+        for (var at = 1; at < line.Count; at++)
+        {
+            length += Distance(line[at - 1], line[at]);
+        }
+
+        return length;
+    }
+
+    internal static BoxPx BoxAround(List<PointPx> line)
+    {
+        var (least, most) = (line[0], line[0]);
+        foreach (var point in line)
+        {
+            least = new(Math.Min(least.X, point.X), Math.Min(least.Y, point.Y));
+            most = new(Math.Max(most.X, point.X), Math.Max(most.Y, point.Y));
+        }
+
+        return BoxPx.Spanned(least, most, 0);
+    }
 
     private static double ApartPx(PointPx one, PointPx other) => Math.Max(Math.Abs(one.X - other.X), Math.Abs(one.Y - other.Y));
 }

@@ -55,7 +55,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
         Start("path", style);
         xml.WriteAttributeString("transform", $"translate({Number(box.X)} {Number(box.Bottom)}) scale({scale})");
         xml.WriteAttributeString("shape-rendering", "crispEdges");
-        xml.WriteAttributeString("d", string.Concat(blocks.Select(block =>
+        xml.WriteAttributeString("d", string.Concat(blocks.ConvertAll(block =>
             string.Create(CultureInfo.InvariantCulture, $"M{block.Column} {block.Row}h{block.Columns}v{block.Rows}H{block.Column}z"))));
         xml.WriteEndElement();
     }
@@ -71,7 +71,7 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     {
         double[] matrix = [direction.X, direction.Y, -direction.Y, direction.X, at.X, at.Y];
         Start("text", style);
-        xml.WriteAttributeString("transform", $"matrix({string.Join(' ', matrix.Select(Number))})");
+        xml.WriteAttributeString("transform", $"matrix({string.Join(' ', Array.ConvertAll(matrix, Number))})");
         xml.WriteAttributeString("text-anchor", "middle");
         xml.WriteString(DisplayText.Clean(text));
         xml.WriteEndElement();
@@ -155,9 +155,10 @@ internal sealed class SvgCanvas(XmlWriter xml, List<CellGrid>? grids = null) : I
     internal static string Compact(ReadOnlySpan<PointPx> points, double tolerancePx = _regionPx)
     {
         var (path, last) = (new StringBuilder(), default(PointPx));
-        foreach (var (index, point) in Polyline.Simplified(points, tolerancePx).Index())
+        var line = Polyline.Simplified(points, tolerancePx);
+        for (var index = 0; index < line.Count; index++)
         {
-            var tenths = new PointPx(Math.Round(10 * point.X), Math.Round(10 * point.Y));
+            var tenths = new PointPx(Math.Round(10 * line[index].X), Math.Round(10 * line[index].Y));
             path.Append(index switch { 0 => "M", 1 => "l", _ => "" });
             foreach (var step in (ReadOnlySpan<double>)[tenths.X - last.X, tenths.Y - last.Y])
             {

@@ -117,9 +117,14 @@ internal sealed class RegionMapFigure : Figure
         canvas.EndGroup();
 
         // A darker blend could pass for a catch-up. So stranded replicas get a mark that covers their share of the cell.
-        foreach (var (x, y) in area.Cells.Where(at => panel[at.X, at.Y]?.Outcomes.NotRecovered > 0))
+        foreach (var (x, y) in area.Cells)
         {
-            var (cell, scale) = (area.CellBox(x, y), Math.Sqrt(panel[x, y]!.Outcomes.NotRecoveredShare));
+            if (panel[x, y]?.Outcomes is not { NotRecovered: > 0 } outcomes)
+            {
+                continue;
+            }
+
+            var (cell, scale) = (area.CellBox(x, y), Math.Sqrt(outcomes.NotRecoveredShare));
             var (width, height) = (scale * cell.Width, scale * cell.Height);
             canvas.Rectangle(new(cell.Middle.X - (width / 2), cell.Middle.Y - (height / 2), width, height), _stranded);
         }
@@ -137,7 +142,13 @@ internal sealed class RegionMapFigure : Figure
     private static List<List<PointPx>> FormulaLine(PlotArea area, RegionPanel panel)
     {
         const int Segments = 48;
-        return area.Clip([.. area.Y.CurveValues(Segments).Select(rate => (panel.RetentionBytes / rate.Value, rate.DrawnAt))]);
+        List<(double X, double Y)> points = [];
+        foreach (var (rate, drawnAt) in area.Y.CurveValues(Segments))
+        {
+            points.Add((panel.RetentionBytes / rate, drawnAt));
+        }
+
+        return area.Clip(points);
     }
 
     /// <summary>It ends at the formula's line. Above that, the WAL is gone before the timer ends.</summary>
