@@ -43,9 +43,10 @@ internal static class BoundarySlide
         void NameCurves(PlotRow plots, PlotStyles styles)
         {
             var (chart, box) = (row.Charts[0], plots.PageBox);
-            foreach (var (curve, place) in chart.Series.Zip(chart.PlaceNames(box)))
+            var places = chart.PlaceNames(box);
+            foreach (var (index, curve) in chart.Series.Index())
             {
-                if (place is { } at)
+                if (places[index] is { } at)
                 {
                     var font = styles.Text(VersionTheme.LabelOf(curve.Style));
                     plots.Plots[0].Add.Plottable(new PlotLabel(curve.Label, new(at.X / box.Width, 1 - (at.Y / box.Height)), font));
@@ -55,7 +56,7 @@ internal static class BoundarySlide
 
         var charts = new SlideCharts(row.Charts)
         {
-            Legend = [.. row.Named.Select(curve => (curve.Label, curve.LineStyle)), .. row.Legend],
+            Legend = [.. row.Named.ConvertAll(curve => (curve.Label, curve.LineStyle)), .. row.Legend],
             Finish = row.Named.Count == 0 ? null : NameCurves,
         };
         var origin = row.IsCounted ? row.Origin : $"{findings.Config.Name} · {row.Origin}";

@@ -13,21 +13,21 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
     // Enough to place a name.
     private const int _rows = 40;
 
+    private static readonly Fate[] _outcomes = [.. Fates.All];
+
     internal static string StyleOf(Fate outcome) => Theme.FateStyle(outcome, Theme.ShadeCount - 2);
 
     internal void AddTo(Plot plot, BoxPx box, PlotStyles styles)
     {
         // Each outcome is one shape that reaches down behind the better ones, so that a PDF viewer shows no seams.
-        foreach (var outcome in Enumerable.Reverse(Fates.All).Where(outcome => counts.Any(bar => bar[outcome] > 0)))
+        var total = FateCounts.Sum(counts);
+        for (var index = _outcomes.Length - 1; index >= 0; index--)
         {
-            List<PointPx> tops = [];
-            foreach (var (index, bar) in counts.Index())
+            var outcome = _outcomes[index];
+            if (total[outcome] > 0)
             {
-                var top = bar.Total == 0 ? 0 : ShareUpTo(bar, outcome);
-                tops.AddRange([new((double)index / counts.Count, top), new((index + 1.0) / counts.Count, top)]);
+                MapShapes.AddArea(plot, [.. ShapeOf(outcome)], styles.Fill(StyleOf(outcome)), LineStyle.None);
             }
-
-            MapShapes.AddArea(plot, [new(0, 0), .. tops, new(1, 0)], styles.Fill(StyleOf(outcome)), LineStyle.None);
         }
 
         var labels = new MapLabels(box);
@@ -42,10 +42,42 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
         MapShapes.AddNames(plot, labels.WithHalos([]), box, styles);
     }
 
-    private string? NameAt(int bar, int row) =>
-        Fates.All.Where(outcome => ShareUpTo(counts[bar], outcome) > (row + 0.5) / _rows).Select(Fates.Label).FirstOrDefault();
+    private List<PointPx> ShapeOf(Fate outcome)
+    {
+        List<PointPx> shape = [new(0, 0)];
+        for (var bar = 0; bar < counts.Count; bar++)
+        {
+            var top = counts[bar].Total == 0 ? 0 : ShareUpTo(counts[bar], outcome);
+            shape.Add(new((double)bar / counts.Count, top));
+            shape.Add(new((bar + 1.0) / counts.Count, top));
+        }
+
+        shape.Add(new(1, 0));
+        return shape;
+    }
+
+    private string? NameAt(int bar, int row)
+    {
+        foreach (var outcome in _outcomes)
+        {
+            if (ShareUpTo(counts[bar], outcome) > (row + 0.5) / _rows)
+            {
+                return Fates.Label(outcome);
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>The share of an outcome and all better ones.</summary>
-    private static double ShareUpTo(FateCounts bar, Fate outcome) =>
-        (double)Fates.All.Where(better => better <= outcome).Sum(better => bar[better]) / bar.Total;
+    private static double ShareUpTo(FateCounts bar, Fate outcome)
+    {
+        long count = 0;
+        foreach (var better in _outcomes)
+        {
+            count += better <= outcome ? bar[better] : 0;
+        }
+
+        return (double)count / bar.Total;
+    }
 }

@@ -29,7 +29,8 @@ internal static class RecoverySlide
 
         var newest = OverviewMaps.NewestOf(all.Select(curve => curve.Protocol));
         var subject = all.First(curve => curve.Protocol == newest);
-        var kept = all.OrderBy(curve => (curve != subject, !ProtocolVersion.All.Contains(curve.Protocol))).Take(_mostVersions).ToList();
+        var kept = all.OrderBy(curve => curve != subject).ThenBy(curve => !ProtocolVersion.All.Contains(curve.Protocol))
+            .Take(_mostVersions).ToList();
         List<List<RecoveryCurve>> groups =
         [
             .. kept.GroupBy(curve => kept.Find(other => other.Points.SequenceEqual(curve.Points))).Take(_mostCurves)
@@ -41,12 +42,11 @@ internal static class RecoverySlide
             + $"recovered under {subject.Protocol.Label}";
 
         // The names are in the order in which their curves cross the line.
-        var names = from one in groups.Zip(chart.Series, (same, series) => (Same: same, Series: series))
-                    orderby ShareAt(one.Same[0], markS) descending
-                    select new CurveName(one.Series, Detail(one.Same[0], markS))
-                    {
-                        Labels = one.Same.ConvertAll(curve => curve.Protocol.Label),
-                    };
+        CurveName NameOf(List<RecoveryCurve> same) => new(chart.Series[groups.IndexOf(same)], Detail(same[0], markS))
+        {
+            Labels = same.ConvertAll(curve => curve.Protocol.Label),
+        };
+        var names = groups.OrderByDescending(same => ShareAt(same[0], markS)).Select(NameOf);
 
         // Headroom above 100 % for the line's width.
         var share = chart.Y.Axis;
@@ -59,12 +59,29 @@ internal static class RecoverySlide
     private static double MarkedTimeS(RecoveryCurve curve, Axis time)
     {
         var endS = curve.PointsUpTo(time.Max)[^1].At;
-        List<double> times = [.. _roundTimesS.Where(timeS => timeS > time.Min && timeS < endS).DefaultIfEmpty(endS)];
-        return times.FirstOrDefault(timeS => ShareAt(curve, timeS) <= 0.25, times[^1]);
+        var markS = endS;
+        foreach (var timeS in Array.FindAll(_roundTimesS, timeS => timeS > time.Min && timeS < endS))
+        {
+            markS = timeS;
+            if (ShareAt(curve, timeS) <= 0.25)
+            {
+                break;
+            }
+        }
+
+        return markS;
     }
 
-    private static double ShareAt(RecoveryCurve curve, double timeS) => (double)curve.All.StillRecovering(
-        curve.RecoveryS.Walk().Where(slot => (slot.Start + slot.End) / 2 > timeS).Sum(slot => slot.Count)) / curve.All.Count;
+    private static double ShareAt(RecoveryCurve curve, double timeS)
+    {
+        long beyond = 0;
+        foreach (var slot in curve.RecoveryS.Walk())
+        {
+            beyond += (slot.Start + slot.End) / 2 > timeS ? slot.Count : 0;
+        }
+
+        return (double)curve.All.StillRecovering(beyond) / curve.All.Count;
+    }
 
     private static string Detail(RecoveryCurve curve, double timeS) =>
         $"{NumberText.Percent(ShareAt(curve, timeS))} at {NumberText.Duration(timeS)}"

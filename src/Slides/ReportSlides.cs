@@ -15,34 +15,52 @@ internal static class ReportSlides
     /// <summary>These are tables, which only the PDF has.</summary>
     private const string _answer = "answer", _changes = "changes", _rare = "rare";
 
-    private static readonly (string Name, Func<SweepReport, Slide?> Of)[] _all =
+    private static readonly Maker[] _all =
     [
-        (_answer, StorySlides.Answer), (_steps, StorySlides.Steps), (_loss, StorySlides.Loss),
-        (_cluster, report => MapSlide.OfCluster(report.Findings())),
-        (_regions, report => MapSlide.OfSweep(report.Findings())),
-        ("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
-        (_knobs, report => SettingSlide.Of(report.Findings())), ("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
-        (_changes, StorySlides.Changes), (_rare, StorySlides.Rare),
+        new(_answer, StorySlides.Answer), new(_steps, StorySlides.Steps), new(_loss, StorySlides.Loss),
+        new(_cluster, report => MapSlide.OfCluster(report.Findings())),
+        new(_regions, report => MapSlide.OfSweep(report.Findings())),
+        new("slide-recovery.png", report => RecoverySlide.Of(report.Findings())),
+        new(_knobs, report => SettingSlide.Of(report.Findings())),
+        new("slide-retention.png", report => MapSlide.ByRetention(report.Findings())),
+        new(_changes, StorySlides.Changes), new(_rare, StorySlides.Rare),
     ];
 
     /// <summary>The slides that this sweep has, each with a name.</summary>
-    internal static List<(string Name, Slide Slide)> Of(SweepReport report) =>
-    [
-        .. InParallel.Map(_all, one => (one.Name, Slide: one.Of(report)))
-            .Where(one => one.Slide is not null).Select(one => (one.Name, one.Slide!)),
-        .. BoundarySlide.All(report.Findings()), .. BoundarySlide.WithoutCharts(report.Findings()),
-    ];
+    internal static List<(string Name, Slide Slide)> Of(SweepReport report)
+    {
+        var made = InParallel.Map(_all, maker => maker.Make(report));
+        List<(string Name, Slide Slide)> slides = [];
+        for (var index = 0; index < _all.Length; index++)
+        {
+            if (made[index] is { } slide)
+            {
+                slides.Add((_all[index].Name, slide));
+            }
+        }
+
+        return [.. slides, .. BoundarySlide.All(report.Findings()), .. BoundarySlide.WithoutCharts(report.Findings())];
+    }
 
     /// <summary>The files, each with its name.</summary>
     internal static IReadOnlyList<(string Name, byte[] Content)> Draw(SweepReport report)
     {
         var slides = Of(report);
         var review = InReview(report, slides);
-        List<(string Name, Func<byte[]> Draw)> files =
-        [
-            .. review.Count == 0 ? [] : new[] { (ReviewFile, (Func<byte[]>)(() => Slide.ToPdf(report.Findings().Config.Title, review))) },
-            .. slides.Where(one => Path.HasExtension(one.Name)).Select(one => (one.Name, (Func<byte[]>)one.Slide.ToPng)),
-        ];
+        List<SlideFile> files = [];
+        if (review.Count > 0)
+        {
+            files.Add(new(ReviewFile, () => Slide.ToPdf(report.Findings().Config.Title, review)));
+        }
+
+        foreach (var (name, slide) in slides)
+        {
+            if (Path.HasExtension(name))
+            {
+                files.Add(new(name, slide.ToPng));
+            }
+        }
+
         return InParallel.Map(files, file => (file.Name, file.Draw()));
     }
 
@@ -63,4 +81,9 @@ internal static class ReportSlides
         ];
         return [.. story.OfType<Slide>()];
     }
+
+    /// <summary>Makes a slide, or null if the sweep does not have it.</summary>
+    private sealed record Maker(string Name, Func<SweepReport, Slide?> Make);
+
+    private sealed record SlideFile(string Name, Func<byte[]> Draw);
 }

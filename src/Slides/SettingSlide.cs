@@ -31,8 +31,15 @@ internal static class SettingSlide
                     .OrderByDescending(panel => Fates.All.Max(panel.SpreadOf)).Take(_mostPanels),
             ];
         var title = found.Varied.Count == 1 ? TitleOfVersions(panels, found.Main) : TitleOfSettings(panels[0], found);
-        var outcomes = Fates.All.Where(outcome => panels.Exists(panel => panel.Outcomes.Any(counts => counts[outcome] > 0)));
-        var legend = outcomes.Select(outcome => (Fates.Label(outcome), OutcomeBars.StyleOf(outcome))).ToList();
+        List<(string Label, string Style)> legend = [];
+        foreach (var outcome in Fates.All)
+        {
+            if (panels.Exists(panel => panel.Outcomes.Exists(counts => counts[outcome] > 0)))
+            {
+                legend.Add((Fates.Label(outcome), OutcomeBars.StyleOf(outcome)));
+            }
+        }
+
         if (panels.Exists(panel => panel.Settings.Knob.DefaultSetting >= 0))
         {
             legend.Add((SettingWords.Default, "curve"));
@@ -63,23 +70,31 @@ internal static class SettingSlide
 
     private static void AddBars(PlotRow row, PlotStyles styles, List<Panel> panels)
     {
-        foreach (var (plot, panel) in row.Plots.Zip(panels))
+        foreach (var (index, panel) in panels.Index())
         {
             var setting = panel.Settings.Knob;
             var bars = new OutcomeBars(panel.Outcomes, setting.DefaultSetting >= 0 ? setting.Axis.DrawnAt(setting.Default) : null);
-            bars.AddTo(plot, row.PageBox, styles);
+            bars.AddTo(row.Plots[index], row.PageBox, styles);
         }
     }
 
     /// <summary>Keeps the settings that get at least two bars.</summary>
     private static SettingFindings Comparable(SettingFindings found) => found with
     {
-        Varied = [.. found.Varied.Where(settings => OutcomesByValue(settings, found.Main).Count(counts => counts.Total > 0) >= 2)],
+        Varied = [.. found.Varied.Where(settings => new Panel("", settings, found.Main).Bars.Count >= 2)],
     };
 
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>
-    private static List<FateCounts> OutcomesByValue(KnobSettings settings, int version) =>
-        [.. settings.Fates[version].Select(counts => counts.Total >= SettingCosts.LeastTrials ? counts : default)];
+    private static List<FateCounts> OutcomesByValue(KnobSettings settings, int version)
+    {
+        List<FateCounts> outcomes = [];
+        foreach (var counts in settings.Fates[version])
+        {
+            outcomes.Add(counts.Total >= SettingCosts.LeastTrials ? counts : default);
+        }
+
+        return outcomes;
+    }
 
     /// <summary>
     /// The main version and the newest one, then others that the setting affects. Versions come before variants, which often have a value
@@ -104,7 +119,7 @@ internal static class SettingSlide
     /// <summary>How the outcome that changes most changes under the main version, and under the last one.</summary>
     private static string TitleOfVersions(List<Panel> panels, int main)
     {
-        var (first, last) = (panels.Find(panel => panel.Version == main), panels[^1]);
+        var (first, last) = (panels.Find(panel => panel.Version == main)!, panels[^1]);
         var outcome = first.MostChanged;
         return $"As {first.Growth}, the share {Fates.Label(outcome)} {first.CourseOf(outcome)} under {first.Name}"
             + (last == first ? "" : $", and {last.CourseOf(outcome)} under {last.Name}");
@@ -115,7 +130,7 @@ internal static class SettingSlide
             + strongest.CourseOf(strongest.MostChanged)
         : $"Under {found.Version.Label}, none of these settings clearly changes the outcomes";
 
-    private readonly record struct Panel(string Name, KnobSettings Settings, int Version)
+    private sealed record Panel(string Name, KnobSettings Settings, int Version)
     {
         /// <summary>A share that moves by less is nearly level in the picture.</summary>
         private const double _leastChange = 0.02;

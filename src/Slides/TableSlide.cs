@@ -25,38 +25,40 @@ internal static class TableSlide
     });
 
     /// <summary>By line and column, with the headings first.</summary>
-    private static ReportCell[][] CellsOf(ReportTable table)
+    private static Cell[][] CellsOf(ReportTable table)
     {
         var shown = table.ShownColumns();
-        ReportCell[][] upright =
-        [
-            [.. shown.Select(column => ReportCell.Of(table.Columns[column].Heading!))],
-            .. table.Rows.Select(row => shown.Select(column => row.Cells[column]).ToArray()),
-        ];
-        return table.IsTurned ? [.. shown.Select((_, column) => upright.Select(line => line[column]).ToArray())] : upright;
+        Cell[] CellsIn(ReportRow row) => Array.ConvertAll(shown, column => new Cell(row.Cells[column].Text, row.Cells[column].IsBroken));
+        var headings = Array.ConvertAll(shown, column => new Cell(table.Columns[column].Heading!, IsBroken: false));
+        Cell[][] upright = [headings, .. table.Rows.Select(CellsIn)];
+        return table.IsTurned ? [.. headings.Select((_, column) => Array.ConvertAll(upright, line => line[column]))] : upright;
     }
+
+    private sealed record Cell(string Text, bool IsBroken);
 
     private sealed class Layout
     {
         private readonly float[] _widthsPx;
         private readonly List<string>[][] _lines;
 
-        internal Layout(ReportCell[][] cells, float widthPx, float sizePx)
+        internal Layout(Cell[][] cells, float widthPx, float sizePx)
         {
             (Cells, SizePx) = (cells, sizePx);
 
             // Each column gets its longest word. The rest is shared by how much each would still need to avoid wrapping.
-            float[] Widths(Func<string, IEnumerable<string>> parts) =>
-            [
-                .. cells[0].Select((_, column) => sizePx + Enumerable.Range(0, cells.Length).Max(line =>
-                    parts(DisplayText.Clean(cells[line][column].Text)).Max(FontOf(line, column).WidthPx))),
-            ];
-            var (least, most) = (Widths(text => text.Split(' ')), Widths(text => [text]));
+            var least = WidthsPx(text => text.Split(' '));
+            var most = WidthsPx(text => [text]);
             var (spare, wanted) = (widthPx - least.Sum(), most.Sum() - least.Sum());
             FitsWidth = spare >= 0;
-            _widthsPx = !FitsWidth ? [.. least.Select(one => one * widthPx / least.Sum())]
-                : spare >= wanted ? [.. most.Select(one => one * widthPx / most.Sum())]
-                : [.. least.Zip(most, (low, high) => low + ((high - low) * spare / wanted))];
+            _widthsPx = new float[least.Length];
+            for (var column = 0; column < least.Length; column++)
+            {
+                var (low, high) = (least[column], most[column]);
+                _widthsPx[column] = !FitsWidth ? low * widthPx / least.Sum()
+                    : spare >= wanted ? high * widthPx / most.Sum()
+                    : low + ((high - low) * spare / wanted);
+            }
+
             _lines =
             [
                 .. cells.Select((line, at) => line.Select((cell, column) =>
@@ -64,7 +66,7 @@ internal static class TableSlide
             ];
         }
 
-        internal ReportCell[][] Cells { get; }
+        internal Cell[][] Cells { get; }
 
         internal float SizePx { get; }
 
@@ -83,7 +85,7 @@ internal static class TableSlide
                     var (font, skipped) = (FontOf(at, column), at == 0 ? line.Max(cell => cell.Count) - parts.Count : 0);
                     foreach (var (index, part) in parts.Index())
                     {
-                        var x = left + _widthsPx.Take(column).Sum();
+                        var x = left + _widthsPx[..column].Sum();
                         font.Draw(canvas, part, x, top + (SizePx * ((_paddingFactor / 2) + 1 + (_lineFactor * (skipped + index)))));
                     }
                 }
@@ -92,6 +94,24 @@ internal static class TableSlide
                 paint.Color = at == 0 ? SlideTheme.Ink : SlideTheme.GridLine;
                 canvas.DrawRect(left, top - 1, _widthsPx.Sum(), 2, paint);
             }
+        }
+
+        /// <summary>For each column, the width of the widest part of a text, with a gap.</summary>
+        private float[] WidthsPx(Func<string, string[]> partsOf)
+        {
+            var widthsPx = new float[Cells[0].Length];
+            for (var line = 0; line < Cells.Length; line++)
+            {
+                for (var column = 0; column < widthsPx.Length; column++)
+                {
+                    foreach (var part in partsOf(DisplayText.Clean(Cells[line][column].Text)))
+                    {
+                        widthsPx[column] = Math.Max(widthsPx[column], SizePx + FontOf(line, column).WidthPx(part));
+                    }
+                }
+            }
+
+            return widthsPx;
         }
 
         private float HeightOf(List<string>[] line) => SizePx * ((_lineFactor * line.Max(cell => cell.Count)) + _paddingFactor);

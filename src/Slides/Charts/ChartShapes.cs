@@ -50,7 +50,7 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
     private void AddBand(Series series)
     {
         List<(double X, double Top, double Bottom)> run = [];
-        foreach (var point in series.Points.Append(default))
+        foreach (var point in series.Points.Append(new(0, 0)))
         {
             if (point.Band is var (low, high) && !double.IsNaN(low + high + point.Y))
             {
@@ -79,15 +79,24 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
     /// <summary>A NaN interrupts the line. A point gets a dot if it has a tooltip or no neighbour.</summary>
     private void AddLine(Series series)
     {
-        Coordinates[] points = [.. series.Points.Select(point => At(point.X, point.Y))];
+        var points = Array.ConvertAll(series.Points.ToArray(), point => At(point.X, point.Y));
         var line = plot.Add.ScatterLine(points);
         (line.LineStyle, line.LegendText) = (styles.Line(series.LineStyle), DisplayText.Clean(series.Label));
         bool Has(int at) => at >= 0 && at < points.Length && !double.IsNaN(points[at].Y);
         bool IsAlone(int at) => !Has(at - 1) && !Has(at + 1);
-        Coordinates[] dots = [.. points.Where((_, at) => Has(at) && (series.Points[at].Tooltip is not null || IsAlone(at)))];
-        if (dots.Length > 0)
+        List<Coordinates> dots = [];
+        for (var at = 0; at < points.Length; at++)
         {
-            plot.Add.Markers(dots, MarkerShape.FilledCircle, Math.Max(_dotPx * styles.Scale, 2 * line.LineWidth), line.LineColor);
+            if (Has(at) && (series.Points[at].Tooltip is not null || IsAlone(at)))
+            {
+                dots.Add(points[at]);
+            }
+        }
+
+        if (dots.Count > 0)
+        {
+            var sizePx = Math.Max(_dotPx * styles.Scale, 2 * line.LineWidth);
+            plot.Add.Markers(dots.ToArray(), MarkerShape.FilledCircle, sizePx, line.LineColor);
         }
     }
 
@@ -110,8 +119,9 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
             plot.Add.Line(At(low, 0).X, start.Y, At(high, 0).X, start.Y).LineStyle = styles.Line(Theme.BandStyle);
         }
 
-        foreach (var (line, (text, style)) in bar.Notes.Index())
+        for (var line = 0; line < bar.Notes.Count; line++)
         {
+            var (text, style) = bar.Notes[line];
             var (y, downPx) = line == 0 ? (start.Y + (size / 2), -3) : (start.Y - (size / 2), line * _notePx);
             plot.Add.Plottable(new PlotLabel(text, new(start.X, y), styles.Text(style)) { OffsetY = downPx * styles.Scale });
         }

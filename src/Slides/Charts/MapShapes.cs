@@ -35,8 +35,16 @@ internal static class MapShapes
         }
     }
 
-    private static Coordinates[] CoordinatesOf(ReadOnlySpan<PointPx> points) =>
-        Array.ConvertAll(points.ToArray(), point => new Coordinates(point.X, point.Y));
+    private static Coordinates[] CoordinatesOf(ReadOnlySpan<PointPx> points)
+    {
+        var coordinates = new Coordinates[points.Length];
+        for (var at = 0; at < points.Length; at++)
+        {
+            coordinates[at] = new(points[at].X, points[at].Y);
+        }
+
+        return coordinates;
+    }
 
     /// <summary>Negative for a hole, whose outline runs clockwise.</summary>
     private static double AreaOf(Outline outline)

@@ -36,7 +36,12 @@ internal sealed class PlotRow(List<Plot> plots, PlotStyles styles) : IDisposable
         }
 
         var heightPx = MathF.Floor(box.Height - plots.Max(plot => Measure(plot.Axes.Bottom, box.Width / plots.Count)));
-        float[] axesPx = [.. plots.Select((plot, index) => sharesY && index > 0 ? 0 : Measure(plot.Axes.Left, heightPx))];
+        var axesPx = new float[plots.Count];
+        for (var index = 0; index < plots.Count; index++)
+        {
+            axesPx[index] = sharesY && index > 0 ? 0 : Measure(plots[index].Axes.Left, heightPx);
+        }
+
         var (left, gapPx) = (box.Left, MathF.Round(styles.Scale * _gapPx));
         var widthPx = MathF.Floor((box.Width - axesPx.Sum() + gapPx) / plots.Count) - gapPx;
         for (var index = 0; index < plots.Count; index++)

@@ -19,14 +19,20 @@ internal sealed class PlotTicks(ChartAxis axis, bool hasLabels) : ITickGenerator
     {
         var lengthPx = Math.Max(1, size.Length / Math.Abs(range.Span) / PlotStyles.ScaleOf(labelStyle.FontSize));
         List<Tick> ticks = [];
-        foreach (var tick in axis.TicksAlong(lengthPx, edge is Edge.Left or Edge.Right).Take(MaxTickCount))
+        var chosen = axis.TicksAlong(lengthPx, edge is Edge.Left or Edge.Right);
+        foreach (var tick in chosen[..Math.Clamp(MaxTickCount, 0, chosen.Count)])
         {
             // A label that has moved away from the end of the axis belongs to an invisible minor tick.
             var (at, label) = (tick.AtPx / lengthPx, hasLabels ? DisplayText.Clean(tick.Label) : "");
-            ticks.AddRange(tick.LabelAtPx == tick.AtPx ? [new(at, label)] : [new(at, ""), new(tick.LabelAtPx / lengthPx, label, false)]);
+            var hasMoved = tick.LabelAtPx != tick.AtPx;
+            ticks.Add(new(at, hasMoved ? "" : label));
+            if (hasMoved)
+            {
+                ticks.Add(new(tick.LabelAtPx / lengthPx, label, false));
+            }
         }
 
-        Ticks = [.. ticks.Where(tick => tick.Position >= range.Min - _tolerance && tick.Position <= range.Max + _tolerance)];
+        Ticks = [.. ticks.FindAll(tick => tick.Position >= range.Min - _tolerance && tick.Position <= range.Max + _tolerance)];
         PlotFonts.Cover(labelStyle, string.Concat(ticks.ConvertAll(tick => tick.Label)));
     }
 }

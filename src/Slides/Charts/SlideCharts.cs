@@ -36,8 +36,13 @@ internal sealed record SlideCharts(params IReadOnlyList<Chart> Charts)
 
         using var row = new PlotRow([.. Charts.Select(chart => ChartPlot.Of(chart with { Heading = "" }, styles))], styles);
         var (topPx, bottom) = (Charts[0].Heading.Length > 0 ? 60 : 12, box.Bottom - legend.HeightPx);
-        var namesPx = Names.SelectMany(name => name.Lines).Select(line => styles.Text(line.Style).WidthPx(DisplayText.Clean(line.Text)))
-            .Select(textPx => Math.Min(textPx + 2, _longestNamePx) + (_scale * _samplePx) + (2 * _nameGapPx)).DefaultIfEmpty().Max();
+        var namesPx = 0f;
+        foreach (var line in Names.SelectMany(name => name.Lines))
+        {
+            var textPx = styles.Text(line.Style).WidthPx(DisplayText.Clean(line.Text));
+            namesPx = Math.Max(namesPx, Math.Min(textPx + 2, _longestNamePx) + (_scale * _samplePx) + (2 * _nameGapPx));
+        }
+
         row.Arrange(new(box.Left, box.Top + topPx, box.Right - namesPx, bottom - 12), SharesY);
         foreach (var (plot, chart) in row.Plots.Zip(Charts))
         {
@@ -82,6 +87,8 @@ internal sealed record CurveName(Series Series, string Detail = "", double? At =
     /// <summary>The names of all versions that have this curve.</summary>
     internal IReadOnlyList<string> Labels { get; init; } = [Series.Label];
 
-    internal List<(string Text, string Style)> Lines =>
-        [.. Labels.Select(label => (label, "strong")), .. Detail.Length > 0 ? new[] { (Detail, "note") } : []];
+    internal List<NameLine> Lines =>
+        [.. Labels.Select(label => new NameLine(label, "strong")), .. Detail.Length > 0 ? new NameLine[] { new(Detail, "note") } : []];
 }
+
+internal sealed record NameLine(string Text, string Style);

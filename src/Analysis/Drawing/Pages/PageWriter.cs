@@ -151,12 +151,11 @@ public static class PageWriter
     private static XElement Controls(IReadOnlyList<ProtocolVersion> versions) => Html.Of(
         "div", ("class", "controls"), ("hidden", ""),
         versions.Count > 1
-            ? Choices("Versions", "checkbox", "version", versions.Select(version => (version.Name, version.Label, true)))
+            ? Choices("Versions", "checkbox", "version", versions.Select(version => new PageChoice(version.Name, version.Label, true)))
             : null,
-        Choices("Theme", "radio", "theme", [("auto", "as the system", true), ("light", "light", false), ("dark", "dark", false)]));
+        Choices("Theme", "radio", "theme", [new("auto", "as the system", IsOn: true), new("light", "light"), new("dark", "dark")]));
 
-    internal static XElement Choices(
-        string legend, string type, string name, IEnumerable<(string Value, string Label, bool IsOn)> choices) => Html.Of(
+    internal static XElement Choices(string legend, string type, string name, IEnumerable<PageChoice> choices) => Html.Of(
         "fieldset",
         Html.Of("legend", legend),
         choices.Select(choice => Html.Of(
@@ -181,3 +180,6 @@ public static class PageWriter
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 }
+
+/// <summary>A checkbox or radio button.</summary>
+internal sealed record PageChoice(string Value, string Label, bool IsOn = false);

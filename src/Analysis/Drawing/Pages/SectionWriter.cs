@@ -73,7 +73,14 @@ internal static class SectionWriter
     private static Dictionary<IFigure, Drawing> Draw(ReportFigure[] figures)
     {
         IFigure[] shapes = [.. figures.SelectMany(figure => figure.InPage)];
-        return shapes.Zip(InParallel.Map(shapes, Draw)).ToDictionary(drawing => drawing.First, drawing => drawing.Second);
+        var drawings = InParallel.Map(shapes, Draw);
+        Dictionary<IFigure, Drawing> drawn = [];
+        for (var index = 0; index < shapes.Length; index++)
+        {
+            drawn.Add(shapes[index], drawings[index]);
+        }
+
+        return drawn;
     }
 
     private static Drawing Draw(IFigure figure)
@@ -97,9 +104,7 @@ internal static class SectionWriter
         XElement Layout(string style, IFigure shape) => Html.Of("div", ("class", style), Html.Svg(drawn[shape].Svg));
         XElement[] Switched(FigureViews views) =>
         [
-            Html.Of("div", ("class", "switches"), ("hidden", ""), views.Switches.Select(one => PageWriter.Choices(
-                one.Label, "radio", one.Label,
-                one.Positions.Distinct().OrderBy(at => at.Order).Select(at => (at.Label, at.Label, at == one.Positions[0]))))),
+            Html.Of("div", ("class", "switches"), ("hidden", ""), views.Switches.Select(ButtonsOf)),
             .. views.Others.Prepend(figure).Select((view, index) => Html.Of(
                 "div", ("data-view", string.Join('|', views.Switches.Select(one => one.Positions[index].Label))),
                 ("hidden", index == 0 ? null : ""), Layouts(view))),
@@ -111,6 +116,21 @@ internal static class SectionWriter
             grids.Count == 0 || figure.NotesFrom is not null ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json)),
             caption);
     }
+
+    /// <summary>A button for each position of a switch. That of the first view is on.</summary>
+    private static XElement ButtonsOf(FigureSwitch figureSwitch)
+    {
+        List<Position> positions = [];
+        foreach (var (label, order) in figureSwitch.Positions)
+        {
+            positions.Add(new(label, order));
+        }
+
+        var choices = positions.Distinct().OrderBy(at => at.Order).Select(at => new PageChoice(at.Label, at.Label, at == positions[0]));
+        return PageWriter.Choices(figureSwitch.Label, "radio", figureSwitch.Label, choices);
+    }
+
+    private sealed record Position(string Label, double Order);
 
     /// <summary>A figure's SVG and hover texts.</summary>
     private sealed record Drawing(string Svg, IReadOnlyList<CellGrid> Grids);

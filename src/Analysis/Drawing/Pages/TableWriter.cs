@@ -35,9 +35,14 @@ internal static class TableWriter
     /// <summary>Gives each value its column's heading, which the style sheet shows beside it.</summary>
     private static void LabelCells(XElement head, XElement body)
     {
-        foreach (var (cell, heading) in body.Elements().SelectMany(row => row.Elements().Zip(head.Elements().Elements()).Skip(1)))
+        List<XElement> headings = [.. head.Elements().Elements()];
+        foreach (var row in body.Elements())
         {
-            cell.SetAttributeValue("data-label", heading.Value);
+            List<XElement> cells = [.. row.Elements()];
+            for (var column = 1; column < Math.Min(cells.Count, headings.Count); column++)
+            {
+                cells[column].SetAttributeValue("data-label", headings[column].Value);
+            }
         }
     }
 
@@ -63,10 +68,10 @@ internal static class TableWriter
             table.Rows.Select(row =>
                 Html.Of("th", row.Cells[0].Text, ("scope", "col"), ("class", "number"), ("data-versions", row.Version))))),
         Html.Of(
-            "tbody", shown.Where(index => index > 0).Select(index => (Index: index, Column: table.Columns[index])).Select(line => Html.Of(
-                "tr", ("class", line.Column.BeginsGroup ? "group" : null), ("data-versions", line.Column.Version),
-                Html.Of("th", line.Column.Heading, ("scope", "row")),
-                table.Rows.Select(row => Value(line.Column, row, row.Cells[line.Index]))))),
+            "tbody", shown.Where(index => index > 0).Select(index => Html.Of(
+                "tr", ("class", table.Columns[index].BeginsGroup ? "group" : null), ("data-versions", table.Columns[index].Version),
+                Html.Of("th", table.Columns[index].Heading, ("scope", "row")),
+                table.Rows.Select(row => Value(table.Columns[index], row, row.Cells[index]))))),
     ];
 
     private static string? StyleOf(ReportColumn column, bool isBroken)

@@ -46,24 +46,24 @@ internal sealed class LossFigure : Figure
         var y = TopPx + (_linePx * headings.Max(lines => lines.Count));
         var headingBottomPx = y;
         List<Action<ICanvas>> parts = [canvas => DrawHeadings(canvas, headings, headingBottomPx)];
-        var shown = new SortedSet<NodeRole>();
+        var isShown = new bool[_roles.Length];
         foreach (var one in story.Stories)
         {
-            y = AddPanel(parts, one, y + 8, shown);
+            y = AddPanel(parts, one, y + 8, isShown);
         }
 
         var results = story.Stories.Select(one => $"{one.Version.Label} {one.Result()}. {one.Reason()}");
         Description = string.Join(' ', results.Prepend(story.Sequence.Text()));
         var steps = string.Join(' ', _phases.Where(phase => phase.Step > 0).Select(phase => $"{phase.Step}: {phase.Heading}."));
-        LegendItem[] legend = [.. shown.Select(role => LegendItem.OfArea(_roles[(int)role].Word, StyleOf(role)))];
+        var roles = Enumerable.Range(0, _roles.Length).Where(role => isShown[role]);
+        LegendItem[] legend = [.. roles.Select(role => LegendItem.OfArea(_roles[role].Word, StyleOf((NodeRole)role)))];
         Show(parts, y + 6, _columnPx < _wordyColumnPx ? [legend] : [], isBrief ? steps : "");
     }
 
     public override string Description { get; }
 
     public override string StyleRules(bool isDark) =>
-        string.Concat(_roles.Select((role, index) =>
-            $".ws .{StyleOf((NodeRole)index)}{{fill:{Theme.OnGround(role.Colour, role.Percent * (isDark ? 3 : 4) / 4, isDark)}}}\n"))
+        string.Concat(Enumerable.Range(0, _roles.Length).Select(role => RuleOf((NodeRole)role, isDark)))
         + $$"""
         .ws .loss-strip{fill:{{Palette.VermillionText(isDark)}}}
         .ws .on-loss-strip{fill:{{Palette.Ground(isDark)}}}
@@ -72,6 +72,12 @@ internal sealed class LossFigure : Figure
         """;
 
     private static string StyleOf(NodeRole role) => FormattableString.Invariant($"loss-role{(int)role}");
+
+    private static string RuleOf(NodeRole role, bool isDark)
+    {
+        var (_, colour, percent) = _roles[(int)role];
+        return $".ws .{StyleOf(role)}{{fill:{Theme.OnGround(colour, percent * (isDark ? 3 : 4) / 4, isDark)}}}\n";
+    }
 
     private double LeftOf(int phase) => MarginPx + _nodePx + (phase * _columnPx);
 
@@ -98,15 +104,19 @@ internal sealed class LossFigure : Figure
         foreach (var (phase, lines) in headings.Index())
         {
             canvas.Line([new(LeftOf(phase), bottomPx - (_linePx * lines.Count)), new(LeftOf(phase), bottomPx + 4)], "frame");
-            foreach (var (line, (text, style)) in lines.Index().Where(one => one.Item.Text.Length > 0))
+            for (var line = 0; line < lines.Count; line++)
             {
-                canvas.Text(new(LeftOf(phase) + 3, bottomPx - 3 - (_linePx * (lines.Count - 1 - line))), text, style);
+                var (text, style) = lines[line];
+                if (text.Length > 0)
+                {
+                    canvas.Text(new(LeftOf(phase) + 3, bottomPx - 3 - (_linePx * (lines.Count - 1 - line))), text, style);
+                }
             }
         }
     }
 
     /// <returns>Where the panel ends.</returns>
-    private double AddPanel(List<Action<ICanvas>> parts, SequenceStory story, double topPx, SortedSet<NodeRole> shown)
+    private double AddPanel(List<Action<ICanvas>> parts, SequenceStory story, double topPx, bool[] isShown)
     {
         var heading = DisplayText.Wrap(
             DisplayText.Clean($"{story.Version.Label} {story.Result()}"), InnerPx, Theme.HeadlineSizePx * DisplayText.BoldFactor, 2);
@@ -116,14 +126,24 @@ internal sealed class LossFigure : Figure
             var baseline = topPx + 14;
             DrawLines(canvas, heading, story.LostWrites > 0 ? "headline loss-strip" : "headline loss-none", MarginPx, 18, ref baseline);
         });
-        List<NodeInPhase> LaneOf(int node) =>
-            [.. _phases.Zip(_phases.Skip(1), (one, next) => story.In(one, next, node)), story.AtEnd(node)];
+        List<NodeInPhase> LaneOf(int node)
+        {
+            List<NodeInPhase> lane = [];
+            for (var next = 1; next < _phases.Count; next++)
+            {
+                lane.Add(story.In(_phases[next - 1], _phases[next], node));
+            }
+
+            lane.Add(story.AtEnd(node));
+            return lane;
+        }
+
         List<List<NodeInPhase>> lanes = [.. Enumerable.Range(0, story.Nodes).Select(LaneOf)];
         var holders = lanes.FindAll(lane => lane.Exists(one => one.HoldsLost));
         foreach (var (node, lane) in lanes.Index())
         {
             var laneTopPx = y;
-            shown.UnionWith(lane.Select(one => one.Role));
+            lane.ForEach(phase => isShown[(int)phase.Role] = true);
             parts.Add(canvas => DrawLane(canvas, node, lane, laneTopPx));
             parts.Add(canvas => DrawStrip(canvas, lane, laneTopPx + _lanePx, isOnlyCopy: holders.Count == 1));
             y += _lanePx + _gapPx + (holders.Contains(lane) ? _stripPx : 0);

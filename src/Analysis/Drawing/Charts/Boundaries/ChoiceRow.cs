@@ -79,7 +79,7 @@ internal static class ChoiceRow
             return $"For the WAL that these replicas miss, a {(lastWon < 0 ? "copy" : "replay")} is usually faster";
         }
 
-        var ratio = faster.Skip(lastWon).Take(2).MinBy(point => Math.Abs(point.Y - 0.5)).X;
+        var ratio = faster.Skip(lastWon).Take(2).MinBy(point => Math.Abs(point.Y - 0.5))!.X;
         return "A rebuild pays once the missed WAL " + ratio switch
         {
             1 => "is about as large as the volume",

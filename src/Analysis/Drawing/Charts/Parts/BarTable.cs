@@ -61,8 +61,9 @@ internal sealed record BarTable(List<string> Headings, List<BarRow> Rows)
         var middle = box.Middle.Y;
         row.DrawBehind?.Invoke(canvas, box);
         canvas.Line([new(box.X, box.Y), new(box.Right, box.Y)], Theme.GridStyle);
-        foreach (var (line, (text, style)) in row.Label.Index())
+        for (var line = 0; line < row.Label.Count; line++)
         {
+            var (text, style) = row.Label[line];
             canvas.Text(new(box.X + LabelIndentPx, middle + 4 + (_linePx * (line - ((row.Label.Count - 1) / 2.0)))), text, style);
         }
 

@@ -26,18 +26,24 @@ internal sealed record Chart(ChartAxis X, ChartAxis Y, IReadOnlyList<Series> Ser
     internal IReadOnlyList<(double X, string Style)> VerticalLines { get; init; } = [];
 
     /// <summary>Where each series has room for its name; null if it has none.</summary>
-    internal List<PointPx?> PlaceNames(BoxPx box)
+    internal PointPx?[] PlaceNames(BoxPx box)
     {
+        var places = new PointPx?[Series.Count];
         if (!NamesCurves)
         {
-            return [.. Series.Select(PointPx? (_) => null)];
+            return places;
         }
 
         var labels = new CurveLabels(box, [.. Series.Select(series => series.LineIn(new(box, X.Axis, Y.Axis)))]);
-        return [.. Series.Select((series, index) => labels.Place(index, series.Label))];
+        for (var index = 0; index < places.Length; index++)
+        {
+            places[index] = labels.Place(index, Series[index].Label);
+        }
+
+        return places;
     }
 
-    internal Panel PanelIn(BoxPx box, List<PointPx?>? namesAt = null)
+    internal Panel PanelIn(BoxPx box, PointPx?[]? namesAt = null)
     {
         void DrawSeries(ICanvas canvas, PlotArea area)
         {
@@ -118,15 +124,17 @@ internal sealed record ChartAxis(Axis Axis)
 
     /// <summary>An axis of shares, with a tick at every 25 %.</summary>
     internal static ChartAxis InQuarters(Axis axis) =>
-        new(axis) { LabelOf = null, OwnTicks = [.. new[] { 0, 0.25, 0.5, 0.75, 1 }.Select(at => (at, NumberText.ExactPercent(at)))] };
+        new(axis) { LabelOf = null, OwnTicks = Array.ConvertAll([0, 0.25, 0.5, 0.75, 1], at => (at, NumberText.ExactPercent(at))) };
 
     internal List<Tick> TicksAlong(double lengthPx, bool isVertical)
     {
         List<Tick> ticks = Names.Count > 0 ? [.. TicksOfNames(lengthPx, isVertical)] : [];
         if (LabelOf is not null)
         {
-            ticks.AddRange(Ticks.Choose(Axis, lengthPx, LabelSpacing * Theme.NoteSizePx, isVertical)
-                .Select(tick => tick.Label.Length == 0 ? tick : tick with { Label = LabelOf(tick) }));
+            foreach (var tick in Ticks.Choose(Axis, lengthPx, LabelSpacing * Theme.NoteSizePx, isVertical))
+            {
+                ticks.Add(tick.Label.Length == 0 ? tick : tick with { Label = LabelOf(tick) });
+            }
         }
 
         foreach (var (value, label) in OwnTicks)

@@ -12,7 +12,7 @@ internal sealed class Legend(IReadOnlyList<IReadOnlyList<LegendItem>> lines, dou
     private const int _mostTextLines = 4;
     private readonly List<PlacedItem> _placed = [.. Place(lines, widthPx)];
 
-    internal double HeightPx => _placed.Select(placed => placed.At.Y + placed.HeightPx).DefaultIfEmpty(0).Max();
+    internal double HeightPx => _placed.Count == 0 ? 0 : _placed.Max(placed => placed.At.Y + placed.HeightPx);
 
     internal void Draw(ICanvas canvas, double topPx)
     {
@@ -59,29 +59,30 @@ internal sealed class Legend(IReadOnlyList<IReadOnlyList<LegendItem>> lines, dou
         }
     }
 
+    private sealed record TextLine(string Text, string Style, double X, double Y);
+
     /// <summary>An item with its text lines positioned beside the sample.</summary>
-    private sealed record PlacedItem(
-        LegendItem Item, PointPx At, List<(string Text, string Style, double X, double Y)> Lines, double WidthPx, double HeightPx)
+    private sealed record PlacedItem(LegendItem Item, PointPx At, List<TextLine> Lines, double WidthPx, double HeightPx)
     {
         internal static PlacedItem Of(LegendItem item, double widthPx)
         {
             var (left, isBold) = (item.SampleWidthPx > 0 ? item.SampleWidthPx + _sampleGapPx : 0, item.Remark.Length > 0);
             var textPx = isBold ? Theme.DetailSizePx * DisplayText.BoldFactor : Theme.DetailSizePx;
             var text = DisplayText.Wrap(DisplayText.Clean(item.Text), widthPx - left, textPx, _mostTextLines);
-            var width = text.Select(line => DisplayText.WidthPx(line, textPx)).DefaultIfEmpty(0).Max();
-            List<(string, string, double, double)> lines =
-                [.. text.Select((line, index) => (line, isBold ? "strong" : "detail", left, 10 + (index * Figure.NoteStepPx)))];
+            var width = text.Count == 0 ? 0 : text.Max(line => DisplayText.WidthPx(line, textPx));
+            List<TextLine> lines =
+                [.. text.Select((line, index) => new TextLine(line, isBold ? "strong" : "detail", left, 10 + (index * Figure.NoteStepPx)))];
             if (text.Count == 1 && left + width + _itemGapPx + DisplayText.WidthPx(item.Remark, Theme.NoteSizePx) <= widthPx)
             {
-                lines.Add((item.Remark, "note", left + width + _itemGapPx, 10));
+                lines.Add(new(item.Remark, "note", left + width + _itemGapPx, 10));
             }
             else
             {
                 lines.AddRange(DisplayText.Wrap(item.Remark, widthPx - left, Theme.NoteSizePx, _mostTextLines)
-                    .Select((line, index) => (line, "note", left, 10 + ((text.Count + index) * Figure.NoteStepPx))));
+                    .Select((line, index) => new TextLine(line, "note", left, 10 + ((text.Count + index) * Figure.NoteStepPx))));
             }
 
-            var bottom = lines.Select(line => line.Item4).DefaultIfEmpty(10).Max();
+            var bottom = lines.Count == 0 ? 10 : lines.Max(line => line.Y);
             return new PlacedItem(item, default, lines, isBold ? widthPx : left + width, bottom - 10 + _lineStepPx);
         }
     }

@@ -99,21 +99,24 @@ internal sealed record Panel(PlotArea Area)
 
     private void DrawGrid(ICanvas canvas, BoxPx box)
     {
-        foreach (var y in HasGrid ? YTicks.Select(tick => box.Bottom - tick.AtPx) : [])
+        foreach (var tick in HasGrid ? YTicks : [])
         {
+            var y = box.Bottom - tick.AtPx;
             canvas.Line([new(box.X, y), new(box.Right, y)], Theme.GridStyle);
         }
 
-        foreach (var x in HasGrid ? XTicks.Select(tick => box.X + tick.AtPx) : [])
+        foreach (var tick in HasGrid ? XTicks : [])
         {
+            var x = box.X + tick.AtPx;
             canvas.Line([new(x, box.Y), new(x, box.Bottom)], Theme.GridStyle);
         }
     }
 
     private void DrawMarks(ICanvas canvas, BoxPx box)
     {
-        foreach (var y in YTicks.Select(tick => box.Bottom - tick.AtPx))
+        foreach (var tick in YTicks)
         {
+            var y = box.Bottom - tick.AtPx;
             canvas.Line([new(box.X - _markPx, y), new(box.X, y)], "edge");
         }
 

@@ -33,14 +33,23 @@ internal readonly record struct PlotArea(BoxPx Box, Axis X, Axis Y)
     /// <summary>The parts of a curve inside the area. A NaN interrupts the curve.</summary>
     internal List<List<PointPx>> Clip(IReadOnlyList<(double X, double Y)> points)
     {
+        var pixels = new PointPx[points.Count];
+        for (int i = 0; i < pixels.Length; i++)
+        {
+            pixels[i] = new(XOf(points[i].X), YOf(points[i].Y));
+        }
+
+        return ClipPixels(pixels);
+    }
+
+    /// <summary>The same for a curve that is already in pixels.</summary>
+    internal List<List<PointPx>> ClipPixels(PointPx[] points)
+    {
         var parts = new List<List<PointPx>>();
         PointPx? lastEnd = null;
-        PointPx to = default;
-        for (int i = 0; i < points.Count; i++)
+        for (int i = 1; i < points.Length; i++)
         {
-            var from = to;
-            to = new PointPx(XOf(points[i].X), YOf(points[i].Y));
-            if (i == 0 || ClipSegment(from, to) is not (PointPx start, PointPx end))
+            if (ClipSegment(points[i - 1], points[i]) is not (PointPx start, PointPx end))
             {
                 continue;
             }

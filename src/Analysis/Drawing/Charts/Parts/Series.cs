@@ -3,7 +3,7 @@ using WalSweep.Analysis.Statistics;
 namespace WalSweep.Analysis.Charts;
 
 /// <summary>A point in the units of the axes. One with a tooltip gets a dot.</summary>
-internal readonly record struct ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null)
+internal sealed record ChartPoint(double X, double Y, Interval? Band = null, string? Tooltip = null)
 {
     /// <summary>How many it stands for, if a file lists that.</summary>
     internal long Scenarios { get; init; }
@@ -34,18 +34,20 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
     internal static string StyleRules(bool isDark) =>
         $"{VersionTheme.Rules(isDark)}.ws path.{Main}{{stroke-dasharray:none;stroke-width:4.5px}}\n";
 
-    internal List<PointPx> LineIn(PlotArea area) => LineIn(area, point => point.Y);
+    internal List<PointPx> LineIn(PlotArea area) => LineIn(area, XsIn(area), point => point.Y);
 
     internal void Draw(ICanvas canvas, PlotArea area, PointPx? nameAt = null)
     {
         canvas.BeginGroup("version", Version?.Name);
-        if (LineIn(area) is { Count: > 0 } line)
+        var xsPx = XsIn(area);
+        if (LineIn(area, xsPx, point => point.Y) is { Count: > 0 } line)
         {
             if (!HasErrorBars && Points.All(point => point.Band is { } band && !double.IsNaN(band.Low + band.High)))
             {
-                var lows = Polyline.Thinned(LineIn(area, point => point.Band!.Value.Low), _finestPx);
-                var highs = Polyline.Thinned(LineIn(area, point => point.Band!.Value.High), _finestPx);
-                canvas.Area([.. lows, .. Enumerable.Reverse(highs)], VersionTheme.BandOf(Style));
+                var lows = Polyline.Thinned(LineIn(area, xsPx, point => point.Band!.Value.Low), _finestPx);
+                var highs = Polyline.Thinned(LineIn(area, xsPx, point => point.Band!.Value.High), _finestPx);
+                Array.Reverse(highs);
+                canvas.Area([.. lows, .. highs], VersionTheme.BandOf(Style));
             }
 
             canvas.Line(Polyline.Thinned(line, _finestPx), LineStyle);
@@ -70,7 +72,20 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         canvas.EndGroup();
     }
 
+    /// <summary>A place on a logarithmic axis is slow to find, so the line and its band share these.</summary>
+    private double[] XsIn(PlotArea area) => Array.ConvertAll(Points.ToArray(), point => area.XOf(point.X));
+
     /// <summary>The line is cut off at the sides. Values above or below the area move onto its frame.</summary>
-    private List<PointPx> LineIn(PlotArea area, Func<ChartPoint, double> yOf) =>
-        [.. area.Clip([.. Points.Select(point => (point.X, Math.Clamp(yOf(point), area.Y.Min, area.Y.Max)))]).SelectMany(part => part)];
+    private List<PointPx> LineIn(PlotArea area, double[] xsPx, Func<ChartPoint, double> yOf)
+    {
+        var points = new PointPx[Points.Count];
+        for (var at = 0; at < points.Length; at++)
+        {
+            points[at] = new(xsPx[at], area.YOf(Math.Clamp(yOf(Points[at]), area.Y.Min, area.Y.Max)));
+        }
+
+        List<PointPx> line = [];
+        area.ClipPixels(points).ForEach(line.AddRange);
+        return line;
+    }
 }

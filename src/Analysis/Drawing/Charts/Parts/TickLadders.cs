@@ -41,6 +41,8 @@ internal static class TickLadders
     private static readonly double[][] _numberLadders =
         [ThirdDecades(), Decades(-30, 30, 1), _numberSteps, Decades(-30, 30, 1, 1.5, 2, 3, 4, 5, 7)];
 
+    private static readonly double[][] _byteLadders = [PowersOfTwo(10), PowersOfTwo(4), PowersOfTwo(2), PowersOfTwo(1)];
+
     internal static IEnumerable<double[]> Of(Axis axis)
     {
         var (ladders, steps) = Of(axis.Unit);
@@ -51,16 +53,17 @@ internal static class TickLadders
     private static (double[][] Ladders, double[] Steps) Of(AxisUnit unit) => unit switch
     {
         AxisUnit.Seconds => ([_coarseTimes, _times, _fineTimes, _finestTimes], _timeSteps),
-        AxisUnit.Bytes or AxisUnit.ByteSeconds => ([PowersOfTwo(10), PowersOfTwo(4), PowersOfTwo(2), PowersOfTwo(1)], PowersOfTwo(1)),
+        AxisUnit.Bytes or AxisUnit.ByteSeconds => (_byteLadders, _byteLadders[^1]),
         _ => (_numberLadders, _numberSteps),
     };
 
     private static IEnumerable<double[]> Linear(Axis axis, double[] steps)
     {
         double span = axis.Max - axis.Min;
-        foreach (double step in steps.Where(step => step <= span && span <= step * _maxSteps).Reverse())
+        double[] fitting = Array.FindAll(steps, step => step <= span && span <= step * _maxSteps);
+        for (int i = fitting.Length - 1; i >= 0; i--)
         {
-            yield return MultiplesOf(step, axis);
+            yield return MultiplesOf(fitting[i], axis);
         }
     }
 
@@ -75,10 +78,18 @@ internal static class TickLadders
     /// The mantissas times every power of ten from 10^<paramref name="from"/> up to but not including
     /// 10^<paramref name="to"/>.
     /// </summary>
-    private static double[] Decades(int from, int to, params double[] mantissas) =>
-        [.. Enumerable.Range(from, to - from).SelectMany(exponent => Times(TenTo(exponent), mantissas))];
+    private static double[] Decades(int from, int to, params double[] mantissas)
+    {
+        List<double> values = [];
+        for (int exponent = from; exponent < to; exponent++)
+        {
+            values.AddRange(Times(TenTo(exponent), mantissas));
+        }
 
-    private static IEnumerable<double> Times(double unit, params double[] counts) => counts.Select(count => count * unit);
+        return [.. values];
+    }
+
+    private static double[] Times(double unit, params double[] counts) => Array.ConvertAll(counts, count => count * unit);
 
     private static double[] ThirdDecades() => [.. Enumerable.Range(-10, 20).Select(i => TenTo(3 * i))];
 

@@ -25,13 +25,15 @@ public static class Ticks
     /// <param name="isVertical">Whether labels are above each other, not side by side.</param>
     public static IReadOnlyList<Tick> Choose(Axis axis, double lengthPx, double sizePx, bool isVertical)
     {
+        Tick TickOf(double value) => TickAt(axis, value, NumberText.Value(value, axis.Unit), lengthPx, sizePx, isVertical);
         if (axis.HasListedValues)
         {
-            Tick[] listed =
-            [
-                .. Enumerable.Range(0, axis.CellCount).Select(axis.EdgeAt)
-                    .Select(value => TickAt(axis, value, NumberText.Value(value, axis.Unit), lengthPx, sizePx, isVertical)),
-            ];
+            var listed = new Tick[axis.CellCount];
+            for (var cell = 0; cell < listed.Length; cell++)
+            {
+                listed[cell] = TickOf(axis.EdgeAt(cell));
+            }
+
             DropCrowdedLabels(listed, sizePx, isVertical);
             return listed;
         }
@@ -39,10 +41,10 @@ public static class Ticks
         Tick[]? best = null;
         foreach (double[] ladder in TickLadders.Of(axis))
         {
-            double[] values = [.. ladder.Where(value => IsWithin(axis, value))];
+            double[] values = Array.FindAll(ladder, value => IsWithin(axis, value));
             double step = axis.Scale == AxisScale.Linear && values.Length > 1 ? values[1] - values[0] : double.NaN;
-            Tick[] ticks = [.. values.Select(value => TickAt(axis, value, Label(axis, value, step), lengthPx, sizePx, isVertical))];
-            if (ticks.DistinctBy(tick => tick.Label).Count() < ticks.Length)
+            Tick[] ticks = Array.ConvertAll(values, value => TickAt(axis, value, Label(axis, value, step), lengthPx, sizePx, isVertical));
+            if (Array.ConvertAll(ticks, tick => tick.Label).Distinct().Count() < ticks.Length)
             {
                 continue;
             }
@@ -64,11 +66,7 @@ public static class Ticks
             return best;
         }
 
-        Tick[] ends =
-        [
-            .. new[] { axis.Min, axis.Max }.Select(value =>
-                TickAt(axis, value, NumberText.Value(value, axis.Unit), lengthPx, sizePx, isVertical)),
-        ];
+        Tick[] ends = [TickOf(axis.Min), TickOf(axis.Max)];
         return DropCrowdedLabels(ends, sizePx, isVertical) == 2 && ends[0].Label != ends[1].Label ? ends : ends[..1];
     }
 

@@ -21,8 +21,17 @@ internal static class CostAxes
     /// <summary>An axis for all values of a cost and their intervals; null if there are none.</summary>
     internal static Axis? Of(SettingCost cost, IEnumerable<SettingCosts> all)
     {
-        if (EndsOf(all.Where(costs => costs.HasEnoughTrials)
-            .SelectMany(costs => (double[])[cost.Of(costs), cost.BandOf(costs).Low, cost.BandOf(costs).High])) is not var (low, high))
+        List<double> values = [];
+        foreach (var costs in all)
+        {
+            if (costs.HasEnoughTrials)
+            {
+                var band = cost.BandOf(costs);
+                values.AddRange(cost.Of(costs), band.Low, band.High);
+            }
+        }
+
+        if (EndsOf(values) is not var (low, high))
         {
             return null;
         }

@@ -79,11 +79,13 @@ public sealed class FrontierFigure : Figure
     private void DrawSettings(ICanvas canvas, PlotArea area, SettingCost cost, List<(int X, int Y)> drawn)
     {
         PointPx At((int X, int Y) setting) => new(area.XOf(SettingCost.Pinned.Of(_pair.At(setting))), area.YOf(cost.Of(_pair.At(setting))));
-        PointPx[] edge = EdgeThrough([.. _pair.EdgeIn(cost).Where(drawn.Contains).Select(At)], area.Box);
-        canvas.Line(edge, SettingTheme.Edge);
+        var edge = EdgeThrough(_pair.EdgeIn(cost).Where(drawn.Contains).ToList().ConvertAll(At), area.Box);
+        canvas.Line([.. edge], SettingTheme.Edge);
 
         // Efficient choices are drawn on top. In a page the map's hover texts have all costs, so a point only names its choice.
-        foreach (var setting in drawn.OrderBy(_pair.IsEfficient))
+        var beaten = drawn.FindAll(setting => !_pair.IsEfficient(setting));
+        List<(int X, int Y)> bottomFirst = [.. beaten, .. drawn.FindAll(_pair.IsEfficient)];
+        foreach (var setting in bottomFirst)
         {
             var (style, size) = _pair.IsEfficient(setting) ? (SettingTheme.Efficient, _efficientPx) : (SettingTheme.Beaten, _beatenPx);
             canvas.Rectangle(BoxPx.Around(At(setting), size), style,
@@ -101,19 +103,29 @@ public sealed class FrontierFigure : Figure
             }
 
             canvas.Outline(BoxPx.Around(today, _markPx), SettingTheme.Today);
-            var points = drawn.Select(At).Select(point => BoxPx.Around(point, _efficientPx));
-            var steps = edge.Zip(edge.Skip(1), (from, to) => BoxPx.Spanned(from, to, 1));
-            DrawLabel(canvas, today, instead, [.. points, .. steps], area.Box);
+            var taken = drawn.ConvertAll(setting => BoxPx.Around(At(setting), _efficientPx));
+            foreach (var (from, to) in Polyline.PiecesOf(edge))
+            {
+                taken.Add(BoxPx.Spanned(from, to, 1));
+            }
+
+            DrawLabel(canvas, today, instead, taken, area.Box);
         }
     }
 
     /// <summary>A step line: between two choices, less pinned WAL never lowers the other cost.</summary>
-    private static PointPx[] EdgeThrough(PointPx[] settings, BoxPx box) =>
-    [
-        new(settings[0].X, box.Y), settings[0],
-        .. settings.Zip(settings.Skip(1)).SelectMany(step => new[] { step.Second with { Y = step.First.Y }, step.Second }),
-        new(box.Right, settings[^1].Y),
-    ];
+    private static List<PointPx> EdgeThrough(List<PointPx> settings, BoxPx box)
+    {
+        List<PointPx> edge = [new(settings[0].X, box.Y), settings[0]];
+        foreach (var (from, to) in Polyline.PiecesOf(settings))
+        {
+            edge.Add(to with { Y = from.Y });
+            edge.Add(to);
+        }
+
+        edge.Add(new(box.Right, settings[^1].Y));
+        return edge;
+    }
 
     /// <summary>
     /// Places the label of the defaults near their mark, where it covers least. Being nearer to the other mark counts as three
@@ -123,22 +135,36 @@ public sealed class FrontierFigure : Figure
     {
         var widthPx = DisplayText.WidthPx(SettingWords.Defaults, Theme.LabelSizePx * DisplayText.BoldFactor);
         const double ReachPx = (_markPx / 2) + 5;
-        BoxPx[] places =
-        [
-            .. from step in Enumerable.Range(-5, 11)
-               from x in new[] { today.X + ReachPx, today.X - ReachPx - widthPx, today.X - (widthPx / 2) }
-               let place = new BoxPx(x, today.Y + ((step - 0.5) * _labelHeightPx), widthPx, _labelHeightPx)
-               where !place.Overlaps(BoxPx.Around(today, _markPx)) && plot.Contains(place, 2)
-               let isMistaken = instead is { } other && Polyline.Distance(place.Middle, other) < Polyline.Distance(place.Middle, today)
-               let isCovering = instead is { } mark && place.Overlaps(BoxPx.Around(mark, _markPx))
-               orderby taken.Count(place.Overlaps) + (isMistaken ? 3 : 0) + (isCovering ? 1 : 0), Math.Abs(step)
-               select place,
-        ];
-        if (places.Length > 0)
+        const int MostSteps = 5;
+        int OverlapsOf(BoxPx place)
         {
-            canvas.Text(new PointPx(places[0].X, places[0].Bottom - 3), SettingWords.Defaults, "curvelabel");
+            var isMistaken = instead is { } other && Polyline.Distance(place.Middle, other) < Polyline.Distance(place.Middle, today);
+            var isCovering = instead is { } mark && place.Overlaps(BoxPx.Around(mark, _markPx));
+            return taken.FindAll(place.Overlaps).Count + (isMistaken ? 3 : 0) + (isCovering ? 1 : 0);
+        }
+
+        double[] lefts = [today.X + ReachPx, today.X - ReachPx - widthPx, today.X - (widthPx / 2)];
+        List<Candidate> candidates = [];
+        for (var step = -MostSteps; step <= MostSteps; step++)
+        {
+            foreach (var left in lefts)
+            {
+                var place = new BoxPx(left, today.Y + ((step - 0.5) * _labelHeightPx), widthPx, _labelHeightPx);
+                if (!place.Overlaps(BoxPx.Around(today, _markPx)) && plot.Contains(place, 2))
+                {
+                    candidates.Add(new(place, OverlapsOf(place), Math.Abs(step)));
+                }
+            }
+        }
+
+        if (candidates.OrderBy(candidate => candidate.Overlaps).ThenBy(candidate => candidate.Steps).FirstOrDefault() is { } best)
+        {
+            canvas.Text(new PointPx(best.Place.X, best.Place.Bottom - 3), SettingWords.Defaults, "curvelabel");
         }
     }
+
+    /// <summary>A place for the label, with how much it covers and how many lines it is from its mark.</summary>
+    private sealed record Candidate(BoxPx Place, int Overlaps, int Steps);
 }
 
 /// <summary>The content of a figure of efficient choices. Title and subtitle may be any text.</summary>

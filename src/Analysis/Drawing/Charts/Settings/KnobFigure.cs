@@ -23,9 +23,7 @@ public sealed class KnobFigure : Figure
         var columns = ColumnsIn(Math.Min(content.Knobs.Count, IsNarrow ? 2 : 5));
         var average = content.Knobs.Count > 1 ? " Each line averages over all values of the other settings." : "";
         Show(
-            [.. from row in SettingCost.All.Index()
-                from knob in content.Knobs.Index()
-                select PanelOf(row.Item, row.Index, knob.Item, knob.Index, columns)],
+            SettingCost.All.SelectMany((cost, row) => content.Knobs.Select((knob, index) => PanelOf(cost, row, knob, index, columns))),
             columns.BottomPx,
             [
                 [
@@ -116,7 +114,8 @@ public sealed class KnobFigure : Figure
         ChartPoint PointOf(int index, SettingCosts costs) => new(
             x.ValueAt((index + 0.5) / x.CellCount), cost.Of(costs), cost.BandOf(costs),
             $"{AxisText.Range(x, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
-        return new(label, StyleIndex(version), PointsOf(cost, knob, version).ConvertAll(one => PointOf(one.Index, one.Costs)))
+        var points = PointsOf(cost, knob, version).ConvertAll(index => PointOf(index, knob.Costs[version][index]));
+        return new(label, StyleIndex(version), points)
         {
             Version = _content.Versions[version],
             Emphasis = version == _content.Main ? SettingTheme.MainLine : null,
@@ -126,13 +125,10 @@ public sealed class KnobFigure : Figure
     /// <summary>Explains missing points: too few scenarios, or "never" for an infinite median.</summary>
     private void DrawMissing(ICanvas canvas, SettingCost cost, KnobSettings knob, PlotArea area, bool hasAxis)
     {
-        int[] never =
-        [
-            .. knob.Costs[_content.Main].Index()
-                .Where(setting => setting.Item.HasEnoughTrials && double.IsPositiveInfinity(cost.Of(setting.Item)))
-                .Select(setting => setting.Index),
-        ];
-        if (_content.Versions.Index().All(version => PointsOf(cost, knob, version.Index).Count < 2))
+        var ofMain = knob.Costs[_content.Main];
+        bool IsNever(int index) => ofMain[index].HasEnoughTrials && double.IsPositiveInfinity(cost.Of(ofMain[index]));
+        int[] never = [.. Enumerable.Range(0, ofMain.Count).Where(IsNever)];
+        if (Enumerable.Range(0, _content.Versions.Count).All(version => PointsOf(cost, knob, version).Count < 2))
         {
             canvas.Text(area.Box.Middle with { Y = area.Box.Middle.Y + 4 },
                 !hasAxis && never.Length > 0 ? NumberText.Never : SettingWords.TooFew, "note", Anchor.Middle);
@@ -146,9 +142,12 @@ public sealed class KnobFigure : Figure
         }
     }
 
-    /// <summary>The values of a setting that have enough scenarios and a finite cost.</summary>
-    private static List<(int Index, SettingCosts Costs)> PointsOf(SettingCost cost, KnobSettings knob, int version) =>
-        [.. knob.Costs[version].Index().Where(setting => setting.Item.HasEnoughTrials && double.IsFinite(cost.Of(setting.Item)))];
+    /// <summary>The indexes of a setting's values that have enough scenarios and a finite cost.</summary>
+    private static List<int> PointsOf(SettingCost cost, KnobSettings knob, int version)
+    {
+        var costs = knob.Costs[version];
+        return [.. Enumerable.Range(0, costs.Count).Where(index => costs[index].HasEnoughTrials && double.IsFinite(cost.Of(costs[index])))];
+    }
 
     private string LineStyle(int version) =>
         VersionTheme.StyleOf(StyleIndex(version)) + (version == _content.Main ? $" {SettingTheme.MainLine}" : "");

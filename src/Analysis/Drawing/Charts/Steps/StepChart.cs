@@ -4,6 +4,9 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Charts;
 
+/// <summary>A measure, with its heading in the chart and its noun in a title.</summary>
+internal sealed record StepColumn(Measure Measure, string Heading, string Noun);
+
 /// <summary>The chart of the steps: its columns and its words. The page and the slides both draw it.</summary>
 /// <param name="Table">The results.</param>
 /// <param name="CountsLaterRebuilds">Whether the headline counts a later rebuild against a catch-up, so that the chart must too.</param>
@@ -16,23 +19,23 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
     /// <summary>A title prefers a step that changes a measure by this factor, or a share by this much.</summary>
     private const double _largeFactor = 1.5, _largeShare = 0.05;
 
-    /// <summary>Each has its heading in the chart, and its noun in a title. A title prefers the earlier ones.</summary>
-    internal List<(Measure Measure, string Heading, string Noun)> Columns
+    /// <summary>A title prefers the earlier ones.</summary>
+    internal List<StepColumn> Columns
     {
         get
         {
             var inFailover = Table.HasSafetyTest ? " in a failover" : "";
-            List<(Measure Measure, string, string)> all =
+            List<StepColumn> all =
             [
-                (StepMeasures.Lost, $"loses writes{inFailover}", "lost writes"),
+                new(StepMeasures.Lost, $"loses writes{inFailover}", "lost writes"),
                 CountsLaterRebuilds
-                    ? (StepMeasures.NoRebuild, "avoids a rebuild", "recoveries without a rebuild")
-                    : (Measure.CaughtUp, "catches up", "catch-ups"),
-                (Measure.NotRecovered, "not recovered", "failed recoveries"),
-                (StepMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"),
-                (StepMeasures.ByAccident, "rebuilt by accident", "accidental rebuilds"),
-                (Measure.WithoutWrites, Table.HasSafetyTest ? "write pause in a failover" : "time without writes", "the write pause"),
-                (Measure.WalKept, "peak WAL, mean", "the peak WAL"),
+                    ? new(StepMeasures.NoRebuild, "avoids a rebuild", "recoveries without a rebuild")
+                    : new(Measure.CaughtUp, "catches up", "catch-ups"),
+                new(Measure.NotRecovered, "not recovered", "failed recoveries"),
+                new(StepMeasures.LongStop, "no writes for over 1\u00a0min", "long write stops"),
+                new(StepMeasures.ByAccident, "rebuilt by accident", "accidental rebuilds"),
+                new(Measure.WithoutWrites, Table.HasSafetyTest ? "write pause in a failover" : "time without writes", "the write pause"),
+                new(Measure.WalKept, "peak WAL, mean", "the peak WAL"),
             ];
             return all.FindAll(column => Table.Rows.Any(row => !double.IsNaN(row[column.Measure])));
         }
@@ -93,19 +96,22 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
     }
 
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>
-    private IEnumerable<(string Text, bool IsLarge)> FindingOn(Measure measure, string noun)
+    private IEnumerable<Finding> FindingOn(Measure measure, string noun)
     {
-        var steps = Table.Rows.Index().Where(row => row.Item.IsStep && row.Item.Name != StepTable.OpenChoices);
-        var (index, largest) = steps.MaxBy(row => Math.Abs(Table.ClearChange(row.Item, measure)));
+        var steps = Table.Rows.Where(row => row.IsStep && row.Name != StepTable.OpenChoices);
+        var largest = steps.MaxBy(row => Math.Abs(Table.ClearChange(row, measure)))!;
         if (Table.ClearChange(largest, measure) == 0)
         {
             yield break;
         }
 
-        var (before, after) = (Table.Rows[index - 1][measure], largest[measure]);
+        var above = Table.Rows.TakeWhile(row => !ReferenceEquals(row, largest)).Last();
+        var (before, after) = (above[measure], largest[measure]);
         var (less, more) = (Math.Min(before, after), Math.Max(before, after));
         var isLarge = more >= _largeFactor * less || (measure.Statistic is null && more - less >= _largeShare);
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
-        yield return ($"{largest.Words.Action} {verb} {noun} from {TextOf(measure, before)} to {TextOf(measure, after)}", isLarge);
+        yield return new($"{largest.Words.Action} {verb} {noun} from {TextOf(measure, before)} to {TextOf(measure, after)}", isLarge);
     }
+
+    private sealed record Finding(string Text, bool IsLarge);
 }

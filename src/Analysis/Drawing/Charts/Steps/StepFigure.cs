@@ -61,7 +61,7 @@ internal sealed class StepFigure : Figure
         var boldPx = Theme.DetailSizePx * DisplayText.BoldFactor;
         var label = DisplayText.Wrap(DisplayText.Clean(_chart.LabelOf(row)), widthPx, boldPx, _mostLabelLines);
         var note = DisplayText.Wrap(DisplayText.Clean(row.Words.Note), widthPx, Theme.NoteSizePx, 1);
-        return [.. label.Select(line => (line, "strong")), .. note.Select(line => (line, "note"))];
+        return [.. label.ConvertAll(line => (line, "strong")), .. note.ConvertAll(line => (line, "note"))];
     }
 
     private BarCell CellOf(StepRow row, Measure measure)
