@@ -122,10 +122,11 @@ internal static class ShippedConfigs
     private static IEnumerable<string> Candidates(string name, string preferred)
     {
         yield return name + _ending;
+        string[] preferredFirst = [.. _groups.Where(group => group == preferred), .. _groups.Where(group => group != preferred)];
         foreach (string folder in Folders)
         {
             yield return Path.Combine(folder, name);
-            foreach (string group in _groups.OrderBy(group => group != preferred))
+            foreach (string group in preferredFirst)
             {
                 yield return Path.Combine(folder, group, name + _ending);
             }

@@ -85,14 +85,21 @@ public static class ConfigLock
     public static string Write(DurabilitySpec spec) => OnOneLine(ToJson(spec));
 
     /// <summary>A variant as a config spells it.</summary>
-    internal static JsonObject ToJson(Variant variant, bool withLabel) => WithoutNulls(
-        (ConfigKeys.Label, withLabel ? variant.Label : null),
-        (ConfigKeys.Name, variant.Name),
-        (SpecReader.Of, variant.Origin.Name),
-        (ConfigKeys.Parameters, ToJson(variant.Settings)),
-        (ConfigKeys.Rules, !variant.OwnRules.Any() ? null : new JsonObject(variant.OwnRules
-            .OrderBy(own => own.Rule.Name, StringComparer.Ordinal)
-            .Select(own => KeyValuePair.Create(own.Rule.Name, (JsonNode?)own.Word)))));
+    internal static JsonObject ToJson(Variant variant, bool withLabel)
+    {
+        List<Member> rules = [];
+        foreach (var own in variant.OwnRules)
+        {
+            rules.Add(new(own.Rule.Name, own.Word));
+        }
+
+        return WithoutNulls(
+            (ConfigKeys.Label, withLabel ? variant.Label : null),
+            (ConfigKeys.Name, variant.Name),
+            (SpecReader.Of, variant.Origin.Name),
+            (ConfigKeys.Parameters, ToJson(variant.Settings)),
+            (ConfigKeys.Rules, rules.Count == 0 ? null : SortedByKey(rules)));
+    }
 
     private static string OnOneLine(JsonNode json) => Encoding.UTF8.GetString(Write(json, _onOneLine));
 
@@ -130,13 +137,17 @@ public static class ConfigLock
     private static JsonObject ToJson(MapChoice map) =>
         WithoutNulls((ConfigKeys.Across, map.Across?.Key), (ConfigKeys.At, ToJson(map.At)), (ConfigKeys.Up, map.Up?.Key));
 
-    private static JsonObject Section(SpaceSpecs specs, ParameterSection section, Func<ParameterDefinition, bool> isWanted) => ToJson(
-        ParameterSpace.All.Where(definition => definition.Section == section && isWanted(definition))
-            .ToDictionary(definition => definition, definition => specs[definition]));
+    private static JsonObject Section(SpaceSpecs specs, ParameterSection section, Func<ParameterDefinition, bool> isWanted)
+    {
+        var wanted = ParameterSpace.All.Where(definition => definition.Section == section && isWanted(definition));
+        return SortedByKey(wanted.Select(definition => MemberOf(definition, specs[definition])));
+    }
 
-    private static JsonObject ToJson(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> specs) => new(
-        specs.OrderBy(pair => pair.Key.Key, StringComparer.Ordinal)
-            .Select(pair => KeyValuePair.Create(pair.Key.Key, (JsonNode?)ToJson(pair.Value, pair.Key.Unit))));
+    private static JsonObject ToJson(IReadOnlyDictionary<ParameterDefinition, ParameterSpec> specs) =>
+        SortedByKey(specs.Keys.Select(definition => MemberOf(definition, specs[definition])));
+
+    private static Member MemberOf(ParameterDefinition definition, ParameterSpec spec) =>
+        new(definition.Key, ToJson(spec, definition.Unit));
 
     private static JsonNode ToJson(ParameterSpec spec, UnitKind unit) => spec switch
     {
@@ -159,10 +170,17 @@ public static class ConfigLock
     private static JsonNode ToJson(double value, UnitKind unit) =>
         Units.NeedsUnit(unit) || double.IsPositiveInfinity(value) ? Units.FormatExact(value, unit) : value;
 
-    private static JsonObject Arguments(FamilySpec spec, UnitKind unit) => new(
-        spec.Family.Arguments.Zip(spec.Arguments).OrderBy(pair => pair.First.Name, StringComparer.Ordinal)
-            .Select(pair =>
-                KeyValuePair.Create(pair.First.Name, (JsonNode?)ToJson(pair.Second, pair.First.IsPure ? UnitKind.Ratio : unit))));
+    private static JsonObject Arguments(FamilySpec spec, UnitKind unit)
+    {
+        List<Member> members = [];
+        for (var index = 0; index < spec.Arguments.Count; index++)
+        {
+            var argument = spec.Family.Arguments[index];
+            members.Add(new(argument.Name, ToJson(spec.Arguments[index], argument.IsPure ? UnitKind.Ratio : unit)));
+        }
+
+        return SortedByKey(members);
+    }
 
     private static JsonNode Choice(JsonArray values, IReadOnlyList<double> weights) =>
         weights.Count == 0
@@ -175,8 +193,41 @@ public static class ConfigLock
         (SpecReader.Values, JsonValue.Create(spec.Values))); // A single node, since there can be a million values.
 
     /// <summary>An object with the members that have a value, in the given order.</summary>
-    internal static JsonObject WithoutNulls(params (string Key, JsonNode? Value)[] members) =>
-        new(members.Where(member => member.Value is not null).Select(member => KeyValuePair.Create(member.Key, member.Value)));
+    internal static JsonObject WithoutNulls(params (string Key, JsonNode? Value)[] members)
+    {
+        var json = new JsonObject();
+        foreach (var (key, value) in members)
+        {
+            if (value is not null)
+            {
+                json.Add(key, value);
+            }
+        }
 
-    private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> toJson) => [.. items.Select(toJson)];
+        return json;
+    }
+
+    private static JsonObject SortedByKey(IEnumerable<Member> members)
+    {
+        var json = new JsonObject();
+        foreach (var member in members.OrderBy(member => member.Key, StringComparer.Ordinal))
+        {
+            json.Add(member.Key, member.Value);
+        }
+
+        return json;
+    }
+
+    private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> toJson)
+    {
+        var json = new JsonArray();
+        foreach (var item in items)
+        {
+            json.Add(toJson(item));
+        }
+
+        return json;
+    }
+
+    private sealed record Member(string Key, JsonNode? Value);
 }

@@ -168,9 +168,12 @@ internal static class ConfigKeys
             ServerSpec.Key,
         ];
 
-    public static readonly (string Word, Durability Mode)[] DurabilityModes =
-        [.. Enum.GetValues<Durability>().Select(mode => (Spelling.Of(mode), mode))];
+    public static readonly DurabilityWord[] DurabilityModes =
+        Array.ConvertAll(Enum.GetValues<Durability>(), mode => new DurabilityWord(Spelling.Of(mode), mode));
 }
+
+/// <summary>A durability mode, and how a file spells it.</summary>
+internal sealed record DurabilityWord(string Word, Durability Mode);
 
 /// <summary>Keys that only scenario files have.</summary>
 internal static class ScenarioKeys

@@ -157,20 +157,20 @@ internal ref struct LocatedJson
 
     private void ReadMembers(LocatedValue value, string path)
     {
-        var keys = new Dictionary<string, TextPlace>(StringComparer.Ordinal);
+        var lineByKey = new Dictionary<string, int>(StringComparer.Ordinal);
         while (_reader.Read() && _reader.TokenType != JsonTokenType.EndObject)
         {
             var place = PlaceHere();
             var key = ReadText(path, place);
             _reader.Read();
             var member = ReadValue(LocatedValue.PathOf(path, key));
-            if (keys.TryAdd(key, place))
+            if (lineByKey.TryAdd(key, place.LineNumber))
             {
                 value.Add(key, place, member);
             }
             else if (!_errors.IsFull)
             {
-                var first = keys[key].LineNumber.ToString(CultureInfo.InvariantCulture);
+                var first = lineByKey[key].ToString(CultureInfo.InvariantCulture);
                 _errors.Add(place, path, $"the key {QuotedText.Of(key)} is given twice, first in line {first}");
             }
         }

@@ -103,8 +103,9 @@ public sealed class TableSchema
             throw new ArgumentException("a table needs at least one column");
         }
 
-        foreach ((int index, Column column) in Columns.Index())
+        for (int index = 0; index < Columns.Count; index++)
         {
+            Column column = Columns[index];
             if (!_indices.TryAdd(column.Name, index))
             {
                 throw new ArgumentException($"two columns are named '{column.Name}'");

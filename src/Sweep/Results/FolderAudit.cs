@@ -46,9 +46,25 @@ public sealed class FolderAudit
     public long FinishedRows => _finished.Sum(receipt => receipt.Rows);
 
     /// <summary>The missing parts, in order.</summary>
-    public IEnumerable<Part> Missing =>
-        Enumerable.Range(_parts.Start.Value, _parts.End.Value - _parts.Start.Value).Except(Whole.Select(receipt => receipt.Part))
-            .Select(index => Plan[index]);
+    public IEnumerable<Part> Missing
+    {
+        get
+        {
+            HashSet<int> whole = [];
+            foreach (var receipt in Whole)
+            {
+                whole.Add(receipt.Part);
+            }
+
+            for (var index = _parts.Start.Value; index < _parts.End.Value; index++)
+            {
+                if (!whole.Contains(index))
+                {
+                    yield return Plan[index];
+                }
+            }
+        }
+    }
 
     /// <summary>The audit of a folder that does not exist.</summary>
     public static FolderAudit OfNothing(PartPlan plan) => new(plan, Shard.Whole);
@@ -85,9 +101,9 @@ public sealed class FolderAudit
             layout.RequireFolders();
             RequireNoDirectories(layout);
             var files = PartFiles(layout, plan, audit._parts);
-            foreach (var bundle in files.Keys.GroupBy(ReceiptBundle.Of))
+            foreach (var bundle in PartsByBundle(files))
             {
-                foreach (var (path, read) in ReceiptsOf([.. bundle], layout, withTally: visit is not null))
+                foreach (var (path, read) in ReceiptsOf(bundle, layout, withTally: visit is not null))
                 {
                     stop.ThrowIfCancellationRequested();
                     if (read is not { } receipts)
@@ -104,8 +120,9 @@ public sealed class FolderAudit
                     }
 
                     var finished = new List<PartReceipt>();
-                    foreach (var (place, stored) in receipts.Parts.Index())
+                    for (var place = 0; place < receipts.Parts.Count; place++)
                     {
+                        var stored = receipts.Parts[place];
                         if (audit.IsFinished(receipts.First + place, stored, path, layout, files, protocolCount))
                         {
                             finished.Add(stored);
@@ -149,26 +166,56 @@ public sealed class FolderAudit
             && new FileInfo(layout.RowsPath(part.Index)) is { Exists: true } file && LengthOf(file) == found.Bytes ? found : null;
     }
 
+    /// <summary>The numbers of the parts that have files, in order, and split where a bundle ends.</summary>
+    private static List<int[]> PartsByBundle(Dictionary<int, FileInfo> files)
+    {
+        int[] parts = [.. files.Keys];
+        Array.Sort(parts);
+        List<int[]> bundles = [];
+        var first = 0;
+        for (var end = 1; end <= parts.Length; end++)
+        {
+            if (end == parts.Length || ReceiptBundle.Of(parts[end]) != ReceiptBundle.Of(parts[first]))
+            {
+                bundles.Add(parts[first..end]);
+                first = end;
+            }
+        }
+
+        return bundles;
+    }
+
     /// <summary>
     /// Reads the receipts of one bundle's parts; the content of a damaged file is null. Another process may be bundling them
     /// concurrently, but it writes the bundle before deleting the single receipts.
     /// </summary>
-    private static List<(string Path, ReceiptFile? Content)> ReceiptsOf(int[] parts, ResultsLayout layout, bool withTally)
+    private static List<FoundFile> ReceiptsOf(int[] parts, ResultsLayout layout, bool withTally)
     {
         int bundle = ReceiptBundle.Of(parts[0]);
         string path = layout.BundlePath(bundle);
         var bundled = ReceiptFile.ReadBundle(layout, bundle, withTally);
         if (bundled is not null && !Array.Exists(parts, part => AwaitsLongerRows(layout, part, bundled)))
         {
-            return [(path, bundled)];
+            return [new(path, bundled)];
         }
 
-        var single = parts.Where(part => Path.Exists(layout.ReceiptPath(part)))
-            .Select(part => (layout.ReceiptPath(part), ReceiptFile.Read(layout, part, withTally))).ToList();
-        bool isWhole = single.Count == parts.Length && single.TrueForAll(receipt => receipt.Item2 is not null);
-        return isWhole || bundled is not null || !Path.Exists(path) ? single
-            : ReceiptFile.ReadBundle(layout, bundle, withTally) is { } newer ? [(path, newer)]
-            : [.. single, (path, null)];
+        List<FoundFile> single = [];
+        foreach (int part in parts)
+        {
+            if (Path.Exists(layout.ReceiptPath(part)))
+            {
+                single.Add(new(layout.ReceiptPath(part), ReceiptFile.Read(layout, part, withTally)));
+            }
+        }
+
+        bool isWhole = single.Count == parts.Length && single.TrueForAll(file => file.Content is not null);
+        if (isWhole || bundled is not null || !Path.Exists(path))
+        {
+            return single;
+        }
+
+        var newer = ReceiptFile.ReadBundle(layout, bundle, withTally);
+        return newer is null ? [.. single, new(path, Content: null)] : [new(path, newer)];
     }
 
     /// <summary>A merge copies a bundle before the rows that replace a short part. Until then, the single receipts count.</summary>
@@ -180,7 +227,7 @@ public sealed class FolderAudit
 
     /// <summary>Whether a part matches its receipt. Records any damage.</summary>
     private bool IsFinished(
-        int index, PartReceipt receipt, string path, ResultsLayout layout, SortedDictionary<int, FileInfo> files, int protocolCount)
+        int index, PartReceipt receipt, string path, ResultsLayout layout, Dictionary<int, FileInfo> files, int protocolCount)
     {
         // A bundle also has parts of other shards, and parts whose rows were lost.
         if (!files.TryGetValue(index, out var file))
@@ -272,10 +319,10 @@ public sealed class FolderAudit
         }
     }
 
-    /// <summary>The row files of a range of parts, in order. Rejects stray files.</summary>
-    private static SortedDictionary<int, FileInfo> PartFiles(ResultsLayout layout, PartPlan plan, Range parts)
+    /// <summary>The row files of a range of parts. Rejects stray files.</summary>
+    private static Dictionary<int, FileInfo> PartFiles(ResultsLayout layout, PartPlan plan, Range parts)
     {
-        var files = new SortedDictionary<int, FileInfo>();
+        var files = new Dictionary<int, FileInfo>();
         var folder = new DirectoryInfo(layout.RowsFolder);
         foreach (var found in folder.Exists ? folder.EnumerateFileSystemInfos() : [])
         {
@@ -303,4 +350,6 @@ public sealed class FolderAudit
 
         return files;
     }
+
+    private sealed record FoundFile(string Path, ReceiptFile? Content);
 }

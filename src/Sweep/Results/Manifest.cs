@@ -67,7 +67,7 @@ public sealed record ManifestPart(string File, long FirstScenario, long Scenario
 [JsonSerializable(typeof(PartReceipt))]
 [JsonSerializable(typeof(ReceiptBundle))]
 [JsonSerializable(typeof(Manifest))]
-[JsonSerializable(typeof(RunRecord))]
+[JsonSerializable(typeof(RunRecord), GenerationMode = JsonSourceGenerationMode.Serialization)]
 internal sealed partial class ResultsJson : JsonSerializerContext
 {
     /// <summary>Prepares these types on another thread. That takes 0.1 s, which a run would otherwise wait for.</summary>
