@@ -41,20 +41,24 @@ public static class CellFiles
     internal static IReadOnlyList<string> Write(
         string folder, SweepConfig config, SweepAccumulator counts, long scenarios, int threads, CancellationToken stop)
     {
-        (string Name, MapCounts Map, CellTable Table)[] tables =
-            [
-                .. counts.Maps.SelectMany(map =>
-                    TablesOf(config, counts, map).Select(table => (map.Map.Name + table.Suffix + _extension, map, table.Table))),
-            ];
+        List<MapFile> tables = [];
+        foreach (var map in counts.Maps)
+        {
+            foreach (var (suffix, table) in TablesOf(config, counts, map))
+            {
+                tables.Add(new(map.Map.Name + suffix + _extension, map, table));
+            }
+        }
+
         var files = OwnFiles.Begin(folder, tables.Select(table => table.Name));
-        var contents = new byte[tables.Length][];
+        var contents = new byte[tables.Count][];
         InParallel.For(
-            tables.Length, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, () => new List<CellRow>(),
+            tables.Count, new ParallelOptions { MaxDegreeOfParallelism = threads, CancellationToken = stop }, () => new List<CellRow>(),
             (group, index) => contents[index] = tables[index].Table.ToParquet(MetadataOf(config, tables[index].Map, scenarios), group));
-        foreach (var (table, content) in tables.Zip(contents))
+        for (var index = 0; index < tables.Count; index++)
         {
             stop.ThrowIfCancellationRequested();
-            files.Write(table.Name, content);
+            files.Write(tables[index].Name, contents[index]);
         }
 
         files.RemoveOthers();
@@ -74,22 +78,30 @@ public static class CellFiles
     }
 
     /// <summary>File-level metadata. It omits which scenarios have rows, because all are counted.</summary>
-    internal static IEnumerable<KeyValuePair<string, string>> MetadataOf(SweepConfig config, MapCounts map, long scenarios) =>
-    [
-        .. SweepMetadata.Identity(config),
-        .. SweepMetadata.Settled(config),
-        Of("cells_version", Version),
-        Of("protocols", string.Join(',', config.Protocols.Select(version => version.Name))),
-        Of("count", config.Count),
-        Of("scenarios", scenarios),
-        Of("complete", scenarios == config.Count ? "true" : "false"),
-        Of("map", map.Map.Name),
-        .. AxisOf("x", map.Map.X.Axis),
-        .. AxisOf("y", map.Map.Y.Axis),
-        .. config.Protocols.Select((version, index) => Of($"outside.{version.Name}", map.Kinds.OutsideCount(index))),
-    ];
+    internal static List<KeyValuePair<string, string>> MetadataOf(SweepConfig config, MapCounts map, long scenarios)
+    {
+        List<KeyValuePair<string, string>> metadata =
+        [
+            .. SweepMetadata.Identity(config),
+            .. SweepMetadata.Settled(config),
+            Of("cells_version", Version),
+            Of("protocols", string.Join(',', config.Protocols.Select(version => version.Name))),
+            Of("count", config.Count),
+            Of("scenarios", scenarios),
+            Of("complete", scenarios == config.Count ? "true" : "false"),
+            Of("map", map.Map.Name),
+            .. AxisOf("x", map.Map.X.Axis),
+            .. AxisOf("y", map.Map.Y.Axis),
+        ];
+        for (var index = 0; index < config.Protocols.Count; index++)
+        {
+            metadata.Add(Of($"outside.{config.Protocols[index].Name}", map.Kinds.OutsideCount(index)));
+        }
 
-    private static IEnumerable<KeyValuePair<string, string>> AxisOf(string key, Axis axis) =>
+        return metadata;
+    }
+
+    private static KeyValuePair<string, string>[] AxisOf(string key, Axis axis) =>
     [
         Of($"{key}.column", axis.Column),
         Of($"{key}.label", axis.Label),
@@ -100,4 +112,6 @@ public static class CellFiles
     private static KeyValuePair<string, string> Of(string key, string value) => new(SweepMetadata.KeyPrefix + key, value);
 
     private static KeyValuePair<string, string> Of(string key, long value) => Of(key, value.ToString(CultureInfo.InvariantCulture));
+
+    private sealed record MapFile(string Name, MapCounts Map, CellTable Table);
 }

@@ -26,8 +26,9 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
         {
             // The first group is the largest, so its buffer fits all.
             buffer ??= new RowGroupBuffer(schema, group.Count);
-            foreach (var (index, column) in columns.Index())
+            for (var index = 0; index < columns.Count; index++)
             {
+                var column = columns[index];
                 for (var row = 0; row < group.Count; row++)
                 {
                     column.Put(buffer.Columns[index], row, column.Of(group[row]));

@@ -123,26 +123,41 @@ internal sealed class BatchRatios
     {
         var specs = config.Specs;
         (_specs, _varied) = (specs, [.. specs.Varied]);
-        _own =
-        [
-            .. config.OwnParameters.Index().Where(own => BoundaryRatios.Parameters.Contains(own.Item))
-                .Select(own => (own.Item.Field!.Value, own.Index)),
-        ];
-        bool IsConstant(ParameterDefinition parameter)
+        List<(EngineField Field, int OwnIndex)> own = [];
+        for (var index = 0; index < config.OwnParameters.Count; index++)
         {
+            var parameter = config.OwnParameters[index];
+            if (BoundaryRatios.Parameters.Contains(parameter))
+            {
+                own.Add((parameter.Field!.Value, index));
+            }
+        }
+
+        List<(EngineField Field, int VariedIndex)> drawn = [];
+        List<(EngineField Field, Func<TrialBatch, int, double> ValueIn)> multiples = [];
+        foreach (var parameter in BoundaryRatios.Parameters.Except(config.OwnParameters))
+        {
+            var field = parameter.Field!.Value;
             var (least, most) = specs.Support(parameter);
-            return least == most;
+            var variedIndex = _varied.IndexOf(parameter);
+            if (least == most)
+            {
+                field.Set(ref _parameters, least);
+            }
+            else if (variedIndex >= 0)
+            {
+                drawn.Add((field, variedIndex));
+                _read.Add(variedIndex);
+            }
+            else
+            {
+                multiples.Add((field, ReaderOf(parameter)));
+            }
         }
 
-        var byConstancy = BoundaryRatios.Parameters.Except(config.OwnParameters).ToLookup(IsConstant);
-        foreach (var parameter in byConstancy[true])
-        {
-            parameter.Field!.Value.Set(ref _parameters, specs.Support(parameter).Min);
-        }
-
-        _drawn = [.. byConstancy[false].Intersect(_varied).Select(parameter => (parameter.Field!.Value, _varied.IndexOf(parameter)))];
-        _multiples = [.. byConstancy[false].Except(_varied).Select(parameter => (parameter.Field!.Value, ReaderOf(parameter)))];
-        _read.UnionWith(_drawn.Select(parameter => parameter.VariedIndex));
+        _own = [.. own];
+        _drawn = [.. drawn];
+        _multiples = [.. multiples];
     }
 
     internal bool Reads(int variedIndex) => _read.Contains(variedIndex);

@@ -33,13 +33,14 @@ internal sealed class TimingCounts : CountGroup, IAddedCounts
     {
         _pairs = [.. ProtocolPair.Of([.. config.Protocols])];
         _totals = new long[_pairs.Length * _kindCount];
-        _maps =
-        [
-            .. from map in maps
-               where !map.IsOfKnobs
-               let cells = new CellNumbers(map.X.Axis, map.Y.Axis)
-               select (map, cells, new CountTable(_totals.Length * cells.PerProtocol)),
-        ];
+        List<(SweepMap Map, CellNumbers Cells, CountTable Counts)> counted = [];
+        foreach (var map in maps.Where(map => !map.IsOfKnobs))
+        {
+            var cells = new CellNumbers(map.X.Axis, map.Y.Axis);
+            counted.Add((map, cells, new CountTable(_totals.Length * cells.PerProtocol)));
+        }
+
+        _maps = [.. counted];
     }
 
     public long Scenarios => _scenarios[0];

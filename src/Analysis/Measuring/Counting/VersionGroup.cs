@@ -18,12 +18,27 @@ internal readonly record struct VersionGroup(ulong Members)
     internal static VersionGroup[] Of(SweepConfig config, Func<Variant, bool> isApart)
     {
         var firstPlain = config.Protocols.TakeWhile(version => version.IsVariant).Count();
-        return
-        [
-            .. config.Protocols.Index()
-                .GroupBy(one => one.Item is Variant variant && (one.Index < firstPlain || isApart(variant)) ? one.Index : -1)
-                .Select(group => new VersionGroup(group.Aggregate(0UL, (members, version) => members | (1UL << version.Index)))),
-        ];
+        List<VersionGroup> groups = [];
+        var shared = -1;
+        for (var index = 0; index < config.Protocols.Count; index++)
+        {
+            var member = 1UL << index;
+            if (config.Protocols[index] is Variant variant && (index < firstPlain || isApart(variant)))
+            {
+                groups.Add(new(member));
+            }
+            else if (shared < 0)
+            {
+                shared = groups.Count;
+                groups.Add(new(member));
+            }
+            else
+            {
+                groups[shared] = new(groups[shared].Members | member);
+            }
+        }
+
+        return [.. groups];
     }
 
     internal bool Has(int version) => ((Members >> version) & 1) != 0;

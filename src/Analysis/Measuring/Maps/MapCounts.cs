@@ -161,9 +161,9 @@ public sealed class CellKinds : CountGroup
     {
         var copy = new CellKinds(X, Y, protocols.Count);
         var length = Cells.PerProtocol * TrialKind.CountInCells;
-        foreach (var (place, protocol) in protocols.Index())
+        for (var place = 0; place < protocols.Count; place++)
         {
-            copy._kinds.AddPart(_kinds, protocol * length, place * length, length);
+            copy._kinds.AddPart(_kinds, protocols[place] * length, place * length, length);
         }
 
         return copy;

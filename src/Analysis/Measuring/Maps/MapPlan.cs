@@ -80,14 +80,15 @@ public sealed class MapPlan
         (_varied, _own) = ([.. _specs.Varied], [.. config.OwnParameters]);
         var outage = Outage();
         var load = Load();
-        (string Name, MapQuantity? X, MapQuantity? Y)[] wanted =
+        static SweepMap? MapOver(string name, MapQuantity? x, MapQuantity? y) => x is null || y is null ? null : new(name, x, y);
+        SweepMap?[] wanted =
         [
-            (OutageByWriteRate, outage, Parameter(VolumeParameters.WriteRate, _yCellCount)),
-            (OutageByRetention, outage, Parameter(VolumeParameters.RetentionBytes, _yCellCount)),
-            (OutageByLoad, outage, load),
-            (Plane, BacklogShare(), load),
+            MapOver(OutageByWriteRate, outage, Parameter(VolumeParameters.WriteRate, _yCellCount)),
+            MapOver(OutageByRetention, outage, Parameter(VolumeParameters.RetentionBytes, _yCellCount)),
+            MapOver(OutageByLoad, outage, load),
+            MapOver(Plane, BacklogShare(), load),
         ];
-        Maps = [.. wanted.Where(map => map is { X: not null, Y: not null }).Select(map => new SweepMap(map.Name, map.X!, map.Y!))];
+        Maps = [.. wanted.OfType<SweepMap>()];
         Maps = [.. Maps.Count == 0 ? FirstTwoThatVary() : Maps, .. SettingMaps(Knobs.Take(settingCount))];
     }
 
@@ -141,11 +142,15 @@ public sealed class MapPlan
     /// </summary>
     private IEnumerable<SweepMap> SettingMaps(IEnumerable<ParameterDefinition> settings)
     {
-        List<(string Name, MapQuantity Quantity)> varied =
-            [.. from setting in settings
-                let quantity = Parameter(setting, _settingCellCount)
-                where quantity is not null
-                select (setting.Key.Replace('_', '-'), quantity)];
+        List<VariedSetting> varied = [];
+        foreach (var setting in settings)
+        {
+            if (Parameter(setting, _settingCellCount) is { } quantity)
+            {
+                varied.Add(new(setting.Key.Replace('_', '-'), quantity));
+            }
+        }
+
         if (varied.Count is 1 or > _mostPairedSettings)
         {
             return varied.Select(setting => new SweepMap(KnobsPrefix + setting.Name, setting.Quantity, MapQuantity.Nothing()));
@@ -290,6 +295,8 @@ public sealed class MapPlan
 
     private static (double Min, double Max) Quotient((double Min, double Max) above, (double Min, double Max) below) =>
         (above.Min / below.Max, above.Max / below.Min);
+
+    private sealed record VariedSetting(string Name, MapQuantity Quantity);
 }
 
 /// <summary>Lists the values of quantities that are drawn only from choices.</summary>

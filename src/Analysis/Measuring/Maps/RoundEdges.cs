@@ -11,7 +11,8 @@ internal static class RoundEdges
 
     private const double _minute = 60, _hour = 3600, _day = 86400;
 
-    private static readonly double[] _powersOfTwo = [.. Enumerable.Range(0, 62).Select(exponent => (double)(1L << exponent))];
+    private static readonly double[] _powersOfTwo = PowersOfTwo(62);
+    private static readonly double[] _byteUnits = EveryNth(_powersOfTwo, 10);
     private static readonly double[] _tens = Decades(-12, 18, 1);
     private static readonly double[] _numbers = Decades(-12, 18, 1, 2, 5);
 
@@ -34,10 +35,15 @@ internal static class RoundEdges
     internal static Axis OfMap(Axis even)
     {
         double At(double cells) => even.ValueAt(cells / even.CellCount);
-        var inner = Enumerable.Range(1, even.CellCount - 1)
-            .Select(edge => Roundest(At(edge), At(edge - _mostMove), At(edge + _mostMove), even.Unit));
-        double[] edges = [even.Min, .. inner, even.Max];
-        return edges.Zip(edges.Skip(1)).All(cell => cell.First < cell.Second) ? even.WithEdges(edges, isDrawnEvenly: true) : even;
+        var edges = new double[even.CellCount + 1];
+        edges[0] = even.Min;
+        edges[^1] = even.Max;
+        for (var edge = 1; edge < even.CellCount; edge++)
+        {
+            edges[edge] = Roundest(At(edge), At(edge - _mostMove), At(edge + _mostMove), even.Unit);
+        }
+
+        return IsAscending(edges) ? even.WithEdges(edges, isDrawnEvenly: true) : even;
     }
 
     /// <summary>Replaces a setting's even cells with about as many whose edges follow a ladder, such as the powers of two.</summary>
@@ -57,7 +63,7 @@ internal static class RoundEdges
         var wide = new Axis(even.Column, even.Label, unit, even.Scale, min, max, even.CellCount);
         var (from, to) = (wide.ValueAt(_leastEndCell / wide.CellCount), wide.ValueAt(1 - (_leastEndCell / wide.CellCount)));
         var best = Ladders(wide)
-            .Select(ladder => ladder.Where(edge => edge > from && edge < to).ToArray())
+            .Select(ladder => Array.FindAll(ladder, edge => edge > from && edge < to))
             .Where(inner => inner.Length > 0
                 && Array.TrueForAll(inner, edge => IsRound(edge, unit) && (!isWhole || double.IsInteger(edge))))
             .MinBy(inner => (double)Math.Max(inner.Length + 1, wide.CellCount) / Math.Min(inner.Length + 1, wide.CellCount));
@@ -65,7 +71,7 @@ internal static class RoundEdges
     }
 
     /// <summary>The ladders that an axis may have, the roundest first.</summary>
-    private static IEnumerable<IEnumerable<double>> Ladders(Axis axis)
+    private static List<double[]> Ladders(Axis axis)
     {
         double[][] ladders = axis.Unit switch
         {
@@ -76,40 +82,91 @@ internal static class RoundEdges
         if (axis.Scale == AxisScale.Logarithmic)
         {
             int[] strides = [2, 3, 4, 5];
-            return [.. ladders, .. strides.Select(stride => ladders[0].Where((_, rung) => rung % stride == 0))];
+            return [.. ladders, .. strides.Select(stride => EveryNth(ladders[0], stride))];
         }
 
         var span = axis.Max - axis.Min;
-        var steps = axis.Unit == AxisUnit.Seconds ? _times.Append(15).Append(15 * _minute) : ladders[Math.Min(1, ladders.Length - 1)];
-        return steps.Where(step => step < span && span <= 2 * axis.CellCount * step).OrderDescending().Select(step =>
-            Enumerable.Range(0, (2 * axis.CellCount) + 2).Select(count => Multiple(Math.Floor(axis.Min / step) + count, step)));
+        double[] candidates = axis.Unit == AxisUnit.Seconds ? [.. _times, 15, 15 * _minute] : ladders[Math.Min(1, ladders.Length - 1)];
+        var steps = Array.FindAll(candidates, step => step < span && span <= 2 * axis.CellCount * step);
+        Array.Sort(steps);
+
+        List<double[]> evenLadders = [];
+        for (var index = steps.Length - 1; index >= 0; index--)
+        {
+            evenLadders.Add(MultiplesAlong(axis, steps[index]));
+        }
+
+        return evenLadders;
+    }
+
+    private static double[] EveryNth(double[] ladder, int stride)
+    {
+        List<double> rungs = [];
+        for (var rung = 0; rung < ladder.Length; rung += stride)
+        {
+            rungs.Add(ladder[rung]);
+        }
+
+        return [.. rungs];
+    }
+
+    /// <summary>Enough multiples of a step to cover an axis, if the step is at least half a cell.</summary>
+    private static double[] MultiplesAlong(Axis axis, double step)
+    {
+        var multiples = new double[(2 * axis.CellCount) + 2];
+        for (var count = 0; count < multiples.Length; count++)
+        {
+            multiples[count] = Multiple(Math.Floor(axis.Min / step) + count, step);
+        }
+
+        return multiples;
     }
 
     /// <summary>The value in a range with the fewest digits; <paramref name="near"/> if all need more than three.</summary>
     private static double Roundest(double near, double low, double high, AxisUnit unit)
     {
+        List<double> candidates = unit == AxisUnit.Bytes ? [.. _powersOfTwo] : [];
         var size = SizeOf(high, unit);
-        var steps = _tens.Where(ten => ten * size <= high && 1000 * ten * size > high).OrderDescending()
-            .SelectMany(ten => (double[])[5 * ten, ten]);
-        var multiples = from step in steps
-                        let count = near / size / step
-                        from whole in (double[])[Math.Round(count), Math.Floor(count), Math.Ceiling(count)]
-                        select Multiple(whole, step) * size;
-        return (unit == AxisUnit.Bytes ? _powersOfTwo : []).Concat(multiples)
-            .FirstOrDefault(value => value >= low && value <= high && IsRound(value, unit), near);
+        void AddNearestMultiples(double step)
+        {
+            var count = near / size / step;
+            candidates.Add(Multiple(Math.Round(count), step) * size);
+            candidates.Add(Multiple(Math.Floor(count), step) * size);
+            candidates.Add(Multiple(Math.Ceiling(count), step) * size);
+        }
+
+        for (var index = _tens.Length - 1; index >= 0; index--)
+        {
+            var ten = _tens[index];
+            if (ten * size <= high && 1000 * ten * size > high)
+            {
+                AddNearestMultiples(5 * ten);
+                AddNearestMultiples(ten);
+            }
+        }
+
+        foreach (var value in candidates)
+        {
+            if (value >= low && value <= high && IsRound(value, unit))
+            {
+                return value;
+            }
+        }
+
+        return near;
     }
 
     /// <summary>Whether a value has at most three digits in its display unit.</summary>
     private static bool IsRound(double value, AxisUnit unit)
     {
         var written = Math.Abs(value) / SizeOf(Math.Abs(value), unit);
-        var digits = 100 * written / _tens.LastOrDefault(ten => ten <= written, 1);
+        var digits = 100 * written / HighestUpTo(written, _tens);
         return Math.Abs(digits - Math.Round(digits)) < 1e-9;
     }
 
     private static double SizeOf(double value, AxisUnit unit) => unit switch
     {
-        AxisUnit.Bytes => _powersOfTwo.Where((_, exponent) => exponent % 10 == 0).LastOrDefault(size => size <= value, 1),
+        AxisUnit.Bytes => HighestUpTo(value, _byteUnits),
         AxisUnit.Seconds => value >= _day ? _day : value >= _hour ? _hour : value >= _minute ? _minute : 1,
         _ => 1,
     };
@@ -117,12 +174,56 @@ internal static class RoundEdges
     /// <summary>Dividing gives the double nearest to 0.3, which 3 × 0.1 does not.</summary>
     private static double Multiple(double count, double step) => step < 1 ? count / Math.Round(1 / step) : count * step;
 
-    private static double[] Decades(int lowest, int end, params int[] mantissas) =>
-    [
-        .. from exponent in Enumerable.Range(lowest, end - lowest)
-           from mantissa in mantissas
-           select double.Parse(FormattableString.Invariant($"{mantissa}e{exponent}"), CultureInfo.InvariantCulture),
-    ];
+    /// <summary>The highest rung of a ladder that does not exceed a value; 1 if there is none.</summary>
+    private static double HighestUpTo(double value, double[] ladder)
+    {
+        var highest = 1.0;
+        foreach (var rung in ladder)
+        {
+            if (rung <= value)
+            {
+                highest = rung;
+            }
+        }
 
-    private static IEnumerable<double> Times(double unit, params double[] counts) => counts.Select(count => count * unit);
+        return highest;
+    }
+
+    private static bool IsAscending(double[] edges)
+    {
+        var isAscending = true;
+        for (var edge = 1; edge < edges.Length; edge++)
+        {
+            isAscending &= edges[edge - 1] < edges[edge];
+        }
+
+        return isAscending;
+    }
+
+    private static double[] PowersOfTwo(int count)
+    {
+        var powers = new double[count];
+        for (var exponent = 0; exponent < count; exponent++)
+        {
+            powers[exponent] = 1L << exponent;
+        }
+
+        return powers;
+    }
+
+    private static double[] Decades(int lowest, int end, params int[] mantissas)
+    {
+        List<double> values = [];
+        for (var exponent = lowest; exponent < end; exponent++)
+        {
+            foreach (var mantissa in mantissas)
+            {
+                values.Add(double.Parse(FormattableString.Invariant($"{mantissa}e{exponent}"), CultureInfo.InvariantCulture));
+            }
+        }
+
+        return [.. values];
+    }
+
+    private static double[] Times(double unit, params double[] counts) => Array.ConvertAll(counts, count => count * unit);
 }

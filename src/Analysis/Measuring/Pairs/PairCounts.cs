@@ -157,20 +157,40 @@ public readonly record struct ProtocolPair(int First, int Second)
     {
         var reference = ReferenceOf(protocols);
         var indexes = Enumerable.Range(0, protocols.Count);
-        List<ProtocolPair> pairs = [.. indexes.Where(index => index != reference).Select(PairOf)];
-        var rivals = from newest in indexes
-                     where IsProposal(newest)
-                     let predecessor = ProtocolVersion.Successors.TakeWhile(older => older != protocols[newest]).Last()
-                     from rival in indexes
-                     where protocols[rival] == ProtocolVersion.V15 || protocols[rival] == predecessor
-                     where !pairs.Contains(new(rival, newest)) && !pairs.Contains(new(newest, rival))
-                     select new ProtocolPair(rival, newest);
+        List<ProtocolPair> basic = [];
+        for (var index = 0; index < protocols.Count; index++)
+        {
+            if (index != reference)
+            {
+                basic.Add(PairOf(index));
+            }
+        }
+
+        List<ProtocolPair> pairs = [.. basic];
+        foreach (var newest in indexes.Where(IsProposal))
+        {
+            var predecessor = ProtocolVersion.Successors.TakeWhile(older => older != protocols[newest]).Last();
+            foreach (var rival in indexes.Where(index => protocols[index] == ProtocolVersion.V15 || protocols[index] == predecessor))
+            {
+                AddUnlessBasic(rival, newest);
+            }
+        }
+
         var proposed = indexes.LastOrDefault(IsProposal, reference);
-        var variants = from variant in indexes
-                       where protocols[variant].IsVariant && variant != proposed
-                       where !pairs.Contains(new(variant, proposed)) && !pairs.Contains(new(proposed, variant))
-                       select new ProtocolPair(variant, proposed);
-        return [.. pairs, .. rivals, .. variants];
+        foreach (var variant in indexes.Where(index => protocols[index].IsVariant && index != proposed))
+        {
+            AddUnlessBasic(variant, proposed);
+        }
+
+        return [.. pairs];
+
+        void AddUnlessBasic(int first, int second)
+        {
+            if (!basic.Contains(new(first, second)) && !basic.Contains(new(second, first)))
+            {
+                pairs.Add(new(first, second));
+            }
+        }
 
         bool IsProposal(int index) => protocols[index] == ProtocolVersion.V22 || protocols[index] == ProtocolVersion.V23;
 
