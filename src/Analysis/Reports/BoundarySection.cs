@@ -57,7 +57,8 @@ internal static class BoundarySection
         }
 
         // The file has every ratio that was counted, even one that shows no boundary.
-        List<BoundaryRow> all = [.. rows, .. verdicts.Select(BoundaryRow.Of).ExceptBy(rows.Select(row => row.Kind), row => row.Kind)];
+        var notDrawn = verdicts.Select(BoundaryRow.Of).Where(counted => !rows.Exists(row => row.Kind == counted.Kind));
+        List<BoundaryRow> all = [.. rows, .. notDrawn];
         ReportFigure[] file = all.Count == 0 ? []
             : [Draw(Id, $"The boundaries of {main.Label}", MapFigures.Subtitle(findings), all) with { IsFileOnly = true, IsFolded = true }];
         section = WithOwnScenarios(section, findings);
@@ -198,12 +199,6 @@ internal static class BoundarySection
     /// <summary>The counts behind the charts, for every version: a row for each range of a ratio that has scenarios.</summary>
     private static ReportTable Ranges(SweepFindings findings)
     {
-        var lines = from boundary in findings.Verdicts.Select(verdict => verdict.Boundary)
-                    from version in findings.Config.Protocols.Index()
-                    from range in Enumerable.Range(0, BoundaryCounts.RangeCount)
-                    let sample = boundary.SampleOf(version.Index, range..(range + 1))
-                    where sample.Scenarios > 0
-                    select new Line(boundary, version.Item, range, sample);
         var columns = new TableColumns<Line>
         {
             { new ReportColumn("boundary", "ratio", IsNumber: false), line => Ratio(line.Boundary.Kind) },
@@ -229,8 +224,27 @@ internal static class BoundarySection
             columns.Add(new ReportColumn(measure.Name, heading), line => line.Of(measure), (_, value) => measure.Text(value));
         }
 
-        return columns.Of(Id, "The versions along each ratio", lines, line => line.Version.Name) with
+        return columns.Of(Id, "The versions along each ratio", LinesOf(findings), line => line.Version.Name) with
         { IsFileOnly = true, IsFolded = true };
+    }
+
+    private static IEnumerable<Line> LinesOf(SweepFindings findings)
+    {
+        var versions = findings.Config.Protocols;
+        foreach (var verdict in findings.Verdicts)
+        {
+            for (var version = 0; version < versions.Count; version++)
+            {
+                for (var range = 0; range < BoundaryCounts.RangeCount; range++)
+                {
+                    var sample = verdict.Boundary.SampleOf(version, range..(range + 1));
+                    if (sample.Scenarios > 0)
+                    {
+                        yield return new(verdict.Boundary, versions[version], range, sample);
+                    }
+                }
+            }
+        }
     }
 
     private sealed record Line(V2Boundary Boundary, ProtocolVersion Version, int Range, BoundarySample Sample)

@@ -16,9 +16,9 @@ internal static class CatchupLimitTables
             return [];
         }
 
-        var lines = from limit in limits
-                    from version in findings.Config.Protocols.Index()
-                    select new Line(limit.Map.Map, version.Item, limit.Comparisons[version.Index].Rows);
+        IEnumerable<Line> LinesOf(MapBoundary limit) =>
+            findings.Config.Protocols.Select((version, index) => new Line(limit.Map.Map, version, limit.Comparisons[index].Rows));
+        var lines = limits.SelectMany(LinesOf).ToList();
         var first = limits[0].Map.Map;
         return
         [
@@ -36,7 +36,7 @@ internal static class CatchupLimitTables
                 { "cells_disagreeing", "of these different", line => TableCells.Count(line.Rows.Sum(row => row.Disagreeing.Count)) },
             }.Of($"boundaries-{first.Name}", $"Where most stop catching up, over {first.X.Axis.Label}", lines,
                 line => line.Version.Name) with { IsFolded = true },
-            new TableColumns<(Line Of, ComparedRow Row)>
+            new TableColumns<RowLine>
             {
                 { new ReportColumn("map", "map", IsNumber: false), line => ReportCell.Of(line.Of.Map.Name) },
                 { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Of.Version) },
@@ -50,7 +50,7 @@ internal static class CatchupLimitTables
                 { "analytic_high", "analysis to", line => Number(line.Row.AnalyticHigh) },
                 { "cells_compared", "cells compared", line => TableCells.Count(line.Row.ComparedCount) },
                 { "cells_disagreeing", "disagreeing", line => TableCells.Count(line.Row.Disagreeing.Count) },
-            }.Of($"boundary-rows-{first.Name}", "Row by row", lines.SelectMany(line => line.Rows.Select(row => (line, row))),
+            }.Of($"boundary-rows-{first.Name}", "Row by row", lines.SelectMany(line => line.Rows.Select(row => new RowLine(line, row))),
                 line => line.Of.Version.Name) with { IsFileOnly = true, IsFolded = true },
         ];
     }
@@ -71,4 +71,6 @@ internal static class CatchupLimitTables
         Number(double.IsNaN(cells) ? double.NaN : line.Map.X.Axis.ValueAt(cells / line.Map.X.Axis.CellCount));
 
     private sealed record Line(SweepMap Map, ProtocolVersion Version, IReadOnlyList<ComparedRow> Rows);
+
+    private sealed record RowLine(Line Of, ComparedRow Row);
 }

@@ -18,9 +18,9 @@ internal static class CauseSection
         {
             { new ReportColumn("reason", "cause", IsNumber: false), cause => new(CauseWords.Of(cause), Spelling.Of(cause)) },
         };
-        foreach (var (index, version) in findings.Config.Protocols.Index())
+        foreach (var version in findings.Config.Protocols)
         {
-            var totals = findings.Counts.TotalsOf(index);
+            var totals = findings.TotalsOf(version);
             var isShown = !ControlPlaneShare.IsInOpening(findings, version);
 
             // If all scenarios followed rules, or none did, the column would only repeat the total or be 0.
@@ -32,8 +32,8 @@ internal static class CauseSection
                 TableCells.Count(totals.CountOf(cause, isExplicit: true)));
         }
 
-        var causes = Causes.Reasons.Where(cause =>
-            findings.Config.Protocols.Index().Any(protocol => CountOf(findings.Counts.TotalsOf(protocol.Index), cause) > 0));
+        bool Occurs(Cause cause) => findings.Config.Protocols.Any(version => CountOf(findings.TotalsOf(version), cause) > 0);
+        var causes = Causes.Reasons.Where(Occurs);
         return new ReportSection("causes", "Why replicas rebuild or fail")
         {
             Paragraphs =
@@ -55,11 +55,15 @@ internal static class CauseSection
     {
         var totals = findings.TotalsOf(line.Protocol);
         var byRule = line.Fates.RebuiltByDecision > line.Fates.RebuiltByAccident;
-        List<(Cause Cause, long Count)> reasons =
-        [
-            .. Causes.Reasons.Where(IsOfRebuild).Select(cause => (cause, totals.CountOf(cause, byRule)))
-                .OrderByDescending(reason => reason.Item2),
-        ];
+        List<Reason> reasons = [];
+        foreach (var cause in Causes.Reasons)
+        {
+            if (IsOfRebuild(cause))
+            {
+                reasons.Add(new(cause, totals.CountOf(cause, byRule)));
+            }
+        }
+
         var all = reasons.Sum(reason => reason.Count);
 
         // These causes also count scenarios that never recover. If those are many, they would dominate the shares.
@@ -69,7 +73,8 @@ internal static class CauseSection
             return [];
         }
 
-        var main = reasons.Take(2).Where((reason, index) => index == 0 || reason.Count >= _leastShareOfReason * all)
+        var commonestFirst = reasons.OrderByDescending(reason => reason.Count).ToList();
+        var main = commonestFirst.Take(2).Where((reason, index) => index == 0 || reason.Count >= _leastShareOfReason * all)
             .Select(reason => $"{Words(reason.Cause)} ({NumberText.Percent((double)reason.Count / all)})");
         string Words(Cause cause) =>
             !byRule && cause == Cause.NotRetained ? "the WAL was gone before the primary found the replica again" : CauseWords.Of(cause);
@@ -82,4 +87,6 @@ internal static class CauseSection
 
     private static long CountOf(ProtocolTotals totals, Cause cause) =>
         totals.CountOf(cause, isExplicit: true) + totals.CountOf(cause, isExplicit: false);
+
+    private sealed record Reason(Cause Cause, long Count);
 }

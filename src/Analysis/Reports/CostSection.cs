@@ -47,10 +47,6 @@ internal static class CostSection
         }
 
         columns.Add("max_or_never", "most", line => line.Cell(line.All.Quantile(1000, line.Counted)));
-        var lines = from number in TrialNumber.All.Index()
-                    from version in findings.Config.Protocols
-                    let totals = findings.TotalsOf(version)
-                    select new Line(number.Item, version, totals.Numbers[number.Index], totals.AllRecoveries);
         return new("costs", "Times and costs")
         {
             Guide =
@@ -60,8 +56,20 @@ internal static class CostSection
                 "Medians and percentiles count them as the slowest.",
                 $"All numbers are within {NumberText.Percent(LogHistogram.RelativeError)} of the exact ones.",
             ],
-            Tables = [columns.Of("costs", "Means and quantiles by version", lines, line => line.Version.Name)],
+            Tables = [columns.Of("costs", "Means and quantiles by version", LinesOf(findings), line => line.Version.Name)],
         };
+    }
+
+    private static IEnumerable<Line> LinesOf(SweepFindings findings)
+    {
+        for (var number = 0; number < TrialNumber.All.Count; number++)
+        {
+            foreach (var version in findings.Config.Protocols)
+            {
+                var totals = findings.TotalsOf(version);
+                yield return new(TrialNumber.All[number], version, totals.Numbers[number], totals.AllRecoveries);
+            }
+        }
     }
 
     /// <summary>One measure under one version. Files use the unit of the rows, not of the counts.</summary>

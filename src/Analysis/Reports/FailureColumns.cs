@@ -36,12 +36,19 @@ internal static class FailureColumns
             return [];
         }
 
-        var causes = Enum.GetValues<FailureCause>()
-            .Select(cause => (CauseWords.Of(cause).Words, Count: failures.CountOf(findings.IndexOf(line.Protocol), cause)))
-            .OrderByDescending(cause => cause.Count).Take(3)
+        List<CauseCount> counts = [];
+        foreach (var cause in Enum.GetValues<FailureCause>())
+        {
+            counts.Add(new(CauseWords.Of(cause).Words, failures.CountOf(findings.IndexOf(line.Protocol), cause)));
+        }
+
+        var commonestFirst = counts.OrderByDescending(cause => cause.Count).ToList();
+        var causes = commonestFirst.Take(3)
             .Where((cause, place) => place == 0 || cause.Count >= LeastShareOfSecond * line.Fates.NotRecovered)
             .Select((cause, place) =>
                 $"{cause.Words} ({NumberText.Percent(line.ShareOf(cause.Count))}{(place == 0 ? " of all scenarios" : "")})");
         return [$"Why {line.Protocol.Label} does not recover: {string.Join(", or ", causes)}."];
     }
+
+    private sealed record CauseCount(string Words, long Count);
 }

@@ -70,11 +70,19 @@ internal static class LimitTable
 
     internal static ReportTable Points(List<BoundaryRow> rows)
     {
-        var points = from row in rows
-                     from chart in row.Plotted
-                     from curve in chart.Curves
-                     from point in curve.Points
-                     select new Plotted(row, chart.Measure, curve.Label == curve.Version?.Label ? curve.Version.Name : curve.Label, point);
+        List<Plotted> points = [];
+        foreach (var row in rows)
+        {
+            foreach (var chart in row.Plotted)
+            {
+                foreach (var curve in chart.Curves)
+                {
+                    var line = curve.Label == curve.Version?.Label ? curve.Version.Name : curve.Label;
+                    points.AddRange(curve.Points.Select(point => new Plotted(row, chart.Measure, line, point)));
+                }
+            }
+        }
+
         return new TableColumns<Plotted>
         {
             { Words("chart", "chart"), one => ReportCell.Of(one.Row.Name) },

@@ -215,10 +215,17 @@ internal sealed class OpenChoices
     private static int BrokenBy(Counterexample example, Variant changed)
     {
         var parameters = example.Space.Parameters;
-        var settingsOfChoices = ThreeChoices.Stream.Settings.Concat(ThreeChoices.Beside.Settings);
-        foreach (var (setting, spec) in settingsOfChoices.Intersect(changed.Settings))
+        Change[] choices = [ThreeChoices.Stream, ThreeChoices.Beside];
+        foreach (var choice in choices)
         {
-            setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
+            foreach (var (setting, spec) in choice.Settings)
+            {
+                var isChosen = spec.Equals(changed.Settings.GetValueOrDefault(setting));
+                if (isChosen)
+                {
+                    setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);
+                }
+            }
         }
 
         var end = new TrialState();

@@ -17,22 +17,26 @@ internal static class OverviewMaps
     /// <summary>A map for each version that is shown.</summary>
     internal static MapRow Of(SweepFindings findings, MapCounts map, string name, ShareScale scale)
     {
-        var versions = VersionsOf(findings.Config)
-            .Select(index => (Line: findings.Summary.Protocols[index], Shares: SharesOf(findings, map, index))).ToList();
+        List<VersionShares> versions = [];
+        foreach (var index in VersionsOf(findings.Config))
+        {
+            versions.Add(new(findings.Summary.Protocols[index], SharesOf(findings, map, index)));
+        }
+
         var usual = findings.Config.Protocols[FineMaps.MainVersion(findings.Config.Protocols)];
 
         // If exactly one protocol comes from another program, the sweep is about that one.
-        var main = versions.FindAll(one => !one.Line.Protocol.IsBuiltIn) is [var own]
+        var main = versions.FindAll(version => !version.Line.Protocol.IsBuiltIn) is [var own]
             ? own
-            : versions.FirstOrDefault(one => one.Line.Protocol == usual, versions[^1]);
+            : versions.FirstOrDefault(version => version.Line.Protocol == usual, versions[^1]);
         var title = scale == ShareScale.CaughtUp ? TitleOf(main.Line.Protocol, main.Shares, map.Map) : "Where replicas never recover";
-        var panels = versions.ConvertAll(one => scale.PanelOf(one.Shares, one.Line.Protocol, one.Line.Protocol.Label) with
+        var panels = versions.ConvertAll(version => scale.PanelOf(version.Shares, version.Line.Protocol, version.Line.Protocol.Label) with
         {
-            Detail = NumberText.Percent(one.Line.ShareOf(scale.Outcome)),
-            IsInTitle = scale == ShareScale.CaughtUp && one.Line == main.Line,
+            Detail = NumberText.Percent(version.Line.ShareOf(scale.Outcome)),
+            IsInTitle = scale == ShareScale.CaughtUp && version.Line == main.Line,
         });
         var row = RowOf(findings, name, title, main.Shares, scale, panels);
-        return scale == ShareScale.CaughtUp ? row with { Notes = [.. Stranded(versions.Select(one => one.Line))] } : row;
+        return scale == ShareScale.CaughtUp ? row with { Notes = [.. Stranded(versions.Select(version => version.Line))] } : row;
     }
 
     /// <summary>A version's outcomes on a map, in the smallest cells that were counted and have enough scenarios.</summary>
@@ -46,13 +50,18 @@ internal static class OverviewMaps
     internal static IReadOnlyList<int> VersionsOf(SweepConfig config)
     {
         var versions = config.Protocols.ToList();
-        var successors = ProtocolVersion.Successors.Intersect(config.Shown).Select(version => versions.IndexOf(version));
-        return [.. MapFigures.VersionsShown(config).Union(successors).OrderBy(at => (ProtocolList.ReadingPlaceOf(versions[at]), at))];
+        var detailed = MapFigures.VersionsShown(config);
+        var successors = ProtocolVersion.Successors.Intersect(config.Shown).ToList();
+        var shown = versions.Where((version, index) => detailed.Contains(index) || successors.Contains(version));
+        return [.. shown.OrderBy(ProtocolList.ReadingPlaceOf).Select(version => versions.IndexOf(version))];
     }
 
     /// <summary>Of versions in reading order, the one that a title is about: another program's protocol, or else the newest.</summary>
-    internal static ProtocolVersion NewestOf(IEnumerable<ProtocolVersion> versions) => versions.Reverse().MaxBy(version =>
-        (!version.IsBuiltIn, !version.IsVariant, version.ComparedWith is not null || ProtocolVersion.Generations.Contains(version)))!;
+    internal static ProtocolVersion NewestOf(IEnumerable<ProtocolVersion> versions) => versions.ToList()
+        .Preferring(version => !version.IsBuiltIn)
+        .Preferring(version => !version.IsVariant)
+        .Preferring(version => version.ComparedWith is not null || ProtocolVersion.Generations.Contains(version))
+        .LastOrDefault()!;
 
     /// <summary>
     /// The main version's map over outage and write rate for a few retentions. Null unless all three vary, and for folders of earlier
@@ -68,14 +77,22 @@ internal static class OverviewMaps
         }
 
         var (main, scale) = (counts.Versions[0], ShareScale.CaughtUp);
-        var layers = fine.Retentions.Select((cell, layer) => (Cell: cell, Layer: layer, Fates: counts.TotalOf(layer, main)))
-            .Where(layer => layer.Fates.Total >= LeastScenarios).ToList();
+        List<RetentionLayer> layers = [];
+        for (var index = 0; index < fine.Retentions.Count; index++)
+        {
+            var fates = counts.TotalOf(index, main);
+            if (fates.Total >= LeastScenarios)
+            {
+                layers.Add(new(index, fine.Retentions[index], fates));
+            }
+        }
+
         if (layers.Count < 2)
         {
             return null;
         }
 
-        var shares = layers.ConvertAll(layer => MapShares.Of(counts, layer.Layer, main, layers.Min(other => other.Fates.Total)));
+        var shares = layers.ConvertAll(layer => MapShares.Of(counts, layer.Index, main, layers.Min(other => other.Fates.Total)));
         var panels = layers.Zip(shares, (layer, own) => scale.PanelOf(own, null, Kept(axis, layer.Cell)) with
         {
             Detail = NumberText.Percent((double)layer.Fates.CaughtUp / layer.Fates.Total),
@@ -125,4 +142,9 @@ internal static class OverviewMaps
             ? $"The longer the outage, the less often {version.Label} catches up"
             : $"{start} {_verbs[(int)left.Dominant]} {low}, and {(rebuilds ? "rebuilds" : _verbs[(int)right.Dominant])} {high}";
     }
+
+    private sealed record VersionShares(ProtocolSummary Line, MapShares Shares);
+
+    /// <summary>A layer of the counts by retention, with its cell on the retention's axis.</summary>
+    private sealed record RetentionLayer(int Index, int Cell, FateCounts Fates);
 }

@@ -76,8 +76,7 @@ internal static class PairSection
     }
 
     /// <summary>The figures of the section's main version.</summary>
-    private static IEnumerable<ReportFigure> FiguresOf(
-        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps) =>
+    private static IEnumerable<ReportFigure> FiguresOf(SweepFindings findings, List<ComparedPair> pairs, IEnumerable<NamedMap> maps) =>
     [
         .. maps.Select((map, index) => PairFigures.Maps(findings, pairs, map.Counts, map.Name) with { IsFolded = index > 0 }),
         .. PairFigures.Times(findings, pairs, "pair-times", TimeTitle(pairs)),
@@ -85,7 +84,7 @@ internal static class PairSection
 
     /// <summary>One map and the times of another version. Only the map of a successor to the main version is unfolded.</summary>
     private static IEnumerable<ReportFigure> OtherFiguresOf(
-        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<(MapCounts Counts, string Name)> maps, ProtocolVersion main)
+        SweepFindings findings, List<ComparedPair> pairs, IEnumerable<NamedMap> maps, ProtocolVersion main)
     {
         var (version, isSuccessor) = (pairs[0].Second, pairs.Exists(pair => pair.First == main));
 
@@ -105,12 +104,9 @@ internal static class PairSection
     private static string TimeTitle(List<ComparedPair> pairs) => $"What {pairs[0].Second.Label} saves and costs in time";
 
     /// <summary>At most three maps, because four would be repetitive. The plane then stands in for the map over the load.</summary>
-    private static List<(MapCounts Counts, string Name)> Maps(SweepFindings findings)
+    private static List<NamedMap> Maps(SweepFindings findings)
     {
-        var maps = (from figure in _figures
-                    let counts = findings.MapOf(figure.Map)
-                    where counts is not null && MapFigures.HasTrials(counts, findings.Summary)
-                    select (Counts: counts, figure.Name)).ToList();
+        var maps = NamedMap.Find(findings, _figures).FindAll(map => MapFigures.HasTrials(map.Counts, findings.Summary));
         return maps.Count <= 3 ? maps : [.. maps.Where(map => map.Counts.Map.Name != MapPlan.OutageByLoad)];
     }
 }

@@ -30,9 +30,9 @@ internal static class PairTables
     /// For each question: the discordant scenarios, the difference of shares with Tango's interval, and McNemar's exact test.
     /// </summary>
     internal static ReportTable Questions(SweepFindings findings, IReadOnlyList<ComparedPair> pairs, string name, string caption) =>
-        new TableColumns<(ComparedPair Pair, PairQuestion Question)>
+        new TableColumns<QuestionLine>
         {
-            Versions<(ComparedPair Pair, PairQuestion Question)>(line => line.Pair),
+            Versions<QuestionLine>(line => line.Pair),
             { new ReportColumn("question", "question", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
             { "only_first", "only under the other", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
             { "only_second", "only under this version", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
@@ -43,8 +43,7 @@ internal static class PairTables
             },
             { "p", "p", line => Test(line.Pair, line.Question)[0] },
             { "log10_p", null, line => Test(line.Pair, line.Question)[1] },
-        }.Of(name, caption, pairs.SelectMany(pair => PairQuestion.All.Select(question => (pair, question))),
-            line => line.Pair.Versions) with
+        }.Of(name, caption, QuestionLines(pairs, PairQuestion.All), line => line.Pair.Versions) with
         { IsFolded = true };
 
     private static (double Difference, Interval Interval) DifferenceOf(ComparedPair pair, PairQuestion question, long scenarios)
@@ -55,16 +54,16 @@ internal static class PairTables
 
     /// <summary>The full 2×2 counts behind <see cref="Questions"/>, for "explicit" and "safe".</summary>
     internal static ReportTable Answers(IReadOnlyList<ComparedPair> pairs, string name) =>
-        new TableColumns<(ComparedPair Pair, PairQuestion Question)>
+        new TableColumns<QuestionLine>
         {
-            Versions<(ComparedPair Pair, PairQuestion Question)>(line => line.Pair),
+            Versions<QuestionLine>(line => line.Pair),
             { new ReportColumn("question", "question", IsNumber: false), line => new(line.Question.Name, line.Question.Column) },
             { "both", "both", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, true)) },
             { "only_first", "only under the other", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, true, false)) },
             { "only_second", "only under this version", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, true)) },
             { "neither", "neither", line => TableCells.Count(line.Question.CountOf(line.Pair.Counts, false, false)) },
         }.Of(name, "Every step by a rule, and safe: under both versions, one, or neither",
-            pairs.SelectMany(pair => PairQuestion.Verdicts.Select(question => (pair, question))), line => line.Pair.Versions) with
+            QuestionLines(pairs, PairQuestion.Verdicts), line => line.Pair.Versions) with
         { IsFolded = true };
 
     /// <summary>
@@ -72,9 +71,9 @@ internal static class PairTables
     /// shorter, equal and longer, and the sign test.
     /// </summary>
     internal static ReportTable Times(IReadOnlyList<ComparedPair> pairs, string name, string caption) =>
-        new TableColumns<(ComparedPair Pair, PairedTime Time, PairedDifferences Differences)>
+        new TableColumns<TimeLine>
         {
-            Versions<(ComparedPair Pair, PairedTime Time, PairedDifferences Differences)>(line => line.Pair),
+            Versions<TimeLine>(line => line.Pair),
             { new ReportColumn("time", "time", IsNumber: false), line => new(PairedTimes.Label(line.Time), PairedTimes.Column(line.Time)) },
             { new ReportColumn("scenarios", "under both", BeginsGroup: true), line => TableCells.Count(line.Differences.Count) },
             { "only_first", "only under the other", line => TableCells.Count(line.Pair.Counts.HavingOf(line.Time, true, false)) },
@@ -88,26 +87,55 @@ internal static class PairTables
             { "longer", "longer at all", line => TableCells.Count(line.Differences.Above) },
             { "p", "p", line => TableCells.Probability(line.Differences.LogSignTestPValue)[0] },
             { "log10_p", null, line => TableCells.Probability(line.Differences.LogSignTestPValue)[1] },
-        }.Of(name, caption, pairs.SelectMany(pair => PairedTimes.All.Select(time => (pair, time, pair.Counts.DifferencesOf(time)))),
-            line => line.Pair.Versions) with
+        }.Of(name, caption, TimeLines(pairs), line => line.Pair.Versions) with
         { IsFolded = true };
 
     /// <summary>The outcomes under one version, cross-tabulated with those under the other.</summary>
-    internal static ReportTable Outcomes(IReadOnlyList<ComparedPair> pairs) =>
-        new TableColumns<(ComparedPair Pair, Fate First)>
+    internal static ReportTable Outcomes(IReadOnlyList<ComparedPair> pairs)
+    {
+        var columns = new TableColumns<FateLine>
         {
-            Versions<(ComparedPair Pair, Fate First)>(line => line.Pair),
+            Versions<FateLine>(line => line.Pair),
             {
                 new ReportColumn("first_fate", "outcome under the other", IsNumber: false),
                 line => new(Fates.Label(line.First), Fates.Column(line.First))
             },
-            Fates.All.Select(second => (
-                new ReportColumn($"second_{Fates.Column(second)}", Fates.Label(second), BeginsGroup: second == Fates.All[0]),
-                (Func<(ComparedPair Pair, Fate First), ReportCell>)(line =>
-                    TableCells.Count(line.Pair.Counts.FatesOf(line.First, second))))),
-        }.Of("fates", "Outcome under one version by outcome under the other",
-            pairs.SelectMany(pair => Fates.All.Select(first => (pair, first))), line => line.Pair.Versions) with
-        { IsFolded = true };
+        };
+        foreach (var second in Fates.All)
+        {
+            var column = new ReportColumn($"second_{Fates.Column(second)}", Fates.Label(second), BeginsGroup: second == Fates.All[0]);
+            columns.Add(column, line => TableCells.Count(line.Pair.Counts.FatesOf(line.First, second)));
+        }
+
+        var table = columns.Of(
+            "fates", "Outcome under one version by outcome under the other", FateLines(pairs), line => line.Pair.Versions);
+        return table with { IsFolded = true };
+    }
+
+    private static IEnumerable<QuestionLine> QuestionLines(IReadOnlyList<ComparedPair> pairs, IEnumerable<PairQuestion> questions) =>
+        pairs.SelectMany(pair => questions.Select(question => new QuestionLine(pair, question)));
+
+    private static IEnumerable<TimeLine> TimeLines(IReadOnlyList<ComparedPair> pairs)
+    {
+        foreach (var pair in pairs)
+        {
+            foreach (var time in PairedTimes.All)
+            {
+                yield return new(pair, time, pair.Counts.DifferencesOf(time));
+            }
+        }
+    }
+
+    private static IEnumerable<FateLine> FateLines(IReadOnlyList<ComparedPair> pairs)
+    {
+        foreach (var pair in pairs)
+        {
+            foreach (var first in Fates.All)
+            {
+                yield return new(pair, first);
+            }
+        }
+    }
 
     private static IEnumerable<(ReportColumn Column, Func<TRow, ReportCell> Of)> Versions<TRow>(Func<TRow, ComparedPair> pairOf) =>
     [
@@ -117,4 +145,10 @@ internal static class PairTables
 
     private static ReportCell[] Test(ComparedPair pair, PairQuestion question) =>
         TableCells.Probability(McNemar.LogPValue(question.CountOf(pair.Counts, true, false), question.CountOf(pair.Counts, false, true)));
+
+    private sealed record QuestionLine(ComparedPair Pair, PairQuestion Question);
+
+    private sealed record TimeLine(ComparedPair Pair, PairedTime Time, PairedDifferences Differences);
+
+    private sealed record FateLine(ComparedPair Pair, Fate First);
 }

@@ -26,15 +26,22 @@ internal sealed class RareFailures(SweepFindings findings)
     ];
 
     /// <summary>The rare failure for the title; null if there is none. V2's come first, and the sweep's before the test's.</summary>
-    internal FailureLine? Featured =>
-        Lines.Where(line => line.IsRare).MinBy(line => (line.Version != ProtocolVersion.V2, line.IsInTest));
+    internal FailureLine? Featured => Lines.FindAll(line => line.IsRare)
+        .Preferring(line => line.Version == ProtocolVersion.V2)
+        .Preferring(line => !line.IsInTest)
+        .FirstOrDefault();
 
     /// <summary>The sweep's lines are missing if an earlier release counted it.</summary>
     internal List<FailureLine> LinesOf(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<Durability> modes)
     {
         List<FailureLine> lines = [];
-        void Add(bool isInTest, ProtocolVersion version, VersionFailures failures, long scenarios) =>
-            lines.AddRange(Enum.GetValues<RareFailure>().Select(one => new FailureLine(isInTest, version, one, failures[one], scenarios)));
+        void Add(bool isInTest, ProtocolVersion version, VersionFailures failures, long scenarios)
+        {
+            foreach (var failure in Enum.GetValues<RareFailure>())
+            {
+                lines.Add(new(isInTest, version, failure, failures[failure], scenarios));
+            }
+        }
 
         foreach (var version in versions)
         {
@@ -50,7 +57,7 @@ internal sealed class RareFailures(SweepFindings findings)
             }
         }
 
-        return [.. lines.OrderBy(line => (line.IsInTest, line.Failure))];
+        return [.. lines.OrderBy(line => line.IsInTest).ThenBy(line => (int)line.Failure)];
     }
 
     /// <summary>Runs the known examples of a version's rare failures again, under a variant of it.</summary>

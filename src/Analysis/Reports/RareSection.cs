@@ -78,10 +78,10 @@ internal static class RareSection
     /// <summary>A row for each failure that some version has, and a column for each version.</summary>
     private static ReportTable Overview(SweepFindings findings, List<FailureLine> lines)
     {
-        static ReportCell Name(FailureLine line) => ReportCell.Of(WordsOf(line.Failure).Noun + (line.IsInTest ? ", in a failover" : ""));
+        static string Name(FailureLine line) => WordsOf(line.Failure).Noun + (line.IsInTest ? ", in a failover" : "");
         var columns = new TableColumns<List<FailureLine>>
         {
-            { new ReportColumn("failure", "Failure", IsNumber: false), row => Name(row[0]) },
+            { new ReportColumn("failure", "Failure", IsNumber: false), row => ReportCell.Of(Name(row[0])) },
         };
         foreach (var version in findings.Versions)
         {
@@ -90,7 +90,7 @@ internal static class RareSection
                 row => Rate(row.Find(line => line.Version == version)));
         }
 
-        var rows = lines.GroupBy(line => (line.IsInTest, line.Failure), (_, same) => same.ToList());
+        var rows = lines.GroupBy(Name, (_, same) => same.ToList());
         return columns.Of(OverviewName, "How often each version fails", rows.Where(row => row.Exists(line => line.Cases.Count > 0))) with
         { IsOfPageOnly = true };
     }
@@ -128,7 +128,7 @@ internal static class RareSection
         static ReportCell First(FailureLine line, int place) => Number(place < line.Cases.First.Count ? line.Cases.First[place] : null);
         static ReportCell Size(FailureLine line) =>
             line.Cases.Worst is null ? new("", "") : TableCells.Number(line.Cases.WorstSize, WorstOf(line));
-        var columns = new TableColumns<(Durability Mode, FailureLine Line)>
+        var columns = new TableColumns<FileRow>
         {
             { Words("protocol"), row => TableCells.Version(row.Line.Version) },
             { Words("failure"), row => ReportCell.Of(Spelling.Of(row.Line.Failure)) },
@@ -141,10 +141,13 @@ internal static class RareSection
             { "trials", "scenarios", row => TableCells.Count(row.Line.Scenarios) },
             { Words("mode"), row => ReportCell.Of(Spelling.Of(row.Mode)) },
         };
-        var rows = from mode in findings.Config.Durability.Modes
-                   from line in rare.LinesOf(findings.Config.Protocols, [mode])
-                   where line.IsInTest == isInTest
-                   select (mode, line);
+        List<FileRow> rows = [];
+        foreach (var mode in findings.Config.Durability.Modes)
+        {
+            var lines = rare.LinesOf(findings.Config.Protocols, [mode]).Where(line => line.IsInTest == isInTest);
+            rows.AddRange(lines.Select(line => new FileRow(mode, line)));
+        }
+
         var (name, caption) = isInTest ? ($"{Id}-safety-test", "The failures with a failing primary") : (Id, "The sweep's failures");
         return columns.Of(name, caption, rows) with { IsFileOnly = true, IsFolded = true };
     }
@@ -171,4 +174,6 @@ internal static class RareSection
         RareFailure.NoPrimary => ("No primary at the end", "was left without a primary"),
         _ => ("No recovery", "left a replica unrecovered"),
     };
+
+    private sealed record FileRow(Durability Mode, FailureLine Line);
 }

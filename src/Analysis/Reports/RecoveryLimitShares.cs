@@ -25,7 +25,7 @@ internal static class RecoveryLimitShares
             yield break;
         }
 
-        var columns = new TableColumns<(ProtocolVersion Version, long Behind, long Unrecoverable)>
+        var columns = new TableColumns<Line>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "sampled", null, _ => TableCells.Count(limit.Sampled) },
@@ -36,7 +36,10 @@ internal static class RecoveryLimitShares
             { "behind_share_low", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).Low) },
             { "behind_share_high", null, line => TableCells.Percent(Proportion.Of(line.Behind, limit.WithLimit).High) },
         };
-        var lines = findings.Config.Protocols.Select((version, index) => (version, limit.BehindOf(index), limit.UnrecoverableOf(index)));
+        var lines = findings.Config.Protocols
+            .Select((version, index) => new Line(version, limit.BehindOf(index), limit.UnrecoverableOf(index)));
         yield return columns.Of("recovery-limit", "Versions against the recovery limit", lines, line => line.Version.Name);
     }
+
+    private sealed record Line(ProtocolVersion Version, long Behind, long Unrecoverable);
 }

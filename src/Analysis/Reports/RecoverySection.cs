@@ -37,7 +37,7 @@ internal static class RecoverySection
                 .Where(curve => !ControlPlaneShare.IsInOpening(findings, curve.Protocol)),
         ];
         var content = new RecoveryFigureContent("recovery", Title(findings, drawn), MapFigures.Subtitle(findings), drawn);
-        var columns = new TableColumns<(ProtocolVersion Version, SurvivalPoint Point, SurvivalPoint OfAll)>
+        var columns = new TableColumns<Line>
         {
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
             { "recovery_s", "longer than", line => TableCells.Time(line.Point.At) },
@@ -48,7 +48,6 @@ internal static class RecoverySection
             { "share_of_all_low", null, line => TableCells.Percent(line.OfAll.Band.Low) },
             { "share_of_all_high", null, line => TableCells.Percent(line.OfAll.Band.High) },
         };
-        var points = curves.SelectMany(curve => curve.Times.Points.Zip(curve.Points, (point, ofAll) => (curve.Protocol, point, ofAll)));
         return section with
         {
             Paragraphs = [.. Compared(findings)],
@@ -56,7 +55,7 @@ internal static class RecoverySection
             Figures = [ReportFigure.Of(shape => new RecoveryFigure(content, shape))],
             Tables =
             [
-                columns.Of("recovery-ccdf", "The curves in numbers", points, line => line.Version.Name) with
+                columns.Of("recovery-ccdf", "The curves in numbers", curves.SelectMany(LinesOf), line => line.Version.Name) with
                 {
                     IsFileOnly = true,
                     IsFolded = true,
@@ -65,17 +64,33 @@ internal static class RecoverySection
         };
     }
 
+    private static IEnumerable<Line> LinesOf(RecoveryCurve curve)
+    {
+        for (var point = 0; point < curve.Points.Count; point++)
+        {
+            yield return new(curve.Protocol, curve.Times.Points[point], curve.Points[point]);
+        }
+    }
+
     /// <summary>The lowest median, and the highest if it differs.</summary>
     private static string Title(SweepFindings findings, RecoveryCurve[] curves)
     {
-        var medians = curves.Select(curve => (curve.Protocol.Label, TimeS: findings.TotalsOf(curve.Protocol).RecoveryOrNeverS(500)))
-            .Where(median => double.IsFinite(median.TimeS)).OrderBy(median => median.TimeS)
-            .Select(median => (median.Label, Time: NumberText.Duration(median.TimeS))).ToList();
-        return medians.Count == 0 ? "Most replicas never recover"
-            : medians.Count == curves.Length && medians[0].Time == medians[^1].Time
-                ? $"Half of the replicas recover within {medians[0].Time}"
-            : $"Half of the replicas recover within {medians[0].Time} under {medians[0].Label}"
-                + (medians.Count > 1 ? $", and {medians[^1].Time} under {medians[^1].Label}" : "");
+        Median MedianOf(RecoveryCurve curve) => new(curve.Protocol.Label, findings.TotalsOf(curve.Protocol).RecoveryOrNeverS(500));
+        var medians = curves.Select(MedianOf).Where(median => double.IsFinite(median.TimeS)).OrderBy(median => median.TimeS).ToList();
+        if (medians.Count == 0)
+        {
+            return "Most replicas never recover";
+        }
+
+        var (lowest, highest) = (medians[0], medians[^1]);
+        var start = $"Half of the replicas recover within {lowest.Time}";
+        if (medians.Count == curves.Length && lowest.Time == highest.Time)
+        {
+            return start;
+        }
+
+        var end = medians.Count > 1 ? $", and {highest.Time} under {highest.Label}" : "";
+        return $"{start} under {lowest.Label}{end}";
     }
 
     /// <summary>How often the last version is clearly sooner or later than its baseline, and V2 than its own.</summary>
@@ -91,5 +106,12 @@ internal static class RecoverySection
             where times is { CountsClearly: true }
             select times.HowOften(version.Label, baseline);
         return string.Join(' ', sentences) is { Length: > 0 } text ? [text] : [];
+    }
+
+    private sealed record Line(ProtocolVersion Version, SurvivalPoint Point, SurvivalPoint OfAll);
+
+    private sealed record Median(string Label, double TimeS)
+    {
+        internal string Time => NumberText.Duration(TimeS);
     }
 }

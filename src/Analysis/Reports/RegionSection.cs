@@ -113,6 +113,5 @@ internal static class RegionSection
     private static ReportFigure Demoted(ReportFigure figure) =>
         figure with { NotesFrom = null, IsFolded = true, IsFileOnly = figure.IsFileOnly || figure.Wide is not RegionFigure };
 
-    private static IEnumerable<(MapCounts Counts, string Name)> Maps(SweepFindings findings) =>
-        _figures.SelectMany(figure => findings.MapOf(figure.Map) is { } map ? new[] { (map, figure.Name) } : []);
+    private static IEnumerable<NamedMap> Maps(SweepFindings findings) => NamedMap.Find(findings, _figures);
 }

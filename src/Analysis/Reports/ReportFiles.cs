@@ -72,10 +72,10 @@ public sealed record ReportFiles(OwnFiles Folder, IReadOnlyList<string> Paths, I
             files.Write(_verdictFile, Encoding.UTF8.GetBytes(verdict.ToJsonString(_readable) + "\n"));
         }
 
-        foreach (var (shape, svg) in shapes.Zip(drawings))
+        for (var index = 0; index < shapes.Length; index++)
         {
             stop.ThrowIfCancellationRequested();
-            WriteFigure(files, FigureFile(shape), svg);
+            WriteFigure(files, FigureFile(shapes[index]), drawings[index]);
         }
 
         stop.ThrowIfCancellationRequested();

@@ -26,7 +26,7 @@ internal static class SafetyTestSection
             return section with { Paragraphs = [$"Safety is {_notTested}: {test.Obstacle}."] };
         }
 
-        var (file, modes) = (ReportConfig.Of(Id, test.Config), test.Config.Durability.Modes);
+        var file = ReportConfig.Of(Id, test.Config);
         return section with
         {
             Paragraphs =
@@ -42,9 +42,7 @@ internal static class SafetyTestSection
                     : Array.Empty<string>(),
                 "These trials are not part of the sweep's totals. The shares say nothing about losses per year, which depend on how often "
                     + "the two failures come together.",
-                .. findings.Config.Protocols.Select(version => (version.Label, CutShort: test.CountsOf(version, modes).CutShort))
-                    .Where(one => one.CutShort > 0).Select(one =>
-                        $"Under {one.Label}, {NumberText.Counted(one.CutShort, "trial")} ran out of events, and so can hide a loss."),
+                .. CutShort(findings, test),
                 .. findings.Config.Protocols.Where(version => !test.Covers(version)).Select(version =>
                     $"{version.Label} is {_notTested}, because only the program that defines it can simulate it."),
             ],
@@ -61,6 +59,18 @@ internal static class SafetyTestSection
             Configs = file is null ? [] : [file],
             Commands = file is null ? [] : [.. Commands(test, file, findings.UsualPathOf(file))],
         };
+    }
+
+    private static IEnumerable<string> CutShort(SweepFindings findings, SafetyTest test)
+    {
+        foreach (var version in findings.Config.Protocols)
+        {
+            var trials = test.CountsOf(version, test.Config.Durability.Modes).CutShort;
+            if (trials > 0)
+            {
+                yield return $"Under {version.Label}, {NumberText.Counted(trials, "trial")} ran out of events, and so can hide a loss.";
+            }
+        }
     }
 
     private static ReportTable Table(SafetyTest test)
@@ -89,29 +99,55 @@ internal static class SafetyTestSection
             { "first_loss_scenario", null, line => Example(line.Counts.Losses) },
             { "first_leak_scenario", null, line => Example(line.Counts.Leaks) },
         };
-        var lines = from mode in test.Config.Durability.Modes
-                    from version in test.Config.Protocols
-                    select new Line(mode, version, test.CountsOf(version, mode));
+        List<Line> lines = [];
+        foreach (var mode in test.Config.Durability.Modes)
+        {
+            lines.AddRange(test.Config.Protocols.Select(version => new Line(mode, version, test.CountsOf(version, mode))));
+        }
+
         return columns.Of(Id, "Scenarios with lost or returning writes, if the primary fails too", lines, line => line.Version.Name);
     }
 
-    /// <summary>The command for the whole test, and one for an example of each loss. Best effort has the example only if it must.</summary>
+    /// <summary>The command for the whole test, and one for an example of each loss.</summary>
     private static IEnumerable<ReportCommand> Commands(SafetyTest test, ReportConfig file, string path)
     {
         yield return new("Repeat the test as a sweep of its own", $"walsweep run {path}");
         (string Harm, Func<SafetyCounts, FailureCases> Of)[] harms =
             [("loses acknowledged writes", counts => counts.Losses), ("brings discarded writes back", counts => counts.Leaks)];
-        foreach (var (version, (harm, of)) in file.Sweep.Shown.SelectMany(version => harms.Select(harm => (version, harm))))
+        foreach (var version in file.Sweep.Shown)
         {
-            var examples = test.Config.Durability.Modes.OrderBy(mode => mode == Durability.BestEffort)
-                .SelectMany(mode => of(test.CountsOf(version, mode)).First);
-            foreach (var scenario in examples.Take(1))
+            foreach (var (harm, of) in harms)
             {
-                yield return new(
-                    $"See how {version.Label} {harm}",
-                    FormattableString.Invariant($"walsweep replay {path} --scenario {scenario} --protocol {version.Name}"));
+                if (FindExample(test, version, of) is { } scenario)
+                {
+                    yield return new(
+                        $"See how {version.Label} {harm}",
+                        FormattableString.Invariant($"walsweep replay {path} --scenario {scenario} --protocol {version.Name}"));
+                }
             }
         }
+    }
+
+    /// <summary>The first scenario with a harm; null if there is none. It is from best effort only if no other mode has one.</summary>
+    private static long? FindExample(SafetyTest test, ProtocolVersion version, Func<SafetyCounts, FailureCases> harmOf)
+    {
+        long? underBestEffort = null;
+        foreach (var mode in test.Config.Durability.Modes)
+        {
+            if (harmOf(test.CountsOf(version, mode)).First is not [var scenario, ..])
+            {
+                continue;
+            }
+
+            if (mode != Durability.BestEffort)
+            {
+                return scenario;
+            }
+
+            underBestEffort ??= scenario;
+        }
+
+        return underBestEffort;
     }
 
     private sealed record Line(Durability Mode, ProtocolVersion Version, SafetyCounts Counts);

@@ -13,7 +13,7 @@ internal static class SettingTables
     private static readonly SettingCost[] _sharesFirst = [.. SettingCost.All.OrderBy(cost => cost.Measure == CostMeasure.Share ? 0 : 1)];
 
     internal static ReportTable Settings(SweepConfig config, IReadOnlyList<KnobSettings> knobs) =>
-        new TableColumns<(Knob Knob, ProtocolVersion Version, int Setting, SettingCosts Costs)>
+        new TableColumns<SettingLine>
         {
             { new ReportColumn("knob", "setting", IsNumber: false), line => NameOf(line.Knob) },
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
@@ -21,33 +21,20 @@ internal static class SettingTables
             { "to", "to", line => TableCells.To(line.Knob.Axis, line.Setting) },
             { new ReportColumn("has_default", "default", IsNumber: false), line => Mark(line.Knob.DefaultSetting == line.Setting) },
             { new ReportColumn("scenarios", "scenarios", BeginsGroup: true), line => TableCells.Count(line.Costs.Trials) },
-            Costs<(Knob Knob, ProtocolVersion Version, int Setting, SettingCosts Costs)>(_sharesFirst, line => line.Costs),
-        }.Of(
-            "knobs", "Costs by setting",
-            from settings in knobs
-            from version in config.Protocols.Index()
-            from setting in settings.Costs[version.Index].Index()
-            select (settings.Knob, version.Item, setting.Index, setting.Item),
-            line => line.Version.Name);
+            Costs<SettingLine>(_sharesFirst, line => line.Costs),
+        }.Of("knobs", "Costs by setting", SettingLines(config, knobs), line => line.Version.Name);
 
     /// <summary>The efficient choices for each pair of settings and each version.</summary>
     internal static ReportTable Efficient(SweepConfig config, IReadOnlyList<MapCounts> maps) =>
-        new TableColumns<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>
+        new TableColumns<ChoiceLine>
         {
-            Names<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>(line => line.Pair, hasSecond: true),
+            Names<ChoiceLine>(line => line.Pair, hasSecond: true),
             { new ReportColumn("protocol", "version", IsNumber: false), line => TableCells.Version(line.Version) },
-            Ranges<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>("", isShown: true, line => (line.Pair, line.Setting)),
+            Ranges<ChoiceLine>("", isShown: true, line => (line.Pair, line.Setting)),
             { new ReportColumn("has_defaults", "defaults", IsNumber: false), line => Mark(line.Pair.Defaults?.Setting == line.Setting) },
             { new ReportColumn("scenarios", "scenarios", BeginsGroup: true), line => TableCells.Count(line.Pair.At(line.Setting).Trials) },
-            Costs<(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting)>(_sharesFirst, line => line.Pair.At(line.Setting)),
-        }.Of(
-            "knobs-frontier", "Efficient choices of two settings",
-            from map in maps
-            from version in config.Protocols.Index()
-            let pair = KnobPair.Of(map, version.Index)
-            from setting in pair.Efficient
-            select (pair, version.Item, setting),
-            line => line.Version.Name) with
+            Costs<ChoiceLine>(_sharesFirst, line => line.Pair.At(line.Setting)),
+        }.Of("knobs-frontier", "Efficient choices of two settings", EfficientLines(config, maps), line => line.Version.Name) with
         { IsFileOnly = true };
 
     /// <summary>For each pair of settings: whether the defaults are efficient, and the nearest alternative.</summary>
@@ -64,6 +51,36 @@ internal static class SettingTables
         Costs<KnobPair>(SettingCost.All, pair => InsteadOf(pair) is { } instead ? pair.At(instead) : null, "nearest_", beginsGroup: true),
     }.Of("knobs-defaults", $"The defaults under {version.Label}, and the nearest alternative",
         pairs.Where(pair => pair.Defaults is not null), _ => version.Name);
+
+    private static IEnumerable<SettingLine> SettingLines(SweepConfig config, IReadOnlyList<KnobSettings> knobs)
+    {
+        foreach (var settings in knobs)
+        {
+            for (var version = 0; version < config.Protocols.Count; version++)
+            {
+                var costs = settings.Costs[version];
+                for (var setting = 0; setting < costs.Count; setting++)
+                {
+                    yield return new(settings.Knob, config.Protocols[version], setting, costs[setting]);
+                }
+            }
+        }
+    }
+
+    private static IEnumerable<ChoiceLine> EfficientLines(SweepConfig config, IReadOnlyList<MapCounts> maps)
+    {
+        foreach (var map in maps)
+        {
+            for (var version = 0; version < config.Protocols.Count; version++)
+            {
+                var pair = KnobPair.Of(map, version);
+                foreach (var setting in pair.Efficient)
+                {
+                    yield return new(pair, config.Protocols[version], setting);
+                }
+            }
+        }
+    }
 
     private static (int X, int Y)? InsteadOf(KnobPair pair) => pair.Defaults?.Instead?.Setting;
 
@@ -92,9 +109,12 @@ internal static class SettingTables
         ReportCell Cell(TRow row, int knob, Func<Axis, int, ReportCell> end)
         {
             var (pair, setting) = choiceOf(row);
-            return setting is { } at && pair.PartsOf(at).Skip(knob).Take(1).ToList() is [var part]
-                ? end(part.Knob.Axis, part.Setting)
-                : new("", "");
+            if (setting is not { } at || knob >= pair.Knobs.Count)
+            {
+                return new("", "");
+            }
+
+            return end(pair.Knobs[knob].Axis, knob == 0 ? at.X : at.Y);
         }
 
         return
@@ -108,16 +128,20 @@ internal static class SettingTables
 
     /// <summary>Columns of costs. The page shows an interval beside its estimate; files have a column for each end.</summary>
     private static IEnumerable<(ReportColumn Column, Func<TRow, ReportCell> Of)> Costs<TRow>(
-        IEnumerable<SettingCost> costs, Func<TRow, SettingCosts?> costsOf, string prefix = "", bool beginsGroup = false)
+        IReadOnlyList<SettingCost> costs, Func<TRow, SettingCosts?> costsOf, string prefix = "", bool beginsGroup = false)
     {
-        foreach (var (index, cost) in costs.Index())
+        foreach (var cost in costs)
         {
             Interval BandOf(SettingCosts of) => double.IsNaN(cost.Of(of)) ? Interval.Unbounded : cost.BandOf(of);
             var name = prefix + cost.Column;
-            yield return (new(name, SettingWords.Heading(cost), BeginsGroup: beginsGroup && index == 0), row =>
+            yield return (new(name, SettingWords.Heading(cost), BeginsGroup: beginsGroup && cost == costs[0]), row =>
                 costsOf(row) is { } of ? TableCells.Number(cost.Of(of), SettingWords.Text(cost, of)) : new("–", ""));
             yield return (new($"{name}_low", null), row => costsOf(row) is { } of ? TableCells.Number(BandOf(of).Low, "") : new("", ""));
             yield return (new($"{name}_high", null), row => costsOf(row) is { } of ? TableCells.Number(BandOf(of).High, "") : new("", ""));
         }
     }
+
+    private sealed record SettingLine(Knob Knob, ProtocolVersion Version, int Setting, SettingCosts Costs);
+
+    private sealed record ChoiceLine(KnobPair Pair, ProtocolVersion Version, (int X, int Y) Setting);
 }

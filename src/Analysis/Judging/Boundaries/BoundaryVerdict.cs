@@ -136,9 +136,12 @@ internal sealed class BoundaryVerdict
         }
 
         // The last candidates are chosen, so variants get whatever room the rivals leave.
-        var variants = others.Where(index => versions[index].IsVariant).Except(rivals);
-        var chosen = variants.Concat(rivals).TakeLast(_mostVersions - 1);
-        return [.. chosen.Append(main).Order()];
+        var variants = others.FindAll(index => versions[index].IsVariant && !rivals.Contains(index));
+        int[] candidates = [.. variants, .. rivals];
+        var room = Math.Min(candidates.Length, _mostVersions - 1);
+        int[] chosen = [.. candidates[^room..], main];
+        Array.Sort(chosen);
+        return chosen;
     }
 
     /// <summary>The index of a version that is drawn beside V2; null if it is not on the chart.</summary>

@@ -112,8 +112,8 @@ internal sealed class V2Boundary
     private List<BoundaryPoint> FindPoints()
     {
         var firstBeyond = BoundaryCounts.FirstBeyond;
-        var inside = JoinIntoPoints(Enumerable.Range(0, firstBeyond).Reverse());
-        var beyond = JoinIntoPoints(Enumerable.Range(firstBeyond, BoundaryCounts.RangeCount - firstBeyond));
+        var inside = JoinIntoPoints(first: firstBeyond - 1, step: -1);
+        var beyond = JoinIntoPoints(first: firstBeyond, step: 1);
         if (inside.Count == 0 || beyond.Count == 0)
         {
             return [];
@@ -124,11 +124,13 @@ internal sealed class V2Boundary
     }
 
     /// <summary>Joins ranges, from 1 outwards, until each point has enough scenarios.</summary>
-    private List<BoundaryPoint> JoinIntoPoints(IEnumerable<int> outwards)
+    private List<BoundaryPoint> JoinIntoPoints(int first, int step)
     {
         List<BoundaryPoint> points = [];
-        List<(int Range, long Scenarios)> joined = [];
-        foreach (var range in outwards)
+        var innermost = first;
+        var scenarios = 0L;
+        var logRatioSum = 0.0;
+        for (var range = first; range >= 0 && range < BoundaryCounts.RangeCount; range += step)
         {
             var isInWindow = BoundaryCounts.StartOf(range) >= Window.Least && BoundaryCounts.StartOf(range + 1) <= Window.Most;
             if (!isInWindow && points.Count > 0)
@@ -136,16 +138,18 @@ internal sealed class V2Boundary
                 break;
             }
 
-            joined.Add((range, SampleOf(Main, range..(range + 1)).Scenarios));
-            var scenarios = joined.Sum(part => part.Scenarios);
-            var ranges = joined.Min(part => part.Range)..(joined.Max(part => part.Range) + 1);
+            var scenariosInRange = SampleOf(Main, range..(range + 1)).Scenarios;
+            scenarios += scenariosInRange;
+            logRatioSum += scenariosInRange * DeterministicMath.Log(MiddleOf(range));
+            var ranges = Math.Min(innermost, range)..(Math.Max(innermost, range) + 1);
             var isNarrow = BoundaryCounts.StartOf(ranges.End.Value) < _closestPoints * BoundaryCounts.StartOf(ranges.Start.Value);
             var isCrowded = !HasLinearAxis && points.Count > 0 && scenarios < _ampleScenarios && isNarrow;
             if (scenarios >= Sample.Least && !isCrowded)
             {
-                var meanLogRatio = joined.Sum(part => part.Scenarios * DeterministicMath.Log(MiddleOf(part.Range))) / scenarios;
-                points.Add(new(ranges, DeterministicMath.Exp(meanLogRatio)));
-                joined.Clear();
+                points.Add(new(ranges, DeterministicMath.Exp(logRatioSum / scenarios)));
+                innermost = range + step;
+                scenarios = 0;
+                logRatioSum = 0;
             }
         }
 
@@ -174,7 +178,7 @@ internal sealed class V2Boundary
         }
 
         var samples = Points.Select(point => SampleOf(Main, point.Ranges));
-        var points = samples.Select(sample => (sample.Scenarios, Crossed: CrossedShare(sample))).ToList();
+        var points = samples.Select(sample => new PointShare(sample.Scenarios, CrossedShare(sample))).ToList();
         var farInside = CrossedFarInside();
         var mostlyFailsAnyway = !(farInside < _mostCrossedInside);
         if (mostlyFailsAnyway)
@@ -184,10 +188,7 @@ internal sealed class V2Boundary
 
         // Bursts and other settings make some scenarios fail at any ratio. The boundary is where half of the rest do too.
         var halfway = (farInside + 1) / 2;
-
-        // A point before the split raises the score if it fails less often than that, and lowers it otherwise.
-        double Score(int split) => points.Take(split).Sum(point => point.Scenarios * (halfway - point.Crossed.Value));
-        var bestSplit = Enumerable.Range(0, points.Count + 1).MaxBy(Score);
+        var bestSplit = FindBestSplit(points, halfway);
         if (bestSplit == 0 || bestSplit == points.Count)
         {
             return;
@@ -201,6 +202,25 @@ internal sealed class V2Boundary
         // The formula puts the boundary at 1, unless the counts rule that out.
         FirstCrossed = interval.Contains(1) ? BoundaryCounts.FirstBeyond : Points[bestSplit].Ranges.Start.Value;
         Limit = new Measured(BoundaryCounts.StartOf(FirstCrossed), interval);
+    }
+
+    /// <summary>A point before the split raises the score if it fails less often than halfway, and lowers it otherwise.</summary>
+    private static int FindBestSplit(List<PointShare> points, double halfway)
+    {
+        var bestSplit = 0;
+        var bestScore = 0.0;
+        var score = 0.0;
+        for (var index = 0; index < points.Count; index++)
+        {
+            score += points[index].Scenarios * (halfway - points[index].Crossed.Value);
+            if (score > bestScore)
+            {
+                bestScore = score;
+                bestSplit = index + 1;
+            }
+        }
+
+        return bestSplit;
     }
 
     /// <summary>The share that fails at the innermost points.</summary>
@@ -219,9 +239,11 @@ internal sealed class V2Boundary
         var crossed = EndsRecovery ? sample.Outcomes.NotRecovered : sample.Scenarios - sample.Outcomes.CaughtUp;
         return new((double)crossed / sample.Scenarios, Proportion.Of(crossed, sample.Scenarios));
     }
+
+    private sealed record PointShare(long Scenarios, Measured Crossed);
 }
 
 /// <summary>A point of a boundary's chart.</summary>
 /// <param name="Ranges">The ranges of the ratio that it covers.</param>
 /// <param name="At">The typical ratio of its scenarios.</param>
-internal readonly record struct BoundaryPoint(Range Ranges, double At);
+internal sealed record BoundaryPoint(Range Ranges, double At);

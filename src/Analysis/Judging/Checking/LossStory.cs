@@ -77,9 +77,10 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     /// <summary>The shortest loss of V1.5, or else of a variant of V1.5, or else of the newest version. Null if none has a loss.</summary>
     public static LossStory? FindShortest(CheckResult check)
     {
-        var losses = check.Counterexamples.Where(example => example is { Promise: Promise.Lost, IsRandom: false });
-        var newestFirst = losses.Reverse();
-        var sequence = newestFirst.MaxBy(loss => (loss.Version == ProtocolVersion.V15, loss.Version.Origin == ProtocolVersion.V15));
+        var losses = check.Counterexamples.Where(example => example is { Promise: Promise.Lost, IsRandom: false }).ToList();
+        var sequence = losses.FindLast(loss => loss.Version == ProtocolVersion.V15)
+            ?? losses.FindLast(loss => loss.Version.Origin == ProtocolVersion.V15)
+            ?? losses.LastOrDefault();
         if (sequence is null)
         {
             return null;
@@ -119,8 +120,9 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     public List<Phase> Phases()
     {
         List<Phase> phases = [new(0, 0, "start")];
-        foreach (var (index, step) in Sequence.Steps.Index())
+        for (var index = 0; index < Sequence.Steps.Length; index++)
         {
+            var step = Sequence.Steps[index];
             var heading = CounterexampleText.DescribeStep(step, $"node {step.Node}");
             phases.Add(new(index + 1, step.TimeS, heading) { Step = index + 1 });
         }
@@ -133,6 +135,18 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
 
         phases.AddRange(Stories.SelectMany(story => story.Failovers));
         phases.Add(new(timeline.Length, double.PositiveInfinity, "end"));
-        return [.. phases.DistinctBy(phase => (phase.Faults, phase.FromS)).OrderBy(phase => (phase.Faults, phase.FromS))];
+
+        // Of phases that begin together, the first one stays.
+        List<Phase> inOrder = [];
+        foreach (var phase in phases.OrderBy(phase => phase.Faults).ThenBy(phase => phase.FromS))
+        {
+            var isRepeat = inOrder.Exists(earlier => earlier.Faults == phase.Faults && earlier.FromS == phase.FromS);
+            if (!isRepeat)
+            {
+                inOrder.Add(phase);
+            }
+        }
+
+        return inOrder;
     }
 }

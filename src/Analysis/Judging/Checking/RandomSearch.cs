@@ -76,9 +76,9 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
             var cluster = plan.ClusterSpace.Random(_firstDraw + firstCluster + index);
             piecesByCluster[index] = subjects.ConvertAll(subject => Try(sequences, subject, cluster));
         });
-        foreach (var (index, subject) in subjects.Index())
+        for (var index = 0; index < subjects.Count; index++)
         {
-            AddUp(subject, Array.ConvertAll(piecesByCluster, pieces => pieces[index]));
+            AddUp(subjects[index], Array.ConvertAll(piecesByCluster, pieces => pieces[index]));
         }
     }
 
@@ -94,11 +94,21 @@ internal sealed class RandomSearch(CheckPlan plan, ParallelOptions options, IPro
             }
         }
 
-        var examplesByBit = pieces.SelectMany(piece => piece.Examples).GroupBy(entry => entry.Key, entry => entry.Value);
-        foreach (var examples in examplesByBit)
+        Dictionary<int, Counterexample> shortestByBit = [];
+        foreach (var piece in pieces)
         {
-            var shortest = examples.MinBy(example => example.Steps.Length)!;
-            subject.Add(examples.Key, shortest.Shrunk());
+            foreach (var (bit, example) in piece.Examples)
+            {
+                if (!shortestByBit.TryGetValue(bit, out var shortest) || example.Steps.Length < shortest.Steps.Length)
+                {
+                    shortestByBit[bit] = example;
+                }
+            }
+        }
+
+        foreach (var (bit, shortest) in shortestByBit)
+        {
+            subject.Add(bit, shortest.Shrunk());
         }
     }
 

@@ -149,16 +149,19 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     {
         List<Piece> pieces = [];
         var search = TakeSearch();
-        foreach (var (number, subject) in subjects.Index())
+        for (var number = 0; number < subjects.Length; number++)
         {
+            var subject = subjects[number];
             var wanted = subject.Wanted;
             if (wanted == 0)
             {
                 continue;
             }
 
-            foreach (var (cluster, space) in subject.SpacesOf(length).Index())
+            var spaces = subject.SpacesOf(length).ToList();
+            for (var cluster = 0; cluster < spaces.Count; cluster++)
             {
+                var space = spaces[cluster];
                 var spaceNumber = (number * plan.Clusters.Count) + cluster;
                 foreach (var prefix in Prefixes(search, space, length))
                 {
@@ -266,7 +269,7 @@ internal sealed class SafetyJudge(CheckPlan plan, ParallelOptions options)
     private readonly record struct Effort(long Sequences, long Work);
 
     /// <summary>A job, with the version and the index of the cluster that it belongs to.</summary>
-    private readonly record struct Piece(VersionSearch Subject, int Cluster, SequenceJob Job);
+    private sealed record Piece(VersionSearch Subject, int Cluster, SequenceJob Job);
 }
 
 /// <summary>A search that would take more than a day. The message names the length that fits.</summary>

@@ -27,6 +27,8 @@ internal sealed record Phase(int Faults, double FromS, string Heading)
 /// <summary>A timeline of faults under one version, event by event, and which node held the writes that it loses.</summary>
 internal sealed class SequenceStory
 {
+    private const int _roleCount = (int)NodeRole.Down + 1;
+
     private readonly List<Moment> _moments = [];
     private readonly Stretch[] _survivingByTerm;
     private TrialState _end;
@@ -35,7 +37,11 @@ internal sealed class SequenceStory
     {
         Version = version;
         Simulate(space, timeline);
-        _survivingByTerm = [.. Enumerable.Range(0, _end.TermCount).Select(SurvivingEntriesOf)];
+        _survivingByTerm = new Stretch[_end.TermCount];
+        for (var term = 0; term < _survivingByTerm.Length; term++)
+        {
+            _survivingByTerm[term] = SurvivingEntriesOf(term);
+        }
     }
 
     public ProtocolVersion Version { get; }
@@ -49,7 +55,7 @@ internal sealed class SequenceStory
         .Where(change => change.Before.Primary != change.After.Primary)
         .Select(change => new Phase(change.After.Faults, change.After.TimeS, "failover"));
 
-    private IEnumerable<(Moment Before, Moment After)> Changes => _moments.Zip(_moments.Skip(1));
+    private IEnumerable<Transition> Changes => _moments.Zip(_moments.Skip(1), (before, after) => new Transition(before, after));
 
     /// <summary>A node from one phase until the next. Its role is the one that lasts longest, but a rebuild always shows.</summary>
     public NodeInPhase In(Phase phase, Phase next, int node)
@@ -67,8 +73,22 @@ internal sealed class SequenceStory
         var first = _moments.FindLastIndex(moment => moment.CompareToStartOf(phase) <= 0);
         var lastBeforeNext = _moments.FindLastIndex(moment => moment.CompareToStartOf(next) < 0);
         var last = Math.Max(first, lastBeforeNext);
-        var momentsByRole = Enumerable.Range(first, last - first + 1).GroupBy(index => _moments[index].Roles[node]);
-        var role = momentsByRole.MaxBy(moments => (moments.Key == NodeRole.Rebuilt, moments.Sum(LengthInPhaseS)))!.Key;
+        var lengthByRoleS = new double[_roleCount];
+        for (var index = first; index <= last; index++)
+        {
+            lengthByRoleS[(int)_moments[index].Roles[node]] += LengthInPhaseS(index);
+        }
+
+        var role = _moments[first].Roles[node];
+        for (var index = first + 1; index <= last && role != NodeRole.Rebuilt; index++)
+        {
+            var later = _moments[index].Roles[node];
+            if (later == NodeRole.Rebuilt || lengthByRoleS[(int)later] > lengthByRoleS[(int)role])
+            {
+                role = later;
+            }
+        }
+
         return At(_moments[last], node) with { Role = role };
     }
 
@@ -227,7 +247,7 @@ internal sealed class SequenceStory
         }
 
         /// <summary>Faults can come at the same time, so their count is compared first.</summary>
-        public int CompareToStartOf(Phase phase) => (Faults, TimeS).CompareTo((phase.Faults, phase.FromS));
+        public int CompareToStartOf(Phase phase) => Faults == phase.Faults ? TimeS.CompareTo(phase.FromS) : Faults.CompareTo(phase.Faults);
 
         private static NodeRole RoleOf(int node, in TrialState trial, OpenFaults open)
         {
@@ -254,4 +274,6 @@ internal sealed class SequenceStory
             };
         }
     }
+
+    private sealed record Transition(Moment Before, Moment After);
 }

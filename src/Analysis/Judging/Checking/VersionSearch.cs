@@ -58,9 +58,9 @@ internal sealed class VersionSearch(CheckPlan plan, ProtocolVersion version, Dur
             _undecided ??= (plan.Clusters[cluster], job.Undecided);
         }
 
-        foreach (var (bit, steps) in job.Examples.Index())
+        for (var bit = 0; bit < job.Examples.Length; bit++)
         {
-            if (steps is not null)
+            if (job.Examples[bit] is { } steps)
             {
                 _examples[bit] ??= new(version, (Promise)(bit % Promises.Count), plan.Clusters[cluster], job.Space, steps);
             }

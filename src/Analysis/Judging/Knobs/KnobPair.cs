@@ -65,7 +65,14 @@ public sealed class KnobPair
     }
 
     /// <summary>Each setting with its cell index in a choice.</summary>
-    public IEnumerable<(Knob Knob, int Setting)> PartsOf((int X, int Y) setting) => Knobs.Zip((int[])[setting.X, setting.Y]);
+    public IEnumerable<(Knob Knob, int Setting)> PartsOf((int X, int Y) setting)
+    {
+        yield return (Knobs[0], setting.X);
+        if (Knobs.Count > 1)
+        {
+            yield return (Knobs[1], setting.Y);
+        }
+    }
 
     /// <summary>The costs of a choice.</summary>
     public SettingCosts At((int X, int Y) setting) => _costs[setting.X, setting.Y];
@@ -164,7 +171,7 @@ public sealed class KnobPair
         var sign = knob.Price!.FallsWithValue ? -1 : 1;
         Estimate PriceAt((int X, int Y) setting)
         {
-            var range = PartsOf(setting).Single(part => part.Knob == knob).Setting;
+            var range = knob == Knobs[0] ? setting.X : setting.Y;
             return Estimate.Exactly(sign * knob.Axis.EdgeAt(range));
         }
 
@@ -188,11 +195,9 @@ public sealed record DefaultsVerdict((int X, int Y) Setting, bool IsEfficient, S
     /// <summary>Null if the sweep has too few trials around the defaults.</summary>
     internal static DefaultsVerdict? For(KnobPair pair)
     {
-        int[] defaults = [.. pair.Knobs.Select(knob => knob.DefaultSetting)];
-
         // A single setting has only row 0.
-        var setting = (defaults[0], defaults.ElementAtOrDefault(1));
-        var isOffTheMap = defaults.Min() < 0;
+        var setting = (X: pair.Knobs[0].DefaultSetting, Y: pair.Knobs.Count > 1 ? pair.Knobs[1].DefaultSetting : 0);
+        var isOffTheMap = setting.X < 0 || setting.Y < 0;
         if (isOffTheMap || !pair.At(setting).HasEnoughTrials)
         {
             return null;

@@ -24,11 +24,23 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
     }
 
     /// <summary>The spread between the setting's ranges, summed over all costs that are shares. 0 if it changes nothing.</summary>
-    public double SpreadOf(int protocolIndex)
+    public double SpreadOf(int protocolIndex) => SettingCost.Shares.Sum(share => SpreadOf(share, Costs[protocolIndex]));
+
+    /// <summary>The highest value of a cost minus the lowest, over the ranges with enough trials. 0 if there are none.</summary>
+    private static double SpreadOf(SettingCost cost, IReadOnlyList<SettingCosts> ranges)
     {
-        SettingCosts[] comparable = [.. Costs[protocolIndex].Where(costs => costs.HasEnoughTrials)];
-        double Spread(SettingCost share) => comparable.Length == 0 ? 0 : comparable.Max(share.Of) - comparable.Min(share.Of);
-        return SettingCost.Shares.Sum(Spread);
+        var lowest = double.PositiveInfinity;
+        var highest = double.NegativeInfinity;
+        foreach (var range in ranges)
+        {
+            if (range.HasEnoughTrials)
+            {
+                lowest = Math.Min(lowest, cost.Of(range));
+                highest = Math.Max(highest, cost.Of(range));
+            }
+        }
+
+        return lowest > highest ? 0 : highest - lowest;
     }
 
     private static KnobSettings?[] OnBothAxes(MapCounts map) => [OnAxis(map, map.Map.X.Axis), OnAxis(map, map.Map.Y.Axis)];
@@ -52,7 +64,7 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
             {
                 var cells = CellsOfRange(map.Map, axis, range);
                 costs[version][range] = SettingCosts.Of(map, version, cells);
-                fates[version][range] = FateCounts.Sum(cells.Select(cell => map.Kinds.CellAt(version, cell.X, cell.Y)));
+                fates[version][range] = FateCounts.Sum(Array.ConvertAll(cells, cell => map.Kinds.CellAt(version, cell.X, cell.Y)));
             }
         }
 
@@ -62,9 +74,17 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
     }
 
     /// <summary>The column or the row of a map that has one range of a setting.</summary>
-    private static (int X, int Y)[] CellsOfRange(SweepMap map, Axis axis, int range) => axis == map.X.Axis
-        ? [.. Enumerable.Range(0, map.Y.Axis.CellCount).Select(y => (range, y))]
-        : [.. Enumerable.Range(0, map.X.Axis.CellCount).Select(x => (x, range))];
+    private static (int X, int Y)[] CellsOfRange(SweepMap map, Axis axis, int range)
+    {
+        var isColumn = axis == map.X.Axis;
+        var cells = new (int X, int Y)[isColumn ? map.Y.Axis.CellCount : map.X.Axis.CellCount];
+        for (var index = 0; index < cells.Length; index++)
+        {
+            cells[index] = isColumn ? (range, index) : (index, range);
+        }
+
+        return cells;
+    }
 }
 
 /// <summary>A setting that varies in a sweep. In member names, "setting" means one range of its values: a cell of its axis.</summary>

@@ -42,10 +42,20 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
 
     internal static SettingCosts Of(MapCounts map, int protocolIndex, IReadOnlyList<(int X, int Y)> cells, double confidence)
     {
-        int[] indexes = [.. cells.Select(cell => map.Cells.Of(protocolIndex, cell.X, cell.Y))];
-        FateCounts[] outcomes = [.. cells.Select(cell => map.Kinds.CellAt(protocolIndex, cell.X, cell.Y))];
-        var trials = outcomes.Sum(cell => cell.Total);
-        var notRecovered = outcomes.Sum(cell => cell.NotRecovered);
+        var indexes = new int[cells.Count];
+        long trials = 0, caughtUp = 0, notRecovered = 0, needlessRebuilds = 0, aborted = 0;
+        for (var cell = 0; cell < cells.Count; cell++)
+        {
+            var (x, y) = cells[cell];
+            var outcomes = map.Kinds.CellAt(protocolIndex, x, y);
+            indexes[cell] = map.Cells.Of(protocolIndex, x, y);
+            trials += outcomes.Total;
+            caughtUp += outcomes.CaughtUp;
+            notRecovered += outcomes.NotRecovered;
+            needlessRebuilds += map.Kinds.NeedlessRebuildsAt(protocolIndex, x, y);
+            aborted += map.Kinds.AbortedAt(protocolIndex, x, y);
+        }
+
         Measured RecoveryQuantile(int perMille) => new(
             map.RecoveredS.Quantile(indexes, perMille, notRecovered),
             map.RecoveredS.QuantileInterval(indexes, perMille, notRecovered, confidence));
@@ -53,9 +63,9 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
         var median = RecoveryQuantile(_medianPerMille);
         return new(
             Trials: trials,
-            CaughtUp: outcomes.Sum(cell => cell.CaughtUp),
-            NeedlessRebuilds: cells.Sum(cell => map.Kinds.NeedlessRebuildsAt(protocolIndex, cell.X, cell.Y)),
-            Aborted: cells.Sum(cell => map.Kinds.AbortedAt(protocolIndex, cell.X, cell.Y)),
+            CaughtUp: caughtUp,
+            NeedlessRebuilds: needlessRebuilds,
+            Aborted: aborted,
             NotRecovered: notRecovered,
             PinnedByteS: map.Pinned.MeanByteS(indexes, trials),
             PinnedBand: map.Pinned.MeanIntervalByteS(indexes, trials, confidence),
@@ -68,8 +78,7 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
     }
 
     /// <summary>The verdict on ranges of settings, cheapest first. Each range has scenarios of its own, so nothing is paired.</summary>
-    internal static Verdict Decide(
-        IReadOnlyList<(Alternative Range, SettingCosts Costs)> ranges, Alternative? usual, List<Alternative>? eligible = null)
+    internal static Verdict Decide(IReadOnlyList<RangeCosts> ranges, Alternative? usual, List<Alternative>? eligible = null)
     {
         Measure[] measures = [Measure.NotRecovered, Measure.Median, Measure.Tail, Measure.CaughtUp];
         var values = ranges.ToDictionary(choice => choice.Range, choice => Array.ConvertAll(measures, choice.Costs.ValueOf));
@@ -91,3 +100,6 @@ public readonly record struct SettingCosts(long Trials, long CaughtUp, long Need
         return new((double)count / Trials, Proportion.Of(count, Trials, Confidence));
     }
 }
+
+/// <summary>Ranges of settings under the name that a verdict gives them, and their costs.</summary>
+internal sealed record RangeCosts(Alternative Range, SettingCosts Costs);

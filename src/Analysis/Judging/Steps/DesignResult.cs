@@ -14,14 +14,14 @@ internal sealed class DesignResult(MeasureResult[] results)
 
     private static List<Measure> Measures { get; } = [.. Means, Measure.Tail];
 
-    public static DesignResult Empty { get; } = new([.. Measures.Select(_ => new MeasureResult(default(MeanSums).Mean, default))]);
+    public static DesignResult Empty { get; } = new(ForEachMeasure(_ => new MeasureResult(default(MeanSums).Mean, default)));
 
     public int Scenarios => (int)ResultFor(Measure.NotRecovered).Sums.Count;
 
     public double this[Measure measure] => Estimate(measure).Value;
 
     public static MeasureResult[] Summarise(TrialSample sample) =>
-        [.. Measures.Select(measure => new MeasureResult(sample[measure], measure == Measure.Tail ? default : sample.SumsOf(measure)))];
+        ForEachMeasure(measure => new MeasureResult(sample[measure], measure == Measure.Tail ? default : sample.SumsOf(measure)));
 
     public Measured Estimate(Measure measure) => ResultFor(measure).Estimate;
 
@@ -41,6 +41,17 @@ internal sealed class DesignResult(MeasureResult[] results)
 
         var (count, trials) = CountOf(measure);
         return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials);
+    }
+
+    private static MeasureResult[] ForEachMeasure(Func<Measure, MeasureResult> resultOf)
+    {
+        var all = new MeasureResult[Measures.Count];
+        for (var index = 0; index < all.Length; index++)
+        {
+            all[index] = resultOf(Measures[index]);
+        }
+
+        return all;
     }
 
     /// <summary>Measures that differ only in their words share a result.</summary>

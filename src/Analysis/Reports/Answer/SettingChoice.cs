@@ -169,8 +169,9 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     private static SettingChoice FollowAdvice(
         SweepFindings findings, ProtocolVersion version, List<SettingRanges> candidates, List<Move> advice)
     {
-        var byDistance = candidates.GroupBy(candidate => advice.Sum(candidate.FactorTo));
-        var nearest = byDistance.MinBy(group => group.Key)!;
+        double DistanceOf(SettingRanges candidate) => advice.Sum(candidate.FactorTo);
+        var leastDistance = candidates.Min(DistanceOf);
+        var nearest = candidates.FindAll(candidate => DistanceOf(candidate) == leastDistance);
         var usual = candidates.Find(candidate => candidate.IsDefault);
         var verdict = Decide(candidates, usual, eligible: [.. nearest.Select(candidate => candidate.Name)]).ExplainingSize();
 
@@ -195,7 +196,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
 
     /// <summary>Chooses the first candidate that no other beats. <paramref name="usual"/> is the one with the defaults, if any.</summary>
     private static Verdict Decide(List<SettingRanges> candidates, SettingRanges? usual, List<Alternative>? eligible = null) =>
-        SettingCosts.Decide([.. candidates.Select(candidate => (candidate.Name, candidate.Costs))], usual?.Name, eligible);
+        SettingCosts.Decide(candidates.ConvertAll(candidate => new RangeCosts(candidate.Name, candidate.Costs)), usual?.Name, eligible);
 
     private static SettingRanges WinnerOf(Verdict verdict, List<SettingRanges> candidates) =>
         candidates.First(candidate => candidate.Name == verdict.Choice);

@@ -89,9 +89,11 @@ internal static class SettingChoiceTable
         var scenarios = WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
         var drawn = new ScenarioBuffer(config.CreateSource(version));
         var events = 0L;
-        foreach (var (scenario, trial) in findings.Extra.Saved.Shared.First(scenarios, config, version, findings.Extra.Stop).Index())
+        var scenario = 0;
+        foreach (var trial in findings.Extra.Saved.Shared.First(scenarios, config, version, findings.Extra.Stop))
         {
             drawn.Draw(scenario);
+            scenario++;
             var matching = rows.Find(row => row.Contains(drawn.Parameters));
             if (matching is not null)
             {

@@ -136,9 +136,11 @@ internal sealed class VersionVerdict
     /// <summary>Those that the fewest others outrank. A version that can lose writes is among them only if all can.</summary>
     private List<ProtocolVersion> FindSafest(List<ProtocolVersion> versions)
     {
-        (bool LosesWrites, int OutrankedBy) RankOf(ProtocolVersion version) =>
-            (CanLoseWrites(_findings, version), versions.Count(rival => Outranks(rival, version)));
-        return [.. versions.GroupBy(RankOf).MinBy(group => group.Key)!];
+        SafetyRank RankOf(ProtocolVersion version) =>
+            new(version, CanLoseWrites(_findings, version), versions.Count(rival => Outranks(rival, version)));
+        var contenders = versions.ConvertAll(RankOf).Preferring(rank => !rank.LosesWrites);
+        var fewest = contenders.Min(rank => rank.OutrankedBy);
+        return contenders.FindAll(rank => rank.OutrankedBy == fewest).ConvertAll(rank => rank.Version);
     }
 
     /// <summary>A version that is shown to keep its writes also outranks one for which that is undecided.</summary>
@@ -239,4 +241,6 @@ internal sealed class VersionVerdict
         var (gains, prices) = Between(ProtocolVersion.V2, ProtocolVersion.V15);
         return new JsonObject { ["gains"] = VerdictText.Json(gains), ["prices"] = VerdictText.Json(prices) };
     }
+
+    private sealed record SafetyRank(ProtocolVersion Version, bool LosesWrites, int OutrankedBy);
 }

@@ -16,7 +16,22 @@ public sealed record BoundaryComparison(IReadOnlyList<ComparedRow> Rows)
     public int ComparedCount => Rows.Sum(row => row.ComparedCount);
 
     /// <summary>The cells where most scenarios contradict the limits.</summary>
-    public IReadOnlyList<(int X, int Y)> Disagreeing => [.. Rows.SelectMany(row => row.Disagreeing.Select(xIndex => (xIndex, row.Index)))];
+    public IReadOnlyList<(int X, int Y)> Disagreeing
+    {
+        get
+        {
+            List<(int X, int Y)> cells = [];
+            foreach (var row in Rows)
+            {
+                foreach (var xIndex in row.Disagreeing)
+                {
+                    cells.Add((xIndex, row.Index));
+                }
+            }
+
+            return cells;
+        }
+    }
 
     /// <summary>Compares one version's catch-up limit with the calculated limits that apply to it.</summary>
     public static BoundaryComparison Of(MapCounts map, int protocolIndex, BoundaryBand band, IReadOnlyList<AnalyticLimit> limits)

@@ -84,8 +84,9 @@ public sealed class LimitsOfSweep
 
         List<AnalyticLimit> limits = [];
         var scale = new BacklogScale(map.X, _numbers);
-        foreach (var (number, formula) in LimitFormula.All.Index())
+        for (var number = 0; number < LimitFormula.All.Count; number++)
         {
+            var formula = LimitFormula.All[number];
             var versions = _versions.Where(version => formula.AppliesTo(version) && formula.MayMatter(_numbers, version)).ToList();
             if (double.IsFinite(_middle[formula.Subject]) && versions.Count > 0)
             {

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Text;
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>A fault together with the one that ends it. The value of a burst is a multiple of the write rate.</summary>
-internal readonly record struct Episode(Fault Start, FaultKind? End, double LengthS)
+internal sealed record Episode(Fault Start, FaultKind? End, double LengthS)
 {
     public double StartS => Start.TimeS;
 

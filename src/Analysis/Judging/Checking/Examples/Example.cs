@@ -21,7 +21,24 @@ internal sealed record Example(
 
     public double WriteRatePerS => Values.GetValueOrDefault(VolumeParameters.WriteRate, VolumeParameters.WriteRate.Field!.Value.Default);
 
-    public Fault[] Timeline => [.. Episodes.SelectMany(FaultsOf).OrderBy(fault => fault.TimeS)];
+    /// <summary>Its faults by time. Simultaneous ones keep the order of their episodes.</summary>
+    public Fault[] Timeline
+    {
+        get
+        {
+            List<Fault> timeline = [];
+            foreach (var episode in Episodes)
+            {
+                foreach (var fault in FaultsOf(episode))
+                {
+                    var previous = timeline.FindLastIndex(other => other.TimeS <= fault.TimeS);
+                    timeline.Insert(previous + 1, fault);
+                }
+            }
+
+            return [.. timeline];
+        }
+    }
 
     /// <summary>The parameters that it sets, in the order of the docs.</summary>
     public IEnumerable<ParameterDefinition> Set => ScriptParameters.All.Where(Values.ContainsKey);

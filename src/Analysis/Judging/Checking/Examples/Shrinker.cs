@@ -47,7 +47,7 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
             Try(_example with { Episodes = _example.Episodes.RemoveAt(index) });
         }
 
-        var firstS = _example.Episodes.Select(episode => episode.StartS).DefaultIfEmpty(1).Min();
+        var firstS = _example.Episodes.IsEmpty ? 1 : _example.Episodes.Min(episode => episode.StartS);
         if (firstS != 1)
         {
             Try(WithEach(episode => episode.At(episode.StartS - firstS + 1)));
@@ -118,17 +118,19 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
         return shows;
     }
 
-    /// <summary>Takes the first candidate that still shows the flaw, and tries no later one.</summary>
-    private void TryFirst(IEnumerable<Example> candidates)
+    /// <summary>Takes the first candidate that still shows the flaw, and tries no later one. False if none does.</summary>
+    private bool TryFirst(IEnumerable<Example> candidates)
     {
         foreach (var candidate in candidates)
         {
             var isTaken = Try(candidate);
             if (isTaken)
             {
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     private Example WithEach(Func<Episode, Episode> change) => _example with { Episodes = _example.Episodes.ConvertAll(change) };
@@ -182,9 +184,16 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     {
         var oldS = _example.Episodes[index].LengthS;
         var isUnderSecond = oldS is > 0 and < 1;
-        var roundS = _roundTimesS.Where(lengthS => lengthS < oldS || (lengthS == 1 && isUnderSecond));
-        var lengthsS = roundS.Concat(Roundings(oldS, UnitKind.Duration));
-        TryFirst(lengthsS.SelectMany(lengthS => WaysToResize(index, lengthS)));
+        var roundS = Array.FindAll(_roundTimesS, lengthS => lengthS < oldS || (lengthS == 1 && isUnderSecond));
+        double[] lengthsS = [.. roundS, .. Roundings(oldS, UnitKind.Duration)];
+        foreach (var lengthS in lengthsS)
+        {
+            var isTaken = TryFirst(WaysToResize(index, lengthS));
+            if (isTaken)
+            {
+                return;
+            }
+        }
     }
 
     /// <summary>
@@ -223,7 +232,8 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
             landmarksS.Add(Math.Ceiling(other.EndS + 1));
         }
 
-        var startsS = landmarksS.Where(timeS => timeS < episode.StartS && double.IsInteger(timeS)).Order().ToList();
+        var startsS = landmarksS.FindAll(timeS => timeS < episode.StartS && double.IsInteger(timeS));
+        startsS.Sort();
         if (!double.IsInteger(episode.StartS))
         {
             startsS.Add(Math.Round(episode.StartS));
@@ -238,7 +248,7 @@ internal sealed class Shrinker(Example example, Func<Example, bool> stillShows)
     {
         var episode = _example.Episodes[index];
         var unit = episode.Start.Kind == FaultKind.WriteRate ? UnitKind.Ratio : UnitKind.Duration;
-        var starts = Roundings(episode.Start.Value, unit).Select(value => episode.Start with { Value = value });
-        TryFirst(starts.Select(start => With(index, episode with { Start = start })));
+        Example WithValue(double value) => With(index, episode with { Start = episode.Start with { Value = value } });
+        TryFirst(Roundings(episode.Start.Value, unit).Select(WithValue));
     }
 }
