@@ -66,9 +66,8 @@ internal sealed class ClusterSection
         ];
         try
         {
-            var panels = (saved ?? new()).Of(
-                "the map of one cluster", config, $"{InputsOf(config)}", writer => ClusterPanel.Write(writer, Trace(maps, known, stop)),
-                reader => ClusterPanel.Read(reader, known));
+            SavedPanels Simulate() => SavedPanels.From(Trace(maps, known, stop));
+            var panels = (saved ?? new()).GetOrSimulate("the map of one cluster", config, $"{InputsOf(config)}", Simulate).ToViews(known);
             (Views, _wantedViews) = ([.. maps.Zip(panels)], maps.Count);
             _shown = [.. SideBySide(), .. Views.Select((_, index) => new[] { index })];
         }
@@ -111,10 +110,9 @@ internal sealed class ClusterSection
         var retentions = new FigureSwitch("Retention", shown.ConvertAll(one => one.IsAlone
             ? (Marked(NumberText.Bytes(one.Map.RetentionBytes), one.Map.HasOwnRetention), one.Map.RetentionBytes)
             : ("side by side", -1)));
-        var pointer = new Lazy<JsonObject>(() => findings.Extra.Saved.Of(
+        var pointer = new Lazy<JsonObject>(() => findings.Extra.Saved.GetOrSimulate(
             "the map's hover texts", findings.Config, $"{InputsOf(findings.Config)}",
-            writer => writer.Write(PointerData.Of(maps.Views, maps._shown, findings.UsualFolder, findings.Extra.Stop).ToJsonString()),
-            reader => JsonNode.Parse(reader.ReadString())!.AsObject()));
+            () => PointerData.Of(maps.Views, maps._shown, findings.UsualFolder, findings.Extra.Stop)));
         return section with
         {
             Paragraphs = [.. maps.Shortfalls()],

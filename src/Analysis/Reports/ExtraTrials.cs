@@ -57,7 +57,7 @@ internal sealed class HeadStart
     /// <summary>What the tallies from <see cref="TallyOf"/> have seen.</summary>
     internal TypicalScenarios? Typical => _typical;
 
-    internal static HeadStart In(ResultsLayout layout) => new() { Saved = SavedTrials.Load(layout) };
+    internal static HeadStart In(ResultsLayout layout) => new() { Saved = SavedTrials.Load(layout, SavedTypes.Default) };
 
     internal SweepTally TallyOf(SweepConfig config) => new(config)
     {

@@ -62,6 +62,6 @@ internal sealed record InPlaceLoss(ProtocolVersion Version, int Tried, int Remov
         }
 
         var most = Math.Min(config.Count, WorkBudget.Scenarios);
-        return findings.Extra.Saved.ListOf("rebuilds that keep the old data", config, $"{version.Name} {most}", Simulate);
+        return findings.Extra.Saved.GetOrSimulate("rebuilds that keep the old data", config, $"{version.Name} {most}", Simulate);
     }
 }

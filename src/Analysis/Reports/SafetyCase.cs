@@ -80,18 +80,18 @@ internal sealed record SafetyCase
     /// <summary>Asks the judge, unless its answer is saved.</summary>
     internal static CheckResult Ask(SweepConfig config, CheckPlan plan, SavedTrials saved, CancellationToken stop)
     {
-        void Simulate(BinaryWriter writer)
+        SavedCheck Simulate()
         {
             var result = new SafetyJudge(plan, new() { MaxDegreeOfParallelism = InParallel.Threads, CancellationToken = stop }).Run();
             stop.ThrowIfCancellationRequested();
-            result.Write(writer);
+            return SavedCheck.From(result);
         }
 
         var versions = string.Join(
             ',', plan.Versions.Select(one => one is Variant ? $"{one.Name} {one.Rules} {Design.Of(one).SettingsKey}" : one.Name));
-        return saved.Of(
-            "short sequences of faults", config, $"{versions} {config.Shown.Count} {plan.Modes[0]} {plan.Faults}", Simulate,
-            reader => CheckResult.Read(reader, plan));
+        var check = saved.GetOrSimulate(
+            "short sequences of faults", config, $"{versions} {config.Shown.Count} {plan.Modes[0]} {plan.Faults}", Simulate);
+        return check.ToResult(plan);
     }
 
     /// <summary>It is V1.5's, or else that of the version with the shortest loss. Null if that loses nothing in the sample.</summary>
@@ -172,7 +172,7 @@ internal sealed record SafetyCase
 
         var scenarios = findings.SafetyTest?.Config.Count
             ?? WorkBudget.ScenariosOf(config, WorkBudget.Scenarios, stop: findings.Extra.Stop);
-        var breaksWithAllDisks = findings.Extra.Saved.ValueOf(
+        var breaksWithAllDisks = findings.Extra.Saved.GetOrSimulate(
             "losses with every disk intact", config, $"{version.Name} {promise} {scenarios} {string.Join(',', modes)}",
             () => Enumerable.Range(0, (int)scenarios).Any(BreaksWithAllDisks));
         return !breaksWithAllDisks;

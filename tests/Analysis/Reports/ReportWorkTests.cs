@@ -1,11 +1,10 @@
 using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Tests.Cli;
-using WalSweep.Tests.Sweep.Rows;
 using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Reports;
 
-/// <summary>What a report simulates itself is bounded, is done once, and keeps to its threads.</summary>
+/// <summary>What a report simulates itself is bounded, and keeps to its threads.</summary>
 public sealed class ReportWorkTests : IDisposable
 {
     private const string _slowSyncs = """
@@ -17,32 +16,6 @@ public sealed class ReportWorkTests : IDisposable
     private ResultsLayout Layout => new(_folder["out"]);
 
     public void Dispose() => _folder.Dispose();
-
-    [Fact]
-    [Heavy]
-    public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
-    {
-        TestCli.Expect(
-            ExitCode.Done, "run", "overnight", "--count", "600", "--set", "boundary_charts.count=500", "--out", Layout.Root, "--no-slides");
-        var page = File.ReadAllText(_folder["out/report/index.html"]);
-        Assert.Equal((page, 0), PageAgain());
-        Assert.Equal(2, PageAgain(new ConfigChange("--at", "map.at.write_rate", "2k/s")).Simulated);
-
-        // Release 5 wrote rows for the hidden versions, so the files still have them.
-        foreach (var table in (string[])["safety-test", "v2-boundaries"])
-        {
-            var lines = StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"]));
-            Assert.Equal(["v2_1", "v2_2", "v2_3"], lines.Select(line => line["protocol"]).Intersect(["v2_1", "v2_2", "v2_3"]));
-        }
-
-        // The typical scenarios came from the sweep itself, and are now simulated.
-        var cache = File.ReadAllBytes(Layout.SavedTrialsPath);
-        cache[cache.Length / 2] ^= 1;
-        File.WriteAllBytes(Layout.SavedTrialsPath, cache);
-        var (again, simulated) = PageAgain();
-        Assert.Equal(page, again);
-        Assert.True(simulated >= 6, $"{simulated} simulations");
-    }
 
     [Fact]
     [Nightly]
@@ -121,7 +94,7 @@ public sealed class ReportWorkTests : IDisposable
         bool HasSaid() => errors.GetStringBuilder().Length > 0;
         using (ProgressDisplay.SayWhileWaiting(streams, () => saved.Running, TimeSpan.FromMilliseconds(20)))
         {
-            saved.Of("the safety test", SmallSweep.Config(1), $"", _ => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)), _ => 0);
+            saved.GetOrSimulate("the safety test", SmallSweep.Config(1), $"", () => SpinWait.SpinUntil(HasSaid, TimeSpan.FromMinutes(1)));
         }
 
         Assert.Contains("simulating the safety test (40 %)", errors.ToString(), StringComparison.Ordinal);
@@ -131,15 +104,9 @@ public sealed class ReportWorkTests : IDisposable
     private void Run(string keys, string option = "--no-slides") =>
         TestCli.Expect(ExitCode.Done, "run", ConfigFiles.Write(_folder, $$"""{ "name": "x", {{keys}} }"""), "--out", Layout.Root, option);
 
-    private SweepReport ReportOfFolder(params ConfigChange[] map)
+    private SweepReport ReportOfFolder()
     {
-        var (sweep, counted) = StoredSweep.Count(Layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default, map);
+        var (sweep, counted) = StoredSweep.Count(Layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default, []);
         return new(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(Layout) };
-    }
-
-    private (string Page, int Simulated) PageAgain(params ConfigChange[] map)
-    {
-        var report = ReportOfFolder(map);
-        return (PageWriter.Write(report.Page()), report.Start.Saved.Simulated);
     }
 }

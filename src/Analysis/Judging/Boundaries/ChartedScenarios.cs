@@ -66,16 +66,14 @@ internal sealed record ChartedScenarios(SweepConfig Config, BoundaryCounts Count
             thread.Counts.Add(batch, thread.Places);
         }
 
-        void Simulate(BinaryWriter writer)
+        List<byte[]> Simulate()
         {
             var threads = BatchSimulator.CountAll(config, StartThread, AddBatch, stop);
-            writer.WriteEach(threads, thread => writer.WriteAll<byte>(thread.Counts.Save()));
+            return [.. threads.Select(thread => thread.Counts.Save())];
         }
 
-        static List<byte[]> Read(BinaryReader reader) => reader.ReadEach(_ => reader.ReadAll<byte>());
-
         var counts = new BoundaryCounts(config);
-        var savedThreads = saved.Of("the charts of boundaries", config, $"{config.Count}", Simulate, Read);
+        var savedThreads = saved.GetOrSimulate("the charts of boundaries", config, $"{config.Count}", Simulate);
         foreach (var savedThread in savedThreads)
         {
             counts.AddSaved(savedThread);

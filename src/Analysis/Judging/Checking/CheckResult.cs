@@ -1,5 +1,3 @@
-using WalSweep.Analysis.Trials;
-
 namespace WalSweep.Analysis.Checking;
 
 /// <summary>Whether a version keeps a promise.</summary>
@@ -56,78 +54,6 @@ internal sealed record CheckResult(CheckPlan Plan, int Faults, IReadOnlyList<Ver
 
     /// <summary>A version's result under the first mode; null if it was not checked.</summary>
     public VersionResult? ResultOf(ProtocolVersion version) => Versions.FirstOrDefault(result => result.Version == version);
-
-    /// <summary>Writes all but the plan, which must have one mode.</summary>
-    public void Write(BinaryWriter writer)
-    {
-        writer.Write(Faults);
-        writer.WriteEach(Versions, result => WriteVersion(writer, result));
-    }
-
-    public static CheckResult Read(BinaryReader reader, CheckPlan plan)
-    {
-        var faults = reader.ReadInt32();
-        var versions = reader.ReadEach(index => ReadVersion(reader, plan, plan.Versions[index]));
-        return new(plan, faults, versions);
-    }
-
-    private static void WriteVersion(BinaryWriter writer, VersionResult result)
-    {
-        List<Counterexample?> examples = [.. result.Shortest, .. result.ShortestWithoutLostDisk];
-        writer.WriteAll([result.Counts, result.RandomCounts]);
-        writer.WriteEach(examples, example => WriteSequence(writer, example?.Cluster, example?.Steps));
-        WriteSequence(writer, result.Undecided?.Cluster, result.Undecided?.Steps);
-    }
-
-    private static VersionResult ReadVersion(BinaryReader reader, CheckPlan plan, ProtocolVersion version)
-    {
-        var mode = plan.Modes[0];
-
-        Counterexample? ReadExample(int bit)
-        {
-            var sequence = ReadSequence(reader, plan);
-            if (sequence is null)
-            {
-                return null;
-            }
-
-            var (cluster, steps) = sequence.Value;
-            var space = plan.SpaceOf(version, mode, cluster, steps.Length);
-            return new(version, (Promise)(bit % Promises.Count), cluster, space, steps);
-        }
-
-        var counts = reader.ReadAll<SequenceCounts>();
-        var examples = reader.ReadEach(ReadExample);
-        var undecided = ReadSequence(reader, plan);
-        return new(version, mode, counts[0], examples[..Promises.Count])
-        {
-            ShortestWithoutLostDisk = examples[Promises.Count..],
-            Undecided = undecided,
-            RandomCounts = counts[1],
-        };
-    }
-
-    /// <summary>A missing sequence is written without steps, and a cluster of the plan with a negative draw.</summary>
-    private static void WriteSequence(BinaryWriter writer, CheckCluster? cluster, Fault[]? steps)
-    {
-        writer.Write(cluster?.Number ?? 0);
-        writer.Write(cluster?.Draw ?? -1);
-        writer.WriteAll<Fault>(steps);
-    }
-
-    private static (CheckCluster Cluster, Fault[] Steps)? ReadSequence(BinaryReader reader, CheckPlan plan)
-    {
-        var number = reader.ReadInt32();
-        var draw = reader.ReadInt64();
-        var steps = reader.ReadAll<Fault>();
-        if (steps.Length == 0)
-        {
-            return null;
-        }
-
-        var cluster = draw < 0 ? plan.Clusters[number - 1] : plan.ClusterSpace.Random(draw) with { Number = number };
-        return (cluster, steps);
-    }
 }
 
 /// <summary>One version under one mode. The search ends early for a version that has broken every promise.</summary>

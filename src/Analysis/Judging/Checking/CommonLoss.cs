@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Checking;
 /// <param name="Alike">How many of those need the same kinds of fault as the story.</param>
 /// <param name="RuleIndex">The rival's rule that alone prevents the most losses; −1 for none.</param>
 /// <param name="Prevented">How many fewer losses the same scenarios have with it.</param>
-internal readonly record struct LossCounts(int Losses, int Sorted, int Alike, int RuleIndex, int Prevented);
+internal sealed record LossCounts(int Losses, int Sorted, int Alike, int RuleIndex, int Prevented);
 
 /// <summary>Finds the commonest way in which a version loses writes, and makes one such scenario simple enough to draw.</summary>
 /// <param name="sweep">The scenarios, in which primaries fail.</param>
@@ -31,9 +31,13 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     private readonly VersionTrials _trials = new(sweep, loser, stop);
 
     /// <summary>Null if no scenario loses writes under these modes, or if the commonest loss takes too many steps.</summary>
-    public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved) => saved.Of(
-        "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
-        writer => Simulate(modes, saved.Shared, writer), Read);
+    public LossStory? Find(IReadOnlyList<Durability> modes, SavedTrials saved)
+    {
+        var loss = saved.GetOrSimulate(
+            "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
+            () => Simulate(modes, saved.Shared));
+        return loss is null ? null : SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts };
+    }
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>
     private static string PatternOf(Example example)
@@ -56,8 +60,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     private static bool CanBeDrawn(Counterexample loss) =>
         loss.Steps.Length <= _mostSteps && !loss.Steps.Any(step => step.Kind is FaultKind.BaseNewerStart or FaultKind.BaseNewerEnd);
 
-    /// <summary>Writes a list with the simplest loss of the commonest kind. The list is empty if none can be drawn.</summary>
-    private void Simulate(IReadOnlyList<Durability> modes, SharedTrials shared, BinaryWriter writer)
+    /// <summary>The simplest loss of the commonest kind; null if none can be drawn.</summary>
+    private SavedLoss? Simulate(IReadOnlyList<Durability> modes, SharedTrials shared)
     {
         var losses = ScenariosWithLoss(shared.First(sweep.Count, sweep, loser, stop), modes);
         var sorted = losses.Take(_mostSorted).ToList();
@@ -66,35 +70,23 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
 
         var shrunk = commonest.Take(_mostShrunk).Select(scenario => (Scenario: scenario, Loss: AsCounterexample(scenario).Shrunk()));
         var drawable = shrunk.Where(candidate => CanBeDrawn(candidate.Loss));
-        var simplest = drawable.OrderBy(candidate => candidate.Loss.Steps.Length).Take(1).ToList();
-        writer.WriteEach(simplest, chosen =>
+        var (chosen, simplest) = drawable.OrderBy(candidate => candidate.Loss.Steps.Length).FirstOrDefault();
+        if (simplest is null)
         {
-            var story = SimulateStory(chosen.Scenario, chosen.Loss.Steps);
-            var counts = new LossCounts(losses.Count, sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
-            var bestRule = FindBestRule(story.Rival?.Version, losses);
-            if (bestRule is not null)
-            {
-                // A rule can also cause new losses, so all scenarios run again.
-                var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule).FinishRange(0, sweep.Count), modes);
-                counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
-            }
+            return null;
+        }
 
-            writer.Write(chosen.Scenario);
-            writer.WriteAll<Fault>(chosen.Loss.Steps);
-            writer.WriteAll([counts]);
-        });
-    }
-
-    private LossStory? Read(BinaryReader reader)
-    {
-        var stories = reader.ReadEach(_ =>
+        var story = SimulateStory(chosen, simplest.Steps);
+        var counts = new LossCounts(losses.Count, sorted.Count, commonest.Count, RuleIndex: -1, Prevented: 0);
+        var bestRule = FindBestRule(story.Rival?.Version, losses);
+        if (bestRule is not null)
         {
-            var scenario = reader.ReadInt64();
-            var steps = reader.ReadAll<Fault>();
-            var counts = reader.ReadAll<LossCounts>()[0];
-            return SimulateStory(scenario, steps) with { Counts = counts };
-        });
-        return stories.FirstOrDefault();
+            // A rule can also cause new losses, so all scenarios run again.
+            var lossesLeft = ScenariosWithLoss(TrialsWith(bestRule).FinishRange(0, sweep.Count), modes);
+            counts = counts with { RuleIndex = bestRule.Rules[0].Rule.Index, Prevented = losses.Count - lossesLeft.Count };
+        }
+
+        return new(chosen, simplest.Steps, counts);
     }
 
     private static List<long> ScenariosWithLoss(IEnumerable<FinishedTrial> trials, IReadOnlyList<Durability> modes)
@@ -154,4 +146,6 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
     }
 
     private VersionTrials TrialsWith(Change rule) => new(sweep, Design.Of(loser).With(rule).AsVariant(), stop);
+
+    internal sealed record SavedLoss(long Scenario, Fault[] Steps, LossCounts Counts);
 }

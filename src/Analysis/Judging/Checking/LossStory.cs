@@ -72,7 +72,7 @@ internal sealed record LossStory(Counterexample Sequence, SequenceStory Loser, S
     private double PreventedShare => Counts is { } counts ? (double)counts.Prevented / counts.Losses : 0;
 
     /// <summary>The rival's rule that alone prevents most of the losses; null if none does.</summary>
-    private Rule? MainRule => PreventedShare > _mainRuleShare ? Rule.All[Counts!.Value.RuleIndex] : null;
+    private Rule? MainRule => PreventedShare > _mainRuleShare ? Rule.All[Counts!.RuleIndex] : null;
 
     /// <summary>The shortest loss of V1.5, or else of a variant of V1.5, or else of the newest version. Null if none has a loss.</summary>
     public static LossStory? FindShortest(CheckResult check)

@@ -69,6 +69,6 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         }
 
         var design = version.Rules is null ? version.Name : $"{version.Rules} {Design.Of(version).SettingsKey}";
-        return new(saved.ListOf("the versions, and changes to them", config, $"{design} {scenarios} {skipsBestEffort}", Simulate));
+        return new(saved.GetOrSimulate("the versions, and changes to them", config, $"{design} {scenarios} {skipsBestEffort}", Simulate));
     }
 }

@@ -39,7 +39,7 @@ internal readonly record struct CutOffTrials(double ByEvents, double ByHorizon)
         SweepConfig config, ProtocolVersion version, long scenarios, CancellationToken stop, SavedTrials? saved = null) =>
         version.Record is not null || config.ModelVersion != Simulation.ModelVersion
             ? default
-            : (saved ?? new()).ValueOf(
+            : (saved ?? new()).GetOrSimulate(
                 "the replicas that never recover", config, $"{version.Name} {Math.Min(scenarios, WorkBudget.Scenarios)}",
                 () => Of(config.CreateSource(version), version, scenarios, stop));
 

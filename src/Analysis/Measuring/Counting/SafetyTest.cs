@@ -62,7 +62,10 @@ internal sealed class SafetyTest
         saved ??= new();
         try
         {
-            return saved.Of(_name, config, $"{config.Count}", writer => Run(config, writer, saved, stop), reader => Read(config, reader));
+            var test = saved.GetOrSimulate(_name, config, $"{config.Count}", () => Run(config, saved, stop));
+            var tally = new SafetyTally(config.Protocols.Count);
+            tally.AddSaved(test.Tally);
+            return new(config.EndingAt(test.Scenarios)) { Tally = tally };
         }
         catch (TrialFailedException failure)
         {
@@ -148,7 +151,7 @@ internal sealed class SafetyTest
         config.Protocols.Select(config.Specs.For).Prepend(config.Specs).Distinct()
             .SelectMany(specs => SpaceRules.Check(specs)).FirstOrDefault();
 
-    private static void Run(SweepConfig config, BinaryWriter writer, SavedTrials saved, CancellationToken stop)
+    private static SavedTest Run(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
         var events = WorkBudget.Events / WorkBudget.Scenarios * Math.Max(config.Count, WorkBudget.Scenarios);
         var scenarios = WorkBudget.ScenariosOf(config, (int)config.Count, events, stop);
@@ -166,14 +169,8 @@ internal sealed class SafetyTest
             sum.AddSaved(tally.Save());
         }
 
-        writer.Write(scenarios);
-        writer.WriteAll<byte>(sum.Save());
+        return new(scenarios, sum.Save());
     }
 
-    private static SafetyTest Read(SweepConfig config, BinaryReader reader)
-    {
-        var test = new SafetyTest(config.EndingAt(reader.ReadInt32())) { Tally = new(config.Protocols.Count) };
-        test.Tally.AddSaved(reader.ReadAll<byte>());
-        return test;
-    }
+    internal sealed record SavedTest(int Scenarios, byte[] Tally);
 }

@@ -36,27 +36,21 @@ internal sealed class TypicalScenarios
         SweepConfig config, SweepAccumulator counts, TypicalScenarios? ofRun, SavedTrials saved, CancellationToken stop)
     {
         var wanted = (int)Math.Min(Most, config.Count);
-        void Find(BinaryWriter writer)
+        SavedScenarios Find()
         {
             var scenarios = WorkBudget.ScenariosOf(config, Most, stop: stop);
             var typical = ofRun?._noted >= wanted ? ofRun : Simulate(config, counts, scenarios, stop);
-            writer.Write(scenarios < wanted ? scenarios : Most);
-            foreach (var map in counts.Maps)
-            {
-                typical.Of(map.Map).Write(writer, scenarios);
-            }
+            return new(scenarios < wanted ? scenarios : Most, [.. counts.Maps.Select(map => typical.Of(map.Map).Entries(scenarios))]);
         }
 
-        return saved.Of("typical scenarios", config, $"{wanted} {config.Shown.Count} {SweepTally.FormatOf(config)}", Find, reader =>
+        var found = saved.GetOrSimulate("typical scenarios", config, $"{wanted} {config.Shown.Count} {SweepTally.FormatOf(config)}", Find);
+        var restored = new TypicalScenarios(config, counts) { _scenarios = found.Scenarios };
+        foreach (var (map, entries) in counts.Maps.Zip(found.ByMap))
         {
-            var typical = new TypicalScenarios(config, counts) { _scenarios = reader.ReadInt32() };
-            foreach (var map in counts.Maps)
-            {
-                typical.Of(map.Map).Read(reader);
-            }
+            restored.Of(map.Map).Fill(entries);
+        }
 
-            return typical;
-        });
+        return restored;
     }
 
     /// <summary>Looks at a batch whose places are found. Batches may come in any order, and from any thread.</summary>
@@ -92,6 +86,11 @@ internal sealed class TypicalScenarios
 
     internal Found Of(SweepMap map) => _found[map.Name];
 
+    internal sealed record SavedScenarios(int Scenarios, List<List<Entry>> ByMap);
+
+    /// <summary>A value in one of the three tables of <see cref="Found"/>.</summary>
+    internal readonly record struct Entry(int Table, int Place, int Value);
+
     internal sealed class Found
     {
         private readonly CellNumbers _cells;
@@ -112,6 +111,8 @@ internal sealed class TypicalScenarios
             _timed = new int[_changed.Length];
         }
 
+        private int[][] Tables => [_scenarios, _changed, _timed];
+
         /// <summary>A scenario of a cell with a certain outcome under a protocol; null if none was found.</summary>
         internal long? ScenarioOf(int protocolIndex, int xIndex, int yIndex, Fate fate) =>
             ScenarioAt(_scenarios[(_cells.Of(protocolIndex, xIndex, yIndex) * Fates.Count) + (int)fate]);
@@ -120,32 +121,30 @@ internal sealed class TypicalScenarios
         internal long? ScenarioOf(int pairIndex, int xIndex, int yIndex, Changes cell) =>
             ScenarioAt((cell.AreOfTimes ? _timed : _changed)[(_cells.Of(pairIndex, xIndex, yIndex) * FateChanges.Count) + cell.Typical]);
 
-        /// <summary>Writes what it found among the sweep's first scenarios. Most places are empty.</summary>
-        internal void Write(BinaryWriter writer, int scenarios)
+        /// <summary>What it found among the sweep's first scenarios. Most places are empty.</summary>
+        internal List<Entry> Entries(int scenarios)
         {
-            foreach (var found in (int[][])[_scenarios, _changed, _timed])
+            List<Entry> entries = [];
+            foreach (var (table, found) in Tables.Index())
             {
                 for (var place = 0; place < found.Length; place++)
                 {
                     if (found[place] > 0 && found[place] <= scenarios)
                     {
-                        writer.Write(place);
-                        writer.Write(found[place]);
+                        entries.Add(new(table, place, found[place]));
                     }
                 }
-
-                writer.Write(-1);
             }
+
+            return entries;
         }
 
-        internal void Read(BinaryReader reader)
+        internal void Fill(List<Entry> entries)
         {
-            foreach (var found in (int[][])[_scenarios, _changed, _timed])
+            var tables = Tables;
+            foreach (var (table, place, value) in entries)
             {
-                for (int place; (place = reader.ReadInt32()) >= 0;)
-                {
-                    found[place] = reader.ReadInt32();
-                }
+                tables[table][place] = value;
             }
         }
 

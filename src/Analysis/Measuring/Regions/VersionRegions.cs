@@ -95,7 +95,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         Ended[] SimulateAll() => [.. saved.Shared.First(count, config, version, stop).Select(EndOf)];
 
         var settings = version is Variant ? $"{version.Rules} {Design.Of(version).SettingsKey}" : "";
-        var ends = saved.ListOf("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
+        var ends = saved.GetOrSimulate("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
         var hasSettings = version is Variant { Settings.Count: > 0 };
         var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
         return new(version, WithTerms(ends, swept, own, version));
@@ -146,5 +146,5 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return side.Count >= _leastSideShare * Trials.Count && side.Count(trial => trial.FormulaIsRight) > side.Count / 2;
     }
 
-    private readonly record struct Ended(Fate Fate, bool WritesStopped);
+    internal readonly record struct Ended(Fate Fate, bool WritesStopped);
 }

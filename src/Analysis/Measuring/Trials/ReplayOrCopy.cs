@@ -27,43 +27,33 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
     ]);
 
     /// <summary>V2's rebuilds for which the missed WAL was gone.</summary>
-    public int WithoutWal { get; private set; }
+    public int WithoutWal { get; private init; }
 
     /// <summary>V2's needless rebuilds that become catch-ups with the largest retention, and no other change.</summary>
-    public int SavedByRetention { get; private set; }
+    public int SavedByRetention { get; private init; }
 
     /// <summary>Null if the config ties other settings to V2's limits in a way that forbids lifting them.</summary>
     public static ReplayOrCopy? Of(SweepConfig config, Design v2, List<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
     {
-        void Simulate(BinaryWriter writer)
+        if (!v2.With(_noLimits).Suits(config.Specs))
         {
-            var counts = Count(config, v2, versions, stop);
-            writer.WriteEach<int[]>(
-                [counts.Scenarios, counts.Faster, .. counts.Versions.SelectMany(one => new[] { one.Replays, one.Rebuilds, one.Needless })],
-                some => writer.WriteAll<int>(some));
-            writer.Write(counts.WithoutWal);
-            writer.Write(counts.SavedByRetention);
+            return null;
         }
 
-        ReplayOrCopy Read(BinaryReader reader)
+        var counts = saved.GetOrSimulate(
+            "forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}", () => Count(config, v2, versions, stop));
+        var choices = versions.Zip(counts.ByVersion, (version, its) => new Choices(version, its.Replays, its.Rebuilds, its.Needless));
+        return new(counts.Scenarios, counts.Faster, [.. choices])
         {
-            var all = reader.ReadEach(_ => reader.ReadAll<int>());
-            return new(all[0], all[1], [.. versions.Zip(all.Skip(2).Chunk(3), (one, its) => new Choices(one, its[0], its[1], its[2]))])
-            {
-                WithoutWal = reader.ReadInt32(),
-                SavedByRetention = reader.ReadInt32(),
-            };
-        }
-
-        return v2.With(_noLimits).Suits(config.Specs)
-            ? saved.Of("forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}", Simulate, Read)
-            : null;
+            WithoutWal = counts.WithoutWal,
+            SavedByRetention = counts.SavedByRetention,
+        };
     }
 
-    private static ReplayOrCopy Count(SweepConfig config, Design v2, List<ProtocolVersion> versions, CancellationToken stop)
+    private static SavedCounts Count(SweepConfig config, Design v2, List<ProtocolVersion> versions, CancellationToken stop)
     {
         static int[] Empty() => new int[Ratios.Length];
-        var counts = new ReplayOrCopy(Empty(), Empty(), versions.ConvertAll(one => new Choices(one, Empty(), Empty(), Empty())));
+        var counts = new SavedCounts(Empty(), Empty(), versions.ConvertAll(_ => new Recoveries(Empty(), Empty(), Empty())));
         var replays = new VersionTrials(config, v2.With(_noLimits).AsVariant(), stop);
         var copies = new VersionTrials(config, v2.With(_noLimits, Change.Of(Rule.Recoverability, Behaviour.V1)).AsVariant(), stop);
         var withRetention = v2.With(_mostRetention);
@@ -85,7 +75,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
             for (var version = 0; version < versions.Count; version++)
             {
                 ref readonly var outcome = ref trials[version].Run(scenario).Result;
-                counts.Versions[version].Add(range, in outcome, isFaster);
+                counts.ByVersion[version].Add(range, in outcome, isFaster);
                 if (version == main && IsRebuild(in outcome))
                 {
                     var retained = isFaster ? retaining?.Run(scenario).Result : null;
@@ -114,7 +104,17 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
     }
 
     /// <summary>A version's first recoveries by range. A rebuild was needless if the forced replay beat the forced copy.</summary>
-    internal sealed record Choices(ProtocolVersion Version, int[] Replays, int[] Rebuilds, int[] Needless)
+    internal sealed record Choices(ProtocolVersion Version, int[] Replays, int[] Rebuilds, int[] Needless);
+
+    /// <summary>The same counts without the versions.</summary>
+    internal sealed record SavedCounts(int[] Scenarios, int[] Faster, List<Recoveries> ByVersion)
+    {
+        public int WithoutWal { get; set; }
+
+        public int SavedByRetention { get; set; }
+    }
+
+    internal sealed record Recoveries(int[] Replays, int[] Rebuilds, int[] Needless)
     {
         public void Add(int range, in Outcome outcome, bool isReplayFaster)
         {

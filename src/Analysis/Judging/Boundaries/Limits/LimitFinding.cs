@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Boundaries;
@@ -55,7 +54,7 @@ internal sealed record LimitFinding(
     public Move? Move { get; init; }
 
     /// <summary>The search decides which limits move. A rule that it leaves alone is judged by what it buys and costs.</summary>
-    public LimitAdvice Advice
+    internal LimitAdvice Advice
     {
         get
         {
@@ -100,34 +99,6 @@ internal sealed record LimitFinding(
         var buys = judged.FindAll(measure => IsWorse(free, limited, measure));
         var costs = judged.FindAll(measure => IsWorse(limited, free, measure));
         return new(limit, studied, limited, free, buys, costs);
-    }
-
-    public static LimitFinding Read(BinaryReader reader, V2Limit limit)
-    {
-        List<Measure> ReadMeasures() => reader.ReadEach(_ => StudyPoint.Measures[reader.ReadInt32()]);
-
-        var sides = StudyPoint.ReadAll(reader);
-        var studied = reader.ReadInt32();
-        var buys = ReadMeasures();
-        var costs = ReadMeasures();
-        return new(limit, studied, With: sides[0], Without: sides[1], buys, costs)
-        {
-            Pairs = reader.ReadAll<TrialPairs>()[0],
-            Move = Move.ReadOptional(reader),
-            Curve = reader.ReadBoolean() ? ValueCurve.Read(reader, limit.Setting!) : null,
-        };
-    }
-
-    public void Write(BinaryWriter writer)
-    {
-        StudyPoint.WriteAll(writer, [With, Without]);
-        writer.Write(Studied);
-        writer.WriteEach(Buys, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
-        writer.WriteEach(Costs, measure => writer.Write(StudyPoint.Measures.IndexOf(measure)));
-        writer.WriteAll([Pairs]);
-        Move.WriteOptional(writer, Move);
-        writer.Write(Curve is not null);
-        Curve?.Write(writer);
     }
 
     private bool IsWorthItsCost()

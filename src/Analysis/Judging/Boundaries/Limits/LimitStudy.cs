@@ -93,23 +93,28 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         }
 
         var wanted = ScenariosWanted(sweep);
-        void RunAndWrite(BinaryWriter writer)
+        SavedStudy Simulate()
         {
             // The budget is for the usual number of scenarios, and grows with a longer study.
             var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             var study = Begin(sweep, version, affordable).Run(saved, stop);
-            study.Write(writer);
-        }
-
-        LimitStudy ReadSaved(BinaryReader reader)
-        {
-            var scenarios = reader.ReadInt32();
-            return Begin(sweep, version, scenarios).Read(reader);
+            return new(affordable, study.Limits, study.Moves, study.Confirmed, study.Objection, study.Pick, study.Cure,
+                study.DecisiveDefaults);
         }
 
         var usable = Begin(sweep, version, wanted).Config.Count;
-        return saved.Of(_name, sweep, $"{wanted} {usable}", RunAndWrite, ReadSaved);
+        var found = saved.GetOrSimulate(_name, sweep, $"{wanted} {usable}", Simulate);
+        return Begin(sweep, version, found.Scenarios) with
+        {
+            Limits = found.Limits,
+            Moves = found.Moves,
+            Confirmed = found.Confirmed,
+            Objection = found.Objection,
+            Pick = found.Pick,
+            Cure = found.Cure,
+            DecisiveDefaults = found.DecisiveDefaults,
+        };
     }
 
     /// <summary>The change of a limit's setting, and then the other changes that go with it. Empty if the limit stays.</summary>
@@ -309,27 +314,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         return ConfigLock.Write(configured, setting.Unit) == ConfigLock.Write(setting.Default, setting.Unit);
     }
 
-    private LimitStudy Read(BinaryReader reader) => this with
-    {
-        Limits = reader.ReadEach(index => LimitFinding.Read(reader, V2Limit.All[index])),
-        Moves = Move.ReadAll(reader),
-        Confirmed = StudyPoint.ReadAll(reader),
-        Objection = LimitCost.Measures.ElementAtOrDefault(reader.ReadInt32()),
-        Pick = Move.ReadOptional(reader),
-        DecisiveDefaults = Move.ReadAll(reader),
-        Cure = reader.ReadBoolean() ? StrandingCure.Read(reader) : null,
-    };
-
-    private void Write(BinaryWriter writer)
-    {
-        writer.Write(Scenarios);
-        writer.WriteEach(Limits, finding => finding.Write(writer));
-        Move.WriteAll(writer, Moves);
-        StudyPoint.WriteAll(writer, Confirmed);
-        writer.Write(LimitCost.Measures.IndexOf(Objection!));
-        Move.WriteOptional(writer, Pick);
-        Move.WriteAll(writer, DecisiveDefaults);
-        writer.Write(Cure is not null);
-        Cure?.Write(writer);
-    }
+    /// <summary>A study without its config and version.</summary>
+    internal sealed record SavedStudy(
+        int Scenarios, List<LimitFinding> Limits, List<Move> Moves, List<StudyPoint> Confirmed, Measure? Objection, Move? Pick,
+        StrandingCure? Cure, List<Move> DecisiveDefaults);
 }

@@ -8,7 +8,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>A value for a setting. A list of moves changes a config: if it has two for one setting, the later counts.</summary>
 internal sealed record Move(ParameterDefinition Setting, double Value)
 {
-    public Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
+    internal Change Change => Change.Tuning("", (Setting, new ConstantSpec(Value)));
 
     /// <summary>Endless rebuild attempts would take long and rarely help, so the best case has only the usual number.</summary>
     public static Move InBestCase(ParameterDefinition setting) =>
@@ -16,19 +16,6 @@ internal sealed record Move(ParameterDefinition Setting, double Value)
 
     /// <summary>Removes a limit, or raises it to its maximum if it cannot be removed.</summary>
     public static Move Lifting(ParameterDefinition setting) => new(setting, setting.AllowsNone ? double.PositiveInfinity : setting.Max);
-
-    public static List<Move> ReadAll(BinaryReader reader) =>
-        reader.ReadEach(_ => new Move(ParameterSpace.Find(reader.ReadString())!, reader.ReadDouble()));
-
-    public static void WriteAll(BinaryWriter writer, List<Move> moves) => writer.WriteEach(moves, move =>
-    {
-        writer.Write(move.Setting.Key);
-        writer.Write(move.Value);
-    });
-
-    public static Move? ReadOptional(BinaryReader reader) => ReadAll(reader).FirstOrDefault();
-
-    public static void WriteOptional(BinaryWriter writer, Move? move) => WriteAll(writer, move is null ? [] : [move]);
 
     /// <summary>As <c>--set</c> takes it, without the section.</summary>
     public override string ToString() => $"{Setting.Key}={Format(Value, Setting.Unit)}";

@@ -23,30 +23,25 @@ internal static class RatioCurves
     public static List<List<StudyPoint>> Simulate(
         LimitStudy study, BoundaryKind kind, List<Design> designs, SavedTrials saved, CancellationToken stop)
     {
-        void SimulateAndWrite(BinaryWriter writer)
+        List<List<StudyPoint>> SimulateAll()
         {
             var ranges = SavedRanges(study, kind, saved, stop);
-            writer.WriteEach(designs, design =>
-            {
-                var trials = new VersionTrials(study.Config, design.AsVariant(), stop);
-                StudyPoint.WriteAll(writer, SimulateCurve(trials, ranges, EdgesOf(kind)));
-            });
+            return designs.ConvertAll(design => SimulateCurve(new(study.Config, design.AsVariant(), stop), ranges, EdgesOf(kind)));
         }
 
         var names = string.Join("; ", designs.Select(design => $"{design.Rules} {design.SettingsKey}"));
-        return saved.Of(
-            "the charts of V2's rules", study.Config, $"{study.Config.Count} {study.Scenarios} {kind} {names}", SimulateAndWrite,
-            reader => reader.ReadEach(_ => StudyPoint.ReadAll(reader)));
+        return saved.GetOrSimulate(
+            "the charts of V2's rules", study.Config, $"{study.Config.Count} {study.Scenarios} {kind} {names}", SimulateAll);
     }
 
     public static double[] EdgesOf(BoundaryKind kind) => kind == BoundaryKind.ReplayRate ? _loads : _fills;
 
-    private static List<StudyPoint> SimulateCurve(VersionTrials trials, List<long[]> ranges, double[] edges)
+    private static List<StudyPoint> SimulateCurve(VersionTrials trials, List<List<long>> ranges, double[] edges)
     {
         List<StudyPoint> points = [];
         foreach (var (range, scenarios) in ranges.Index())
         {
-            var sample = StudyPoint.NewSample(scenarios.Length).Fill(scenarios.Select(trials.Finish));
+            var sample = StudyPoint.NewSample(scenarios.Count).Fill(scenarios.Select(trials.Finish));
             var middle = Math.Round((edges[range] + edges[range + 1]) / 2, digits: 3);
             points.Add(StudyPoint.FromSample(sample, middle));
         }
@@ -55,18 +50,10 @@ internal static class RatioCurves
     }
 
     /// <summary>The numbers of the scenarios in each range. The charts of one ratio share them.</summary>
-    private static List<long[]> SavedRanges(LimitStudy study, BoundaryKind kind, SavedTrials saved, CancellationToken stop)
-    {
-        void SortAndWrite(BinaryWriter writer)
-        {
-            var ranges = SortIntoRanges(study, kind, stop);
-            writer.WriteEach(ranges, scenarios => writer.WriteAll<long>([.. scenarios]));
-        }
-
-        return saved.Of(
-            "the scenarios for a chart", study.Config, $"{study.Config.Count} {study.Scenarios} {kind}", SortAndWrite,
-            reader => reader.ReadEach(_ => reader.ReadAll<long>()));
-    }
+    private static List<List<long>> SavedRanges(LimitStudy study, BoundaryKind kind, SavedTrials saved, CancellationToken stop) =>
+        saved.GetOrSimulate(
+            "the scenarios for a chart", study.Config, $"{study.Config.Count} {study.Scenarios} {kind}",
+            () => SortIntoRanges(study, kind, stop));
 
     /// <summary>
     /// The WAL device's chart takes only scenarios that need a copy, and whose replay is at least twice as fast as writes.

@@ -51,15 +51,6 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
     /// <summary>A cure must save at least half of the stranded replicas.</summary>
     public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= strandedBefore / 2;
 
-    public static StrandingCure Read(BinaryReader reader) => new(Move.ReadAll(reader), reader.ReadDouble(), reader.ReadDouble());
-
-    public void Write(BinaryWriter writer)
-    {
-        Move.WriteAll(writer, Moves);
-        writer.Write(WithMoves);
-        writer.Write(WithStreaming);
-    }
-
     /// <summary>The moves without one setting, and then with each of its raises.</summary>
     private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, LimitTrials trials)
     {

@@ -17,7 +17,7 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
     ];
 
     /// <summary>Whether enough replicas do not recover that a mean time must not stand alone.</summary>
-    public bool Strands => this[Measure.NotRecovered] > FloorOf(Measure.NotRecovered);
+    internal bool Strands => this[Measure.NotRecovered] > FloorOf(Measure.NotRecovered);
 
     public double this[Measure measure] => Estimate(measure).Value;
 
@@ -26,16 +26,6 @@ internal sealed record StudyPoint(double At, int Scenarios, Measured[] Values)
 
     public static StudyPoint FromSample(TrialSample sample, double at = 0) =>
         new(at, sample.RecoveryS.Length, [.. Measures.Select(measure => sample[measure])]);
-
-    public static List<StudyPoint> ReadAll(BinaryReader reader) =>
-        reader.ReadEach(_ => new StudyPoint(reader.ReadDouble(), reader.ReadInt32(), reader.ReadAll<Measured>()));
-
-    public static void WriteAll(BinaryWriter writer, List<StudyPoint> points) => writer.WriteEach(points, point =>
-    {
-        writer.Write(point.At);
-        writer.Write(point.Scenarios);
-        writer.WriteAll<Measured>(point.Values);
-    });
 
     public Measured Estimate(Measure measure) => Values[Measures.IndexOf(measure)];
 

@@ -1,8 +1,10 @@
-using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>A config's lowest and highest value of a setting.</summary>
+internal sealed record OwnRange(double Min, double Max);
 
 /// <summary>The same scenarios with several values of one limit, while the other limits are as advised.</summary>
 /// <param name="Setting">What varies.</param>
@@ -12,22 +14,21 @@ namespace WalSweep.Analysis.Boundaries;
 /// <param name="WithChoices">The same points with <see cref="ThreeChoices"/>.</param>
 /// <param name="Flaws">For each point, the first measure in which it is worse than the advised one; null for none.</param>
 internal sealed record ValueCurve(
-    ParameterDefinition Setting, (double Min, double Max) Own, double Value, List<StudyPoint> Points, List<StudyPoint> WithChoices,
-    List<Measure?> Flaws)
+    ParameterDefinition Setting, OwnRange Own, double Value, List<StudyPoint> Points, List<StudyPoint> WithChoices, List<Measure?> Flaws)
 {
     /// <summary>The points within the config's values.</summary>
-    public List<StudyPoint> OwnPoints => Points.FindAll(point => point.At >= Own.Min && point.At <= Own.Max);
+    internal List<StudyPoint> OwnPoints => Points.FindAll(point => point.At >= Own.Min && point.At <= Own.Max);
 
-    public StudyPoint Advised => Points.Find(point => point.At == Value)!;
+    internal StudyPoint Advised => Points.Find(point => point.At == Value)!;
 
     /// <summary>The value that shows why less will not do: the config's own, or else the nearest. Null if there is none.</summary>
-    public StudyPoint? TooLow => OwnPoints.Find(IsTooLow) ?? Points.FindLast(IsTooLow);
+    internal StudyPoint? TooLow => OwnPoints.Find(IsTooLow) ?? Points.FindLast(IsTooLow);
 
     /// <summary>The value that shows why more is not better, chosen in the same way.</summary>
-    public StudyPoint? TooHigh => OwnPoints.FindLast(IsTooHigh) ?? Points.Find(IsTooHigh);
+    internal StudyPoint? TooHigh => OwnPoints.FindLast(IsTooHigh) ?? Points.Find(IsTooHigh);
 
     /// <summary>The config's own value with the most important flaw; null if none has one.</summary>
-    public StudyPoint? Worst => OwnPoints.Where(HasFlaw).MinBy(point => StudyPoint.Measures.IndexOf(FlawOf(point)!));
+    internal StudyPoint? Worst => OwnPoints.Where(HasFlaw).MinBy(point => StudyPoint.Measures.IndexOf(FlawOf(point)!));
 
     public static ValueCurve Simulate(LimitTrials trials, V2Limit limit, List<Move> advice)
     {
@@ -45,30 +46,7 @@ internal sealed record ValueCurve(
         var flaws = samples.ConvertAll(sample => FindFlaw(sample, advised));
         List<StudyPoint> points = [.. samples.Zip(values, StudyPoint.FromSample)];
         List<StudyPoint> pointsWithChoices = [.. samplesWithChoices.Zip(values, StudyPoint.FromSample)];
-        return new(setting, configured, advisedValue, points, pointsWithChoices, flaws);
-    }
-
-    public static ValueCurve Read(BinaryReader reader, ParameterDefinition setting)
-    {
-        var least = reader.ReadDouble();
-        var most = reader.ReadDouble();
-        var advisedValue = reader.ReadDouble();
-        var points = StudyPoint.ReadAll(reader);
-        var pointsWithChoices = StudyPoint.ReadAll(reader);
-        var flaws = reader.ReadEach(_ => StudyPoint.Measures.ElementAtOrDefault(reader.ReadInt32()));
-        return new(setting, (least, most), advisedValue, points, pointsWithChoices, flaws);
-    }
-
-    public void Write(BinaryWriter writer)
-    {
-        writer.Write(Own.Min);
-        writer.Write(Own.Max);
-        writer.Write(Value);
-        StudyPoint.WriteAll(writer, Points);
-        StudyPoint.WriteAll(writer, WithChoices);
-
-        // No flaw is written as -1.
-        writer.WriteEach(Flaws, flaw => writer.Write(StudyPoint.Measures.IndexOf(flaw!)));
+        return new(setting, new(configured.Min, configured.Max), advisedValue, points, pointsWithChoices, flaws);
     }
 
     public Measure? FlawOf(StudyPoint? point) => point is null ? null : Flaws[Points.IndexOf(point)];

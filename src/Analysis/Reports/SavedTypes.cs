@@ -1,0 +1,51 @@
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using WalSweep.Analysis.Boundaries;
+using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Checking;
+using WalSweep.Analysis.ClusterMaps;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Regions;
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Trials;
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Reports;
+
+/// <summary>Every type of result that a study keeps in <see cref="SavedTrials"/>.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+    Converters =
+    [
+        typeof(MeasureAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
+        typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
+        typeof(ArrayAsBytes<MeasureResult>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
+        typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>), typeof(ListAsBytes<TypicalScenarios.Entry>),
+        typeof(ValueAsBytes<CutOffTrials>), typeof(ValueAsBytes<TrialPairs>),
+    ])]
+[JsonSerializable(typeof(bool))]
+[JsonSerializable(typeof(bool[]))]
+[JsonSerializable(typeof(CutOffTrials))]
+[JsonSerializable(typeof(JsonObject))]
+[JsonSerializable(typeof(List<byte[]>))]
+[JsonSerializable(typeof(List<List<long>>))]
+[JsonSerializable(typeof(List<List<StudyPoint>>))]
+[JsonSerializable(typeof(MeasureResult[]))]
+[JsonSerializable(typeof(VersionRegions.Ended[]))]
+[JsonSerializable(typeof(CommonLoss.SavedLoss))]
+[JsonSerializable(typeof(LimitStudy.SavedStudy))]
+[JsonSerializable(typeof(ReplayOrCopy.SavedCounts))]
+[JsonSerializable(typeof(SafetyTest.SavedTest))]
+[JsonSerializable(typeof(TypicalScenarios.SavedScenarios))]
+[JsonSerializable(typeof(SavedCheck))]
+[JsonSerializable(typeof(SavedPanels))]
+internal sealed partial class SavedTypes : JsonSerializerContext;
+
+internal sealed class MeasureAsIndex() : AsIndex<Measure>(StudyPoint.Measures);
+
+internal sealed class LimitAsIndex() : AsIndex<V2Limit>([.. V2Limit.All]);
+
+internal sealed class ParameterAsIndex() : AsIndex<ParameterDefinition>([.. ParameterSpace.All]);

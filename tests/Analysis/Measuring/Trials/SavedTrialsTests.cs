@@ -1,0 +1,147 @@
+using WalSweep.Analysis.Verdicts;
+using WalSweep.Tests.Cli;
+using WalSweep.Tests.Sweep.Rows;
+using WalSweep.Tests.Sweep.Running;
+
+namespace WalSweep.Tests.Analysis.Trials;
+
+/// <summary>A new result is not read back, so only these tests show that the file keeps all of it.</summary>
+public sealed class SavedTrialsTests : IDisposable
+{
+    /// <summary>Half of the replays are slower than the writes, and the best retention is none of the three.</summary>
+    private const string _stranding = """
+        {
+          "name": "x", "count": 200, "weather": { "outage": { "choice": ["1min", "30min"] } },
+          "parameters": {
+            "write_rate": "1k/s", "catchup_rate": { "choice": ["500/s", "100k/s"] }, "volume_bytes": "300GiB",
+            "retention_bytes": { "choice": ["100MiB", "1GiB", "2GiB"] }
+          }
+        }
+        """;
+
+    private readonly TemporaryFolder _folder = new();
+
+    private ResultsLayout Layout => new(_folder["out"]);
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    [Heavy]
+    public void A_second_report_simulates_only_what_has_changed_and_a_damaged_cache_changes_nothing()
+    {
+        var findings = ReportTwice("overnight", "--count", "600", "--set", "boundary_charts.count=500");
+        AssertSaved(
+            "the charts of boundaries", "the charts of V2", "the scenarios for a chart", "forced replays and copies", "the safety test",
+            "the map of one cluster", "hover texts", "the map of regions", "typical scenarios", "the versions, and changes to them");
+        Assert.Contains(findings.Limits!.Limits, finding => finding.Curve is not null);
+        Assert.NotNull(SafetyCase.Of(findings).Loss!.Counts);
+
+        var page = File.ReadAllText(_folder["out/report/index.html"]);
+        Assert.Equal(2, PageAgain(new ConfigChange("--at", "map.at.write_rate", "2k/s")).Simulated);
+
+        // Release 5 wrote rows for the hidden versions, so the files still have them.
+        foreach (var table in (string[])["safety-test", "v2-boundaries"])
+        {
+            var lines = StoredRows.OfCsv(File.ReadAllText(_folder[$"out/report/{table}.csv"]));
+            Assert.Equal(["v2_1", "v2_2", "v2_3"], lines.Select(line => line["protocol"]).Intersect(["v2_1", "v2_2", "v2_3"]));
+        }
+
+        // The typical scenarios came from the sweep itself, and are now simulated.
+        var cache = File.ReadAllBytes(Layout.SavedTrialsPath);
+        cache[cache.Length / 2] ^= 1;
+        File.WriteAllBytes(Layout.SavedTrialsPath, cache);
+        var (again, simulated) = PageAgain();
+        Assert.Equal(page, again);
+        Assert.True(simulated >= 6, $"{simulated} simulations");
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_report_of_lost_writes_is_the_same_from_the_file()
+    {
+        var safety = SafetyCase.Of(ReportTwice("disks", "--count", "600"));
+        AssertSaved("rebuilds that keep the old data", "losses with every disk intact");
+        Assert.NotEmpty(safety.Check!.Counterexamples);
+    }
+
+    [Fact]
+    [Heavy]
+    public void A_report_with_a_cure_and_a_pick_is_the_same_from_the_file()
+    {
+        var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).Limits!;
+        AssertSaved("the replicas that never recover");
+        Assert.NotEmpty(study.Cure!.Moves);
+        Assert.NotNull(study.Pick);
+    }
+
+    [Fact]
+    [Heavy]
+    public void An_objection_and_special_numbers_survive()
+    {
+        double[] numbers = [double.NaN, double.PositiveInfinity, double.NegativeInfinity, -0.0, double.Epsilon, 0.1 + 0.2];
+        List<Move> moves = [.. numbers.Select(number => new Move(RecoveryParameters.MaxRounds, number))];
+        var study = new LimitStudy.SavedStudy(1, [], moves, [], Measure.Tail, Pick: null, Cure: null, []);
+        Assert.Same(study, GetAndSave(study));
+
+        var loaded = GetAndSave(study with { Moves = [], Objection = null });
+        Assert.Same(Measure.Tail, loaded.Objection);
+        Assert.Equal(moves, loaded.Moves);
+        Assert.True(double.IsNegative(loaded.Moves[3].Value));
+    }
+
+    [Fact]
+    public void A_file_that_is_too_short_or_of_another_build_has_nothing()
+    {
+        Assert.Equal([1], GetAndSave<int[]>([1]));
+        Assert.Equal([1], GetAndSave<int[]>([2]));
+
+        var content = File.ReadAllBytes(Layout.SavedTrialsPath)[..^sizeof(uint)];
+        content[0] ^= 1;
+        var checksum = System.IO.Hashing.Crc32.HashToUInt32(content);
+        File.WriteAllBytes(Layout.SavedTrialsPath, [.. content, .. BitConverter.GetBytes(checksum)]);
+        Assert.Equal([3], GetAndSave<int[]>([3]));
+
+        File.WriteAllBytes(Layout.SavedTrialsPath, [0]);
+        Assert.Equal([4], GetAndSave<int[]>([4]));
+    }
+
+    private T GetAndSave<T>(T simulated)
+    {
+        var saved = HeadStart.In(Layout).Saved;
+        var result = saved.GetOrSimulate("a study", SmallSweep.Config(1), $"", () => simulated);
+        saved.Save(Layout);
+        return result;
+    }
+
+    /// <summary>Runs a sweep, and checks that a second report simulates nothing and has the same files. Returns its findings.</summary>
+    private SweepFindings ReportTwice(params string[] arguments)
+    {
+        TestCli.Expect(ExitCode.Done, ["run", .. arguments, "--out", Layout.Root, "--no-slides"]);
+        var report = ReportOfFolder();
+        var files = ReportFiles.Write(_folder["again"], report.Page());
+
+        Assert.Equal(0, report.Start.Saved.Simulated);
+        Assert.Equal(Directory.GetFiles(Layout.ReportFolder).Length, Directory.GetFiles(_folder["again"]).Length);
+        Assert.All(files.Paths, path =>
+            Assert.Equal(File.ReadAllBytes(Path.Combine(Layout.ReportFolder, Path.GetFileName(path))), File.ReadAllBytes(path)));
+        return report.Findings();
+    }
+
+    private SweepReport ReportOfFolder(params ConfigChange[] map)
+    {
+        var (sweep, counted) = StoredSweep.Count(Layout, new(TextWriter.Null, TextWriter.Null, false, false, 80, true), default, map);
+        return new(sweep.Config, counted.Scenarios, counted.Counts) { Start = HeadStart.In(Layout) };
+    }
+
+    private (string Page, int Simulated) PageAgain(params ConfigChange[] map)
+    {
+        var report = ReportOfFolder(map);
+        return (PageWriter.Write(report.Page()), report.Start.Saved.Simulated);
+    }
+
+    private void AssertSaved(params string[] names)
+    {
+        var file = File.ReadAllText(Layout.SavedTrialsPath);
+        Assert.All(names, name => Assert.Contains(name, file, StringComparison.Ordinal));
+    }
+}
