@@ -17,8 +17,4 @@ internal static class AxisText
         var (from, to) = axis.RangeOf(cellIndex);
         return from == to ? NumberText.Value(from, axis.Unit) : $"{NumberText.Value(from, axis.Unit)} – {NumberText.Value(to, axis.Unit)}";
     }
-
-    /// <summary>A cell's ranges on both axes, and a colon. A Y axis with a single cell is left out.</summary>
-    internal static string Ranges(Axis x, int xIndex, Axis y, int yIndex) =>
-        $"{x.Label} {Range(x, xIndex)}{(y.CellCount > 1 ? $", {y.Label} {Range(y, yIndex)}" : "")}: ";
 }
