@@ -36,10 +36,13 @@ internal ref struct WeatherTimeline
 
     public double PrimaryLossTotalS { get; private set; }
 
-    /// <summary><see cref="Capacity"/>, less the outages that these specs cannot have.</summary>
-    public static int MostFaults(SpaceSpecs specs) => Capacity
-        - (2 * ((MaxOutages * ScenarioParameters.MaxReplicas)
-            - (int)(specs.Support(Outages).Max * specs.Support(VolumeParameters.Replicas).Max)));
+    /// <summary><see cref="Capacity"/>, less the outages and primary losses that these specs cannot have.</summary>
+    public static int MostFaults(SpaceSpecs specs)
+    {
+        var outages = (int)(specs.Support(Outages).Max * specs.Support(VolumeParameters.Replicas).Max);
+        var primaryLosses = (int)specs.Support(PrimaryLosses).Max;
+        return Capacity - (2 * ((MaxOutages * ScenarioParameters.MaxReplicas) - outages)) - (4 * (MaxPrimaryLosses - primaryLosses));
+    }
 
     /// <summary>The latest possible fault time of any scenario.</summary>
     public static double LatestEndS(SpaceSpecs specs)

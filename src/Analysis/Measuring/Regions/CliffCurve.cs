@@ -29,7 +29,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
             return sample.Retentions.ConvertAll(retention => Count(sample.Main, retention, retention));
         }
 
-        double[] retentions = [.. sample.Main.Trials.Select(trial => trial.SweptRetentionBytes).Distinct()];
+        double[] retentions = [.. sample.Main.Trials.ConvertAll(trial => trial.SweptRetentionBytes).Distinct()];
         Array.Sort(retentions);
         var parts = retentions.Chunk((retentions.Length + _partsOfRange - 1) / _partsOfRange);
         return [.. parts.Select(part => Count(sample.Main, part[0], part[^1]))];
@@ -37,15 +37,22 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
 
     private static CliffCurve Count(VersionRegions version, double fromBytes, double toBytes)
     {
-        var byUpperEdge = version.Trials.Where(trial => trial.SweptRetentionBytes >= fromBytes && trial.SweptRetentionBytes <= toBytes)
-            .ToLookup(UpperEdgeOf);
+        var byUpperEdge = Array.ConvertAll(_edges, _ => new List<RegionTrial>());
+        foreach (var trial in version.Trials)
+        {
+            if (trial.SweptRetentionBytes >= fromBytes && trial.SweptRetentionBytes <= toBytes)
+            {
+                byUpperEdge[UpperEdgeOf(trial)].Add(trial);
+            }
+        }
+
         List<CliffPoint> points = [];
         for (var edge = 1; edge < _edges.Length; edge++)
         {
-            List<RegionTrial> trials = [.. byUpperEdge[edge]];
+            var trials = byUpperEdge[edge];
             if (trials.Count >= _leastTrialsPerPoint)
             {
-                var ratio = RegionSample.Median(trials.Select(trial => trial.MissedOverRetention));
+                var ratio = RegionSample.Median(trials.ConvertAll(trial => trial.MissedOverRetention));
                 points.Add(new(_edges[edge - 1], _edges[edge], ratio, OutcomeCounts.Count(trials)));
             }
         }

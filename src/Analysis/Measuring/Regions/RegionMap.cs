@@ -75,7 +75,7 @@ internal sealed record RegionCell(OutcomeCounts Outcomes, int Example)
         }
 
         var most = byFate.Max();
-        var example = trials.First(trial => byFate[(int)trial.Fate] == most);
+        var example = trials.Find(trial => byFate[(int)trial.Fate] == most);
         return new(OutcomeCounts.Count(trials), example.Scenario);
     }
 }
@@ -89,7 +89,7 @@ internal sealed class RegionPanel
     {
         var trials = version.Trials.FindAll(trial => sweptRetentionBytes is null || trial.SweptRetentionBytes == sweptRetentionBytes);
         (Version, Outcomes) = (version.Version, OutcomeCounts.Count(trials));
-        RetentionBytes = RegionSample.Median(trials.Select(trial => trial.RetentionBytes));
+        RetentionBytes = RegionSample.Median(trials.ConvertAll(trial => trial.RetentionBytes));
         SweptRetentionBytes = version.HasOwnRetention ? RetentionBytes : sweptRetentionBytes!.Value;
         HasOneRetention = trials.Count(trial => trial.RetentionBytes == RetentionBytes) > trials.Count / 2;
         TimerS = version.TimerS;

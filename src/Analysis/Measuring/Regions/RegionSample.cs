@@ -30,7 +30,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         Change.Tuning("no timer", (VolumeParameters.RetentionTime, new ConstantSpec(double.PositiveInfinity)));
 
     /// <summary>The sweep's retentions, ascending. Empty if they are a range.</summary>
-    internal List<double> Retentions { get; } = FewValues(Main.Trials.Select(trial => trial.SweptRetentionBytes), _mostRetentions);
+    internal List<double> Retentions { get; } = FewValues(Main.Trials.ConvertAll(trial => trial.SweptRetentionBytes), _mostRetentions);
 
     /// <summary>Null if too few scenarios have an outage, or if this program cannot simulate the sweep.</summary>
     internal static RegionSample? Simulate(
@@ -70,7 +70,7 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         return distinct.Count > most ? [] : distinct;
     }
 
-    internal static double Median(IEnumerable<double> values)
+    internal static double Median(List<double> values)
     {
         double[] sorted = [.. values];
         Array.Sort(sorted);

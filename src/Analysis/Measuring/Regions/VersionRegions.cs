@@ -4,7 +4,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Regions;
 
-/// <summary>The formula's terms in one trial, and its outcome.</summary>
+/// <summary>The formula's terms in one trial, and its outcome. As objects, so many would slow every collection.</summary>
 /// <param name="Scenario">Its number in the sweep.</param>
 /// <param name="OutageS">The first outage.</param>
 /// <param name="WriteBytesPerS">The write rate outside bursts.</param>
@@ -13,7 +13,7 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="TimerS">How long the version keeps WAL for an absent replica; infinite if it has no timer.</param>
 /// <param name="Fate">The outcome.</param>
 /// <param name="WritesStopped">Whether writes stopped for most of the outage, so that little WAL was missed.</param>
-internal sealed record RegionTrial(
+internal readonly record struct RegionTrial(
     int Scenario, double OutageS, double WriteBytesPerS, double SweptRetentionBytes, double RetentionBytes, double TimerS, Fate Fate,
     bool WritesStopped)
 {
@@ -56,8 +56,14 @@ internal sealed record OutcomeCounts(int CaughtUp, int Rebuilt, int NotRecovered
 
     internal static OutcomeCounts Count(List<RegionTrial> trials)
     {
-        var caughtUp = trials.Count(trial => trial.Fate == Fate.CaughtUp);
-        var notRecovered = trials.Count(trial => trial.Fate == Fate.NotRecovered);
+        var caughtUp = 0;
+        var notRecovered = 0;
+        foreach (var trial in trials)
+        {
+            caughtUp += trial.Fate == Fate.CaughtUp ? 1 : 0;
+            notRecovered += trial.Fate == Fate.NotRecovered ? 1 : 0;
+        }
+
         return new(caughtUp, trials.Count - caughtUp - notRecovered, notRecovered);
     }
 }
@@ -136,14 +142,21 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     private static double MedianTimerS(List<RegionTrial> trials)
     {
         var isReached = trials.Exists(trial => trial.OutageS >= trial.TimerS);
-        var timersS = trials.Select(trial => trial.TimerS).Where(double.IsFinite);
-        return isReached ? RegionSample.Median(timersS) : double.PositiveInfinity;
+        if (!isReached)
+        {
+            return double.PositiveInfinity;
+        }
+
+        var timersS = trials.ConvertAll(trial => trial.TimerS);
+        return RegionSample.Median(timersS.FindAll(double.IsFinite));
     }
 
     private bool IsMostlyRight(bool whereWalFits)
     {
-        var side = Trials.FindAll(trial => trial.MissedOverRetention <= 1 == whereWalFits);
-        return side.Count >= _leastSideShare * Trials.Count && side.Count(trial => trial.FormulaIsRight) > side.Count / 2;
+        bool IsOnSide(RegionTrial trial) => trial.MissedOverRetention <= 1 == whereWalFits;
+        var onSide = Trials.Count(IsOnSide);
+        var right = Trials.Count(trial => IsOnSide(trial) && trial.FormulaIsRight);
+        return onSide >= _leastSideShare * Trials.Count && right > onSide / 2;
     }
 
     internal readonly record struct Ended(Fate Fate, bool WritesStopped);

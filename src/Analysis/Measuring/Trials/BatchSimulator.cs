@@ -26,7 +26,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     internal Func<ProtocolVersion, bool> Runs { get; init; } = _ => true;
 
     /// <summary>For each version, the trials of the first scenarios that <see cref="SharedTrials"/> has. They do not run again.</summary>
-    private List<FinishedTrial>[]? Known { get; init; }
+    private TrialRecord[][]? Known { get; init; }
 
     /// <summary>The events of all trials so far.</summary>
     internal long Events { get; private set; }
@@ -43,7 +43,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     internal static List<TCounts> CountAll<TCounts>(
         SweepConfig config, Func<TCounts> create, Action<TCounts, TrialBatch> add, CancellationToken stop, SharedTrials? shared = null)
     {
-        List<FinishedTrial> KnownOf(ProtocolVersion version) => shared?.KeepFirst(config.Count, config, version, stop) ?? [];
+        TrialRecord[] KnownOf(ProtocolVersion version) => shared?.KeepFirst(config.Count, config, version, stop) ?? [];
 
         var known = InParallel.Map(config.Protocols, KnownOf, stop);
         var source = config.CreateSource();
@@ -94,7 +94,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         var order = _scenarios.OrderByGroup();
         for (var index = 0; index < config.Protocols.Count; index++)
         {
-            if (Known is not null && first + count <= Known[index].Count)
+            if (Known is not null && first + count <= Known[index].Length)
             {
                 CopyKnown(Known[index], (int)first, index);
             }
@@ -109,7 +109,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         return _trials;
     }
 
-    private void CopyKnown(List<FinishedTrial> known, int first, int index)
+    private void CopyKnown(TrialRecord[] known, int first, int index)
     {
         for (var place = 0; place < _scenarios.Count; place++)
         {

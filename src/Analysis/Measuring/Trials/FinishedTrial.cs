@@ -1,49 +1,34 @@
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>
-/// What a study can see of a trial. <see cref="VersionTrials"/> reuses these objects for later trials, so call <see cref="Copy"/> to keep
-/// one.
-/// </summary>
+/// <summary>What a study can see of a trial. The same object shows the next trial later, so do not keep it.</summary>
 internal sealed class FinishedTrial
 {
-    private Outcome _outcome;
+    private TrialRecord _record;
 
-    /// <summary>A set of <see cref="Promises"/>.</summary>
-    private int _broken;
+    public ref readonly Outcome Outcome => ref _record.Outcome;
 
-    public ref readonly Outcome Outcome => ref _outcome;
+    public Fate Fate => _record.Fate;
 
-    public Fate Fate { get; private set; }
-
-    public Durability Durability { get; private set; }
+    public Durability Durability => _record.Durability;
 
     /// <inheritdoc cref="TrialState.CausesSeen"/>
-    public ulong CausesSeen { get; private set; }
+    public ulong CausesSeen => _record.CausesSeen;
 
     /// <summary>Null if every replica recovered.</summary>
-    public Stranding? StrandedBy { get; private set; }
+    public Stranding? StrandedBy => _record.StrandedBy;
 
     /// <summary>The write rate outside bursts.</summary>
-    public double WriteRatePerS { get; private set; }
+    public double WriteRatePerS => _record.WriteRatePerS;
 
-    public double FirstOutageS { get; private set; }
+    public double FirstOutageS => _record.FirstOutageS;
 
     /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
-    public double Breaks(Promise promise) => Promises.Has(_broken, promise) ? 1 : 0;
+    public double Breaks(Promise promise) => Promises.Has(_record.BrokenPromises, promise) ? 1 : 0;
 
-    public FinishedTrial Copy() => (FinishedTrial)MemberwiseClone();
-
-    /// <summary>Replaces its contents with those of a trial that has just ended.</summary>
-    public void Record(in TrialState state, double firstOutageS)
+    public FinishedTrial Show(in TrialRecord record)
     {
-        _outcome = state.Result;
-        _broken = Promises.BrokenIn(in state);
-        Fate = Fates.Of(_outcome.Ended, _outcome.Path, _outcome.Explicit);
-        Durability = state.Parameters.Durability;
-        CausesSeen = state.CausesSeen;
-        StrandedBy = _outcome.Ended == Ending.Completed ? null : StrandingOf(in state);
-        WriteRatePerS = state.Parameters.WriteRatePerS;
-        FirstOutageS = firstOutageS;
+        _record = record;
+        return this;
     }
 
     /// <summary>How a trial ended that did not complete.</summary>
@@ -63,6 +48,19 @@ internal sealed class FinishedTrial
             _ => isRefused ? Stranding.Refused : Stranding.Stalled,
         };
     }
+}
+
+/// <summary>The contents of a <see cref="FinishedTrial"/>. As objects, the many that a report keeps would slow every collection.</summary>
+internal readonly struct TrialRecord(in TrialState state, double firstOutageS)
+{
+    public readonly Outcome Outcome = state.Result;
+    public readonly ulong CausesSeen = state.CausesSeen;
+    public readonly double WriteRatePerS = state.Parameters.WriteRatePerS;
+    public readonly double FirstOutageS = firstOutageS;
+    public readonly Stranding? StrandedBy = state.Result.Ended == Ending.Completed ? null : FinishedTrial.StrandingOf(in state);
+    public readonly int BrokenPromises = Promises.BrokenIn(in state);
+    public readonly Durability Durability = state.Parameters.Durability;
+    public readonly Fate Fate = Fates.Of(state.Result.Ended, state.Result.Path, state.Result.Explicit);
 }
 
 /// <summary>How a trial ends without recovery. Giving up and refusing a copy are decisions by a rule; stalling is not.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using WalSweep.Sweep.Config;
 
 namespace WalSweep.Analysis.Trials;
@@ -10,36 +11,40 @@ namespace WalSweep.Analysis.Trials;
 /// </summary>
 internal sealed class SharedTrials
 {
-    /// <summary>About the size of a <see cref="FinishedTrial"/>.</summary>
-    private const int _bytesPerTrial = 220;
-
     /// <summary>Kept trials take at most this many bytes, and at most one part in this many of the memory.</summary>
     private const int _mostBytes = 32 << 20, _partsOfMemory = 32;
 
     /// <summary>By the digest of a config that has only that design.</summary>
-    private readonly ConcurrentDictionary<string, List<FinishedTrial>> _kept = [];
+    private readonly ConcurrentDictionary<string, KeptTrials> _kept = [];
 
     private long _keptCount;
 
     /// <summary>Beyond this many trials, each study simulates its own, with the same results.</summary>
     public long MostKept { get; init; } =
-        Math.Min(_mostBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / _bytesPerTrial;
+        Math.Min(_mostBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
 
-    /// <summary>The trials in the order of their scenarios. Do not change them. An object may be reused for a later trial.</summary>
+    /// <summary>The trials in the order of their scenarios.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
         var kept = KeepFirst(count, config, version, stop);
-        if (kept.Count == count)
+        var keptCount = Math.Min(count, kept.Length);
+        var trial = new FinishedTrial();
+        for (var scenario = 0; scenario < keptCount; scenario++)
         {
-            return kept;
+            yield return trial.Show(in kept[scenario]);
         }
 
-        var others = new VersionTrials(config, version, stop).FinishRange(kept.Count, count - kept.Count);
-        return kept.Concat(others);
+        if (keptCount < count)
+        {
+            foreach (var other in new VersionTrials(config, version, stop).FinishRange(keptCount, count - keptCount))
+            {
+                yield return other;
+            }
+        }
     }
 
-    /// <summary>As many of the first trials as can be kept, which may be none.</summary>
-    public List<FinishedTrial> KeepFirst(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
+    /// <summary>Keeps the first trials if there is room, and returns all that are kept. Those can be more, fewer or none.</summary>
+    public TrialRecord[] KeepFirst(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
         if (!IsListed(version, config))
         {
@@ -49,18 +54,20 @@ internal sealed class SharedTrials
         // Few studies read more than the usual sample, so no more is kept.
         var wanted = (int)Math.Min(count, WorkBudget.Scenarios);
         var key = ConfigLock.Digest(config.With([Design.Of(version).AsVariant()]));
-        var kept = _kept.GetOrAdd(key, _ => []);
+        var kept = _kept.GetOrAdd(key, _ => new());
         lock (kept)
         {
-            var missing = Math.Max(0, wanted - kept.Count);
-            var hasRoom = TryReserve(missing);
-            if (hasRoom && missing > 0)
+            var known = kept.Records.Length;
+            var hasRoom = TryReserve(Math.Max(0, wanted - known));
+            if (hasRoom && wanted > known)
             {
-                var trials = new VersionTrials(config, version, stop).FinishRange(kept.Count, missing);
-                kept.AddRange(trials.Select(trial => trial.Copy()));
+                var records = new TrialRecord[wanted];
+                kept.Records.CopyTo(records, 0);
+                new VersionTrials(config, version, stop).Record(known, records.AsSpan(known));
+                kept.Records = records;
             }
 
-            return kept[..Math.Min(wanted, kept.Count)];
+            return kept.Records;
         }
     }
 
@@ -86,5 +93,11 @@ internal sealed class SharedTrials
         }
 
         return total <= MostKept;
+    }
+
+    /// <summary>A longer array replaces the old one, so a reader needs no lock.</summary>
+    private sealed class KeptTrials
+    {
+        public TrialRecord[] Records { get; set; } = [];
     }
 }

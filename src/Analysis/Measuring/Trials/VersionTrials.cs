@@ -49,38 +49,47 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
-    public FinishedTrial FinishDrawn()
-    {
-        _latest.Record(in RunDrawn(), Drawn.Weather.FirstOutageS);
-        return _latest;
-    }
+    public FinishedTrial FinishDrawn() => _latest.Show(new(in RunDrawn(), Drawn.Weather.FirstOutageS));
 
     /// <summary>
-    /// The trials of consecutive scenarios, in order. The objects are reused for later trials. This is faster than single trials,
-    /// because similar scenarios run one after the other, as in a sweep.
+    /// The trials of consecutive scenarios, in order. This is faster than single trials, because similar scenarios run one after the
+    /// other, as in a sweep.
     /// </summary>
     public IEnumerable<FinishedTrial> FinishRange(long first, long count)
     {
-        var capacity = (int)Math.Min(count, _longestBatch);
-
-        // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
-        var batch = new ScenarioBatch(source, protocolCount: 0, capacity);
-        var finished = new FinishedTrial[capacity];
-        for (var done = 0L; done < count; done += batch.Count)
+        var records = new TrialRecord[Math.Min(count, _longestBatch)];
+        var batch = NewBatch(records.Length);
+        var trial = new FinishedTrial();
+        for (var done = 0L; done < count;)
         {
             var length = (int)Math.Min(count - done, Math.Clamp(done, _shortestBatch, _longestBatch));
-            FinishBatch(batch, first + done, finished.AsSpan(0, length));
+            RecordBatch(batch, first + done, records.AsSpan(0, length));
             for (var place = 0; place < length; place++)
             {
-                yield return finished[place];
+                yield return trial.Show(in records[place]);
             }
+
+            done += length;
         }
     }
 
-    private void FinishBatch(ScenarioBatch batch, long first, Span<FinishedTrial> finished)
+    /// <summary>Fills the records with the trials of consecutive scenarios.</summary>
+    public void Record(long first, Span<TrialRecord> records)
+    {
+        var batch = NewBatch(Math.Min(records.Length, _longestBatch));
+        for (var done = 0; done < records.Length; done += _longestBatch)
+        {
+            RecordBatch(batch, first + done, records.Slice(done, Math.Min(_longestBatch, records.Length - done)));
+        }
+    }
+
+    /// <summary>The batch only draws and sorts the scenarios, so it needs no room for outcomes.</summary>
+    private ScenarioBatch NewBatch(int capacity) => new(source, protocolCount: 0, capacity);
+
+    private void RecordBatch(ScenarioBatch batch, long first, Span<TrialRecord> records)
     {
         batch.Clear();
-        for (var place = 0; place < finished.Length; place++)
+        for (var place = 0; place < records.Length; place++)
         {
             batch.Draw(first + place);
         }
@@ -88,8 +97,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
         foreach (ref readonly var drawn in batch.OrderByGroup())
         {
             Simulate(batch.ScenarioOf(in drawn), drawn.Scope);
-            finished[drawn.Place] ??= new();
-            finished[drawn.Place].Record(in _state, batch.WeatherAt(drawn.Place).FirstOutageS);
+            records[drawn.Place] = new(in _state, batch.WeatherAt(drawn.Place).FirstOutageS);
         }
     }
 

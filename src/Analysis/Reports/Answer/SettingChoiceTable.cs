@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
@@ -14,7 +15,7 @@ internal static class SettingChoiceTable
         SweepFindings findings, ProtocolVersion version, Verdict verdict, List<SettingRanges> rows, bool marksBest)
     {
         var deviceBytes = findings.Config.Specs.For(version).Support(VolumeParameters.WalCapacityBytes).Max;
-        var trials = SimulateByRow(findings, version, rows);
+        var sums = SimulateByRow(findings, version, rows);
         var hasLaterRebuilds = Harms.HasLaterRebuilds(findings);
         var tailDecides = verdict.Gains.Count > 0 && verdict.Gains[0].Measure == Measure.Tail;
         bool IsMarkedBest(SettingRanges row) => marksBest && row.Name == verdict.Choice;
@@ -31,13 +32,13 @@ internal static class SettingChoiceTable
                 Measure.CaughtUp.Name, hasLaterRebuilds ? null : "catches up",
                 row => TableCells.Share(row.Costs.CaughtUp, row.Costs.Trials)
             },
-            { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(trials[row], OneIfNoRebuild, NumberText.Percent) },
+            { "no_rebuild", hasLaterRebuilds ? "no rebuild" : null, row => MeanCell(sums[row].NoRebuild, NumberText.Percent) },
             {
                 "worst_recovery_s", tailDecides ? null : "slowest replica, mean",
-                row => MeanCell(trials[row], trial => trial.Outcome.WorstRecoveryS, NumberText.Duration)
+                row => MeanCell(sums[row].WorstRecoveryS, NumberText.Duration)
             },
             { Measure.Tail.Name, tailDecides ? "p99" : null, row => new(Measure.Tail.Text(row.Costs.ValueOf(Measure.Tail).Value), "") },
-            { Measure.WalKept.Name, "peak WAL", row => MeanCell(trials[row], trial => trial.Outcome.WalPeakBytes, NumberText.Bytes) },
+            { Measure.WalKept.Name, "peak WAL", row => MeanCell(sums[row].WalPeakBytes, NumberText.Bytes) },
             { new ReportColumn("remark", "", IsNumber: false), row => ReportCell.Of(RemarkOn(row, deviceBytes, IsMarkedBest(row))) },
         };
         return columns.Of("setting-choice", "The answer by setting", rows) with { IsOfPageOnly = true };
@@ -63,26 +64,20 @@ internal static class SettingChoiceTable
         return "";
     }
 
-    private static double OneIfNoRebuild(FinishedTrial trial) => trial.Outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0;
-
-    /// <summary>The mean of the finite values, or a dash if there are none.</summary>
-    private static ReportCell MeanCell(List<FinishedTrial> trials, Func<FinishedTrial, double> valueOf, Func<double, string> format)
-    {
-        var values = trials.Select(valueOf).Where(double.IsFinite).ToList();
-        return new(values.Count == 0 ? "–" : format(values.Average()), "");
-    }
+    private static ReportCell MeanCell(MeanSums sums, Func<double, string> format) =>
+        new(sums.Count == 0 ? "–" : format(sums.Mean.Value), "");
 
     /// <summary>
-    /// The counts do not have everything by setting, so the first scenarios run again. Each list is empty if this program cannot simulate
+    /// The counts do not have everything by setting, so the first scenarios run again. The sums are empty if this program cannot simulate
     /// the version.
     /// </summary>
-    private static Dictionary<SettingRanges, List<FinishedTrial>> SimulateByRow(
+    private static Dictionary<SettingRanges, RowSums> SimulateByRow(
         SweepFindings findings, ProtocolVersion version, List<SettingRanges> rows)
     {
-        var trials = rows.ToDictionary(row => row, _ => new List<FinishedTrial>());
+        var sums = rows.ToDictionary(row => row, _ => new RowSums());
         if (version.Record is not null || findings.Config.ModelVersion != Simulation.ModelVersion)
         {
-            return trials;
+            return sums;
         }
 
         var config = findings.Config.With([version]).EndingAt(findings.Scenarios);
@@ -97,7 +92,7 @@ internal static class SettingChoiceTable
             var matching = rows.Find(row => row.Contains(drawn.Parameters));
             if (matching is not null)
             {
-                trials[matching].Add(trial.Copy());
+                sums[matching].Add(in trial.Outcome);
             }
 
             events += trial.Outcome.Events;
@@ -107,6 +102,22 @@ internal static class SettingChoiceTable
             }
         }
 
-        return trials;
+        return sums;
+    }
+
+    /// <summary>Adds up the trials of one row.</summary>
+    private sealed class RowSums
+    {
+        public MeanSums NoRebuild, WorstRecoveryS, WalPeakBytes;
+
+        public void Add(in Outcome outcome)
+        {
+            NoRebuild.Add(outcome is { Rebuilds: 0, Ended: Ending.Completed } ? 1 : 0);
+            WalPeakBytes.Add(outcome.WalPeakBytes);
+            if (double.IsFinite(outcome.WorstRecoveryS))
+            {
+                WorstRecoveryS.Add(outcome.WorstRecoveryS);
+            }
+        }
     }
 }

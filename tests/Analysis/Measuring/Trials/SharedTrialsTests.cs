@@ -29,10 +29,28 @@ public sealed class SharedTrialsTests
         var shared = new SharedTrials();
         var renamed = Design.Of(ProtocolVersion.V2).AsVariant("renamed");
 
-        var first = shared.First(50, _regions, ProtocolVersion.V2, default).ToList();
-        var second = shared.First(20, _regions.EndingAt(20), renamed, default).ToList();
+        var first = shared.KeepFirst(50, _regions, ProtocolVersion.V2, default);
+        var second = shared.KeepFirst(20, _regions.EndingAt(20), renamed, default);
 
-        Assert.Equal(first[..20], second, ReferenceEqualityComparer.Instance);
+        Assert.Equal(50, first.Length);
+        Assert.Same(first, second);
+    }
+
+    /// <summary>The kept trials end within a batch, so the test counts both shared trials and its own.</summary>
+    [Fact]
+    public void The_safety_test_counts_the_same_with_and_without_shared_trials()
+    {
+        var test = SafetyTest.ConfigOf(_regions).EndingAt(700);
+        var shared = new SharedTrials { MostKept = 1_000 };
+        shared.KeepFirst(700, test, ProtocolVersion.V15, default);
+        shared.KeepFirst(300, test, ProtocolVersion.V2, default);
+        byte[] Count(SharedTrials? from) => InParallel.Within(threads: 1, () =>
+        {
+            var tallies = BatchSimulator.CountAll(test, () => new SafetyTally(3), (tally, batch) => tally.Add(batch), default, from);
+            return tallies.Single().Save();
+        });
+
+        Assert.Equal(Count(from: null), Count(shared));
     }
 
     [Fact]
@@ -66,13 +84,12 @@ public sealed class SharedTrialsTests
     public void A_design_that_does_not_fit_gets_the_same_trials_and_leaves_the_room_to_others()
     {
         var shared = new SharedTrials { MostKept = 30 };
-        FinishedTrial FirstOf(ProtocolVersion version, int count) => shared.First(count, _regions, version, default).First();
 
         AssertEqualToSingleTrials(shared, _regions, ProtocolVersion.V1, count: 20);
         AssertEqualToSingleTrials(shared, _regions, ProtocolVersion.V1, count: 50);
 
-        Assert.NotSame(FirstOf(ProtocolVersion.V15, 20), FirstOf(ProtocolVersion.V15, 20));
-        Assert.Same(FirstOf(ProtocolVersion.V2, 10), FirstOf(ProtocolVersion.V2, 10));
+        Assert.Empty(shared.KeepFirst(20, _regions, ProtocolVersion.V15, default));
+        Assert.Equal(10, shared.KeepFirst(10, _regions, ProtocolVersion.V2, default).Length);
     }
 
     private static void AssertEqualToSingleTrials(SharedTrials shared, SweepConfig config, ProtocolVersion version, int count)
