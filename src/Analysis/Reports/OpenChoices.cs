@@ -4,6 +4,7 @@ using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
@@ -37,10 +38,14 @@ internal sealed class OpenChoices
 
         var chosen = Chosen;
         var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
+
+        // The rest of the report waits for this, so the failovers run beside the search.
+        var failovers = InParallel.Begin(() => findings.FirstTrials.WithFailingPrimary(chosen));
         Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
+        var inFailovers = failovers.GetAwaiter().GetResult();
         if (Search.KeepsAll)
         {
-            IsSound = ConfirmSoundness(chosen);
+            IsSound = ConfirmSoundness(chosen, inFailovers);
         }
     }
 
@@ -177,7 +182,7 @@ internal sealed class OpenChoices
     }
 
     /// <summary>Simulates what the search does not cover, and stops at the first harm.</summary>
-    private bool ConfirmSoundness(Variant chosen)
+    private bool ConfirmSoundness(Variant chosen, DesignResult failovers)
     {
         // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
         foreach (var example in _searchWithoutChoices.Shortest.OfType<Counterexample>())
@@ -201,7 +206,6 @@ internal sealed class OpenChoices
             return false;
         }
 
-        var failovers = _findings.FirstTrials.WithFailingPrimary(chosen);
         if (failovers[StepMeasures.Lost] > 0 || failovers[Measure.Leaked] > 0 || failovers[StepMeasures.LeftWithoutPrimary] > 0)
         {
             return false;
