@@ -41,11 +41,12 @@ internal static class RecoverySlide
         var title = $"After {NumberText.Duration(markS)}, {NumberText.Percent(ShareAt(subject, markS))} of the replicas have not "
             + $"recovered under {subject.Protocol.Label}";
 
-        // The names are in the order in which their curves cross the line.
         CurveName NameOf(List<RecoveryCurve> same) => new(chart.Series[groups.IndexOf(same)], Detail(same[0], markS))
         {
             Labels = same.ConvertAll(curve => curve.Protocol.Label),
         };
+
+        // The names are in the order in which their curves cross the line.
         var names = groups.OrderByDescending(same => ShareAt(same[0], markS)).Select(NameOf);
 
         // Headroom above 100 % for the line's width.

@@ -82,7 +82,7 @@ internal static class ReportSlides
         return [.. story.OfType<Slide>()];
     }
 
-    /// <summary>Makes a slide, or null if the sweep does not have it.</summary>
+    /// <summary>A slide's name, and how to make it. That gives null if the sweep has no such slide.</summary>
     private sealed record Maker(string Name, Func<SweepReport, Slide?> Make);
 
     private sealed record SlideFile(string Name, Func<byte[]> Draw);

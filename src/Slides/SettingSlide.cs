@@ -81,7 +81,7 @@ internal static class SettingSlide
     /// <summary>Keeps the settings that get at least two bars.</summary>
     private static SettingFindings Comparable(SettingFindings found) => found with
     {
-        Varied = [.. found.Varied.Where(settings => new Panel("", settings, found.Main).Bars.Count >= 2)],
+        Varied = [.. found.Varied.Where(settings => OutcomesByValue(settings, found.Main).FindAll(bar => bar.Total > 0).Count >= 2)],
     };
 
     /// <summary>The outcomes by value, empty where there are too few scenarios.</summary>

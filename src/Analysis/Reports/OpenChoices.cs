@@ -38,14 +38,16 @@ internal sealed class OpenChoices
 
         var chosen = Chosen;
         var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
+        CheckResult RunSearch() => SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop);
 
-        // The rest of the report waits for this, so the failovers run beside the search.
-        var failovers = InParallel.Begin(() => findings.FirstTrials.WithFailingPrimary(chosen));
-        Search = SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
-        var inFailovers = failovers.GetAwaiter().GetResult();
+        // The rest of the report waits for the search and for the failovers, so both run at once. Their results are saved.
+        Func<object>[] slowParts = [RunSearch, () => findings.FirstTrials.WithFailingPrimary(chosen)];
+        InParallel.Map(slowParts, simulate => simulate());
+
+        Search = RunSearch().Versions[0];
         if (Search.KeepsAll)
         {
-            IsSound = ConfirmSoundness(chosen, inFailovers);
+            IsSound = ConfirmSoundness(chosen);
         }
     }
 
@@ -182,7 +184,7 @@ internal sealed class OpenChoices
     }
 
     /// <summary>Simulates what the search does not cover, and stops at the first harm.</summary>
-    private bool ConfirmSoundness(Variant chosen, DesignResult failovers)
+    private bool ConfirmSoundness(Variant chosen)
     {
         // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
         foreach (var example in _searchWithoutChoices.Shortest.OfType<Counterexample>())
@@ -206,6 +208,7 @@ internal sealed class OpenChoices
             return false;
         }
 
+        var failovers = _findings.FirstTrials.WithFailingPrimary(chosen);
         if (failovers[StepMeasures.Lost] > 0 || failovers[Measure.Leaked] > 0 || failovers[StepMeasures.LeftWithoutPrimary] > 0)
         {
             return false;

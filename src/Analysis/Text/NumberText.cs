@@ -99,7 +99,12 @@ public static class NumberText
     public static string Counted(long count, string noun) => $"{Count(count)} {noun}{(count == 1 ? "" : "s")}";
 
     /// <summary>A whole number with thousands separators.</summary>
-    public static string Count(long count) => count.ToString(count is >= 0 and < 1000 ? null : "#,0", CultureInfo.InvariantCulture);
+    public static string Count(long count)
+    {
+        // The default format is faster, and gives the same text for small numbers.
+        var format = count is >= 0 and < 1000 ? null : "#,0";
+        return count.ToString(format, CultureInfo.InvariantCulture);
+    }
 
     /// <summary>A share 0…1 as a rounded percentage. Only exactly 0 and 1 become 0 % and 100 %.</summary>
     public static string Percent(double share)
@@ -174,7 +179,7 @@ public static class NumberText
     /// <summary>A p-value, or "&lt; 10⁻⁶".</summary>
     public static string Probability(double p) => p < 1e-6 ? "< 10⁻⁶" : p.ToString("0.######", CultureInfo.InvariantCulture);
 
-    /// <summary>Rounds a small positive number. Avoids the format "0", which is slow, except near a half, where they may differ.</summary>
+    /// <summary>Rounds a small positive number. The format "0" is slow, so it only decides near a half.</summary>
     private static string Whole(double value)
     {
         var whole = (int)Math.Round(value);

@@ -50,6 +50,8 @@ internal sealed class ChartShapes(Plot plot, Chart chart, PlotStyles styles)
     private void AddBand(Series series)
     {
         List<(double X, double Top, double Bottom)> run = [];
+
+        // A last point without an interval ends the last run.
         foreach (var point in series.Points.Append(new(0, 0)))
         {
             if (point.Band is var (low, high) && !double.IsNaN(low + high + point.Y))

@@ -173,7 +173,7 @@ public static class ConfigLock
     private static JsonObject Arguments(FamilySpec spec, UnitKind unit)
     {
         List<Member> members = [];
-        for (var index = 0; index < spec.Arguments.Count; index++)
+        for (var index = 0; index < spec.Family.Arguments.Count; index++)
         {
             var argument = spec.Family.Arguments[index];
             members.Add(new(argument.Name, ToJson(spec.Arguments[index], argument.IsPure ? UnitKind.Ratio : unit)));

@@ -78,24 +78,26 @@ public sealed class SpaceSpecs
     {
         var order = new List<ParameterDefinition>(ParameterSpace.All.Count);
         var isOrdered = new bool[ParameterSpace.Slots];
-        var waiting = ParameterSpace.All;
-        while (true)
+        bool IsReady(ParameterDefinition definition) =>
+            this[definition] is not RelativeSpec relative || isOrdered[relative.BaseParameter.Purpose];
+
+        int before;
+        do
         {
-            circular = [];
-            foreach (var definition in waiting)
+            before = order.Count;
+            foreach (var definition in ParameterSpace.All)
             {
-                var isReady = this[definition] is not RelativeSpec relative || isOrdered[relative.BaseParameter.Purpose];
-                isOrdered[definition.Purpose] = isReady;
-                (isReady ? order : circular).Add(definition);
+                if (!isOrdered[definition.Purpose] && IsReady(definition))
+                {
+                    order.Add(definition);
+                    isOrdered[definition.Purpose] = true;
+                }
             }
-
-            if (circular.Count == waiting.Count)
-            {
-                return order;
-            }
-
-            waiting = circular;
         }
+        while (order.Count > before);
+
+        circular = [.. ParameterSpace.All.Where(definition => !isOrdered[definition.Purpose])];
+        return order;
     }
 
     private static (double Min, double Max) Direct(ParameterSpec spec) => spec switch

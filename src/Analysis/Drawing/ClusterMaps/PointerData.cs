@@ -70,22 +70,28 @@ internal static class PointerData
     private static List<string[]> Simulate(ClusterTrials trials, double[] across, double[] up)
     {
         var points = new List<string[]>();
-        for (var point = 0; point < across.Length * up.Length; point++)
+        foreach (var y in up)
         {
-            var (row, column) = Math.DivRem(point, across.Length);
-            var outcome = trials.Run(across[column], up[row]);
-            var kind = PointKind.Of(in outcome);
-            var isUnnoticed = kind < PointKind.NotRecovered && double.IsNaN(outcome.RecoveryS);
-            points.Add(
-            [
-                kind < PointKind.NotRecovered && !isUnnoticed ? NumberText.Duration(outcome.RecoveryS) : "",
-                isUnnoticed ? "stayed in sync" : PointKind.Looks[PointKind.SlowsWrites(kind) ? kind - 1 : kind].Label,
-                outcome.Reason == Cause.Recovered ? "" : CauseWords.Of(outcome.Reason),
-                outcome.BlockedS > 0 ? NumberText.Duration(outcome.BlockedS) : "",
-            ]);
+            foreach (var x in across)
+            {
+                points.Add(TextsOf(trials.Run(x, y)));
+            }
         }
 
         return points;
+    }
+
+    private static string[] TextsOf(in Outcome outcome)
+    {
+        var kind = PointKind.Of(in outcome);
+        var isUnnoticed = kind < PointKind.NotRecovered && double.IsNaN(outcome.RecoveryS);
+        return
+        [
+            kind < PointKind.NotRecovered && !isUnnoticed ? NumberText.Duration(outcome.RecoveryS) : "",
+            isUnnoticed ? "stayed in sync" : PointKind.Looks[PointKind.SlowsWrites(kind) ? kind - 1 : kind].Label,
+            outcome.Reason == Cause.Recovered ? "" : CauseWords.Of(outcome.Reason),
+            outcome.BlockedS > 0 ? NumberText.Duration(outcome.BlockedS) : "",
+        ];
     }
 
     private sealed record PanelOfMap(ClusterMap Map, ClusterPanel Panel);

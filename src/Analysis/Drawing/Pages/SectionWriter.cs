@@ -117,7 +117,7 @@ internal static class SectionWriter
             caption);
     }
 
-    /// <summary>A button for each position of a switch. That of the first view is on.</summary>
+    /// <summary>A button for each position of a switch. The first view's button is selected.</summary>
     private static XElement ButtonsOf(FigureSwitch figureSwitch)
     {
         List<Position> positions = [];

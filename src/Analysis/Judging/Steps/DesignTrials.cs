@@ -50,9 +50,10 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
             _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
         }
 
-        // Only the trials of listed versions are kept, and other studies want only the sweep's own.
+        // SharedTrials keeps only the versions that a config lists. Listing the sweep's keeps other designs from taking up room.
         var test = SafetyTest.ConfigOf(own);
-        return Run(test.With(whole.Protocols), test.Protocols[0], _failovers, SkipsBestEffort);
+        var listing = test.With([.. whole.Protocols.Where(listed => listed.IsBuiltIn)]);
+        return Run(listing, test.Protocols[0], _failovers, SkipsBestEffort);
     }
 
     /// <summary>A design on so many scenarios of the sweep or of its safety test, under every durability mode.</summary>

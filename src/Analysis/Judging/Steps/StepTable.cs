@@ -56,6 +56,8 @@ internal sealed class StepTable
 
     public IReadOnlyList<StepRow> Rows => _rows;
 
+    public StepRow Above(StepRow row) => _rows[_rows.IndexOf(row) - 1];
+
     /// <summary>Whether its results with a failing primary come from scenarios that the sweep does not have.</summary>
     public bool HasSafetyTest => !SweepTally.CanLosePrimary(Walk.Trials.Sweep);
 

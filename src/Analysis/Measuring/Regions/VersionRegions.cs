@@ -4,7 +4,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Regions;
 
-/// <summary>The formula's terms in one trial, and its outcome. As objects, so many would slow every collection.</summary>
+/// <summary>The formula's terms in one trial, and its outcome. A struct, because a report has over 100,000.</summary>
 /// <param name="Scenario">Its number in the sweep.</param>
 /// <param name="OutageS">The first outage.</param>
 /// <param name="WriteBytesPerS">The write rate outside bursts.</param>

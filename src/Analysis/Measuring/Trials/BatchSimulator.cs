@@ -19,20 +19,21 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     private readonly TrialBatch _trials = new(config, Capacity);
     private readonly int[] _varied = [.. Enumerable.Range(0, source.VariedCount)];
     private readonly ModeOfScenario _mode = new(config);
-    private Shortcut[]? _shortcuts;
     private TrialState _state;
 
     /// <summary>The versions to simulate. The trials of the others are left empty.</summary>
     internal Func<ProtocolVersion, bool> Runs { get; init; } = _ => true;
 
     /// <summary>For each version, the trials of the first scenarios that <see cref="SharedTrials"/> has. They do not run again.</summary>
-    private TrialRecord[][]? Known { get; init; }
+    private TrialRecord[][]? Kept { get; init; }
 
     /// <summary>The events of all trials so far.</summary>
     internal long Events { get; private set; }
 
     /// <summary>How many outages the first of the latest scenarios has.</summary>
     internal int OutagesOfFirst => _scenarios.WeatherAt(0).Outages;
+
+    private Shortcut[] Shortcuts => field ??= Shortcut.AllOf(config, Runs);
 
     /// <summary>
     /// Counts all of a config's scenarios, on several threads. <paramref name="add"/> gets the counts of one thread. Pass
@@ -43,9 +44,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
     internal static List<TCounts> CountAll<TCounts>(
         SweepConfig config, Func<TCounts> create, Action<TCounts, TrialBatch> add, CancellationToken stop, SharedTrials? shared = null)
     {
-        TrialRecord[] KnownOf(ProtocolVersion version) => shared?.KeepFirst(config.Count, config, version, stop) ?? [];
-
-        var known = InParallel.Map(config.Protocols, KnownOf, stop);
+        var kept = InParallel.Map(config.Protocols, version => KeptOf(version, config, shared, stop), stop);
         var source = config.CreateSource();
         var batches = (int)((config.Count + Capacity - 1) / Capacity);
         var failures = new TrialFailedException?[batches];
@@ -54,7 +53,7 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
 
         TCounts CountOnOneThread()
         {
-            var simulator = new BatchSimulator(config, source) { Known = known };
+            var simulator = new BatchSimulator(config, source) { Kept = kept };
             var counts = create();
             for (var index = TakeBatch(); index < batches; index = TakeBatch())
             {
@@ -94,9 +93,9 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         var order = _scenarios.OrderByGroup();
         for (var index = 0; index < config.Protocols.Count; index++)
         {
-            if (Known is not null && first + count <= Known[index].Length)
+            if (Kept is not null && first + count <= Kept[index].Length)
             {
-                CopyKnown(Known[index], (int)first, index);
+                CopyKept(order, (int)first, index);
             }
             else if (Runs(config.Protocols[index]))
             {
@@ -109,24 +108,38 @@ internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
         return _trials;
     }
 
-    private void CopyKnown(TrialRecord[] known, int first, int index)
+    private static TrialRecord[] KeptOf(ProtocolVersion version, SweepConfig config, SharedTrials? shared, CancellationToken stop)
     {
-        for (var place = 0; place < _scenarios.Count; place++)
+        try
         {
-            _scenarios.OutcomeAt(place, index) = known[first + place].Outcome;
+            return shared?.KeepFirst(config.Count, config, version, stop) ?? [];
+        }
+        catch (ModelViolationException)
+        {
+            // The batches run the same trial, and report its failure with the scenario's number.
+            return [];
+        }
+    }
+
+    private void CopyKept(ReadOnlySpan<DrawnScenario> order, int first, int index)
+    {
+        foreach (ref readonly var drawn in order)
+        {
+            // This gives the row of a variant its own settings.
+            Shortcuts[index].ScenarioOf(_scenarios, in drawn, index);
+            _scenarios.OutcomeAt(drawn.Place, index) = Kept![index][first + drawn.Place].Outcome;
         }
     }
 
     private void RunAll(ReadOnlySpan<DrawnScenario> order, long first, int index, CancellationToken stop)
     {
-        _shortcuts ??= Shortcut.AllOf(config, Runs);
         foreach (ref readonly var drawn in order)
         {
             stop.ThrowIfCancellationRequested();
             try
             {
                 ref var outcome = ref _scenarios.OutcomeAt(drawn.Place, index);
-                outcome = _shortcuts[index].OutcomeOf(_scenarios, in drawn, index, ref _state);
+                outcome = Shortcuts[index].OutcomeOf(_scenarios, in drawn, index, ref _state);
                 Events += outcome.Events;
             }
 #pragma warning disable CA1031 // A protocol of another program can throw anything. It is passed on with the trial's number.

@@ -1,6 +1,6 @@
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>What a study can see of a trial. The same object shows the next trial later, so do not keep it.</summary>
+/// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
 internal sealed class FinishedTrial
 {
     private TrialRecord _record;
@@ -25,13 +25,13 @@ internal sealed class FinishedTrial
     /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
     public double Breaks(Promise promise) => Promises.Has(_record.BrokenPromises, promise) ? 1 : 0;
 
-    public FinishedTrial Show(in TrialRecord record)
+    public FinishedTrial Load(in TrialRecord record)
     {
         _record = record;
         return this;
     }
 
-    /// <summary>How a trial ended that did not complete.</summary>
+    /// <summary>Why a trial ended without recovery.</summary>
     public static Stranding StrandingOf(in TrialState trial)
     {
         var isRefused = false;
@@ -50,7 +50,7 @@ internal sealed class FinishedTrial
     }
 }
 
-/// <summary>The contents of a <see cref="FinishedTrial"/>. As objects, the many that a report keeps would slow every collection.</summary>
+/// <summary>The contents of a <see cref="FinishedTrial"/>. A struct, because 100,000 objects would slow garbage collection.</summary>
 internal readonly struct TrialRecord(in TrialState state, double firstOutageS)
 {
     public readonly Outcome Outcome = state.Result;

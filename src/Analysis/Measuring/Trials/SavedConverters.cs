@@ -50,6 +50,14 @@ internal abstract class AsIndex<T>(List<T> all) : JsonConverter<T>
 {
     public override T Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => all[reader.GetInt32()];
 
-    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
-        writer.WriteNumberValue(all.IndexOf(value));
+    public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options)
+    {
+        var index = all.IndexOf(value);
+        if (index < 0)
+        {
+            throw new ArgumentException($"{value} cannot be saved, because it is not in the list", nameof(value));
+        }
+
+        writer.WriteNumberValue(index);
+    }
 }

@@ -21,7 +21,7 @@ internal sealed class SavedTrials
     private readonly ConcurrentDictionary<string, double> _progress = [];
     private int _simulated;
 
-    /// <summary>The types of the results; null unless they belong to a results folder.</summary>
+    /// <summary>The types of the results; null if they are not saved to a folder.</summary>
     private JsonSerializerContext? _types;
 
     /// <summary>The file's results by key; null if it has none.</summary>
@@ -49,7 +49,7 @@ internal sealed class SavedTrials
         string.Join(' ', typeof(Simulation).Module.ModuleVersionId, typeof(SweepConfig).Module.ModuleVersionId,
             typeof(SavedTrials).Module.ModuleVersionId));
 
-    /// <summary>What the last report of a folder simulated. A file that is missing, damaged or of another build has nothing.</summary>
+    /// <summary>What the last report of a folder simulated. A missing or damaged file, or another build's, is ignored.</summary>
     public static SavedTrials Load(ResultsLayout layout, JsonSerializerContext types)
     {
         var file = ReadOrEmpty(layout.SavedTrialsPath);

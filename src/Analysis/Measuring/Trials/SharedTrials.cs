@@ -5,7 +5,7 @@ using WalSweep.Sweep.Config;
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>
-/// Gives a report's studies the trials of a design on a config's first scenarios. Most start from the config's own versions, so those
+/// Gives a report's studies the trials of a design on a config's first scenarios. Most studies need the config's own versions, so those
 /// trials are simulated once and kept. Several threads may use it. A study that picks or changes single scenarios uses
 /// <see cref="VersionTrials"/> instead.
 /// </summary>
@@ -31,7 +31,7 @@ internal sealed class SharedTrials
         var trial = new FinishedTrial();
         for (var scenario = 0; scenario < keptCount; scenario++)
         {
-            yield return trial.Show(in kept[scenario]);
+            yield return trial.Load(in kept[scenario]);
         }
 
         if (keptCount < count)
@@ -43,7 +43,10 @@ internal sealed class SharedTrials
         }
     }
 
-    /// <summary>Keeps the first trials if there is room, and returns all that are kept. Those can be more, fewer or none.</summary>
+    /// <summary>
+    /// Simulates the missing trials if there is room, and returns all that are kept. The array can be longer or shorter than
+    /// <paramref name="count"/>. It is empty for a design that the config does not list.
+    /// </summary>
     public TrialRecord[] KeepFirst(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
     {
         if (!IsListed(version, config))
@@ -63,7 +66,7 @@ internal sealed class SharedTrials
             {
                 var records = new TrialRecord[wanted];
                 kept.Records.CopyTo(records, 0);
-                new VersionTrials(config, version, stop).Record(known, records.AsSpan(known));
+                new VersionTrials(config, version, stop).FillRange(known, records.AsSpan(known));
                 kept.Records = records;
             }
 

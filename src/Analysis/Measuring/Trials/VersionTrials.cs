@@ -49,7 +49,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
-    public FinishedTrial FinishDrawn() => _latest.Show(new(in RunDrawn(), Drawn.Weather.FirstOutageS));
+    public FinishedTrial FinishDrawn() => _latest.Load(new(in RunDrawn(), Drawn.Weather.FirstOutageS));
 
     /// <summary>
     /// The trials of consecutive scenarios, in order. This is faster than single trials, because similar scenarios run one after the
@@ -63,10 +63,10 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
         for (var done = 0L; done < count;)
         {
             var length = (int)Math.Min(count - done, Math.Clamp(done, _shortestBatch, _longestBatch));
-            RecordBatch(batch, first + done, records.AsSpan(0, length));
+            FillBatch(batch, first + done, records.AsSpan(0, length));
             for (var place = 0; place < length; place++)
             {
-                yield return trial.Show(in records[place]);
+                yield return trial.Load(in records[place]);
             }
 
             done += length;
@@ -74,19 +74,19 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>Fills the records with the trials of consecutive scenarios.</summary>
-    public void Record(long first, Span<TrialRecord> records)
+    public void FillRange(long first, Span<TrialRecord> records)
     {
         var batch = NewBatch(Math.Min(records.Length, _longestBatch));
         for (var done = 0; done < records.Length; done += _longestBatch)
         {
-            RecordBatch(batch, first + done, records.Slice(done, Math.Min(_longestBatch, records.Length - done)));
+            FillBatch(batch, first + done, records.Slice(done, Math.Min(_longestBatch, records.Length - done)));
         }
     }
 
     /// <summary>The batch only draws and sorts the scenarios, so it needs no room for outcomes.</summary>
     private ScenarioBatch NewBatch(int capacity) => new(source, protocolCount: 0, capacity);
 
-    private void RecordBatch(ScenarioBatch batch, long first, Span<TrialRecord> records)
+    private void FillBatch(ScenarioBatch batch, long first, Span<TrialRecord> records)
     {
         batch.Clear();
         for (var place = 0; place < records.Length; place++)

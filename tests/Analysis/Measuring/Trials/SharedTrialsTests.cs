@@ -54,6 +54,18 @@ public sealed class SharedTrialsTests
     }
 
     [Fact]
+    public void The_rows_of_a_variant_have_its_own_setting_when_its_trials_are_shared()
+    {
+        var change = Change.Tuning("", (VolumeParameters.RetentionBytes, new ConstantSpec(1 << 27)));
+        var config = _regions.With([Design.Of(ProtocolVersion.V2).With(change).AsVariant()]).EndingAt(10);
+        static void AddRetentions(List<double> found, TrialBatch batch) => found.AddRange(batch.Own[0][..batch.TrialCount]);
+
+        var retentions = BatchSimulator.CountAll(config, () => new List<double>(), AddRetentions, default, new SharedTrials());
+
+        Assert.Equal(Enumerable.Repeat<double>(1 << 27, 10), retentions.Single());
+    }
+
+    [Fact]
     public void Another_design_or_other_scenarios_get_their_own_trials()
     {
         var shared = new SharedTrials();

@@ -54,9 +54,10 @@ internal static class CatchupLimitMarks
 
     internal static IEnumerable<LinePiece> LinesOf(BoundaryBand? band, PlotArea area)
     {
-        for (var row = 0; row < band?.Rows.Count; row++)
+        var rows = band?.Rows ?? [];
+        for (var row = 0; row < rows.Count; row++)
         {
-            var limit = band.Rows[row];
+            var limit = rows[row];
             if (!limit.IsOnMap)
             {
                 continue;

@@ -73,7 +73,7 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     }
 }
 
-/// <summary>A place to try for a name. Its room counts by its weight.</summary>
+/// <summary>A place to try for a name. The free space there is multiplied by the weight.</summary>
 internal sealed record LabelPlace(PointPx At, double Weight);
 
 /// <summary>Finds room for the names on a map, clear of its lines and each other. A name without room is left to the legend.</summary>

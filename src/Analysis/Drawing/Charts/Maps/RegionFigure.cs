@@ -74,7 +74,9 @@ public sealed class RegionFigure : Figure
             marks.Add(new("the limits say otherwise", CatchupLimitMarks.FlagSidePx + 2, CatchupLimitMarks.DrawFlag));
         }
 
-        if (looks.Count < maps.Sum(map => map.Looks.Length))
+        // A cell without scenarios has no look.
+        var hasEmptyCells = looks.Count < maps.Sum(map => map.Looks.Length);
+        if (hasEmptyCells)
         {
             marks.Add(LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle));
         }

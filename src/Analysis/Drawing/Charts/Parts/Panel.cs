@@ -16,6 +16,7 @@ internal sealed record Panel(PlotArea Area)
     /// <summary>The versions shown, separated by spaces; null for none. A page hides the panel if the reader hides one of them.</summary>
     internal string? Versions { get; init; }
 
+    /// <summary>Chosen on first use, because many panels set their own ticks.</summary>
     internal IReadOnlyList<Tick> XTicks
     {
         get => field ??= Ticks.Choose(Area.X, Area.Box.Width, Theme.NoteSizePx, isVertical: false);

@@ -72,7 +72,7 @@ internal sealed record Series(string Label, int Style, IReadOnlyList<ChartPoint>
         canvas.EndGroup();
     }
 
-    /// <summary>A place on a logarithmic axis is slow to find, so the line and its band share these.</summary>
+    /// <summary>The x of each point in pixels. Logarithms are slow, so the line and its band share the result.</summary>
     private double[] XsIn(PlotArea area) => Array.ConvertAll(Points.ToArray(), point => area.XOf(point.X));
 
     /// <summary>The line is cut off at the sides. Values above or below the area move onto its frame.</summary>

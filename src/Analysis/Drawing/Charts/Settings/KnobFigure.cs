@@ -114,7 +114,7 @@ public sealed class KnobFigure : Figure
         ChartPoint PointOf(int index, SettingCosts costs) => new(
             x.ValueAt((index + 0.5) / x.CellCount), cost.Of(costs), cost.BandOf(costs),
             $"{AxisText.Range(x, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
-        var points = PointsOf(cost, knob, version).ConvertAll(index => PointOf(index, knob.Costs[version][index]));
+        var points = DrawnRanges(cost, knob, version).ConvertAll(index => PointOf(index, knob.Costs[version][index]));
         return new(label, StyleIndex(version), points)
         {
             Version = _content.Versions[version],
@@ -128,7 +128,7 @@ public sealed class KnobFigure : Figure
         var ofMain = knob.Costs[_content.Main];
         bool IsNever(int index) => ofMain[index].HasEnoughTrials && double.IsPositiveInfinity(cost.Of(ofMain[index]));
         int[] never = [.. Enumerable.Range(0, ofMain.Count).Where(IsNever)];
-        if (Enumerable.Range(0, _content.Versions.Count).All(version => PointsOf(cost, knob, version).Count < 2))
+        if (Enumerable.Range(0, _content.Versions.Count).All(version => DrawnRanges(cost, knob, version).Count < 2))
         {
             canvas.Text(area.Box.Middle with { Y = area.Box.Middle.Y + 4 },
                 !hasAxis && never.Length > 0 ? NumberText.Never : SettingWords.TooFew, "note", Anchor.Middle);
@@ -143,7 +143,7 @@ public sealed class KnobFigure : Figure
     }
 
     /// <summary>The indexes of a setting's values that have enough scenarios and a finite cost.</summary>
-    private static List<int> PointsOf(SettingCost cost, KnobSettings knob, int version)
+    private static List<int> DrawnRanges(SettingCost cost, KnobSettings knob, int version)
     {
         var costs = knob.Costs[version];
         return [.. Enumerable.Range(0, costs.Count).Where(index => costs[index].HasEnoughTrials && double.IsFinite(cost.Of(costs[index])))];

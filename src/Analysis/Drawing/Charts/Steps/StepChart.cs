@@ -105,8 +105,7 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
             yield break;
         }
 
-        var above = Table.Rows.TakeWhile(row => !ReferenceEquals(row, largest)).Last();
-        var (before, after) = (above[measure], largest[measure]);
+        var (before, after) = (Table.Above(largest)[measure], largest[measure]);
         var (less, more) = (Math.Min(before, after), Math.Max(before, after));
         var isLarge = more >= _largeFactor * less || (measure.Statistic is null && more - less >= _largeShare);
         var verb = measure.Shown(after) > measure.Shown(before) ? "raises" : "cuts";
