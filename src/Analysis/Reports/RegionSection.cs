@@ -54,7 +54,7 @@ internal static class RegionSection
     internal static ReportSection FromCounts(SweepFindings findings)
     {
         var section = new ReportSection(Id, "Where does catch-up end?");
-        if (!Maps(findings).Any())
+        if (Maps(findings).Count == 0)
         {
             return section with
             {
@@ -113,5 +113,5 @@ internal static class RegionSection
     private static ReportFigure Demoted(ReportFigure figure) =>
         figure with { NotesFrom = null, IsFolded = true, IsFileOnly = figure.IsFileOnly || figure.Wide is not RegionFigure };
 
-    private static IEnumerable<NamedMap> Maps(SweepFindings findings) => NamedMap.Find(findings, _figures);
+    private static List<NamedMap> Maps(SweepFindings findings) => NamedMap.Find(findings, _figures);
 }
