@@ -63,6 +63,7 @@ public sealed partial class TerminalWidthTests
     }
 
     [Theory]
+    [Heavy]
     [InlineData("configs")]
     [InlineData("compare", "flapping")]
     [InlineData("settings", "probing", "--count", "50")]

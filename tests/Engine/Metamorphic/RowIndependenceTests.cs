@@ -58,6 +58,7 @@ public class RowIndependenceTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Heavy]
     [InlineData(ScenarioFamily.Replicas)]
     [InlineData(ScenarioFamily.Failovers)]
     public void The_rows_of_a_scenario_do_not_depend_on_its_part_or_on_earlier_work(ScenarioFamily family)
