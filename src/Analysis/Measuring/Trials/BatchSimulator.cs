@@ -4,9 +4,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Trials;
 
-/// <summary>
-/// Simulates scenarios under all of a config's versions, for the same counts as a sweep makes. Each thread needs its own.
-/// </summary>
+/// <summary>Simulates scenarios under all of a config's versions, for a sweep's counts. Each thread needs its own.</summary>
 internal sealed class BatchSimulator(SweepConfig config, ScenarioSource source)
 {
     /// <summary>The most scenarios at once: about a millisecond of work.</summary>

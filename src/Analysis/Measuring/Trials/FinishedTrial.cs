@@ -5,6 +5,9 @@ internal sealed class FinishedTrial
 {
     private TrialRecord _record;
 
+    /// <summary>Copy this to keep the trial.</summary>
+    public ref readonly TrialRecord Record => ref _record;
+
     public ref readonly Outcome Outcome => ref _record.Outcome;
 
     public Fate Fate => _record.Fate;

@@ -66,7 +66,13 @@ internal sealed class SharedTrials
             {
                 var records = new TrialRecord[wanted];
                 kept.Records.CopyTo(records, 0);
-                new VersionTrials(config, version, stop).FillRange(known, records.AsSpan(known));
+                var scenario = known;
+                foreach (var trial in new VersionTrials(config, version, stop).FinishRange(known, wanted - known))
+                {
+                    records[scenario] = trial.Record;
+                    scenario++;
+                }
+
                 kept.Records = records;
             }
 

@@ -58,7 +58,9 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     public IEnumerable<FinishedTrial> FinishRange(long first, long count)
     {
         var records = new TrialRecord[Math.Min(count, _longestBatch)];
-        var batch = NewBatch(records.Length);
+
+        // The batch only draws and sorts the scenarios, so it needs no room for outcomes.
+        var batch = new ScenarioBatch(source, protocolCount: 0, records.Length);
         var trial = new FinishedTrial();
         for (var done = 0L; done < count;)
         {
@@ -72,19 +74,6 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
             done += length;
         }
     }
-
-    /// <summary>Fills the records with the trials of consecutive scenarios.</summary>
-    public void FillRange(long first, Span<TrialRecord> records)
-    {
-        var batch = NewBatch(Math.Min(records.Length, _longestBatch));
-        for (var done = 0; done < records.Length; done += _longestBatch)
-        {
-            FillBatch(batch, first + done, records.Slice(done, Math.Min(_longestBatch, records.Length - done)));
-        }
-    }
-
-    /// <summary>The batch only draws and sorts the scenarios, so it needs no room for outcomes.</summary>
-    private ScenarioBatch NewBatch(int capacity) => new(source, protocolCount: 0, capacity);
 
     private void FillBatch(ScenarioBatch batch, long first, Span<TrialRecord> records)
     {
