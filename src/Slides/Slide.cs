@@ -13,8 +13,8 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     internal const int HeightPx = 1080;
     internal const float MarginPx = 60;
 
-    /// <summary>Four times as fast as the default, for files a quarter larger.</summary>
-    private static readonly SKPngEncoderOptions _encoding = new(SKPngEncoderFilterFlags.Up, 3);
+    /// <summary>Flat colours compress well without a filter. This is about five times as fast as the default.</summary>
+    private static readonly SKPngEncoderOptions _encoding = new(SKPngEncoderFilterFlags.None, 1);
 
     private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
 

@@ -3,34 +3,37 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>What a study can see of a trial. The object is reused for the next trial, so do not keep it.</summary>
 internal sealed class FinishedTrial
 {
-    private TrialRecord _record;
+    private TrialRecord[] _records = [];
+    private int _index;
 
     /// <summary>Copy this to keep the trial.</summary>
-    public ref readonly TrialRecord Record => ref _record;
+    public ref readonly TrialRecord Record => ref _records[_index];
 
-    public ref readonly Outcome Outcome => ref _record.Outcome;
+    public ref readonly Outcome Outcome => ref Record.Outcome;
 
-    public Fate Fate => _record.Fate;
+    public Fate Fate => Record.Fate;
 
-    public Durability Durability => _record.Durability;
+    public Durability Durability => Record.Durability;
 
     /// <inheritdoc cref="TrialState.CausesSeen"/>
-    public ulong CausesSeen => _record.CausesSeen;
+    public ulong CausesSeen => Record.CausesSeen;
 
     /// <summary>Null if every replica recovered.</summary>
-    public Stranding? StrandedBy => _record.StrandedBy;
+    public Stranding? StrandedBy => Record.StrandedBy;
 
     /// <summary>The write rate outside bursts.</summary>
-    public double WriteRatePerS => _record.WriteRatePerS;
+    public double WriteRatePerS => Record.WriteRatePerS;
 
-    public double FirstOutageS => _record.FirstOutageS;
+    public double FirstOutageS => Record.FirstOutageS;
 
     /// <summary>1 if the trial breaks the promise, and otherwise 0. So the mean over trials is a share.</summary>
-    public double Breaks(Promise promise) => Promises.Has(_record.BrokenPromises, promise) ? 1 : 0;
+    public double Breaks(Promise promise) => Promises.Has(Record.BrokenPromises, promise) ? 1 : 0;
 
-    public FinishedTrial Load(in TrialRecord record)
+    /// <summary>The record is not copied, so it must not change while this trial is in use.</summary>
+    public FinishedTrial PointAt(TrialRecord[] records, int index)
     {
-        _record = record;
+        _records = records;
+        _index = index;
         return this;
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.IO.Hashing;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using WalSweep.Readers.Files;
@@ -70,7 +71,7 @@ internal sealed class SavedTrials
     public T GetOrSimulate<T>(string what, SweepConfig config, FormattableString inputs, Func<T> simulate)
     {
         var key = $"{what} {ConfigLock.Digest(config)} {FormattableString.Invariant(inputs)}";
-        Result Obtain() => FindEarlier(key, typeof(T)) ?? new(Simulate(what, simulate), typeof(T));
+        Result Obtain() => FindEarlier(key, typeof(T)) ?? WithJson(Simulate(what, simulate));
         var result = _used.GetOrAdd(key, _ => new(Obtain)).Value;
         return (T)result.Value!;
     }
@@ -97,7 +98,7 @@ internal sealed class SavedTrials
                 if (result.IsValueCreated)
                 {
                     json.WritePropertyName(key);
-                    JsonSerializer.Serialize(json, result.Value.Value, result.Value.Type, _types);
+                    json.WriteRawValue(result.Value.Json, skipInputValidation: true);
                 }
             }
 
@@ -133,8 +134,11 @@ internal sealed class SavedTrials
             return null;
         }
 
-        return new(json.Deserialize(type, _types!), type);
+        return new(json.Deserialize(type, _types!), JsonMarshal.GetRawUtf8Value(json).ToArray());
     }
+
+    /// <summary>Serialises a result as soon as it is simulated, so that <see cref="Save"/> has little left to do.</summary>
+    private Result WithJson<T>(T value) => new(value, _types is null ? [] : JsonSerializer.SerializeToUtf8Bytes(value, typeof(T), _types));
 
     private T Simulate<T>(string what, Func<T> simulate)
     {
@@ -158,5 +162,5 @@ internal sealed class SavedTrials
         }
     }
 
-    private sealed record Result(object? Value, Type Type);
+    private sealed record Result(object? Value, byte[] Json);
 }

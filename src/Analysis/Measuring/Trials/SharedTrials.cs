@@ -31,7 +31,7 @@ internal sealed class SharedTrials
         var trial = new FinishedTrial();
         for (var scenario = 0; scenario < keptCount; scenario++)
         {
-            yield return trial.Load(in kept[scenario]);
+            yield return trial.PointAt(kept, scenario);
         }
 
         if (keptCount < count)

@@ -12,6 +12,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
 
     private readonly Shortcut _shortcut = Shortcut.Alone(version);
     private readonly FinishedTrial _latest = new();
+    private readonly TrialRecord[] _latestRecord = new TrialRecord[1];
     private TrialState _state;
 
     public VersionTrials(SweepConfig config, ProtocolVersion version, CancellationToken stop)
@@ -49,7 +50,11 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>Like <see cref="RunDrawn"/>, but gives only the results. Each call returns the same object.</summary>
-    public FinishedTrial FinishDrawn() => _latest.Load(new(in RunDrawn(), Drawn.Weather.FirstOutageS));
+    public FinishedTrial FinishDrawn()
+    {
+        _latestRecord[0] = new(in RunDrawn(), Drawn.Weather.FirstOutageS);
+        return _latest.PointAt(_latestRecord, 0);
+    }
 
     /// <summary>
     /// The trials of consecutive scenarios, in order. This is faster than single trials, because similar scenarios run one after the
@@ -68,7 +73,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
             FillBatch(batch, first + done, records.AsSpan(0, length));
             for (var place = 0; place < length; place++)
             {
-                yield return trial.Load(in records[place]);
+                yield return trial.PointAt(records, place);
             }
 
             done += length;
