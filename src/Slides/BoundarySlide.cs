@@ -23,8 +23,9 @@ internal static class BoundarySlide
     /// <summary>Scripts expect a file for each ratio and limit that a sweep reaches. Without a chart, it has a table.</summary>
     internal static IEnumerable<(string File, Slide Slide)> WithoutCharts(SweepFindings findings)
     {
-        var (limits, rows) = (findings.Limits?.Limits ?? [], findings.BoundaryRows);
-        var isEachRatioInPlay = findings.Config.BoundaryCharts is not null || findings.Limits?.Confirmed.FirstOrDefault()?.Strands == true;
+        var (limits, rows) = (findings.LimitStudy?.Findings ?? [], findings.BoundaryRows);
+        var isEachRatioInPlay =
+            findings.Config.BoundaryCharts is not null || findings.LimitStudy?.Confirmed.FirstOrDefault()?.Strands == true;
         var ofRatios = from found in limits
                        let kind = BoundaryRow.KindOf(found.Limit)
                        where kind is not null && !rows.Exists(row => row.Kind == kind)
@@ -79,7 +80,8 @@ internal static class BoundarySlide
             { "with", "with it", one => ReportCell.Of(one.Text(found.With[one])) },
             { "without", "without it", one => ReportCell.Of(one.Text(found.Without[one])) },
         };
-        return TableSlide.Of(LimitText.Title(findings.Limits!, found), MapFigures.Subtitle(findings), columns.Of("limit", "", measures));
+        var title = LimitText.Title(findings.LimitStudy!, found);
+        return TableSlide.Of(title, MapFigures.Subtitle(findings), columns.Of("limit", "", measures));
     }
 
     private static string FileOf(string name) => $"slide-boundary-{name.Replace('_', '-')}.png";

@@ -32,6 +32,7 @@ public sealed class CommandLineTests
         string[] lines = errors.ToString().TrimEnd().Split('\n');
         Assert.Equal(["Sweep stormy: 100 scenarios under V1, V1.5, V2, on 1 thread", $"Results folder: {folder["out"]}"], lines[..2]);
         Assert.StartsWith("Simulated 100 scenarios in ", lines[2], StringComparison.Ordinal);
+        Assert.Contains(" trials/s, while also working on the report): ", lines[2], StringComparison.Ordinal);
         Assert.Equal("Drawing the report", lines[3]);
         Assert.Equal($"Slides: {Path.Combine(folder["out"], "report", "review.pdf")}", lines[4]);
         Assert.StartsWith($"Report: {Path.Combine(folder["out"], "report", "index.html")} (", lines[^1], StringComparison.Ordinal);

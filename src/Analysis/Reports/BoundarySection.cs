@@ -25,8 +25,8 @@ internal static class BoundarySection
             + "harm, and takes the best retention up to 7/8 of the largest device.",
         "It then tightens one limit at a time, the retention first. Your value stays if it passes. Otherwise the advice is the smallest "
             + "that does, but below the default only if need be. The table at the top confirms the whole set on other scenarios.",
-        $"A retention passes if no measure gets over {NumberText.ExactPercent(LimitSearch.RetentionAllowance)} worse than in the step "
-            + $"before. Other limits get {NumberText.ExactPercent(LimitSearch.OtherAllowance)}. No value may cost safety, or do over "
+        $"A retention passes if no measure gets over {NumberText.ExactPercent(Clearly.InAdvice.RetentionAllowance)} worse than in the step "
+            + $"before. Other limits get {NumberText.ExactPercent(Clearly.InAdvice.OtherAllowance)}. No value may cost safety, or do over "
             + $"{NumberText.ExactPercent(LimitCost.ClearHarm)} worse than your config.",
         "The measures are replicas not recovered, blocked writes, and the mean and p99 of the recovery time. Another 0.1 percentage "
             + "points or 2 s are allowed on top.",
@@ -37,11 +37,11 @@ internal static class BoundarySection
     internal static ReportSection Build(SweepFindings findings)
     {
         var (main, verdicts) = (findings.Config.Protocols[ProtocolPair.ReferenceOf(findings.Config.Protocols)], findings.Verdicts);
-        var study = findings.Limits is { Limits.Count: > 0 } lifted ? lifted : null;
+        var study = findings.LimitStudy is { Findings.Count: > 0 } lifted ? lifted : null;
         var where =
             main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
-        if (study is null && verdicts.Count == 0 && findings.Limits is not { RecoversMore: true })
+        if (study is null && verdicts.Count == 0 && findings.LimitStudy is not { RecoversMore: true })
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
@@ -89,7 +89,7 @@ internal static class BoundarySection
     /// <summary>The charts of review.pdf. The page folds the others.</summary>
     internal static List<BoundaryRow> RowsInReview(SweepFindings findings)
     {
-        if (findings.Limits is not { Limits.Count: > 0 } study)
+        if (findings.LimitStudy is not { Findings.Count: > 0 } study)
         {
             return findings.BoundaryRows;
         }
@@ -104,21 +104,21 @@ internal static class BoundarySection
     }
 
     private static IEnumerable<ReportCommand> FollowingAdvice(SweepFindings findings) =>
-        LimitAnswer.For(findings.Limits)?.Command(findings.UsualFolder) is [_, ..] words
+        LimitAnswer.For(findings.LimitStudy)?.Command(findings.UsualFolder) is [_, ..] words
             ? [new("Run the sweep with this advice", string.Join(' ', words))]
             : [];
 
     /// <summary>Two ratios can move together, so the counts alone may blame the wrong one. Lifting a limit cannot.</summary>
     private static string TitleOf(SweepFindings findings, BoundaryVerdict verdict) =>
-        LimitAt(findings, verdict) is { } found ? LimitText.Title(findings.Limits!, found) : verdict.Title;
+        LimitAt(findings, verdict) is { } found ? LimitText.Title(findings.LimitStudy!, found) : verdict.Title;
 
-    private static LimitFinding? LimitAt(SweepFindings findings, BoundaryVerdict verdict) => findings.Limits?.Limits
+    private static LimitFinding? LimitAt(SweepFindings findings, BoundaryVerdict verdict) => findings.LimitStudy?.Findings
         .Where(found => BoundaryRow.KindOf(found.Limit) == verdict.Boundary.Kind).MinBy(found => found.Advice == LimitAdvice.NotReached);
 
     /// <summary>The evidence for the limits that have no chart, and what the advice rests on.</summary>
     private static IEnumerable<string> Remarks(LimitStudy study, List<BoundaryRow> rows)
     {
-        foreach (var found in study.Limits.Where(one => one.Advice != LimitAdvice.NotReached))
+        foreach (var found in study.Findings.Where(one => one.Advice != LimitAdvice.NotReached))
         {
             if (found.Curve is null || !rows.Exists(row => row.Name == found.Limit.Name))
             {
@@ -251,7 +251,7 @@ internal static class BoundarySection
     {
         internal (double Value, Interval Interval) Of(BoundaryMeasure measure)
         {
-            var measured = measure.Of(Sample);
+            var measured = measure.ValueIn(Sample);
             return (measured.Value, measured.Interval);
         }
     }

@@ -28,7 +28,8 @@ internal static class ChangeSection
             .Concat(findings.Versions.Where(VariantText.IsAmended).SelectMany(amended => Amendments(choices, amended)));
         var versions = ProtocolList.InOrder([.. new[] { chosen, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
-            new ReportConfig("v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.Limits!.Scenarios, versions));
+            new ReportConfig(
+                "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.LimitStudy!.Scenarios, versions));
         string[] headings = ["Choice", $"Effect on {name}", "Price"];
         return new(Id, "What does V2's design leave open?")
         {

@@ -81,7 +81,7 @@ internal sealed class HeadStart
         [
             () => SafetyCase.Prepare(config, Saved, stop), () => new ClusterSection(config, stop, Saved),
             () => SafetyTest.Of(config, stop, Saved, swept: config.Count), () => ChartedScenarios.SimulateExtra(config, Saved, stop: stop),
-            () => hasV15AndV2 ? StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, Saved, stop)?.Simulated() : null,
+            () => hasV15AndV2 ? StepWalk.Between(config, ProtocolVersion.V15, ProtocolVersion.V2, Saved, stop)?.SimulateAll() : null,
         ];
 
         // The study uses one thread, and much of the report waits for it.

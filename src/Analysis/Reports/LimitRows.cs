@@ -22,11 +22,11 @@ internal static class LimitRows
     internal static List<BoundaryRow> Of(SweepFindings findings)
     {
         var (saved, stop, origin) = (findings.Extra.Saved, findings.Extra.Stop, MapFigures.Subtitle(findings));
-        var rows = findings.Limits is { } study ? Of(study, saved, stop) : [];
+        var rows = findings.LimitStudy is { } study ? Of(study, saved, stop) : [];
         if (findings is { Scenarios: > 0, Charted: { ChangedKeys: not null, Config: var own } })
         {
             origin = MapFigures.Subtitle(own, own.Count);
-            var others = LimitStudy.For(own, saved, stop) is { Limits.Count: > 0 } extra ? OfRules(extra, saved, stop) : [];
+            var others = LimitStudy.For(own, saved, stop) is { Findings.Count: > 0 } extra ? OfRules(extra, saved, stop) : [];
             rows.AddRange([.. others.ExceptBy(rows.Select(row => row.Name), row => row.Name)
                 .Select(row => row with { Origin = $"The extra scenarios, not the sweep's: {row.Origin}" })]);
         }
@@ -39,7 +39,7 @@ internal static class LimitRows
     /// <summary>The experiments alone. A flat curve gets a chart only at one of the four ratios, where readers expect one.</summary>
     internal static List<BoundaryRow> Of(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
-        if (study.Limits.Count == 0)
+        if (study.Findings.Count == 0)
         {
             return [];
         }
@@ -57,7 +57,7 @@ internal static class LimitRows
         [
             .. new[] { ExampleRow.Of(examples) }.OfType<BoundaryRow>(),
             .. choice is null ? [] : new[] { choice with { Origin = $"The first {NumberText.Counted(config.Count, "scenario")}" } },
-            .. from found in study.Limits
+            .. from found in study.Findings
                where found.Curve is { } curve
                    && (curve.Flaws.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
                select ValueRow.Of(study, found, found.Curve!),
@@ -68,7 +68,7 @@ internal static class LimitRows
     private static List<BoundaryRow> OfRules(LimitStudy study, SavedTrials saved, CancellationToken stop)
     {
         var rows = new RuleRows(study, saved, stop);
-        var reached = study.Limits.Where(found => found.Limit.Setting is null && found.Advice != LimitAdvice.NotReached);
+        var reached = study.Findings.Where(found => found.Limit.Setting is null && found.Advice != LimitAdvice.NotReached);
         return [.. reached.Select(rows.Of).Append(rows.OfChase(VersionsOf(study))).OfType<BoundaryRow>()];
     }
 

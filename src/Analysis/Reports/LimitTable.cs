@@ -18,7 +18,7 @@ internal static class LimitTable
     /// <summary>A line for each limit that the sweep reaches, with the reason for its value.</summary>
     internal static IEnumerable<ReportTable> Reasons(LimitStudy study)
     {
-        var reached = study.Limits.FindAll(found => found.Advice != LimitAdvice.NotReached);
+        var reached = study.Findings.FindAll(found => found.Advice != LimitAdvice.NotReached);
         var columns = new TableColumns<LimitFinding>
         {
             { Words("limit", "limit"), found => ReportCell.Of(found.Limit.Label) },
@@ -65,7 +65,7 @@ internal static class LimitTable
         columns.Add("confirmed_after", null, found => Confirmed(found, 1));
         columns.Add(Words("verdict", "verdict"), found => ReportCell.Of(CsvText.Prose(LimitText.Title(study, found))));
         Add(StudyPoint.OfSafety.Except([Measure.Lost]));
-        return columns.Of("v2-limits", "The verdict on each limit", study.Limits) with { IsFolded = true };
+        return columns.Of("v2-limits", "The verdict on each limit", study.Findings) with { IsFolded = true };
     }
 
     internal static ReportTable Points(List<BoundaryRow> rows)

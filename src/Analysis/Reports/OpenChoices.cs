@@ -86,8 +86,8 @@ internal sealed class OpenChoices
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal static OpenChoices? Simulate(SweepFindings findings)
     {
-        var study = findings.Limits;
-        if (study is null || study.Limits.Count == 0)
+        var study = findings.LimitStudy;
+        if (study is null || study.Findings.Count == 0)
         {
             return null;
         }

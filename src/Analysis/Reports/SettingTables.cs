@@ -132,10 +132,10 @@ internal static class SettingTables
     {
         foreach (var cost in costs)
         {
-            Interval BandOf(SettingCosts of) => double.IsNaN(cost.Of(of)) ? Interval.Unbounded : cost.BandOf(of);
+            Interval BandOf(SettingCosts of) => double.IsNaN(cost.ValueIn(of)) ? Interval.Unbounded : cost.BandOf(of);
             var name = prefix + cost.Column;
             yield return (new(name, SettingWords.Heading(cost), BeginsGroup: beginsGroup && cost == costs[0]), row =>
-                costsOf(row) is { } of ? TableCells.Number(cost.Of(of), SettingWords.Text(cost, of)) : new("–", ""));
+                costsOf(row) is { } of ? TableCells.Number(cost.ValueIn(of), SettingWords.Text(cost, of)) : new("–", ""));
             yield return (new($"{name}_low", null), row => costsOf(row) is { } of ? TableCells.Number(BandOf(of).Low, "") : new("", ""));
             yield return (new($"{name}_high", null), row => costsOf(row) is { } of ? TableCells.Number(BandOf(of).High, "") : new("", ""));
         }

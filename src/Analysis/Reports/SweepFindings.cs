@@ -56,7 +56,8 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal ChartedScenarios? Charted => Extra.Charted.Value;
 
     /// <summary>Null without results, or if another program defines the main version.</summary>
-    internal LimitStudy? Limits => Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
+    internal LimitStudy? LimitStudy =>
+        Scenarios == 0 ? null : field ??= LimitStudy.For(Config.EndingAt(Scenarios), Extra.Saved, Extra.Stop);
 
     /// <summary>The charts of V2's boundaries, which the page and the slides share.</summary>
     internal List<BoundaryRow> BoundaryRows => LazyInitializer.EnsureInitialized(ref _rows, ref _rowsLock, () => LimitRows.Of(this));
@@ -78,7 +79,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
         return StepWalk.Between(Config.EndingAt(Scenarios), pair[0], pair[1], Extra.Saved, Extra.Stop);
     }
 
-    internal bool HasCureFor(ProtocolVersion version) => Limits is { RecoversMore: true } study && study.Version.Equals(version);
+    internal bool HasCureFor(ProtocolVersion version) => LimitStudy is { RecoversMore: true } study && study.Version.Equals(version);
 
     /// <summary>Null if primaries fail in the sweep itself.</summary>
     internal SafetyTest? SafetyTest => Summary.HasFailover ? null : Extra.SafetyTest.Value;

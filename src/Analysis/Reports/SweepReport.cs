@@ -65,7 +65,7 @@ public sealed class SweepReport(SweepConfig config, long scenarios, SweepAccumul
             Cautions = cautions,
             Numbers = answer.Table,
             SmallTables = answer.SmallTables,
-            LimitAdvice = answer.Limits is { } limits ? string.Join(' ', limits.Sentences()) : null,
+            LimitAdvice = answer.LimitAnswer is { } limits ? string.Join(' ', limits.Sentences()) : null,
             Verdict = answer.Json(),
             Advice = hasFailures ? UnworkableClusters.Warnings(config) : [],
             Warning = string.Join(' ', Warnings(findings, hasFailures)) is { Length: > 0 } warnings ? warnings : null,

@@ -90,7 +90,7 @@ internal sealed record WrittenReport(StoredSweep Sweep, ReportFiles? Files, Swee
 
         // The new folder is named after this one, which "." and ".." do not allow.
         var root = Path.TrimEndingDirectorySeparator(Sweep.Layout.Root);
-        var command = Answer?.Limits?.Command(root.EndsWith('.') ? Path.GetFullPath(root) : root) ?? [];
+        var command = Answer?.LimitAnswer?.Command(root.EndsWith('.') ? Path.GetFullPath(root) : root) ?? [];
         return command.Length == 0 ? lines : [.. lines, $"To try the advice: {string.Join(' ', command.Select(ShellText.Quote))}"];
     }
 

@@ -47,7 +47,8 @@ internal static class StepTimes
         }
 
         times[count++] = space.AfterWaitS(sinceS);
-        if (trial.IsPaused && WalIsGoneS(in trial) is var goneS && goneS > times[count - 1] && goneS < space.Parameters.HorizonS)
+        var goneS = trial.IsPaused ? WalIsGoneS(in trial) : double.PositiveInfinity;
+        if (goneS > times[count - 1] && goneS < space.Parameters.HorizonS)
         {
             times[count++] = space.AfterWaitS(goneS);
         }
@@ -102,7 +103,8 @@ internal static class StepTimes
         var (middleS, reachS) = ((fromS + untilS) / 2, (untilS - fromS) / 8);
         for (var unitS = 1e6; unitS > 1; unitS /= 10)
         {
-            if (Math.Floor((middleS / unitS) + 0.5) * unitS is var roundS && Math.Abs(roundS - middleS) <= reachS)
+            var roundS = Math.Floor((middleS / unitS) + 0.5) * unitS;
+            if (Math.Abs(roundS - middleS) <= reachS)
             {
                 return roundS;
             }
@@ -110,7 +112,8 @@ internal static class StepTimes
 
         for (var perS = 1.0; perS <= 1e9; perS *= 10)
         {
-            if (Math.Floor((middleS * perS) + 0.5) / perS is var roundS && Math.Abs(roundS - middleS) <= reachS)
+            var roundS = Math.Floor((middleS * perS) + 0.5) / perS;
+            if (Math.Abs(roundS - middleS) <= reachS)
             {
                 return roundS;
             }

@@ -8,9 +8,9 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>Something that changes at a boundary.</summary>
 /// <param name="Name">Its name in files.</param>
 /// <param name="Label">Its name above a chart.</param>
-/// <param name="Of">Its value in some scenarios.</param>
+/// <param name="ValueIn">Its value in some scenarios.</param>
 /// <param name="Clause">What a version does, given the formatted value.</param>
-internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> Of, Func<string, string> Clause)
+internal sealed record BoundaryMeasure(string Name, string Label, Func<BoundarySample, Measured> ValueIn, Func<string, string> Clause)
 {
     internal static BoundaryMeasure CaughtUp { get; } = ForOutcome(Fate.CaughtUp, "catches up");
 

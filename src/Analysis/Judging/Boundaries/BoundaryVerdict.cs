@@ -158,7 +158,7 @@ internal sealed class BoundaryVerdict
         return null;
     }
 
-    private Measured ValueOf(BoundaryMeasure measure, int version, Zone zone) => measure.Of(Boundary.SampleOf(version, zone.Ranges));
+    private Measured ValueOf(BoundaryMeasure measure, int version, Zone zone) => measure.ValueIn(Boundary.SampleOf(version, zone.Ranges));
 
     /// <summary>The start of a sentence, such as "Beyond the retention, V2 catches up in 3 % of the scenarios".</summary>
     private string Statement(Zone zone, BoundaryMeasure measure, Measured underV2) =>
@@ -261,11 +261,11 @@ internal sealed class BoundaryVerdict
         var mostlyFails = samples[Boundary.Main].ShareOf(Fate.NotRecovered).Value > _mostlyFailsShare;
         foreach (var measure in BoundaryMeasure.All)
         {
-            var underV2 = measure.Of(samples[Boundary.Main]);
+            var underV2 = measure.ValueIn(samples[Boundary.Main]);
             List<string> rivals = [];
             foreach (var version in Versions)
             {
-                var underRival = measure.Of(samples[version]);
+                var underRival = measure.ValueIn(samples[version]);
                 var differs = isBetter ? measure.IsClearlyBetter(underV2, underRival) : measure.IsClearlyBetter(underRival, underV2);
                 if (differs)
                 {

@@ -36,7 +36,12 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         var loss = saved.GetOrSimulate(
             "the commonest loss", sweep, $"{loser.Name} {sweep.Count} {string.Join(',', versions)} {string.Join(',', modes)}",
             () => Simulate(modes, saved.Shared));
-        return loss is null ? null : SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts };
+        if (loss is null)
+        {
+            return null;
+        }
+
+        return SimulateStory(loss.Scenario, loss.Steps) with { Counts = loss.Counts };
     }
 
     /// <summary>The kinds of fault that a loss needs. It does not matter how a node drops out, but whether it is the primary.</summary>

@@ -35,8 +35,8 @@ public sealed record KnobSettings(Knob Knob, IReadOnlyList<IReadOnlyList<Setting
         {
             if (range.HasEnoughTrials)
             {
-                lowest = Math.Min(lowest, cost.Of(range));
-                highest = Math.Max(highest, cost.Of(range));
+                lowest = Math.Min(lowest, cost.ValueIn(range));
+                highest = Math.Max(highest, cost.ValueIn(range));
             }
         }
 

@@ -8,10 +8,11 @@ namespace WalSweep.Analysis.Knobs;
 /// <param name="Column">Its column name in files, with any unit.</param>
 /// <param name="Label">The display name.</param>
 /// <param name="Measure">Its unit.</param>
-/// <param name="Of">The estimate, or NaN.</param>
+/// <param name="ValueIn">The estimate, or NaN.</param>
 /// <param name="IntervalOf">Its interval, at the confidence that the costs were computed with. A missing end is NaN.</param>
 internal sealed record SettingCost(
-    string Column, string Label, CostMeasure Measure, Func<SettingCosts, double> Of, Func<SettingCosts, double, Interval> IntervalOf)
+    string Column, string Label, CostMeasure Measure, Func<SettingCosts, double> ValueIn,
+    Func<SettingCosts, double, Interval> IntervalOf)
 {
     internal static SettingCost Pinned { get; } =
         new("pinned_byte_s", "WAL pinned", CostMeasure.ByteSeconds, costs => costs.PinnedByteS, (costs, _) => costs.PinnedBand);
@@ -41,7 +42,7 @@ internal sealed record SettingCost(
     /// <summary>The cost for comparison. <paramref name="costs"/> must have intervals at that confidence.</summary>
     internal Estimate EstimateOf(SettingCosts costs, double confidence)
     {
-        var value = Of(costs);
+        var value = ValueIn(costs);
         var band = IntervalOf(costs, confidence);
 
         // Where nothing was pinned, or there was nothing to recover from, there is no interval and no cost.
@@ -79,7 +80,7 @@ internal sealed record SettingCost(
     /// <summary>The value to sort by: the estimate, or ∞ without one.</summary>
     internal double OrderedAt(SettingCosts costs)
     {
-        var value = Of(costs);
+        var value = ValueIn(costs);
         return double.IsNaN(value) ? double.PositiveInfinity : value;
     }
 

@@ -83,7 +83,10 @@ internal sealed class SettingResult(ProtocolVersion version, IReadOnlyList<doubl
             Add(in trial.Outcome, in trials.Parameters);
         }
 
-        CutOff = NotRecoveredShare < CutOffTrials.LeastShare ? default : CutOffTrials.Of(source, version, scenarios, stop);
+        if (NotRecoveredShare >= CutOffTrials.LeastShare)
+        {
+            CutOff = CutOffTrials.Of(source, version, scenarios, stop);
+        }
 
         double[] ascendingS = [.. Sample.RecoveryS.Where(timeS => !double.IsNaN(timeS)).Order()];
         double TimeAtRank(long rank) => ascendingS[rank - 1];

@@ -20,7 +20,7 @@ internal sealed class WriteStops
     private const double _leastPartOfOutage = 0.5;
 
     /// <summary>The finding applies above this share of the outages. At a half, chance would decide an even mix of modes.</summary>
-    private const double _mostShare = 0.55;
+    private const double _leastStoppedShare = 0.55;
 
     /// <summary>A change cures it below this share.</summary>
     private const double _fewShare = 0.25;
@@ -66,7 +66,7 @@ internal sealed class WriteStops
         }
 
         var found = new WriteStops(config, newest, stop);
-        return found.Share > _mostShare ? found : null;
+        return found.Share > _leastStoppedShare ? found : null;
     }
 
     /// <summary>Offers a quorum of two replicas only if that is simulated to help. It does not if they fail together.</summary>

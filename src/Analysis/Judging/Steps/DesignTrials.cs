@@ -26,11 +26,15 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
     /// <summary>The scenarios as the sweep has them. The result is empty if this program cannot simulate the version.</summary>
     public DesignResult AsSwept(ProtocolVersion version)
     {
-        var canSimulate = version.Record is null && Sweep.ModelVersion == Simulation.ModelVersion;
-        return canSimulate ? Run(Sweep, version, (int)Sweep.Count, SkipsBestEffort) : DesignResult.Empty;
+        if (version.Record is not null || Sweep.ModelVersion != Simulation.ModelVersion)
+        {
+            return DesignResult.Empty;
+        }
+
+        return Run(Sweep, version, (int)Sweep.Count, SkipsBestEffort);
     }
 
-    /// <summary>The same as a <see cref="SafetyTest"/>, unless primaries fail in the sweep itself. Empty if that test cannot run.</summary>
+    /// <summary>The results in the sweep if its primaries fail, and otherwise in its safety test. Empty if that test cannot run.</summary>
     public DesignResult WithFailingPrimary(ProtocolVersion version)
     {
         if (SweepTally.CanLosePrimary(Sweep))

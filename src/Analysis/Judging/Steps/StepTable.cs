@@ -32,7 +32,7 @@ internal sealed class StepTable
     /// <param name="choices">The last version with its open choices, for the row below them; null for none.</param>
     public StepTable(StepWalk walk, ProtocolVersion? earlier, (ProtocolVersion Version, string Label)? choices)
     {
-        Walk = walk.Simulated();
+        Walk = walk.SimulateAll();
         if (earlier is not null)
         {
             AddStart(earlier);

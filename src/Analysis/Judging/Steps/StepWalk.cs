@@ -34,7 +34,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
     }
 
     /// <summary>Simulates every step now, on all processors, so that later questions find the results.</summary>
-    public StepWalk Simulated()
+    public StepWalk SimulateAll()
     {
         InParallel.Map(Plan.Versions, version => (Trials.AsSwept(version), Trials.WithFailingPrimary(version)));
         return this;

@@ -6,17 +6,17 @@ namespace WalSweep.Analysis.Verdicts;
 /// <summary>How much a difference weighs. docs/statistics.md states the same rule.</summary>
 internal enum Weight
 {
-    /// <summary>It may be chance, or is too small to matter.</summary>
+    /// <summary>The difference may be chance, or is too small to matter.</summary>
     None,
 
-    /// <summary>It decides only if nothing else differs.</summary>
+    /// <summary>The difference decides only if nothing else differs.</summary>
     TieBreak,
 
     Small,
 
     Large,
 
-    /// <summary>It outweighs any gain in time.</summary>
+    /// <summary>The difference outweighs any gain in time.</summary>
     Safety,
 }
 
@@ -96,8 +96,8 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         { Statistic = "mean", InTrial = trial => trial.Outcome.BlockedS };
 
     /// <summary>
-    /// It replaces <see cref="Blocked"/> where primaries fail. The time without a primary would mislead, because a primary that is
-    /// promoted early may be unable to commit.
+    /// This measure replaces <see cref="Blocked"/> where primaries fail. The time without a primary would mislead, because a
+    /// primary that is promoted early may be unable to commit.
     /// </summary>
     internal static Measure WithoutWrites { get; } =
         new("without_writes_s_mean", "time without writes, mean", Topic.Writes, "resumes writes sooner", "resumes writes later")
@@ -131,7 +131,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         WithoutWrites, WithoutWritesInTest, CaughtUp, WalKept,
     ];
 
-    /// <summary>Those that have a value in each trial, without their twins of the safety test.</summary>
+    /// <summary>The measures that have a value in each trial, except their twins for the safety test.</summary>
     internal static IEnumerable<Measure> OfTrials => All.Where(measure => measure is { InTrial: not null, IsOfSafetyTest: false });
 
     internal static IEnumerable<Measure> InEveryTable => All.Where(measure => measure.IsInEveryTable);

@@ -1,8 +1,9 @@
 namespace WalSweep.Analysis.Trials;
 
 /// <summary>
-/// Every definition of "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
-/// They differ because they answer different questions, and released results depend on their values.
+/// The margins for "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
+/// They differ because they answer different questions, and released results depend on their values. A verdict on versions also needs
+/// the gap that each <c>Measure</c> sets in its own unit.
 /// </summary>
 internal static class Clearly
 {
@@ -30,6 +31,9 @@ internal static class Clearly
         /// <summary>A gap this wide matters, however large the shares are. Catch-ups need it, and the chart of steps marks it.</summary>
         internal const double WideGap = 0.02;
 
+        /// <summary>A gap of fewer standard errors may be chance.</summary>
+        internal const double LeastStandardErrors = 2;
+
         private const double _leastGap = 0.01, _leastPartOfSmallerSide = 0.1;
 
         /// <summary>The smaller side is the better version's failures, or the worse one's successes.</summary>
@@ -42,6 +46,9 @@ internal static class Clearly
     {
         /// <summary>A value is about as good as another up to this part more, plus a floor.</summary>
         internal const double Margin = 0.15;
+
+        /// <summary>How much worse a tighter value may do. The retention gets more, because it takes disk space all the time.</summary>
+        internal const double RetentionAllowance = 0.15, OtherAllowance = 0.05;
 
         /// <summary>The floors. A smaller difference never justifies changing a limit.</summary>
         internal const double LeastBytes = 1 << 30, LeastShare = 0.001, LeastS = _plusS;

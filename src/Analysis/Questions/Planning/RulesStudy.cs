@@ -123,7 +123,7 @@ internal sealed class RulesStudy
         Effect? EffectOf(LimitFinding found) =>
             study.MovesOf(found) is [_, ..] moves ? _reporting.EffectOf(v2.With(moves.Select(move => move.Change)), v2) : null;
         V2Limit[] listed = [V2Limit.Retention, V2Limit.Rounds, V2Limit.Expiry, V2Limit.Grant];
-        var limits = study.Limits.Where(found => listed.Contains(found.Limit));
+        var limits = study.Findings.Where(found => listed.Contains(found.Limit));
         return [.. limits.Select(found => (found.Limit.MovedBy!, study.MovesOf(found).FirstOrDefault(), EffectOf(found)))];
     }
 

@@ -23,9 +23,9 @@ internal static class AnswerWarnings
         var cutInSweep = FindCutOffInSweep(findings);
         var cutInTest = FindCutOffInSafetyTest(findings);
         var cutOffWarning = WarnOfCutOffInSweep(cutInSweep);
-        var isCutOffUrgent = !claim.SurvivesCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
+        var isCutOffUrgent = !claim.IsCheckedAgainstCutOff || cutInSweep.Exists(version => version.Share >= CutOffTrials.ManyShare);
         var lucky = findings.Versions.FindLast(version => IsLucky(findings, version));
-        var study = findings.Scenarios < Sample.Least ? null : findings.Limits;
+        var study = findings.Scenarios < Sample.Least ? null : findings.LimitStudy;
         var writeStops = findings.Extra.WriteStops.Value;
         var testObstacle = findings.SafetyTest?.Obstacle;
         string?[] warnings =

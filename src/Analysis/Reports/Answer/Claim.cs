@@ -32,7 +32,7 @@ internal sealed record Claim(string Headline)
     internal bool IsDecision { get; private init; }
 
     /// <summary>Whether the headline is known to hold even if the trials that the simulator cut off had recovered.</summary>
-    internal bool SurvivesCutOff { get; private init; }
+    internal bool IsCheckedAgainstCutOff { get; private init; }
 
     /// <summary>Null unless the sweep is too small, too calm or too hard to tell anything apart.</summary>
     internal static Claim? IfNothingToChoose(SweepFindings findings)
@@ -89,7 +89,7 @@ internal sealed record Claim(string Headline)
 
         return Describe(findings, pair) with
         {
-            SurvivesCutOff = true,
+            IsCheckedAgainstCutOff = true,
             IsDecision = pair.Stance == Stance.Build,
             NamedDifferences = DifferencesNamedIn(pair),
         };
@@ -123,7 +123,8 @@ internal sealed record Claim(string Headline)
     private static Claim DescribeAlone(SweepFindings findings, ProtocolVersion version)
     {
         var flaws = VersionFlaw.FindAll(findings, version);
-        if (findings.Keeps(version, Promise.Lost) == Kept.No)
+        var keepsWrites = findings.Keeps(version, Promise.Lost);
+        if (keepsWrites == Kept.No)
         {
             // Lost writes are always the first flaw.
             return Compose(version, $"{version.Label} {flaws[0].Words}", worst: null, flaws[1..]);

@@ -29,10 +29,15 @@ internal static class Harms
             return VersionMeasure.Of(findings, Measure.Lost, version).Value;
         }
 
-        if (harm == StepMeasures.LongStop)
+        if (harm == StepMeasures.LongStop && findings.Summary.TellsSafety)
         {
             // Stored counts have the time without a primary apart from blocked writes, so they cannot give the sum.
-            return findings.Summary.TellsSafety ? findings.FirstTrials.AsSwept(version)[harm] : BlockedLongShare(findings, version);
+            return findings.FirstTrials.AsSwept(version)[harm];
+        }
+
+        if (harm == StepMeasures.LongStop)
+        {
+            return BlockedLongShare(findings, version);
         }
 
         if (harm == StepMeasures.NoRebuild)

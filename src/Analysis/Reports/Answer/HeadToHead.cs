@@ -83,7 +83,9 @@ internal sealed class HeadToHead
     /// <summary>Whether neither the search nor the sweep shows a difference in safety, and the search reached a result on losses.</summary>
     internal bool AreEquallySafe()
     {
-        if (!KeepAlike(Promises.OfSafety) || _findings.Keeps(Choice, Promise.Lost) == Kept.Undecided)
+        var keepAlike = KeepAlike(Promises.OfSafety);
+        var keepsWrites = _findings.Keeps(Choice, Promise.Lost);
+        if (!keepAlike || keepsWrites == Kept.Undecided)
         {
             return false;
         }

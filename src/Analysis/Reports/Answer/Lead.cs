@@ -13,9 +13,6 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
 {
     private const int _mostNamedVersions = 3;
 
-    /// <summary>A gap of fewer standard errors may be chance.</summary>
-    private const double _leastStandardErrors = 2;
-
     /// <summary>Null if the versions hardly differ.</summary>
     internal Measure? Harm { get; private init; }
 
@@ -99,7 +96,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
         var isAboutRebuilds = harm == Measure.CaughtUp || harm == StepMeasures.NoRebuild;
         var leastGap = isAboutRebuilds ? Clearly.InHeadline.WideGap : Clearly.InHeadline.LeastGap(low, high);
-        return high - low >= Math.Max(_leastStandardErrors * standardError, leastGap);
+        return high - low >= Math.Max(Clearly.InHeadline.LeastStandardErrors * standardError, leastGap);
     }
 
     private static string SayNoGap(SweepFindings findings, List<ProtocolVersion> compared)

@@ -24,7 +24,7 @@ internal sealed class LimitAnswer(LimitStudy study)
             return null;
         }
 
-        var reachesLimit = study.Limits.Exists(finding => finding.Advice != LimitAdvice.NotReached);
+        var reachesLimit = study.Findings.Exists(finding => finding.Advice != LimitAdvice.NotReached);
         return reachesLimit || study.RecoversMore ? new(study) : null;
     }
 

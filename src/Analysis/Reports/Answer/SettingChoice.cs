@@ -150,7 +150,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     /// <summary>The value that the study of V2's limits has for each of a candidate's settings. Empty if it studied none of them.</summary>
     private static List<Move> FindAdvisedValues(SweepFindings findings, ProtocolVersion version, SettingRanges candidate)
     {
-        var study = findings.Limits;
+        var study = findings.LimitStudy;
         if (study is null || !version.Equals(study.Version))
         {
             return [];
@@ -159,7 +159,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         // The first value for a setting counts: the pick among the config's retentions, then an advised change, then the value as it is.
         List<Move> values = study.Pick is null ? [] : [study.Pick];
         values.AddRange(study.Moves);
-        var curves = study.Limits.Select(finding => finding.Curve).OfType<ValueCurve>();
+        var curves = study.Findings.Select(finding => finding.Curve).OfType<ValueCurve>();
         values.AddRange(curves.Select(curve => new Move(curve.Setting, curve.Own.Min)));
 
         return [.. candidate.Parts.Select(part => values.Find(value => value.Setting == part.Knob.Definition)).OfType<Move>()];
@@ -175,7 +175,7 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
         var usual = candidates.Find(candidate => candidate.IsDefault);
         var verdict = Decide(candidates, usual, eligible: [.. nearest.Select(candidate => candidate.Name)]).ExplainingSize();
 
-        var sentence = SayAdvice(findings.Limits!, version, advice);
+        var sentence = SayAdvice(findings.LimitStudy!, version, advice);
         var rows = RowsAround(WinnerOf(verdict, candidates), candidates);
         var table = SettingChoiceTable.Build(findings, version, verdict, rows, marksBest: false);
         return new(sentence, table, ToJson(verdict, version));

@@ -41,7 +41,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     internal IReadOnlyList<ReportTable> SmallTables { get; private init; } = [];
 
     /// <summary>The advice on V2's limits, whose table is the last small one; null if the sweep reaches none.</summary>
-    internal LimitAnswer? Limits { get; private init; }
+    internal LimitAnswer? LimitAnswer { get; private init; }
 
     /// <summary>Further warnings, and what the table assumes. Only the page has room for them.</summary>
     internal IReadOnlyList<string> Notes { get; private init; } = [];
@@ -128,7 +128,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
     {
         var setting = SettingChoice.For(findings, verdict.Choice);
         var claim = Claim.ForSeveralVersions(findings, verdict);
-        var lead = claim.SurvivesCutOff ? Lead.Find(findings, verdict) : null;
+        var lead = claim.IsCheckedAgainstCutOff ? Lead.Find(findings, verdict) : null;
         return Assemble(findings, "Which version should we build?", claim, setting?.Table) with
         {
             Lead = lead,
@@ -144,16 +144,16 @@ internal sealed record SweepAnswer(string Question, string Headline)
 
         // Stopped writes come first, but must not push a warning on safety off the screen.
         var shownWarnings = _mostWarnings + (findings.Extra.WriteStops.Value is null ? 0 : 1);
-        var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.Limits);
+        var limits = findings.Scenarios < Sample.Least ? null : LimitAnswer.For(findings.LimitStudy);
         return new(question, claim.Headline)
         {
             IsDecision = claim.IsDecision,
-            Limits = limits,
+            LimitAnswer = limits,
             Warnings = [.. warnings.Take(shownWarnings)],
             Table = AnswerTable.Build(findings, claim.NamedDifferences),
             SmallTables = [.. new[] { smallTable, limits?.Table() }.OfType<ReportTable>()],
             Notes = [.. warnings.Skip(shownWarnings), .. AnswerWarnings.Assumptions(findings)],
-            SettingsToRaise = claim.SurvivesCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
+            SettingsToRaise = claim.IsCheckedAgainstCutOff ? [] : AnswerWarnings.SettingsToRaise(findings),
         };
     }
 
@@ -196,9 +196,9 @@ internal sealed record SweepAnswer(string Question, string Headline)
             lines.AddRange(layout.Lines(width, isTerminal));
         }
 
-        if (Limits is not null)
+        if (LimitAnswer is not null)
         {
-            lines.AddRange(Limits.Sentences().SelectMany(Wrap));
+            lines.AddRange(LimitAnswer.Sentences().SelectMany(Wrap));
         }
 
         return lines;

@@ -12,6 +12,9 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     /// <summary>A version that fails to recover in this share of the scenarios has a flaw, whatever its rivals do.</summary>
     internal const double LeastStrandedShare = 0.01;
 
+    /// <summary>The shares at which "some" becomes "many", and "many" becomes "most".</summary>
+    private const double _shareOfMany = 0.2, _shareOfMost = 0.5;
+
     /// <summary>Whether the flaw is that the version leaves replicas unrecovered.</summary>
     internal bool IsStranding { get; private init; }
 
@@ -44,8 +47,8 @@ internal sealed record VersionFlaw(string Words, bool IsUrgent, Contrast? Price 
     internal static string HowMany(double share) => share switch
     {
         1 => "all",
-        > 0.5 => "most",
-        >= 0.2 => "many",
+        > _shareOfMost => "most",
+        >= _shareOfMany => "many",
         _ => "some",
     };
 

@@ -88,7 +88,8 @@ internal sealed class VersionVerdict
     /// </summary>
     internal bool IsSafer(ProtocolVersion version, ProtocolVersion rival)
     {
-        if (CanLoseWrites(_findings, version))
+        var canLoseWrites = CanLoseWrites(_findings, version);
+        if (canLoseWrites)
         {
             return false;
         }
@@ -133,7 +134,7 @@ internal sealed class VersionVerdict
         return new(versions.ConvertAll(AlternativeOf), Compare, eligible: safest.ConvertAll(AlternativeOf));
     }
 
-    /// <summary>Those that the fewest others outrank. A version that can lose writes is among them only if all can.</summary>
+    /// <summary>The versions that the fewest others outrank. One that can lose writes is among them only if all can.</summary>
     private List<ProtocolVersion> FindSafest(List<ProtocolVersion> versions)
     {
         SafetyRank RankOf(ProtocolVersion version) =>

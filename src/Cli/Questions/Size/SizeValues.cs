@@ -97,10 +97,13 @@ internal static class SizeValues
     {
         if (kinds[0] != UnitKind.Size && !text.EndsWith("/s", StringComparison.Ordinal) && Quantity.PeriodOf(text) is { } periodS)
         {
-            return Parse($"{text.Split('/')[0].Trim()}/s", kinds) is var (perS, value)
-                && kinds.First(kind => Units.TryParse(perS, kind, out _)) is var found
-                ? (Units.FormatExact(value / periodS, found), value / periodS)
-                : null;
+            if (Parse($"{text.Split('/')[0].Trim()}/s", kinds) is not var (perS, value))
+            {
+                return null;
+            }
+
+            var found = kinds.First(kind => Units.TryParse(perS, kind, out _));
+            return (Units.FormatExact(value / periodS, found), value / periodS);
         }
 
         // A unit may be abbreviated, but 5min is not a size and 1MB/sprint is not a rate.

@@ -239,10 +239,14 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             }
         }
 
-        if (MaySlowWrites && (_s.Slowed || PinnedReplicas != 0) && SlowingChangesS() is var slowAtS && slowAtS < _s.VolumeAtS)
+        if (MaySlowWrites && (_s.Slowed || PinnedReplicas != 0))
         {
-            _s.VolumeAtS = slowAtS;
-            _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalSlow);
+            var slowAtS = SlowingChangesS();
+            if (slowAtS < _s.VolumeAtS)
+            {
+                _s.VolumeAtS = slowAtS;
+                _s.VolumeRank = EventOrder.VolumeRank(EventKind.WalSlow);
+            }
         }
 
         if (SyncsAtTimes && _s.NextSyncS < _s.VolumeAtS)

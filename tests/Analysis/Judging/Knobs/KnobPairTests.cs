@@ -13,7 +13,7 @@ public sealed class KnobPairTests
         var costs = _pair.At((1, 2));
         Assert.Equal((1600, 1600, 200, 320), (costs.Trials, costs.CaughtUp, costs.NeedlessRebuilds, costs.Aborted));
         Assert.Equal(3.0 * 64 * (1 << 20), costs.PinnedByteS);
-        Assert.Equal((0.125, 0.2), (SettingCost.Needless.Of(costs), SettingCost.Aborted.Of(costs)));
+        Assert.Equal((0.125, 0.2), (SettingCost.Needless.ValueIn(costs), SettingCost.Aborted.ValueIn(costs)));
 
         // Recoveries of 20 s to 26 s fall into the slots [20 s, 24 s) and [24 s, 28 s). Four in seven are in the first, so the median
         // is too.
@@ -50,7 +50,7 @@ public sealed class KnobPairTests
         (int X, int Y)[] settings = [.. from y in Enumerable.Range(0, 3) from x in Enumerable.Range(0, 4) select (x, y)];
         foreach (var cost in SettingCost.All.Skip(1))
         {
-            (double Pinned, double Other) Of((int X, int Y) setting) => (_pair.At(setting).PinnedByteS, cost.Of(_pair.At(setting)));
+            (double Pinned, double Other) Of((int X, int Y) setting) => (_pair.At(setting).PinnedByteS, cost.ValueIn(_pair.At(setting)));
             bool IsBetter((double Pinned, double Other) one, (double Pinned, double Other) other) =>
                 one.Pinned <= other.Pinned && one.Other <= other.Other && one != other;
             Assert.Equal(settings.Where(one => !settings.Any(other => IsBetter(Of(other), Of(one)))).OrderBy(setting => Of(setting).Pinned),

@@ -33,7 +33,7 @@ public sealed class SavedTrialsTests : IDisposable
         AssertSaved(
             "the charts of boundaries", "the charts of V2", "the scenarios for a chart", "forced replays and copies", "the safety test",
             "the map of one cluster", "hover texts", "the map of regions", "typical scenarios", "the versions, and changes to them");
-        Assert.Contains(findings.Limits!.Limits, finding => finding.Curve is not null);
+        Assert.Contains(findings.LimitStudy!.Findings, finding => finding.Curve is not null);
         Assert.NotNull(SafetyCase.Of(findings).Loss!.Counts);
 
         var page = File.ReadAllText(_folder["out/report/index.html"]);
@@ -68,7 +68,7 @@ public sealed class SavedTrialsTests : IDisposable
     [Heavy]
     public void A_report_with_a_cure_and_a_pick_is_the_same_from_the_file()
     {
-        var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).Limits!;
+        var study = ReportTwice(ConfigFiles.Write(_folder, _stranding)).LimitStudy!;
         AssertSaved("the replicas that never recover");
         Assert.NotEmpty(study.Cure!.Moves);
         Assert.NotNull(study.Pick);

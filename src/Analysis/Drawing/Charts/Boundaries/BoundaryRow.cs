@@ -50,7 +50,7 @@ internal sealed record BoundaryRow(string Name, string Title, string Text, List<
                 [
                     .. from point in boundary.Points
                        let sample = boundary.SampleOf(version, point.Ranges)
-                       let found = measure.Of(sample)
+                       let found = measure.ValueIn(sample)
                        select new ChartPoint(point.At, found.Value, found.Interval) { Scenarios = sample.Scenarios },
                 ],
             };

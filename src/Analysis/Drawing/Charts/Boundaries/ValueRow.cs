@@ -38,7 +38,7 @@ internal static class ValueRow
     /// </summary>
     internal static BoundaryRow? OfBudgets(LimitStudy study)
     {
-        var shown = study.Limits
+        var shown = study.Findings
             .Where(found => found.Limit != V2Limit.Retention && (found.Curve?.TooLow ?? found.Curve?.TooHigh) is not null)
             .Where(found => found.Move is not null || BoundaryRow.KindOf(found.Limit) is not null)
             .OrderBy(found => found.Move is null).Take(3).ToList();

@@ -27,7 +27,7 @@ internal static class CostAxes
             if (costs.HasEnoughTrials)
             {
                 var band = cost.BandOf(costs);
-                values.AddRange(cost.Of(costs), band.Low, band.High);
+                values.AddRange(cost.ValueIn(costs), band.Low, band.High);
             }
         }
 
@@ -48,7 +48,7 @@ internal static class CostAxes
     /// An axis for points. It is logarithmic, unless a value is 0 or all are similar. Null if there are no values.
     /// </summary>
     internal static Axis? OfPoints(SettingCost cost, IEnumerable<SettingCosts> all) =>
-        EndsOf(all.Where(costs => costs.HasEnoughTrials).Select(cost.Of)) is not var (low, high) ? null
+        EndsOf(all.Where(costs => costs.HasEnoughTrials).Select(cost.ValueIn)) is not var (low, high) ? null
             : low > 0 && high >= _pointRatio * low ? Logarithmic(cost, low, high, PaddingOf(high / low))
             : Linear(cost, high, _pointPadding);
 

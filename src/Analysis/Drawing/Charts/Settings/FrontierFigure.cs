@@ -63,7 +63,7 @@ public sealed class FrontierFigure : Figure
     private Chart ChartOf(SettingCost cost)
     {
         // Missing and infinite values cannot be drawn.
-        List<(int X, int Y)> drawn = [.. _pair.Compared.Where(setting => double.IsFinite(cost.Of(_pair.At(setting))))];
+        List<(int X, int Y)> drawn = [.. _pair.Compared.Where(setting => double.IsFinite(cost.ValueIn(_pair.At(setting))))];
         if (CostAxes.OfPoints(SettingCost.Pinned, drawn.Select(_pair.At)) is not { } x
             || CostAxes.OfPoints(cost, drawn.Select(_pair.At)) is not { } y)
         {
@@ -78,7 +78,8 @@ public sealed class FrontierFigure : Figure
 
     private void DrawSettings(ICanvas canvas, PlotArea area, SettingCost cost, List<(int X, int Y)> drawn)
     {
-        PointPx At((int X, int Y) setting) => new(area.XOf(SettingCost.Pinned.Of(_pair.At(setting))), area.YOf(cost.Of(_pair.At(setting))));
+        PointPx At((int X, int Y) setting) =>
+            new(area.XOf(SettingCost.Pinned.ValueIn(_pair.At(setting))), area.YOf(cost.ValueIn(_pair.At(setting))));
         var edge = EdgeThrough(_pair.EdgeIn(cost).Where(drawn.Contains).ToList().ConvertAll(At), area.Box);
         canvas.Line([.. edge], SettingTheme.Edge);
 

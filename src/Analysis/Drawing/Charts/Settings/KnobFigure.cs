@@ -50,7 +50,8 @@ public sealed class KnobFigure : Figure
             : string.Join(
                 ", ",
                 new[] { SettingCost.NotCaughtUp, SettingCost.Recovery }.Select(cost =>
-                    $"{cost.Label} {SettingWords.Text(cost, cost.Of(known[0]))} to {SettingWords.Text(cost, cost.Of(known[^1]))}"));
+                    $"{cost.Label} {SettingWords.Text(cost, cost.ValueIn(known[0]))} "
+                    + $"to {SettingWords.Text(cost, cost.ValueIn(known[^1]))}"));
     }
 
     /// <summary>The most columns whose headings still fit.</summary>
@@ -112,7 +113,7 @@ public sealed class KnobFigure : Figure
     {
         var (label, x) = (_content.Versions[version].Label, knob.Knob.Axis);
         ChartPoint PointOf(int index, SettingCosts costs) => new(
-            x.ValueAt((index + 0.5) / x.CellCount), cost.Of(costs), cost.BandOf(costs),
+            x.ValueAt((index + 0.5) / x.CellCount), cost.ValueIn(costs), cost.BandOf(costs),
             $"{AxisText.Range(x, index)}, {label}: {SettingWords.Text(cost, costs)}, {NumberText.Counted(costs.Trials, "scenario")}");
         var points = DrawnRanges(cost, knob, version).ConvertAll(index => PointOf(index, knob.Costs[version][index]));
         return new(label, StyleIndex(version), points)
@@ -126,7 +127,7 @@ public sealed class KnobFigure : Figure
     private void DrawMissing(ICanvas canvas, SettingCost cost, KnobSettings knob, PlotArea area, bool hasAxis)
     {
         var ofMain = knob.Costs[_content.Main];
-        bool IsNever(int index) => ofMain[index].HasEnoughTrials && double.IsPositiveInfinity(cost.Of(ofMain[index]));
+        bool IsNever(int index) => ofMain[index].HasEnoughTrials && double.IsPositiveInfinity(cost.ValueIn(ofMain[index]));
         int[] never = [.. Enumerable.Range(0, ofMain.Count).Where(IsNever)];
         if (Enumerable.Range(0, _content.Versions.Count).All(version => DrawnRanges(cost, knob, version).Count < 2))
         {
@@ -146,7 +147,8 @@ public sealed class KnobFigure : Figure
     private static List<int> DrawnRanges(SettingCost cost, KnobSettings knob, int version)
     {
         var costs = knob.Costs[version];
-        return [.. Enumerable.Range(0, costs.Count).Where(index => costs[index].HasEnoughTrials && double.IsFinite(cost.Of(costs[index])))];
+        bool IsKnown(int index) => costs[index].HasEnoughTrials && double.IsFinite(cost.ValueIn(costs[index]));
+        return [.. Enumerable.Range(0, costs.Count).Where(IsKnown)];
     }
 
     private string LineStyle(int version) =>

@@ -58,7 +58,7 @@ internal static class SettingWords
     /// <summary>The cost of a setting, with its interval if it has one.</summary>
     internal static string Text(SettingCost cost, SettingCosts costs)
     {
-        var (value, band) = (cost.Of(costs), cost.BandOf(costs));
+        var (value, band) = (cost.ValueIn(costs), cost.BandOf(costs));
         return double.IsNaN(value) ? Text(cost, value) : NumberText.WithInterval(value, band, number => Text(cost, number));
     }
 }

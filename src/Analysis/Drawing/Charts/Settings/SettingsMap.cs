@@ -47,7 +47,7 @@ internal static class SettingsMap
             : null;
         return new CellGrid(
             settings.Version.Label, pair.Map.Map.X.Axis, pair.Map.Map.Y.Axis, fields,
-            (x, y) => Values(x, y, (cost, costs) => SettingWords.Text(cost, cost.Of(costs))), SettingWords.TooFew)
+            (x, y) => Values(x, y, (cost, costs) => SettingWords.Text(cost, cost.ValueIn(costs))), SettingWords.TooFew)
         {
             TooltipAt = (x, y) => Values(x, y, SettingWords.Text),
         };

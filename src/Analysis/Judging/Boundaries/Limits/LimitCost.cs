@@ -23,8 +23,8 @@ internal static class LimitCost
     /// <summary>Whether a sample wins in the most important measure in which the two differ.</summary>
     public static bool IsBetter(TrialSample sample, TrialSample rival)
     {
-        var gain = FindFlaw(rival, sample, LimitSearch.OtherAllowance);
-        var loss = FindFlaw(sample, rival, LimitSearch.OtherAllowance);
+        var gain = FindFlaw(rival, sample, Clearly.InAdvice.OtherAllowance);
+        var loss = FindFlaw(sample, rival, Clearly.InAdvice.OtherAllowance);
         if (gain is null)
         {
             return false;

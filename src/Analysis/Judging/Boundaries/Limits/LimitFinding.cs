@@ -39,8 +39,8 @@ internal sealed record LimitFinding(
     /// <summary>A rule that has a cost must at least halve some other measure.</summary>
     private const int _leastGainFactor = 2;
 
-    /// <summary>Unless a rule protects writes, it must strand a replica in fewer than one of this many scenarios.</summary>
-    private const int _scenariosPerStranded = 5;
+    /// <summary>Unless a rule protects writes, it must strand a replica in less than this percentage of the scenarios.</summary>
+    private const int _mostStrandedPercent = 20;
 
     /// <summary>Recovery times can be compared only if the same replicas recover: the shares must differ by less than this.</summary>
     private const double _mostGapInNotRecovered = 0.01;
@@ -111,7 +111,7 @@ internal sealed record LimitFinding(
         }
 
         var protectsWrites = Buys[0].Topic is Topic.Safety or Topic.Writes;
-        var strandsFew = _scenariosPerStranded * Pairs.Stranded < With.Scenarios;
+        var strandsFew = 100 * Pairs.Stranded < _mostStrandedPercent * With.Scenarios;
         return protectsWrites || strandsFew;
     }
 }

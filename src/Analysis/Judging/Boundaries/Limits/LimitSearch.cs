@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Space;
+using static WalSweep.Analysis.Trials.Clearly.InAdvice;
 using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Analysis.Boundaries;
@@ -11,9 +12,6 @@ namespace WalSweep.Analysis.Boundaries;
 /// </summary>
 internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> settings)
 {
-    /// <summary>How much worse a tighter value may do. The retention gets more, because it takes disk space all the time.</summary>
-    internal const double RetentionAllowance = 0.15, OtherAllowance = 0.05;
-
     /// <summary>All limits lifted, with the best retention. A limit stays if lifting it does harm.</summary>
     public List<Move> FindBestCase()
     {

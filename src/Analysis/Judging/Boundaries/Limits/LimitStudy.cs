@@ -47,7 +47,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     internal const int LeastDecided = 5;
 
     /// <summary>A finding for each limit. Empty unless the version has V2's rules.</summary>
-    public List<LimitFinding> Limits { get; private init; } = [];
+    public List<LimitFinding> Findings { get; private init; } = [];
 
     /// <summary>The advice: one set of changes.</summary>
     public List<Move> Moves { get; private init; } = [];
@@ -99,7 +99,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             var eventsPerExperiment = WorkBudget.Events * Math.Max(wanted, _usualScenarios) / _usualScenarios / _trialsPerScenario;
             var affordable = WorkBudget.ScenariosOf(sweep.With([version]).EndingAt(wanted), wanted, eventsPerExperiment, stop);
             var study = Begin(sweep, version, affordable).Run(saved, stop);
-            return new(affordable, study.Limits, study.Moves, study.Confirmed, study.Objection, study.Pick, study.Cure,
+            return new(affordable, study.Findings, study.Moves, study.Confirmed, study.Objection, study.Pick, study.Cure,
                 study.DecisiveDefaults);
         }
 
@@ -107,7 +107,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         var found = saved.GetOrSimulate(_name, sweep, $"{wanted} {usable}", Simulate);
         return Begin(sweep, version, found.Scenarios) with
         {
-            Limits = found.Limits,
+            Findings = found.Findings,
             Moves = found.Moves,
             Confirmed = found.Confirmed,
             Objection = found.Objection,
@@ -189,7 +189,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
             findings.Add(finding);
         }
 
-        return study with { Limits = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved.Shared, stop) };
+        return study with { Findings = findings, DecisiveDefaults = FindDecisiveDefaults(settings, saved.Shared, stop) };
     }
 
     /// <summary>Searches for values of the settings, and confirms them. Adds the cure and the pick where they apply.</summary>
@@ -316,6 +316,6 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
     /// <summary>A study without its config and version.</summary>
     internal sealed record SavedStudy(
-        int Scenarios, List<LimitFinding> Limits, List<Move> Moves, List<StudyPoint> Confirmed, Measure? Objection, Move? Pick,
+        int Scenarios, List<LimitFinding> Findings, List<Move> Moves, List<StudyPoint> Confirmed, Measure? Objection, Move? Pick,
         StrandingCure? Cure, List<Move> DecisiveDefaults);
 }

@@ -8,8 +8,8 @@ namespace WalSweep.Analysis.Boundaries;
 /// <summary>A <see cref="LimitStudy"/> in words, for the terminal, the page and the slides.</summary>
 internal static class LimitText
 {
-    /// <summary>Bursts of writes get the blame if at least four fifths of the stranded replicas recover without them.</summary>
-    private const int _leastFifthsByBursts = 4, _fifths = 5;
+    /// <summary>Bursts of writes get the blame if at least this percentage of the stranded replicas recover without them.</summary>
+    private const int _leastPercentByBursts = 80;
 
     /// <summary>A size is shown exactly if that takes fewer characters than this, and otherwise rounded.</summary>
     private const int _tooLongForExactSize = 8;
@@ -292,7 +292,7 @@ internal static class LimitText
 
     private static bool IsHarmedByBursts(LimitFinding finding)
     {
-        var isMostlyBursts = _fifths * finding.Pairs.StrandedByBursts >= _leastFifthsByBursts * finding.Pairs.Stranded;
+        var isMostlyBursts = 100 * finding.Pairs.StrandedByBursts >= _leastPercentByBursts * finding.Pairs.Stranded;
         return finding.Costs.Contains(Measure.NotRecovered) && isMostlyBursts;
     }
 

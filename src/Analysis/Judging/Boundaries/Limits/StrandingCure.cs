@@ -13,6 +13,9 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
     /// <summary>A report looks for a cure if even the best case strands more than this share.</summary>
     internal const double AcceptedShare = 0.01;
 
+    /// <summary>A cure leaves at most this part of the stranded replicas.</summary>
+    private const double _mostPartLeft = 0.5;
+
     public static StrandingCure Find(LimitTrials trials, List<Move> advice, List<Move> bestCase)
     {
         double SimulateStranded(List<Move> furtherMoves)
@@ -26,7 +29,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
         var largestDevice = RaisesOf(WalCapacityBytes, trials).TakeLast(1);
         var lifts = bestCase.Except(advice).Where(move => move.Setting != RetentionBytes);
         List<Move> mostOfEverything = [.. fastestReplay, .. largestDevice, .. lifts];
-        var mostStranded = SimulateStranded(mostOfEverything) + StudyPoint.FloorOf(Measure.NotRecovered);
+        var allowedStranded = SimulateStranded(mostOfEverything) + StudyPoint.FloorOf(Measure.NotRecovered);
 
         var moves = mostOfEverything;
         foreach (var generous in mostOfEverything)
@@ -34,7 +37,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
             foreach (var choice in CheapestFirst(generous.Setting, moves, trials))
             {
                 var stranded = SimulateStranded(choice);
-                if (stranded <= mostStranded)
+                if (stranded <= allowedStranded)
                 {
                     moves = choice;
                     break;
@@ -48,8 +51,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
         return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves, withStreaming);
     }
 
-    /// <summary>A cure must save at least half of the stranded replicas.</summary>
-    public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= strandedBefore / 2;
+    public static bool Helps(double strandedBefore, double strandedAfter) => strandedAfter <= _mostPartLeft * strandedBefore;
 
     /// <summary>The moves without one setting, and then with each of its raises.</summary>
     private static List<List<Move>> CheapestFirst(ParameterDefinition setting, List<Move> moves, LimitTrials trials)

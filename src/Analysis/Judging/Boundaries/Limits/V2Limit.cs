@@ -17,6 +17,9 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>A retention leaves the rest of the device to the writes during a recovery.</summary>
     private const double _mostOfDevice = 7.0 / 8;
 
+    /// <summary>On a smaller device, whole GiB would be too coarse for a retention.</summary>
+    private const double _leastDeviceForWholeGiB = 16 * GiB;
+
     /// <summary>A config's list of more values is treated like a range.</summary>
     private const int _mostChoices = 8;
 
@@ -110,7 +113,7 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>The last is the most that the device allows, in whole GiB, or in whole MiB for a small device.</summary>
     private static List<double> RoundSizesWithin(double deviceBytes)
     {
-        var unit = deviceBytes >= 16 * GiB ? GiB : MiB;
+        var unit = deviceBytes >= _leastDeviceForWholeGiB ? GiB : MiB;
         var largest = unit * Math.Floor(_mostOfDevice * deviceBytes / unit);
         var smallest = Math.Min(_leastSize, deviceBytes / _leastSizesPerDevice);
         return [.. RoundSizes().Where(size => size >= smallest && size < largest), largest];

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;
 
@@ -55,7 +56,7 @@ internal sealed record ValueCurve(
     private static Measure? FindFlaw(TrialSample sample, TrialSample advised)
     {
         List<Measure> judged = [.. LimitCost.Measures, Measure.WalKept];
-        return judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, LimitSearch.OtherAllowance));
+        return judged.Find(measure => LimitCost.IsWorse(sample, advised, measure, Clearly.InAdvice.OtherAllowance));
     }
 
     private bool HasFlaw(StudyPoint point) => FlawOf(point) is not null;

@@ -29,7 +29,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
         Assert.True(faults.Count == 0, string.Join('\n', faults.Prepend(summary)));
         Assert.True(far.Count <= 0.05 * results.Length, summary);
 
-        var seen = results.SelectMany(result => result.Study.Limits).ToLookup(found => found.Advice);
+        var seen = results.SelectMany(result => result.Study.Findings).ToLookup(found => found.Advice);
         Assert.NotEmpty(seen[LimitAdvice.Raise]);
         if (TestSample.IsFull)
         {
@@ -56,7 +56,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
     {
         var advised = config.DeepClone();
         study.Moves.ForEach(move => advised["parameters"]![move.Setting.Key] = Units.Format(move.Value, move.Setting.Unit));
-        return StudyOf(advised).Limits.Where(found => found.Advice == LimitAdvice.Raise).Select(found => $"then advises {found.Move}");
+        return StudyOf(advised).Findings.Where(found => found.Advice == LimitAdvice.Raise).Select(found => $"then advises {found.Move}");
     }
 
     private static IEnumerable<string> Faults(JsonObject config, LimitStudy study)
@@ -79,7 +79,7 @@ public sealed class FollowedAdviceTests(Xunit.Abstractions.ITestOutputHelper out
             var allowed = measure.Topic is Topic.Safety or Topic.Recovery ? 0 : (0.15 * MeanOf(now).Mean) + StudyPoint.FloorOf(measure);
 
             // Less retention is advised because a copy is faster than a replay. Fewer catch-ups are then its very purpose.
-            var isLowered = study.Limits[0].Move?.Value < study.Limits[0].Curve?.Own.Max;
+            var isLowered = study.Findings[0].Move?.Value < study.Findings[0].Curve?.Own.Max;
             var isMeant = measure == Measure.WalKept || (measure == Measure.CaughtUp && isLowered);
             if (!isMeant && change > allowed + error)
             {

@@ -102,7 +102,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
         const string Range = """{ "log_uniform": ["10s", "30min"] }""";
         var findings = new Reports.SimulatedFindings(ConfigOf(""" "replicas": 2 """, Range), 100).Findings;
-        MessageAssert.Names(LimitAnswer.For(findings.Limits)!.Sentences().Last(), "catchup_rate");
+        MessageAssert.Names(LimitAnswer.For(findings.LimitStudy)!.Sentences().Last(), "catchup_rate");
         Assert.DoesNotContain(StudyOf(""" "catchup_rate": "5k/s" """, Range).DecisiveDefaults, one => one.Setting.Key == "catchup_rate");
     }
 
@@ -192,7 +192,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
     public void Other_seeds_agree_to_within_one_step()
     {
         var reached = Enumerable.Range(101, 10)
-            .SelectMany(seed => LimitStudy.For(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Limits)
+            .SelectMany(seed => LimitStudy.For(Shipped("boundaries", "count=100000", $"seed={seed}"), new(), default)!.Findings)
             .Where(found => found.Advice != LimitAdvice.NotReached);
         Assert.All(reached.GroupBy(found => found.Limit.Name), same =>
         {
@@ -207,7 +207,7 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
 
     private static string Advice(LimitStudy study) => string.Join(' ', study.Moves);
 
-    private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Limits.Single(found => found.Limit == limit);
+    private static LimitFinding Of(LimitStudy study, V2Limit limit) => study.Findings.Single(found => found.Limit == limit);
 
     private static SweepConfig Shipped(string name, params string[] changes) => ConfigReader.LoadChanged(
         Golden.PathOf($"configs/{name}.json"), [.. changes.Select(one => new ConfigChange("--set", one.Split('=')[0], one.Split('=')[1]))]);
