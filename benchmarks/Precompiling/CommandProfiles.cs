@@ -1,0 +1,77 @@
+using System.Diagnostics;
+
+namespace WalSweep.Benchmarks.Precompiling;
+
+/// <summary>
+/// Records <c>src/Cli/Profiles</c>: the generic methods that .NET would still compile while the commonest commands run. The precompiler
+/// cannot find those by itself, such as LINQ's iterators over our structs. A listed method that no longer exists is ignored.
+/// </summary>
+internal static class CommandProfiles
+{
+    public const string Verb = "profiles";
+
+    private static readonly string[][] _commands =
+    [
+        ["run", "regions"],
+        ["size", "--write-rate", "500kB/s", "--outage", "40s"],
+        ["plot", "results/regions"],
+    ];
+
+    private static string Project => Path.Combine(Repository.Root, "src", "Cli");
+
+    public static int Run()
+    {
+        var place = Directory.CreateTempSubdirectory().FullName;
+        try
+        {
+            var walsweep = InstallWithoutProfiles(place);
+            foreach (var command in _commands)
+            {
+                Record(walsweep, command, place);
+            }
+
+            return 0;
+        }
+        finally
+        {
+            Directory.Delete(place, recursive: true);
+        }
+    }
+
+    private static void Record(string walsweep, string[] command, string place)
+    {
+        var name = $"{command[0]}.mibc";
+        var recorded = Path.Combine(place, name);
+        var start = new ProcessStartInfo(walsweep, command) { WorkingDirectory = place };
+        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(CompiledMethods).Assembly.Location;
+        start.Environment[CompiledMethods.PathVariable] = recorded;
+        RunToEnd(start);
+
+        var profile = Path.Combine(Project, "Profiles", name);
+        File.Copy(recorded, profile, overwrite: true);
+        Console.WriteLine($"Wrote {profile}");
+    }
+
+    /// <summary>Returns the program's path. Methods in the old profiles would be precompiled, and so would not be recorded.</summary>
+    private static string InstallWithoutProfiles(string place)
+    {
+        // In its usual folders, pack would reuse code that it has precompiled with the profiles.
+        RunToEnd(new("dotnet", ["pack", Project, "-o", place, "--artifacts-path", Path.Combine(place, "build"), "-p:UseProfiles=false"]));
+
+        // The usual cache may hold another package of the same version.
+        var install = new ProcessStartInfo("dotnet", ["tool", "install", "walsweep", "--tool-path", place, "--source", place]);
+        install.Environment["NUGET_PACKAGES"] = Path.Combine(place, "cache");
+        RunToEnd(install);
+        return Path.Combine(place, "walsweep");
+    }
+
+    private static void RunToEnd(ProcessStartInfo start)
+    {
+        using var process = Process.Start(start)!;
+        process.WaitForExit();
+        if (process.ExitCode != 0)
+        {
+            throw new InvalidOperationException($"{start.FileName} {start.ArgumentList[0]} exited with {process.ExitCode}");
+        }
+    }
+}
