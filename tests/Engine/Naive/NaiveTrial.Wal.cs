@@ -71,7 +71,8 @@ internal sealed partial class NaiveTrial
         }
 
         var holder = TailHolder();
-        if (holder is null || jumped || TailRate(holder) > PacedRate)
+        var hasRoom = jumped && _volume.Retained < _p.Capacity;
+        if (holder is null || hasRoom || TailRate(holder) > PacedRate)
         {
             _volume.Full = false;
             _volume.FullBecauseOf = null;

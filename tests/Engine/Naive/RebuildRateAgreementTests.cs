@@ -14,6 +14,11 @@ public sealed class RebuildRateAgreementTests
     public void Both_simulators_agree_exactly_when_the_rebuild_rate_changes(string name) =>
         RequireAgreement(name, TestSample.Seed, TestSample.Size(small: 30, full: 300, longest: 3_000));
 
+    /// <summary>A copy's pin starts behind the tail and is dropped at once. The next pin still fills the device.</summary>
+    [Fact]
+    public void The_device_stays_full_if_the_tail_jumps_without_making_room() =>
+        RequireAgreement("v2_no_reservation", firstSeed: 987_365_478, size: 1);
+
     /// <summary>Only the fixed seeds are known to cover these rare events.</summary>
     [Theory]
     [MemberData(nameof(Versions))]
