@@ -13,7 +13,7 @@ internal sealed record Slide(string Title, string Origin, Action<SKCanvas, SKRec
     internal const int HeightPx = 1080;
     internal const float MarginPx = 60;
 
-    /// <summary>Flat colours compress well without a filter. This is about five times as fast as the default.</summary>
+    /// <summary>Flat colours compress well without a filter, and the lowest level is the fastest.</summary>
     private static readonly SKPngEncoderOptions _encoding = new(SKPngEncoderFilterFlags.None, 1);
 
     private const float _smallestTitlePx = 42, _smallestOriginPx = 16;
