@@ -41,7 +41,8 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
         }
 
         var counts = saved.GetOrSimulate(
-            "forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}", () => Count(config, v2, versions, stop));
+            "forced replays and copies", config, $"{config.Count} {string.Join(' ', versions)}",
+            () => Count(config, v2, versions, saved.Shared, stop));
         var choices = versions.Zip(counts.ByVersion, (version, its) => new Choices(version, its.Replays, its.Rebuilds, its.Needless));
         return new(counts.Scenarios, counts.Faster, [.. choices])
         {
@@ -50,7 +51,8 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
         };
     }
 
-    private static SavedCounts Count(SweepConfig config, Design v2, List<ProtocolVersion> versions, CancellationToken stop)
+    private static SavedCounts Count(
+        SweepConfig config, Design v2, List<ProtocolVersion> versions, SharedTrials shared, CancellationToken stop)
     {
         static int[] Empty() => new int[Ratios.Length];
         var counts = new SavedCounts(Empty(), Empty(), versions.ConvertAll(_ => new Recoveries(Empty(), Empty(), Empty())));
@@ -59,7 +61,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
         var withRetention = v2.With(_mostRetention);
         var retaining = withRetention.Suits(config.Specs) ? new VersionTrials(config, withRetention.AsVariant(), stop) : null;
         var main = versions.FindIndex(version => Design.Of(version) == v2);
-        var trials = versions.ConvertAll(version => new VersionTrials(config, version, stop));
+        var trials = versions.ConvertAll(version => shared.Singly(config, version, stop));
         for (var scenario = 0; scenario < config.Count; scenario++)
         {
             var (replay, copyS) = (replays.Run(scenario).Result, copies.Run(scenario).Result.RecoveryS);
@@ -74,7 +76,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
             counts.Faster[range] += isFaster ? 1 : 0;
             for (var version = 0; version < versions.Count; version++)
             {
-                ref readonly var outcome = ref trials[version].Run(scenario).Result;
+                ref readonly var outcome = ref trials[version].Finish(scenario).Outcome;
                 counts.ByVersion[version].Add(range, in outcome, isFaster);
                 if (version == main && IsRebuild(in outcome))
                 {

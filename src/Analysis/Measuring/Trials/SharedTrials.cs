@@ -6,13 +6,13 @@ namespace WalSweep.Analysis.Trials;
 
 /// <summary>
 /// Gives a report's studies the trials of a design on a config's first scenarios. Most studies need the config's own versions, so those
-/// trials are simulated once and kept. Several threads may use it. A study that picks or changes single scenarios uses
-/// <see cref="VersionTrials"/> instead.
+/// trials are simulated once and kept. Several threads may use it. A study that changes single scenarios shares nothing, so it creates
+/// its own <see cref="VersionTrials"/>.
 /// </summary>
 internal sealed class SharedTrials
 {
-    /// <summary>Kept trials take at most this many bytes, and at most one part in this many of the memory.</summary>
-    private const int _mostBytes = 32 << 20, _partsOfMemory = 32;
+    /// <summary>Kept trials usually take at most this many bytes, and never more than one part in this many of the memory.</summary>
+    private const int _usualBytes = 32 << 20, _partsOfMemory = 32;
 
     /// <summary>By the digest of a config that has only that design.</summary>
     private readonly ConcurrentDictionary<string, KeptTrials> _kept = [];
@@ -20,8 +20,11 @@ internal sealed class SharedTrials
     private long _keptCount;
 
     /// <summary>Beyond this many trials, each study simulates its own, with the same results.</summary>
-    public long MostKept { get; init; } =
-        Math.Min(_mostBytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
+    public long MostKept { get; init; } = RoomIn(_usualBytes);
+
+    /// <summary>How many trials may be kept in so many bytes. It is fewer if memory is short.</summary>
+    public static long RoomIn(long bytes) =>
+        Math.Min(bytes, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / _partsOfMemory) / Unsafe.SizeOf<TrialRecord>();
 
     /// <summary>The trials in the order of their scenarios.</summary>
     public IEnumerable<FinishedTrial> First(long count, SweepConfig config, ProtocolVersion version, CancellationToken stop)
@@ -42,6 +45,10 @@ internal sealed class SharedTrials
             }
         }
     }
+
+    /// <summary>For a study that picks single scenarios. It finds the trials that are kept by now, and keeps no others.</summary>
+    public VersionTrials Singly(SweepConfig config, ProtocolVersion version, CancellationToken stop) =>
+        new(config, version, stop) { Known = KeepFirst(0, config, version, stop) };
 
     /// <summary>
     /// Simulates the missing trials if there is room, and returns all that are kept. The array can be longer or shorter than

@@ -20,7 +20,10 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     {
     }
 
-    /// <summary>The latest single scenario. <see cref="FinishRange"/> does not change it.</summary>
+    /// <summary>The trials of the first scenarios, if a study has already run them. <see cref="Finish"/> does not repeat those.</summary>
+    public TrialRecord[] Known { get; init; } = [];
+
+    /// <summary>The scenario of the latest <see cref="Run"/>, or one that the caller draws into it.</summary>
     public ScenarioBuffer Drawn { get; } = new(source);
 
     public ref readonly ScenarioParameters Parameters => ref Drawn.Parameters;
@@ -45,6 +48,11 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// <summary>Like <see cref="Run"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial Finish(long scenario)
     {
+        if (scenario < Known.Length)
+        {
+            return _latest.PointAt(Known, (int)scenario);
+        }
+
         Drawn.Draw(scenario);
         return FinishDrawn();
     }

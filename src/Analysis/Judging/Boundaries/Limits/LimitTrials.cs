@@ -24,15 +24,14 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private readonly ConcurrentDictionary<Design, TrialSample> _samples = [];
 
-    /// <summary>The causes that each scenario saw under a design, so that limits with the same design need only one run of it.</summary>
-    private readonly Dictionary<Design, List<ulong>> _causesSeen = [];
-
     /// <summary>The config's parameters, with the version's own settings.</summary>
     public SpaceSpecs Specs { get; } = config.Specs.With(configured.Settings);
 
     private long FirstScenario { get; init; }
 
-    public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), shared, stop);
+    private RaisedLimits Raised { get; init; } = new(config, configured, shared, stop);
+
+    public LimitTrials OnFirst(int count) => new(config, configured, Math.Min(count, scenarios), shared, stop) { Raised = Raised };
 
     /// <summary>As many scenarios again, which follow the config's last.</summary>
     public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, shared, stop) { FirstScenario = config.Count };
@@ -94,9 +93,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     {
         Design DesignAt(double value) => configured.With([.. otherChanges, new Move(limit.Setting!, value).Change]);
 
-        // A trial that does not meet a limit is the same with any higher one, unless that keeps more WAL or moves another setting.
-        var canReuse = limit != V2Limit.Retention && !IsBaseOfAnother(limit.Setting);
-        if (!canReuse)
+        if (!Raised.MattersOnlyIfMet(limit))
         {
             return values.ConvertAll(value => SimulateDesign(DesignAt(value)));
         }
@@ -127,32 +124,12 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private Design DesignWith(IEnumerable<Move> moves) => configured.With(moves.Select(move => move.Change));
 
-    private VersionTrials TrialsOf(Design design) => new(config, design.AsVariant(), stop);
+    private VersionTrials TrialsOf(Design design) => shared.Singly(config, design.AsVariant(), stop);
 
-    private IEnumerable<FinishedTrial> AllTrialsOf(Design design) => FirstScenario == 0
-        ? shared.First(scenarios, config, design.AsVariant(), stop)
-        : TrialsOf(design).FinishRange(FirstScenario, scenarios);
+    private IEnumerable<FinishedTrial> AllTrialsOf(Design design) =>
+        FirstScenario == 0 ? Raised.First(scenarios, design) : TrialsOf(design).FinishRange(FirstScenario, scenarios);
 
     private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(AllTrialsOf(design));
-
-    /// <summary>The causes that each scenario sees under a design. They are remembered once a caller has read them all.</summary>
-    private IEnumerable<ulong> CausesSeenUnder(Design design) => _causesSeen.GetValueOrDefault(design) ?? SimulateCauses(design);
-
-    private IEnumerable<ulong> SimulateCauses(Design design)
-    {
-        List<ulong> causes = [];
-        foreach (var trial in AllTrialsOf(design))
-        {
-            causes.Add(trial.CausesSeen);
-            yield return trial.CausesSeen;
-        }
-
-        _causesSeen[design] = causes;
-    }
-
-    /// <summary>Whether the config gives another parameter as a multiple of this one.</summary>
-    private bool IsBaseOfAnother(ParameterDefinition? setting) =>
-        ParameterSpace.All.Any(parameter => (Specs[parameter] as RelativeSpec)?.BaseParameter == setting);
 
     /// <summary>Whether the config has "auto" or "none" for a number, so that there is nothing to lift.</summary>
     private bool IsUnset(ParameterDefinition setting) => Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min);
@@ -177,20 +154,20 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
         List<long> cases = [];
         var events = 0L;
-        foreach (var (scenario, causes) in CausesSeenUnder(watched).Index())
+        foreach (var (scenario, trial) in AllTrialsOf(watched).Index())
         {
             if (events >= MostEventsAfter(cases.Count))
             {
                 return (cases, Studied: scenario);
             }
 
-            if (!limit.IsAmong(causes))
+            if (!limit.IsAmong(trial.CausesSeen))
             {
                 continue;
             }
 
             ref readonly var free = ref without.Run(scenario).Result;
-            ref readonly var limited = ref with.Run(scenario).Result;
+            ref readonly var limited = ref with.Finish(scenario).Outcome;
             events += _runsPerCase * free.Events;
             if (CourseOf(in free) != CourseOf(in limited))
             {
@@ -213,7 +190,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
         var strandedByBursts = 0;
         foreach (var scenario in cases)
         {
-            ref readonly var limited = ref with.Run(scenario).Result;
+            ref readonly var limited = ref with.Finish(scenario).Outcome;
             ref readonly var free = ref without.Run(scenario).Result;
             if (free.Ended != Ending.Completed)
             {

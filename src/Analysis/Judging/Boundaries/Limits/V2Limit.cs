@@ -81,6 +81,9 @@ internal sealed record V2Limit(string Name, string Label, Change Lift, params Ca
     /// <summary>Whether a trial that saw these causes may have met this limit.</summary>
     public bool IsAmong(ulong causesSeen) => (causesSeen & _causes) != 0;
 
+    /// <summary>A trial that saw none of these causes has met none of the limits.</summary>
+    public static ulong CausesOf(List<V2Limit> limits) => limits.Aggregate(0UL, (causes, limit) => causes | limit._causes);
+
     /// <summary>The few values that a config lists for a setting; none if it has one value, a range or a long list.</summary>
     public static IReadOnlyList<double> ChoicesOf(ParameterDefinition setting, SpaceSpecs specs) =>
         specs[setting] is ChoiceSpec { Values.Count: <= _mostChoices } choice ? choice.Values : [];

@@ -1,0 +1,89 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>
+/// Saves trials in a study of limits. A trial that does not meet a limit is the same with any higher one. So a design with raised limits
+/// takes the trials of the design without them, and repeats only the few that met one. Several threads may use it.
+/// </summary>
+/// <param name="config">The sweep.</param>
+/// <param name="configured">The design whose limits are raised.</param>
+/// <param name="shared">The report's trials, which include the configured design's.</param>
+/// <param name="stop">Cancels the trials.</param>
+internal sealed class RaisedLimits(SweepConfig config, Design configured, SharedTrials shared, CancellationToken stop)
+{
+    /// <summary>Enough for the usual sample under the ten or so retentions that a study tries.</summary>
+    private const int _mostOwnBytes = 48 << 20;
+
+    private readonly SpaceSpecs _specs = config.Specs.With(configured.Settings);
+
+    /// <summary>The trials of other retentions. No other study needs them, so they are not kept for the whole report.</summary>
+    private readonly SharedTrials _own = new() { MostKept = SharedTrials.RoomIn(_mostOwnBytes) };
+
+    /// <summary>The design's trials on the sweep's first scenarios, in order.</summary>
+    public IEnumerable<FinishedTrial> First(int count, Design design)
+    {
+        if (design.Rules != configured.Rules)
+        {
+            return shared.First(count, config, design.AsVariant(), stop);
+        }
+
+        List<V2Limit> raised = [.. V2Limit.All.Where(limit => IsRaised(limit, design))];
+        var trials = KeptTrialsOf(WithConfiguredLimits(design, raised), count);
+        return raised.Count == 0 ? trials : RepeatWhereMet(trials, raised, design);
+    }
+
+    /// <summary>Not so for the retention, which keeps more WAL in every trial, or for a limit that moves another setting.</summary>
+    public bool MattersOnlyIfMet(V2Limit limit)
+    {
+        if (limit == V2Limit.Retention || limit == V2Limit.Grant || limit == V2Limit.FullDevice)
+        {
+            return false;
+        }
+
+        var multiples = ParameterSpace.All.Select(parameter => _specs[parameter]).OfType<RelativeSpec>();
+        return multiples.All(multiple => multiple.BaseParameter != limit.MovedBy);
+    }
+
+    /// <summary>Whether the design sets a limit that is at least the configured one in every scenario.</summary>
+    private bool IsRaised(V2Limit limit, Design design)
+    {
+        var setting = limit.MovedBy;
+        if (setting is null || design.Settings.GetValueOrDefault(setting) is not ConstantSpec own)
+        {
+            return false;
+        }
+
+        var followsOtherSettings = _specs[setting] is AutoSpec or RelativeSpec;
+        return !followsOtherSettings && own.Value >= _specs.Support(setting).Max && MattersOnlyIfMet(limit);
+    }
+
+    private Design WithConfiguredLimits(Design design, List<V2Limit> limits)
+    {
+        var settings = limits.ConvertAll(limit => limit.MovedBy!);
+        var ofConfigured = configured.Settings.Where(setting => settings.Contains(setting.Key));
+        return design with { Settings = design.Settings.RemoveRange(settings).SetItems(ofConfigured) };
+    }
+
+    private IEnumerable<FinishedTrial> KeptTrialsOf(Design design, int count)
+    {
+        // Only the designs that a config lists are kept.
+        var version = design.AsVariant();
+        return design == configured ? shared.First(count, config, version, stop) : _own.First(count, config.With([version]), version, stop);
+    }
+
+    private IEnumerable<FinishedTrial> RepeatWhereMet(IEnumerable<FinishedTrial> trials, List<V2Limit> raised, Design design)
+    {
+        var causes = V2Limit.CausesOf(raised);
+        var withRaised = new VersionTrials(config, design.AsVariant(), stop);
+        var scenario = 0;
+        foreach (var trial in trials)
+        {
+            var isMet = (trial.CausesSeen & causes) != 0;
+            yield return isMet ? withRaised.Finish(scenario) : trial;
+            scenario++;
+        }
+    }
+}
