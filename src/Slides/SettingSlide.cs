@@ -132,9 +132,6 @@ internal static class SettingSlide
 
     private sealed record Panel(string Name, KnobSettings Settings, int Version)
     {
-        /// <summary>A share that moves by less is nearly level in the picture.</summary>
-        private const double _leastChange = 0.02;
-
         public List<FateCounts> Outcomes => OutcomesByValue(Settings, Version);
 
         public List<FateCounts> Bars => Outcomes.FindAll(counts => counts.Total > 0);
@@ -180,7 +177,7 @@ internal static class SettingSlide
         private static bool Differ(FateCounts one, FateCounts other, Fate outcome)
         {
             var (first, second) = (Proportion.Of(one[outcome], one.Total), Proportion.Of(other[outcome], other.Total));
-            return Math.Abs(ShareOf(one, outcome) - ShareOf(other, outcome)) >= _leastChange
+            return Math.Abs(ShareOf(one, outcome) - ShareOf(other, outcome)) >= Clearly.InPicture.LeastChange
                 && (first.High < second.Low || second.High < first.Low);
         }
     }

@@ -41,7 +41,7 @@ internal static class PairSection
                 .. pairs[0].Changes.AreOfTimes
                     ? [$"Clearly sooner: the other version takes {Clearly.Margin} longer, or never recovers. The rest are about the same."]
                     : Array.Empty<string>(),
-                $"A cell has a colour if gains and losses differ by at least {Changes.LeastNetPercent}\u00a0% of its scenarios, "
+                $"A cell has a colour if gains and losses differ by at least {Clearly.InPicture.LeastNetPercent}\u00a0% of its scenarios, "
                     + "and by more than chance.",
                 "Means are over the scenarios that recover under both versions, with 95 % intervals. p: sign test. pp: percentage points.",
                 .. ControlPlaneShare.Explained(findings),

@@ -43,9 +43,6 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 {
     private const string _ifPrimaryFails = " if the primary fails too";
 
-    /// <summary>Except in safety, a difference is large only if one value is at least this many times the other.</summary>
-    private const int _timesForLarge = 2;
-
     internal static Measure Lost { get; } = new(
         "losses", "acknowledged writes lost", Topic.Safety, "loses acknowledged writes less often", "loses acknowledged writes more often")
     { InTrial = trial => trial.Breaks(Promise.Lost) };
@@ -73,7 +70,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
 
     internal static Measure NotRecovered { get; } =
         new("not_recovered", "not recovered", Topic.Recovery, "leaves fewer replicas unrecovered", "leaves more replicas unrecovered")
-        { Gaps = (0.001, 0.01), InTrial = trial => trial.Fate == Fate.NotRecovered ? 1 : 0 };
+        { Gaps = Clearly.InVerdict.OfNotRecovered, InTrial = trial => trial.Fate == Fate.NotRecovered ? 1 : 0 };
 
     internal static Measure Median { get; } =
         new("recovery_s_median", "recovery time, median", Topic.Time, "recovers faster", "recovers more slowly") { Statistic = "median" };
@@ -85,11 +82,11 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>The share of scenarios in which one recovers clearly later than the other. Quantiles hide a gain in a minority.</summary>
     internal static Measure Later { get; } =
         new("clearly_later", "recovers clearly later", Topic.Time, "recovers clearly sooner", "recovers clearly later")
-        { Gaps = (0.05, 0.25) };
+        { Gaps = Clearly.InVerdict.OfLaterShare };
 
     internal static Measure Tail { get; } =
         new("recovery_s_p99", "recovery time, p99", Topic.Time, "has a shorter p99 recovery time", "has a longer p99 recovery time")
-        { Statistic = "", Gaps = (0, 60) };
+        { Statistic = "", Gaps = Clearly.InVerdict.OfTailS };
 
     internal static Measure Blocked { get; } =
         new("blocked_s_mean", "writes blocked, mean", Topic.Writes, "blocks writes for less time", "blocks writes longer")
@@ -109,11 +106,16 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>Its value is the share that did not catch up, so that less is better. People see the share that did.</summary>
     internal static Measure CaughtUp { get; } =
         new("caught_up", "caught up", Topic.Time, "catches up more often", "catches up less often")
-        { Gaps = (0.01, 1), ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
+        { Gaps = Clearly.InVerdict.OfCaughtUp, ShowsComplement = true, InTrial = trial => trial.Fate == Fate.CaughtUp ? 0 : 1 };
 
     internal static Measure WalKept { get; } =
         new("wal_peak_bytes_mean", "peak WAL, mean", Topic.Wal, "keeps less WAL", "keeps more WAL")
-        { Statistic = "mean peak", Gaps = (16 << 20, 1 << 30), InTrial = trial => trial.Outcome.WalPeakBytes, IsInEveryTable = true };
+        {
+            Statistic = "mean peak",
+            Gaps = Clearly.InVerdict.OfWalBytes,
+            InTrial = trial => trial.Outcome.WalPeakBytes,
+            IsInEveryTable = true,
+        };
 
     /// <summary>Only the studies of V2's limits and choices use it.</summary>
     internal static Measure Sent { get; } = new("transferred_bytes_mean", "data sent, mean", Topic.Wal, "saves traffic", "sends more data")
@@ -154,8 +156,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
     /// <summary>When it applies, if not in the sweep's own scenarios.</summary>
     internal string Condition { get; private init; } = "";
 
-    /// <summary>The absolute difference from which it matters, and from which it can be large: a share, seconds or bytes.</summary>
-    private (double Least, double Large) Gaps { get; init; } = Topic == Topic.Safety ? (0, 0.001) : (0, 10);
+    private Clearly.InVerdict.Gaps Gaps { get; init; } = Topic == Topic.Safety ? Clearly.InVerdict.OfSafety : Clearly.InVerdict.OfTimeS;
 
     internal bool IsOfSafetyTest => Condition.Length > 0;
 
@@ -224,7 +225,7 @@ internal sealed record Measure(string Name, string Heading, Topic Topic, string 
         }
 
         // WAL only takes space on a device that is already there, so it weighs one step less than time.
-        var isLarge = gap >= Gaps.Large && more >= _timesForLarge * less;
+        var isLarge = gap >= Gaps.Large && more >= Clearly.InVerdict.TimesForLarge * less;
         if (Topic == Topic.Wal)
         {
             return isLarge ? Weight.Small : Weight.TieBreak;

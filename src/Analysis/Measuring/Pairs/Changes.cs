@@ -31,9 +31,6 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
     /// <summary>The kind without a change. It is the last.</summary>
     internal const int None = 4;
 
-    /// <summary>A cell shows a change only if gains and losses differ by this share of its scenarios, in percent.</summary>
-    internal const int LeastNetPercent = 10;
-
     private static readonly (string Label, string Meaning)[] _ofTimes =
     [
         ("clearly sooner", "clearly sooner"),
@@ -116,7 +113,8 @@ internal sealed record Changes(IReadOnlyList<long> Counts, bool AreOfTimes)
 
     /// <summary>Whether a lead is both sizeable and significant. In a large sweep, every lead is significant.</summary>
     private bool Differ(long gains, long losses) =>
-        100 * Math.Abs(gains - losses) >= LeastNetPercent * Total && McNemar.PValue(losses, gains) < ChangeCounts.Significance;
+        100 * Math.Abs(gains - losses) >= Clearly.InPicture.LeastNetPercent * Total
+        && McNemar.PValue(losses, gains) < ChangeCounts.Significance;
 
     private int MoreFrequent(int one, int other) => Counts[one] >= Counts[other] ? one : other;
 }

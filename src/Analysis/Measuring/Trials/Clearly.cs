@@ -2,8 +2,7 @@ namespace WalSweep.Analysis.Trials;
 
 /// <summary>
 /// The margins for "clearly worse". With many scenarios any difference is significant, so each says how large one must be to matter.
-/// They differ because they answer different questions, and released results depend on their values. A verdict on versions also needs
-/// the gap that each <c>Measure</c> sets in its own unit.
+/// They differ because they answer different questions, and released results depend on their values.
 /// </summary>
 internal static class Clearly
 {
@@ -24,6 +23,41 @@ internal static class Clearly
 
     /// <summary>The same margin for a share of the scenarios. It has no floor, because a rare loss of writes matters too.</summary>
     internal static bool IsMoreOften(double share, double than) => share > _times * than;
+
+    /// <summary>For a verdict on versions. Besides the margins above, it needs a gap in each measure's own unit.</summary>
+    internal static class InVerdict
+    {
+        /// <summary>Except in safety, a gap is large only if one value is also at least this many times the other.</summary>
+        internal const int TimesForLarge = 2;
+
+        /// <summary>Any loss of writes matters. One in a thousand scenarios outweighs every gain in time.</summary>
+        internal static readonly Gaps OfSafety = new(Least: 0, Large: 0.001);
+
+        internal static readonly Gaps OfNotRecovered = new(Least: 0.001, Large: 0.01);
+
+        /// <summary>A time needs no least gap, because <see cref="IsLonger"/> has a floor.</summary>
+        internal static readonly Gaps OfTimeS = new(Least: 0, Large: 10), OfTailS = new(Least: 0, Large: 60);
+
+        internal static readonly Gaps OfLaterShare = new(Least: 0.05, Large: 0.25);
+
+        /// <summary>Catch-ups only break a tie, so no gap in them is large.</summary>
+        internal static readonly Gaps OfCaughtUp = new(Least: 0.01, Large: 1);
+
+        internal static readonly Gaps OfWalBytes = new(Least: 16 << 20, Large: 1 << 30);
+
+        /// <summary>The difference from which a measure matters, and from which it can be large: a share, seconds or bytes.</summary>
+        internal readonly record struct Gaps(double Least, double Large);
+    }
+
+    /// <summary>For a picture, in which a smaller difference could hardly be seen.</summary>
+    internal static class InPicture
+    {
+        /// <summary>A cell of a map shows a change only if gains and losses differ by this share of its scenarios, in percent.</summary>
+        internal const int LeastNetPercent = 10;
+
+        /// <summary>A share that moves by less from bar to bar looks level.</summary>
+        internal const double LeastChange = 0.02;
+    }
 
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
     internal static class InHeadline

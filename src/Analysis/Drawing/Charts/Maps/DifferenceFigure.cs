@@ -2,6 +2,7 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -100,7 +101,7 @@ public sealed class DifferenceFigure : Figure
                     mark: (canvas, sample) => DifferenceTheme.CrossOut(canvas, kind, sample))),
             ],
             [
-                LegendItem.OfArea($"{_neutral}: under {Changes.LeastNetPercent}\u00a0%, or chance", DifferenceTheme.NeutralStyle),
+                LegendItem.OfArea($"{_neutral}: under {Clearly.InPicture.LeastNetPercent}\u00a0%, or chance", DifferenceTheme.NeutralStyle),
                 .. hasEmptyCells ? [LegendItem.OfArea(RegionWords.NoScenarios, Theme.NoDataStyle)] : (LegendItem[])[],
                 LegendItem.Note("stronger colour: larger net change"),
             ],
