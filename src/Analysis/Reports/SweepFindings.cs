@@ -72,6 +72,16 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     /// <summary>What the answer needs and stored counts lack.</summary>
     internal DesignTrials FirstTrials => field ??= new(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
 
+    /// <summary>Runs the trials that every answer needs, so that its conditions only read results.</summary>
+    internal void SimulateForAnswer()
+    {
+        _ = Safety;
+        foreach (var version in Versions)
+        {
+            CutOffOf(version);
+        }
+    }
+
     /// <summary>The steps from the older of two versions to the newer.</summary>
     internal StepWalk? WalkBetween(ProtocolVersion one, ProtocolVersion other)
     {

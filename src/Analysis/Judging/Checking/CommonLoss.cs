@@ -143,7 +143,8 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         int LossesLeft(Change rule)
         {
             var trials = TrialsWith(rule);
-            return losses.Take(_mostRetried).Count(scenario => trials.Run(scenario).Result.LostEntries > 0);
+            var lostEntries = losses.Take(_mostRetried).Select(scenario => trials.Run(scenario).Result.LostEntries).ToList();
+            return lostEntries.Count(entries => entries > 0);
         }
 
         var changes = rivalRules.DifferencesFrom(loserRules).Select(rule => Change.Of(rule, rivalRules[rule]));

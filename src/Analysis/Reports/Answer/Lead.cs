@@ -24,6 +24,12 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
     /// <summary>Compares V2 with V1.5 if the verdict has both. Otherwise it compares the chosen version with its rivals.</summary>
     internal static Lead Find(SweepFindings findings, VersionVerdict verdict)
     {
+        // The comparisons below read these results.
+        foreach (var version in findings.Versions)
+        {
+            findings.FirstTrials.AsSwept(version);
+        }
+
         if (verdict.Covers(ProtocolVersion.V15) && verdict.Covers(ProtocolVersion.V2))
         {
             return FindWorstGap(findings, ProtocolVersion.V2, usualRival: ProtocolVersion.V15, rivals: [ProtocolVersion.V15]);

@@ -64,6 +64,7 @@ internal sealed record SweepAnswer(string Question, string Headline)
             return new(findings.Config.Title, "No results yet");
         }
 
+        findings.SimulateForAnswer();
         var nothingToChoose = Claim.IfNothingToChoose(findings);
         if (nothingToChoose is not null)
         {
