@@ -26,8 +26,8 @@ internal static class BoundarySection
         "It then tightens one limit at a time, the retention first. Your value stays if it passes. Otherwise the advice is the smallest "
             + "that does, but below the default only if need be. The table at the top confirms the whole set on other scenarios.",
         $"A retention passes if no measure gets over {NumberText.ExactPercent(Clearly.InAdvice.RetentionAllowance)} worse than in the step "
-            + $"before. Other limits get {NumberText.ExactPercent(Clearly.InAdvice.OtherAllowance)}. No value may cost safety, or do over "
-            + $"{NumberText.ExactPercent(LimitCost.ClearHarm)} worse than your config.",
+            + $"before. Other limits get {NumberText.ExactPercent(Clearly.InAdvice.OtherAllowance)}. No value may be measurably less safe "
+            + $"than your config, or do over {NumberText.ExactPercent(LimitCost.ClearHarm)} worse.",
         "The measures are replicas not recovered, blocked writes, and the mean and p99 of the recovery time. Another 0.1 percentage "
             + "points or 2 s are allowed on top.",
         "The three choices are to stream new WAL during a copy, to keep the old data until it ends, and to let a new primary wait for "
