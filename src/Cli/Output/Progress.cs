@@ -68,7 +68,7 @@ internal static class ProgressDisplay
     }
 }
 
-/// <summary>Progress in one line: <c>41.2 % 4.12M/10M 1.8M/s eta 3.23 min</c>, in scenarios.</summary>
+/// <summary>Progress in one line: <c>41.2 % 4.12M/10M scenarios 1.8M/s eta 3.23 min</c>.</summary>
 internal static class ProgressText
 {
     /// <summary>The finished share of a sweep, rounded down so that only a finished sweep shows 100 %.</summary>
@@ -78,6 +78,6 @@ internal static class ProgressText
     public static string Line(in RunProgress progress) => string.Create(
         CultureInfo.InvariantCulture,
         $"{Percent(progress.Done, progress.Count)} {NumberText.Plain(progress.Done)}/{NumberText.Plain(progress.Count)} "
-        + $"{NumberText.Rate(progress.ScenariosPerS)}"
+        + $"scenarios {NumberText.Rate(progress.ScenariosPerS)}"
         + $" eta {NumberText.TimeLeft(progress.RemainingS).Replace('\u00a0', ' ')}");
 }
