@@ -1,4 +1,5 @@
 using System.CommandLine;
+using WalSweep.Analysis.CellTables;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Text;
@@ -54,7 +55,7 @@ internal sealed class RunVerb : Verb
         });
         command.SetAction(result =>
         {
-            ResultsJson.WarmUp();
+            WarmUpOnIdleCore();
             var sweep = config.LoadToRun(result, result.GetValue(folder), streams);
             CommandFiles.Current.RequireNoInputIn(new(sweep.Root));
             if (result.GetValue(shard) is { } share)
@@ -108,6 +109,13 @@ internal sealed class RunVerb : Verb
 
     internal static string FolderFor(string name, string? given) => given ?? Path.Combine("results", name);
 
+    /// <summary>Loads code while the config is read. Nobody waits for it: a failure happens again in the work that needs it.</summary>
+    private static void WarmUpOnIdleCore() => _ = Task.Run(() =>
+    {
+        ResultsJson.WarmUp();
+        CellTable.WarmUp();
+    });
+
     private static int Run(SweepToRun sweep, bool canStartOver, RunRequest request, Streams streams)
     {
         var (config, root, origin) = sweep;
@@ -125,16 +133,18 @@ internal sealed class RunVerb : Verb
             MostSingleReceipts = request.Duration is null ? PartPlan.ManyParts : int.MaxValue,
         };
         var start = new SweepStart(config, root, options, folder => Announce(folder, request, streams));
-        var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
-        using var folder = runner.Folder;
         request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
 
-        // The report begins beside the sweep only if threads are not limited, and the final count is known.
-        bool beginsEarly = !audit.IsComplete && request.Threads >= InParallel.Threads && request.Duration is null;
-        var early = beginsEarly ? headStart?.Begin(folder.Config, ending.Token) : null;
+        // The report begins beside the sweep only if threads are not limited, and the final count is known. An existing folder must be
+        // opened first, because it can change the config.
+        bool beginsEarly = request.Threads >= InParallel.Threads && request.Duration is null;
+        var early = beginsEarly && !Path.Exists(root) ? headStart?.Begin(config.SimulatedBy(Simulation.ModelVersion), ending.Token) : null;
         try
         {
+            var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
+            using var folder = runner.Folder;
+            early ??= beginsEarly && !audit.IsComplete ? headStart?.Begin(folder.Config, ending.Token) : null;
             return Run(runner, audit, request with { SharesCores = early is not null }, streams, interruption.Token);
         }
         finally

@@ -70,6 +70,6 @@ public sealed record ManifestPart(string File, long FirstScenario, long Scenario
 [JsonSerializable(typeof(RunRecord), GenerationMode = JsonSourceGenerationMode.Serialization)]
 internal sealed partial class ResultsJson : JsonSerializerContext
 {
-    /// <summary>Prepares these types on another thread. That takes 0.1 s, which a run would otherwise wait for.</summary>
-    public static void WarmUp() => _ = Task.Run(() => (Default.Manifest, Default.PartReceipt, Default.RunRecord));
+    /// <summary>Prepares these types, which takes 0.1 s.</summary>
+    public static void WarmUp() => _ = (Default.Manifest, Default.PartReceipt, Default.RunRecord);
 }

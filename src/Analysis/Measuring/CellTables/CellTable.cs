@@ -11,6 +11,17 @@ internal sealed class CellTable(IReadOnlyList<CellColumn> columns, IEnumerable<C
 
     internal IEnumerable<RowColumn> Columns => columns.Select(column => column.Column);
 
+    /// <summary>Encodes one row, so that .NET loads Parquet.Net's code for each type of column.</summary>
+    internal static void WarmUp()
+    {
+        CellColumn[] columns =
+        [
+            CellColumn.Name("name", ["name"], "", _ => 0), CellColumn.Count("count", "", _ => 0),
+            CellColumn.Number("number", "", "", _ => 0), CellColumn.Number("index", "", "", _ => 0, ColumnType.Int32),
+        ];
+        new CellTable(columns, [default]).ToParquet([], []);
+    }
+
     /// <summary>The table as a compressed Parquet file, with file-level metadata. Equal counts give equal bytes.</summary>
     /// <param name="metadata">Ordered pairs with distinct keys.</param>
     /// <param name="group">Room for a row group, which several tables can reuse.</param>
