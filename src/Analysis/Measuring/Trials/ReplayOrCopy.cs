@@ -61,7 +61,7 @@ internal sealed record ReplayOrCopy(int[] Scenarios, int[] Faster, List<ReplayOr
         var withRetention = v2.With(_mostRetention);
         var retaining = withRetention.Suits(config.Specs) ? new VersionTrials(config, withRetention.AsVariant(), stop) : null;
         var main = versions.FindIndex(version => Design.Of(version) == v2);
-        var trials = versions.ConvertAll(version => shared.Singly(config, version, stop));
+        var trials = versions.ConvertAll(version => shared.ForSingleScenarios(config, version, stop));
         for (var scenario = 0; scenario < config.Count; scenario++)
         {
             var (replay, copyS) = (replays.Run(scenario).Result, copies.Run(scenario).Result.RecoveryS);

@@ -47,8 +47,11 @@ internal sealed class SharedTrials
     }
 
     /// <summary>For a study that picks single scenarios. It finds the trials that are kept by now, and keeps no others.</summary>
-    public VersionTrials Singly(SweepConfig config, ProtocolVersion version, CancellationToken stop) =>
-        new(config, version, stop) { Known = KeepFirst(0, config, version, stop) };
+    public VersionTrials ForSingleScenarios(SweepConfig config, ProtocolVersion version, CancellationToken stop)
+    {
+        var keptByNow = KeepFirst(count: 0, config, version, stop);
+        return new(config, version, stop) { Kept = keptByNow };
+    }
 
     /// <summary>
     /// Simulates the missing trials if there is room, and returns all that are kept. The array can be longer or shorter than

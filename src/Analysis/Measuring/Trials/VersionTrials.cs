@@ -21,7 +21,7 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     }
 
     /// <summary>The trials of the first scenarios, if a study has already run them. <see cref="Finish"/> does not repeat those.</summary>
-    public TrialRecord[] Known { get; init; } = [];
+    public TrialRecord[] Kept { get; init; } = [];
 
     /// <summary>The scenario of the latest <see cref="Run"/>, or one that the caller draws into it.</summary>
     public ScenarioBuffer Drawn { get; } = new(source);
@@ -48,9 +48,9 @@ internal sealed class VersionTrials(ScenarioSource source, ProtocolVersion versi
     /// <summary>Like <see cref="Run"/>, but gives only the results. Each call returns the same object.</summary>
     public FinishedTrial Finish(long scenario)
     {
-        if (scenario < Known.Length)
+        if (scenario < Kept.Length)
         {
-            return _latest.PointAt(Known, (int)scenario);
+            return _latest.PointAt(Kept, (int)scenario);
         }
 
         Drawn.Draw(scenario);

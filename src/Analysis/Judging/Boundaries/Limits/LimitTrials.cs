@@ -13,7 +13,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 {
     private const long _mostEventsPerScenario = 500;
 
-    /// <summary>The search for a limit's scenarios may take this many times the events while it has found only a few.</summary>
+    /// <summary>While a limit has decided only a few scenarios, the search for more gets this many times its usual budget.</summary>
     private const int _budgetsForRareLimit = 10;
 
     /// <summary>A decided scenario runs this often without the limit: to find it, for its sample, and for its pair.</summary>
@@ -36,7 +36,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
     /// <summary>As many scenarios again, which follow the config's last.</summary>
     public LimitTrials OnOtherScenarios() => new(config, configured, scenarios, shared, stop) { FirstScenario = config.Count };
 
-    /// <summary>Fewer scenarios, if these moves make trials very long. A twentieth of the scenarios shows that.</summary>
+    /// <summary>Fewer scenarios, if these moves make trials very long. It probes up to a twentieth of the scenarios.</summary>
     public LimitTrials AffordableWith(List<Move> moves)
     {
         const int ScenariosPerProbe = 20;
@@ -124,7 +124,7 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private Design DesignWith(IEnumerable<Move> moves) => configured.With(moves.Select(move => move.Change));
 
-    private VersionTrials TrialsOf(Design design) => shared.Singly(config, design.AsVariant(), stop);
+    private VersionTrials TrialsOf(Design design) => shared.ForSingleScenarios(config, design.AsVariant(), stop);
 
     private IEnumerable<FinishedTrial> AllTrialsOf(Design design) =>
         FirstScenario == 0 ? Raised.First(scenarios, design) : TrialsOf(design).FinishRange(FirstScenario, scenarios);

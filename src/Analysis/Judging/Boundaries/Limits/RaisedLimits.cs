@@ -5,8 +5,8 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.Boundaries;
 
 /// <summary>
-/// Saves trials in a study of limits. A trial that does not meet a limit is the same with any higher one. So a design with raised limits
-/// takes the trials of the design without them, and repeats only the few that met one. Several threads may use it.
+/// Avoids repeating trials in a study of limits. Under V2's rules, a trial that does not meet a limit is the same with any higher one. So a
+/// design with raised limits takes the trials of the design without them, and repeats only those that met one. Several threads may use it.
 /// </summary>
 /// <param name="config">The sweep.</param>
 /// <param name="configured">The design whose limits are raised.</param>
@@ -19,13 +19,14 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
 
     private readonly SpaceSpecs _specs = config.Specs.With(configured.Settings);
 
-    /// <summary>The trials of other retentions. No other study needs them, so they are not kept for the whole report.</summary>
+    /// <summary>The trials of changed designs, such as those with another retention. No other study needs them.</summary>
     private readonly SharedTrials _own = new() { MostKept = SharedTrials.RoomIn(_mostOwnBytes) };
 
     /// <summary>The design's trials on the sweep's first scenarios, in order.</summary>
     public IEnumerable<FinishedTrial> First(int count, Design design)
     {
-        if (design.Rules != configured.Rules)
+        // Other rules can use a limit without meeting it. For example, V2.2 slows writes so that a copy fits its reservation.
+        if (design.Rules != ProtocolVersion.V2.Rules)
         {
             return shared.First(count, config, design.AsVariant(), stop);
         }
@@ -35,7 +36,10 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
         return raised.Count == 0 ? trials : RepeatWhereMet(trials, raised, design);
     }
 
-    /// <summary>Not so for the retention, which keeps more WAL in every trial, or for a limit that moves another setting.</summary>
+    /// <summary>
+    /// Whether raising a limit changes only the trials that met it. A higher retention keeps more WAL in every trial, and two limits are
+    /// rules without a number of their own. A limit can also move a setting that is a multiple of it.
+    /// </summary>
     public bool MattersOnlyIfMet(V2Limit limit)
     {
         if (limit == V2Limit.Retention || limit == V2Limit.Grant || limit == V2Limit.FullDevice)
@@ -69,9 +73,14 @@ internal sealed class RaisedLimits(SweepConfig config, Design configured, Shared
 
     private IEnumerable<FinishedTrial> KeptTrialsOf(Design design, int count)
     {
-        // Only the designs that a config lists are kept.
         var version = design.AsVariant();
-        return design == configured ? shared.First(count, config, version, stop) : _own.First(count, config.With([version]), version, stop);
+        if (design == configured)
+        {
+            return shared.First(count, config, version, stop);
+        }
+
+        // SharedTrials keeps a design only if the config lists it.
+        return _own.First(count, config.With([version]), version, stop);
     }
 
     private IEnumerable<FinishedTrial> RepeatWhereMet(IEnumerable<FinishedTrial> trials, List<V2Limit> raised, Design design)
