@@ -12,6 +12,8 @@ namespace WalSweep.Cli;
 /// <summary><c>run</c>: simulates a sweep's missing parts, then writes its report.</summary>
 internal sealed class RunVerb : Verb
 {
+    private const long _mostScenariosOfShortSweep = 1_000_000;
+
     public override string Name => "run";
 
     public override string Example => "walsweep run regions";
@@ -136,10 +138,11 @@ internal sealed class RunVerb : Verb
         request = request with { Report = request.Report with { Threads = request.Threads, Start = headStart } };
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(interruption.Token);
 
-        // The report begins beside the sweep only if threads are not limited, and the final count is known. An existing folder must be
-        // opened first, because it can change the config.
+        // The report begins beside the sweep only if threads are not limited, and the final count is known. It waits for a folder that
+        // exists, which can change the config, and for a long sweep, which the disk may be too small for.
         bool beginsEarly = request.Threads >= InParallel.Threads && request.Duration is null;
-        var early = beginsEarly && !Path.Exists(root) ? headStart?.Begin(config.SimulatedBy(Simulation.ModelVersion), ending.Token) : null;
+        bool beginsAtOnce = beginsEarly && !Path.Exists(root) && config.Count <= _mostScenariosOfShortSweep;
+        var early = beginsAtOnce ? headStart?.Begin(config.SimulatedBy(Simulation.ModelVersion), ending.Token) : null;
         try
         {
             var (runner, audit) = canStartOver ? start.OpenOrSetAside(streams) : start.Open();
