@@ -90,7 +90,10 @@ public class FaultTests(ITestOutputHelper output)
             var longer = new TestScenario(
                 p with { RetentionBytes = p.RetentionBytes * Math.Exp(random.NextDouble() * Math.Log(100)) }, scenario.Timeline);
             var (before, after) = (scenario.Run(ProtocolVersion.V2), longer.Run(ProtocolVersion.V2));
-            Assert.True(before.Rebuilds > 0 || after.Rebuilds == 0,
+
+            // A replica whose copy was refused did not catch up either.
+            var wasRefused = before is { Ended: Ending.Stalled, Path: RecoveryPath.None, Reason: Cause.ReservationRefused };
+            Assert.True(before.Rebuilds > 0 || wasRefused || after.Rebuilds == 0,
                 $"seed {_seed + 2}, scenario {index}\n{OutcomeText.Of(before)}\n{OutcomeText.Of(after)}");
             kept += before.Path == RecoveryPath.Catchup && after.Path == RecoveryPath.Catchup ? 1 : 0;
             saved += before.Rebuilds > 0 && after.Path == RecoveryPath.Catchup ? 1 : 0;
