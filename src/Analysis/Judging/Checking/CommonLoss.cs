@@ -143,8 +143,14 @@ internal sealed class CommonLoss(SweepConfig sweep, ProtocolVersion loser, IRead
         int LossesLeft(Change rule)
         {
             var trials = TrialsWith(rule);
-            var lostEntries = losses.Take(_mostRetried).Select(scenario => trials.Run(scenario).Result.LostEntries).ToList();
-            return lostEntries.Count(entries => entries > 0);
+            var left = 0;
+            foreach (var scenario in losses.Take(_mostRetried))
+            {
+                var lostEntries = trials.Run(scenario).Result.LostEntries;
+                left += lostEntries > 0 ? 1 : 0;
+            }
+
+            return left;
         }
 
         var changes = rivalRules.DifferencesFrom(loserRules).Select(rule => Change.Of(rule, rivalRules[rule]));

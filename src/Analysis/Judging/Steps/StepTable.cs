@@ -81,7 +81,7 @@ internal sealed class StepTable
 
         var contrast = after.ResultFor(measure).Against(before.ResultFor(measure), measure);
         var isShare = measure.Statistic is null;
-        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Clearly.InHeadline.WideGap;
+        var isWideGap = contrast.IsSignificant && isShare && Math.Abs(change) >= Clearly.InLead.WideGap;
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }
 

@@ -78,7 +78,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
         return partAsFirst >= _leastPartOfGap && partAsLast >= _leastPartOfGap ? cause : null;
     }
 
-    /// <summary>The first of V2's open choices that closes the gap for the worse version, or else all three. Empty if none does.</summary>
+    /// <summary>The first of the <see cref="ThreeChoices"/> that closes the gap, or else all together. Empty if that fails too.</summary>
     public IReadOnlyList<Change> FindCure(Measure harm, ProtocolVersion worse)
     {
         var gap = CountGap(harm, worse);

@@ -60,7 +60,7 @@ internal static class Clearly
     }
 
     /// <summary>For a report's first sentence, which needs a gap that a reader sees in two rounded percentages.</summary>
-    internal static class InHeadline
+    internal static class InLead
     {
         /// <summary>A gap this wide matters, however large the shares are. Catch-ups need it, and the chart of steps marks it.</summary>
         internal const double WideGap = 0.02;

@@ -13,7 +13,10 @@ internal static class Harms
     /// <summary>If first recoveries hide this share of rebuilds, the answer counts later ones too.</summary>
     private const double _notableLaterShare = 0.01;
 
-    /// <summary>The worst first. The last is named after the success, but like the others it counts the failures.</summary>
+    /// <summary>
+    /// The worst first. Lost writes are those of the sweep itself, not of its safety test. The last harm is named after the success, but
+    /// like the others it counts the failures.
+    /// </summary>
     internal static Measure[] In(SweepFindings findings)
     {
         var hasLaterRebuilds = HasLaterRebuilds(findings);

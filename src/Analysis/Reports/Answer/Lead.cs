@@ -24,7 +24,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
     /// <summary>Compares V2 with V1.5 if the verdict has both. Otherwise it compares the chosen version with its rivals.</summary>
     internal static Lead Find(SweepFindings findings, VersionVerdict verdict)
     {
-        // The comparisons below read these results.
+        // Simulate now, so that the conditions below only read results. The choice of harms looks at every version.
         foreach (var version in findings.Versions)
         {
             findings.FirstTrials.AsSwept(version);
@@ -101,8 +101,8 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
         var scenarios = Math.Min(findings.Scenarios, WorkBudget.Scenarios);
         var standardError = Math.Sqrt(((low * (1 - low)) + (high * (1 - high))) / scenarios);
         var isAboutRebuilds = harm == Measure.CaughtUp || harm == StepMeasures.NoRebuild;
-        var leastGap = isAboutRebuilds ? Clearly.InHeadline.WideGap : Clearly.InHeadline.LeastGap(low, high);
-        return high - low >= Math.Max(Clearly.InHeadline.LeastStandardErrors * standardError, leastGap);
+        var leastGap = isAboutRebuilds ? Clearly.InLead.WideGap : Clearly.InLead.LeastGap(low, high);
+        return high - low >= Math.Max(Clearly.InLead.LeastStandardErrors * standardError, leastGap);
     }
 
     private static string SayNoGap(SweepFindings findings, List<ProtocolVersion> compared)

@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Reports;
 /// <list type="number">
 /// <item>the <see cref="Reports.Lead"/>, which gives the worst clear gap between two versions, and its cause;</item>
 /// <item>the headline of a <see cref="Claim"/>, which says how the best version compares with the runner-up;</item>
-/// <item>at most two <see cref="AnswerWarnings"/>, after one on stopped writes if that applies;</item>
+/// <item>a warning on stopped writes if that applies, and at most two other <see cref="AnswerWarnings"/>;</item>
 /// <item>the <see cref="AnswerTable"/> of five questions;</item>
 /// <item>small tables for a varied setting (<see cref="SettingChoice"/>) and for V2's limits (<see cref="LimitAnswer"/>).</item>
 /// </list>

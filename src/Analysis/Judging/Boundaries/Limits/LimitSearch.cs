@@ -12,7 +12,7 @@ namespace WalSweep.Analysis.Boundaries;
 /// </summary>
 internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> settings)
 {
-    /// <summary>All limits lifted, with the best retention. A limit stays if lifting it does harm.</summary>
+    /// <summary>All limits lifted, with the best retention. If that does harm, a limit is put back wherever that helps.</summary>
     public List<Move> FindBestCase()
     {
         var now = trials.Simulate([]);
@@ -144,7 +144,7 @@ internal sealed class LimitSearch(LimitTrials trials, List<ParameterDefinition> 
         return reference;
     }
 
-    /// <summary>The retention that does best with these lifts, and then the lifts. If the retention may not change, only those.</summary>
+    /// <summary>These lifts, preceded by the retention that does best with them, unless the retention may not change.</summary>
     private List<Move> WithBestRetention(List<Move> lifts)
     {
         if (!settings.Contains(RetentionBytes))

@@ -52,13 +52,13 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
     /// <summary>The advice: one set of changes.</summary>
     public List<Move> Moves { get; private init; } = [];
 
-    /// <summary>Now, as advised and without limits, on scenarios that had no part in the search. Empty if there was no search.</summary>
+    /// <summary>Now, as advised and in the best case, on scenarios that had no part in the search. Empty if there was no search.</summary>
     public List<StudyPoint> Confirmed { get; private init; } = [];
 
     /// <summary>What the search's changes made clearly worse when they were confirmed. Unless it is null, no change is advised.</summary>
     public Measure? Objection { get; private init; }
 
-    /// <summary>The best of the retentions that the config compares; null unless the advice is none of them.</summary>
+    /// <summary>The best of the retentions that the config compares. Null if the advice is already one of them.</summary>
     public Move? Pick { get; private init; }
 
     /// <summary>Null unless even the best case strands replicas.</summary>
@@ -163,11 +163,13 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
     private LimitStudy Run(SavedTrials saved, CancellationToken stop)
     {
-        var onAllScenarios = new LimitTrials(Config, Design.Of(Version), Scenarios, saved.Shared, stop);
+        var onWholeSample = new LimitTrials(Config, Design.Of(Version), Scenarios, saved.Shared, stop);
         var searchedLimits = V2Limit.All.Except([V2Limit.Grant, V2Limit.FullDevice]);
         List<ParameterDefinition> settings = [.. searchedLimits.Select(limit => limit.MovedBy!).Where(CanAdvise)];
-        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onAllScenarios.IsRaise)];
-        var trials = onAllScenarios.AffordableWith(lifts);
+        List<Move> lifts = [.. settings.Select(Move.InBestCase).Where(onWholeSample.IsRaise)];
+
+        // The search lifts all limits at once, which can make trials long. It then takes fewer scenarios.
+        var trials = onWholeSample.AffordableWith(lifts);
         if (Version.Base != ProtocolVersion.V2)
         {
             return AdviseIfStranding(trials, settings);
@@ -180,7 +182,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
         {
             saved.NoteProgress(_name, _progressOfAdvice + ((1 - _progressOfAdvice) * findings.Count / V2Limit.All.Count));
             var advisedMove = study.Moves.Find(move => move.Setting == limit.MovedBy);
-            var finding = onAllScenarios.CompareWithLifted(limit) with { Move = advisedMove };
+            var finding = onWholeSample.CompareWithLifted(limit) with { Move = advisedMove };
             if (limit.Setting is not null && settings.Contains(limit.Setting))
             {
                 finding = study.WithCurveIfReached(finding, forCurves, lifts);
