@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Pairs;
 using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
