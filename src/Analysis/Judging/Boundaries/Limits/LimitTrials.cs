@@ -24,6 +24,9 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private readonly ConcurrentDictionary<Design, TrialSample> _samples = [];
 
+    /// <summary>The causes that each scenario saw under a design, so that limits with the same design need only one run of it.</summary>
+    private readonly Dictionary<Design, List<ulong>> _causesSeen = [];
+
     /// <summary>The config's parameters, with the version's own settings.</summary>
     public SpaceSpecs Specs { get; } = config.Specs.With(configured.Settings);
 
@@ -131,6 +134,21 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
     private TrialSample SimulateDesign(Design design) => StudyPoint.NewSample(scenarios, skipsBestEffort: true).Fill(AllTrialsOf(design));
 
+    /// <summary>The causes that each scenario sees under a design. They are remembered once a caller has read them all.</summary>
+    private IEnumerable<ulong> CausesSeenUnder(Design design) => _causesSeen.GetValueOrDefault(design) ?? SimulateCauses(design);
+
+    private IEnumerable<ulong> SimulateCauses(Design design)
+    {
+        List<ulong> causes = [];
+        foreach (var trial in AllTrialsOf(design))
+        {
+            causes.Add(trial.CausesSeen);
+            yield return trial.CausesSeen;
+        }
+
+        _causesSeen[design] = causes;
+    }
+
     /// <summary>Whether the config has "auto" or "none" for a number, so that there is nothing to lift.</summary>
     private bool IsUnset(ParameterDefinition setting) => Specs[setting] is AutoSpec || double.IsInfinity(Specs.Support(setting).Min);
 
@@ -154,14 +172,14 @@ internal sealed class LimitTrials(SweepConfig config, Design configured, int sce
 
         List<long> cases = [];
         var events = 0L;
-        foreach (var (scenario, trial) in AllTrialsOf(watched).Index())
+        foreach (var (scenario, causes) in CausesSeenUnder(watched).Index())
         {
             if (events >= MostEventsAfter(cases.Count))
             {
                 return (cases, Studied: scenario);
             }
 
-            if (!limit.IsAmong(trial.CausesSeen))
+            if (!limit.IsAmong(causes))
             {
                 continue;
             }
