@@ -75,7 +75,7 @@ internal readonly record struct BoundaryRatios(
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static BoundaryRatios Of(in ScenarioParameters p, double backlogEntries)
     {
-        var keptBytes = Branchless.Min(Branchless.Max(p.CheckpointWindowBytes, p.RetentionBytes), p.WalCapacityBytes);
+        var keptBytes = RetainedWal.Bytes(in p);
         var gainPerS = p.CatchupRatePerS - p.WriteRatePerS;
         var copyS = p.CopyBytesAfter(Branchless.Max(backlogEntries, 0)) / p.CopyBytesPerS;
         return new(

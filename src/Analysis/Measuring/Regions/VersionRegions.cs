@@ -119,7 +119,6 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] swept, FormulaTerms[] ofVersion, ProtocolVersion version)
     {
         var hasTimer = version.Retention == RetentionRule.Holds;
-        var keepsNoWal = version.Retention == RetentionRule.CheckpointOnly;
         var trials = new List<RegionTrial>(ends.Length);
         for (var scenario = 0; scenario < ends.Length; scenario++)
         {
@@ -130,7 +129,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
             }
 
             var (fate, writesStopped) = ends[scenario];
-            var retentionBytes = Math.Min(keepsNoWal ? own.WindowBytes : own.RetentionBytes, own.DeviceBytes);
+            var retentionBytes = RetainedWal.Bytes(version, own.RetentionBytes, own.WindowBytes, own.DeviceBytes);
             var timerS = hasTimer ? own.TimerS : double.PositiveInfinity;
             var sweptBytes = swept[scenario].RetentionBytes;
             trials.Add(new(scenario, own.OutageS, own.WriteBytesPerS, sweptBytes, retentionBytes, timerS, fate, writesStopped));

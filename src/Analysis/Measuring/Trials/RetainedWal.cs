@@ -1,0 +1,19 @@
+using System.Runtime.CompilerServices;
+
+namespace WalSweep.Analysis.Trials;
+
+/// <summary>The WAL that a primary keeps for an absent replica. Every chart that compares missed WAL with the retention uses it.</summary>
+internal static class RetainedWal
+{
+    /// <summary>The retention, but at least the checkpoint window, and at most the WAL device.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static double Bytes(double retentionBytes, double windowBytes, double deviceBytes) =>
+        Branchless.Min(Branchless.Max(windowBytes, retentionBytes), deviceBytes);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal static double Bytes(in ScenarioParameters p) => Bytes(p.RetentionBytes, p.CheckpointWindowBytes, p.WalCapacityBytes);
+
+    /// <summary>V1 ignores the retention, and keeps only the checkpoint window.</summary>
+    internal static double Bytes(ProtocolVersion version, double retentionBytes, double windowBytes, double deviceBytes) =>
+        Bytes(version.Retention == RetentionRule.CheckpointOnly ? 0 : retentionBytes, windowBytes, deviceBytes);
+}
