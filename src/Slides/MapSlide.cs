@@ -1,10 +1,6 @@
 using SkiaSharp;
 using WalSweep.Analysis.Charts;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Reports;
-using WalSweep.Analysis.Text;
-using WalSweep.Sweep.Space;
-using static WalSweep.Sweep.Space.VolumeParameters;
 
 namespace WalSweep.Slides;
 
@@ -24,49 +20,24 @@ internal static class MapSlide
         }
 
         var maps = findings.Extra.ClusterMaps.Value;
-        return Of(maps.First, maps.IsFlat);
+        return maps.First is { } row
+            ? new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box))
+            { IsBlank = maps.IsFlat }
+            : null;
     }
 
     /// <summary>The page's first picture.</summary>
-    internal static Slide? OfSweep(SweepFindings findings)
-    {
-        if (findings.Regions?.ForSlide() is { } chart)
-        {
-            return new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
-            {
-                Caption = chart.Text.Summary,
-                IsBlank = MapFigures.OnlyOutcome(findings) is not null,
-            };
-        }
+    internal static Slide? OfSweep(SweepFindings findings) => Of(findings, findings.Regions?.ForSlide());
 
-        if (RegionSection.FirstMap(findings) is not { } map)
-        {
-            return null;
-        }
+    internal static Slide? ByRetention(SweepFindings findings) => Of(findings, findings.Regions?.ByRetention());
 
-        var row = OverviewMaps.Of(findings, map, "regions", ShareScale.CaughtUp);
-        return Of(row.WithoutFlatMaps().Merged(), row.IsFlat)! with { Caption = Ranges(findings, map.Map) };
-    }
-
-    internal static Slide? ByRetention(SweepFindings findings) => Of(OverviewMaps.ByRetention(findings));
-
-    /// <summary>The main ranges that each point of the map averages over.</summary>
-    private static string Ranges(SweepFindings findings, SweepMap map)
-    {
-        var specs = findings.Config.Specs;
-        var others = specs.Varied.Where((_, index) => !map.X.Reads(index) && !map.Y.Reads(index)).ToList();
-        ParameterDefinition[] main = [RetentionBytes, RecoveryParameters.VolumeBytes, CatchupRate, WalCapacityBytes];
-        string Range(ParameterDefinition one) =>
-            $"{SettingNames.Of(one)} {Value(one, specs.Support(one).Min)} to {Value(one, specs.Support(one).Max)}";
-        static string Value(ParameterDefinition of, double value) => NumberText.Value(value, MapPlan.UnitOf(of.Unit));
-        List<string> named = [.. main.Intersect(others).Select(Range)];
-        var more = others.Count > named.Count ? $", and {others.Count - named.Count} more" : "";
-        return named.Count == 0 ? "" : $"Also swept: {string.Join(", ", named)}{more}.";
-    }
-
-    private static Slide? Of(MapRow? row, bool isFlat = false) => row is null
+    private static Slide? Of(SweepFindings findings, RegionChart? chart) => chart is null
         ? null
-        : new(row.Title, row.Subtitle, (canvas, box) => Draw(row.AtMost(_mostMaps * row.GroupSize), canvas, box)) { IsBlank = isFlat };
+        : new(chart.Text.Title, chart.Text.Footer, (canvas, box) => Draw(chart, canvas, box))
+        {
+            Caption = chart.Text.Summary,
+            IsBlank = MapFigures.OnlyOutcome(findings) is not null,
+        };
 
     private static void Draw(RegionChart chart, SKCanvas canvas, SKRect box)
     {

@@ -102,7 +102,7 @@ public sealed class ReadmeTests
         using var folder = new TemporaryFolder();
         string[] arguments = [.. Arguments(_run).Select(word => word == ConfigPath ? Golden.PathOf(word) : word), "--out", folder["out"]];
         Assert.Equal(ExitCode.Done, CommandLine.Run(arguments, Streams(TextWriter.Null)));
-        foreach (string name in (string[])["cluster-map.svg", "regions.svg", "regions-ratio.svg", "differences.svg", "steps.svg"])
+        foreach (string name in (string[])["cluster-map.svg", "regions-ratio.svg", "differences.svg", "steps.svg"])
         {
             Golden.Check($"docs/gallery/{name}", File.ReadAllText(Path.Combine(folder["out"], "report", name)));
         }
@@ -112,6 +112,16 @@ public sealed class ReadmeTests
         string[] quoted =
             [.. Golden.Read(Readme).Split('\n').Where(line => line.StartsWith("> ", StringComparison.Ordinal)).Select(line => line[2..])];
         Assert.Equal(heading, string.Join(' ', quoted));
+    }
+
+    [Fact]
+    [Nightly]
+    public void The_map_in_the_README_is_the_one_that_its_count_draws()
+    {
+        using var folder = new TemporaryFolder();
+        var count = Regex.Match(Golden.Read(Readme), @"`--count (\w+)`").Groups[1].Value;
+        TestCli.Expect(ExitCode.Done, "run", Golden.PathOf(ConfigPath), "--count", count, "--out", folder.Path, "--no-slides");
+        Golden.Check("docs/gallery/regions.svg", File.ReadAllText(folder["report/regions.svg"]));
     }
 
     private static IEnumerable<string> ErrorsOf(params string[] arguments) =>

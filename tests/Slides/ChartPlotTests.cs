@@ -50,13 +50,31 @@ public sealed class ChartPlotTests
     public void Nested_regions_keep_their_colours()
     {
         static int KindAt(double x, double y) => (int)(10 * Math.Max(Math.Abs(x - 0.5), Math.Abs(y - 0.5))) % 3;
-        var looks = ShareScale.CaughtUp.Looks;
+        var looks = RegionPicture.Looks;
         using var plot = ChartPlot.Blank(11);
         ChartPlot.SetAxes(plot, new(_outage), new(_share));
         MapShapes.AddRegions(plot, Outlines.Trace(128, KindAt), looks, new(11, TracedMap.StyleRules(looks, isDark: false)));
         using var picture = SKBitmap.Decode(plot.GetImageBytes(400, 400, ScottPlot.ImageFormat.Png));
         Assert.All(
             [0.05, 0.15, 0.25, 0.35, 0.5], x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), ColourAt(plot, picture, x, 0.5)));
+    }
+
+    /// <summary>A viewer smooths the edges of each shape, so the page would shine through between cells that only touch.</summary>
+    [Fact]
+    public void In_a_PDF_every_border_between_cells_lies_inside_a_filled_shape()
+    {
+        var cells = new OutcomeGrid(_outage.CutEvenly(3), _share.CutEvenly(3), (x, y) => new(x + 2, y + 2, 0, 0));
+        var map = new RegionMap([new(ProtocolVersion.V2, cells)], panel => PanelText.HoverTexts(panel, ""));
+        var figure = new RegionMapFigure(map, RegionText.None, new("map", 900, 500));
+        var pdf = Slide.ToPdf("", new(900, 500), [canvas => DiagramPlot.Draw(figure, canvas, default, 1)]);
+        using var document = UglyToad.PdfPig.PdfDocument.Open(pdf);
+        var shapes = document.GetPage(1).Paths.Where(path => path.IsFilled && path.FillColor?.ToRGBValues() is ( > 0.2 and < 0.9, _, _))
+            .Select(path => path.GetBoundingRectangle()!.Value).ToList();
+        Assert.Equal(9, shapes.Count);
+        var inner = shapes.FindAll(shape => shape.Left > shapes[0].Left && shape.Bottom > shapes[0].Bottom);
+        Assert.Equal(4, inner.Count);
+        Assert.All(inner, cell => Assert.Contains(shapes, under =>
+            under.Left + 1 < cell.Left && cell.Left + 1 < under.Right && under.Bottom + 1 < cell.Bottom && cell.Bottom + 1 < under.Top));
     }
 
     [Fact]

@@ -13,32 +13,17 @@ namespace WalSweep.Analysis.Reports;
 /// <summary>Makes the figures of a map: outcomes, the catch-up limit, the calculated limits, and notes on the cells.</summary>
 internal static class MapFigures
 {
-    /// <summary>A map's figures of shares and its folded detailed one, which all have the same hover texts.</summary>
-    internal static IEnumerable<ReportFigure> OverviewAndDetailed(SweepFindings findings, MapCounts map, string name)
+    /// <summary>The file with the map of replicas that do not recover; none if all of them recover.</summary>
+    internal static ReportFigure[] NotRecovered(SweepFindings findings, MapCounts map, string name) =>
+        OverviewMaps.VersionsOf(findings.Config).Any(index => findings.Summary.Protocols[index].Fates.NotRecovered > 0)
+            ? [OverviewMaps.Of(findings, map, Fate.NotRecovered).AsFile($"{name}-not-recovered")]
+            : [];
+
+    /// <summary>The hover texts of a version's detailed map.</summary>
+    internal static CellGrid HoverTexts(SweepFindings findings, MapCounts map, ProtocolVersion version)
     {
-        var versions = OverviewMaps.VersionsOf(findings.Config);
-        var notes = Notes(findings, map, versions);
-        MapPanel WithTexts(MapPanel one, int panel) =>
-            one with { Texts = RegionWords.Texts(one.Heading, map.Kinds, versions[panel], notes, panel) };
-        MapRow RowOf(string figure, ShareScale scale)
-        {
-            var row = OverviewMaps.Of(findings, map, figure, scale);
-            return row with { Panels = [.. row.Panels.Select(WithTexts)] };
-        }
-
-        static ReportFigure FigureOf(MapRow row) => ReportFigure.Of(shape => new MapRowFigure(row, shape));
-        var first = FigureOf(RowOf(name, ShareScale.CaughtUp));
-        yield return first;
-        var most = versions.Max(index => findings.Summary.Protocols[index].ShareOf(Fate.NotRecovered));
-        if (most > 0)
-        {
-            // Below 1 %, the map is almost blank.
-            var isMinor = most < 0.01 || map.Map.Name == MapPlan.Plane;
-            var failures = RowOf($"{name}-not-recovered", ShareScale.NotRecovered);
-            yield return FigureOf(failures.WithoutFlatMaps()) with { NotesFrom = first.Wide, IsFolded = isMinor, IsFileOnly = isMinor };
-        }
-
-        yield return Detailed(findings, map, $"{name}-detail") with { NotesFrom = first.Wide };
+        var index = findings.IndexOf(version);
+        return RegionWords.Texts(version.Label, map.Kinds, index, Notes(findings, map, [index]), panel: 0);
     }
 
     /// <summary>The detailed figure alone, folded. With many variants the page only links to it, to stay within its size.</summary>

@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
@@ -22,7 +23,9 @@ internal static class PlaneSection
         }
 
         section = section with { Tables = CatchupLimitTables.Of(findings, [plane]) };
-        ReportFigure[] figures = [.. MapFigures.OverviewAndDetailed(findings, plane, "plane")];
+        var overview = OverviewMaps.Of(findings, plane, Fate.CaughtUp).OnPage("plane");
+        var detailed = MapFigures.Detailed(findings, plane, "plane-detail") with { NotesFrom = overview.Wide };
+        ReportFigure[] figures = [overview, .. MapFigures.NotRecovered(findings, plane, "plane"), detailed];
         return MapFigures.OnlyOutcome(findings) is { } sentence ? section with { Paragraphs = [sentence], OffPage = figures } : section with
         {
             Guide =

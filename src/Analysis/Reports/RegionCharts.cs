@@ -1,57 +1,69 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Reports;
 
 /// <summary>A chart that the page and a slide both draw. A slide writes the words itself.</summary>
 internal sealed record RegionChart(RegionText Text, Func<RegionText, FigureFrame, IFigure> LayOut)
 {
+    internal static RegionChart Of(RegionMap map, RegionText text) => new(text, (words, frame) => new RegionMapFigure(map, words, frame));
+
     internal ReportFigure OnPage(string name) => ReportFigure.Of(shape => LayOut(Text, FigureFrame.OnPage(name, shape)));
+
+    /// <summary>The page only links to it.</summary>
+    internal ReportFigure AsFile(string name) => OnPage(name) with { IsFolded = true, IsFileOnly = true };
 }
 
-/// <summary>The two charts of where catch-up ends, and their numbers.</summary>
+/// <summary>The charts of where catch-up ends: the first map, the map by retention, and the cliff.</summary>
 internal sealed class RegionCharts
 {
-    /// <summary>V1 gets panels only if this share of it is not rebuilt.</summary>
+    /// <summary>V1 gets a panel only if this share of it is not rebuilt.</summary>
     private const double _leastV1Share = 0.2;
 
+    /// <summary>With fewer, a retention's panel is too coarse for a figure of its own.</summary>
+    private const int _leastScenariosByRetention = 2000;
+
     private const int _leastCliffPoints = 3;
-    private const int _mostPanelsOnSlide = 9, _mostRowsOnSlide = 3;
+    private const int _mostPanelsOnSlide = 6;
 
     private readonly SweepFindings _findings;
-    private readonly RegionSample _sample;
-    private readonly List<VersionRegions> _drawn;
-    private readonly RegionMap? _map;
-    private readonly List<CliffCurve> _byRetention, _byVersion;
+    private readonly ProtocolVersion _main;
+    private readonly List<ProtocolVersion> _versions, _drawn;
+    private readonly RegionSample? _sample;
+    private readonly FirstMap? _map;
+    private readonly List<CliffCurve> _byRetention = [], _byVersion = [];
 
-    internal RegionCharts(SweepFindings findings, RegionSample sample)
+    internal RegionCharts(SweepFindings findings)
     {
-        (_findings, _sample) = (findings, sample);
-        _drawn = sample.Versions.FindAll(version => version == sample.Main || !IsPlainV1(version));
-        _map = RegionMap.Count(sample, _drawn);
-        _byRetention = CliffCurve.ByRetention(sample);
-        _byVersion = _drawn.ConvertAll(CliffCurve.OverAllRetentions);
-        if (sample.WithoutTimer is { } untimed)
+        var config = findings.Config;
+        _findings = findings;
+        _main = OverviewMaps.MainOf(config);
+        _versions = [.. OverviewMaps.VersionsOf(config).Select(index => config.Protocols[index])];
+        _sample = RegionSample.Simulate(config.EndingAt(findings.Scenarios), _versions, _main, findings.Extra.Saved, findings.Extra.Stop);
+        _drawn = _versions.FindAll(version => version == _main || !IsPlainV1(version));
+        _map = FirstMap.Of(findings, _sample, _drawn);
+        if (_sample is not null)
         {
-            _byVersion.Add(CliffCurve.OverAllRetentions(untimed));
+            var curves = _sample.Versions.Where(one => _drawn.Contains(one.Version)).Append(_sample.WithoutTimer).OfType<VersionRegions>();
+            _byVersion = [.. curves.Select(CliffCurve.OverAllRetentions)];
+            _byRetention = CliffCurve.ByRetention(_sample);
         }
     }
 
-    /// <inheritdoc cref="RegionMap.Count"/>
-    internal RegionChart? Map => _map is null ? null : MapOf(_drawn);
+    /// <summary>Null if no two quantities vary.</summary>
+    internal RegionChart? Map => _map is null ? null : MapOf(_map, _drawn);
 
-    /// <summary>Null if missed WAL ÷ retention hardly varies.</summary>
-    internal RegionChart? Cliff => _byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints
+    /// <summary>Null without a sample, or if missed WAL ÷ retention hardly varies.</summary>
+    internal RegionChart? Cliff => _sample is null || _byVersion.Max(curve => curve.Points.Count) < _leastCliffPoints
         ? null
         : new(
-            RegionText.ForCliff(SweepName, _sample, _drawn, followsMap: _map is not null),
+            RegionText.ForCliff(_findings.NameAndProgress, _sample, _map is null ? Summary(_drawn) : null),
             (text, frame) => new CliffFigure(_byRetention, _byVersion, text, frame));
-
-    private string SweepName => _findings.IsComplete
-        ? _findings.Config.Name
-        : $"{_findings.Config.Name} ({NumberText.Count(_findings.Scenarios)} of {NumberText.Count(_findings.Config.Count)} scenarios done)";
 
     /// <summary>The page's first picture, with no more versions than fit on a slide.</summary>
     internal RegionChart? ForSlide()
@@ -61,67 +73,77 @@ internal sealed class RegionCharts
             return Cliff;
         }
 
-        var most = _map.RetentionCount == 1 ? _mostPanelsOnSlide : _mostRowsOnSlide;
-        ProtocolVersion[] wanted = [_sample.Main.Version, ProtocolVersion.V15, OverviewMaps.NewestOf(_drawn.Select(one => one.Version))];
-        var chosen = Enumerable.Reverse(_drawn).OrderBy(version => !wanted.Contains(version.Version)).Take(most);
-        return MapOf([.. _drawn.Intersect(chosen)]);
+        var newest = OverviewMaps.NewestOf(_drawn);
+        var chosen = _drawn.OrderBy(one => one != _main).ThenBy(one => one != ProtocolVersion.V15).ThenBy(one => one != newest).ToList();
+        while (chosen.Sum(version => _map.DrawnOf(version).Count) > _mostPanelsOnSlide)
+        {
+            chosen.RemoveAt(chosen.Count - 1);
+        }
+
+        return MapOf(_map, [.. _drawn.Intersect(chosen)]);
+    }
+
+    /// <summary>One version at every retention that was counted. Null unless outage, write rate and retention vary.</summary>
+    internal RegionChart? ByRetention()
+    {
+        var index = FineMaps.MainVersion(_findings.Config.Protocols);
+        var counted = _findings.Counts.Find<FineMaps>()?.PanelsByRetention(_findings.Config.Protocols[index], index) ?? [];
+        var panels = counted.FindAll(panel => panel.Retention is not null && panel.Cells.All.Total >= _leastScenariosByRetention);
+        if (panels.Count < 2)
+        {
+            return null;
+        }
+
+        panels = panels.ConvertAll(panel => FirstMap.Finished(_findings, panel, _sample));
+        var origin = RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, panels);
+        return RegionChart.Of(new(panels, HoverTexts), new(RegionText.TitleByRetention(panels[0], panels[^1]), "", origin));
     }
 
     internal IEnumerable<ReportTable> Tables()
     {
-        if (_map is not null)
+        if (_map is { Panels: [{ IsOverWriteBytes: true }, ..] })
         {
-            yield return CellTable(_map);
+            yield return RegionTables.OfCells(_map.Panels);
         }
 
-        var points = _byVersion.Concat(_byRetention).SelectMany(curve => curve.Points.Select(point => Row(
-            curve.Source.Version, [curve.FromBytes, curve.ToBytes, point.From, point.To, point.Ratio], point.Outcomes)));
-        string[] columns = ["retention_bytes_from", "retention_bytes_to", "ratio_from", "ratio_to", "ratio_median"];
-        yield return Table("regions-ratio", "Outcomes by missed WAL ÷ retention", columns, points);
-    }
-
-    private static bool IsPlainV1(VersionRegions version) =>
-        version.Version == ProtocolVersion.V1 && version.Outcomes.CaughtUpShare + version.Outcomes.NotRecoveredShare < _leastV1Share;
-
-    private static ReportTable CellTable(RegionMap map)
-    {
-        List<ReportRow> rows = [];
-        foreach (var panel in map.Panels)
+        if (_sample is not null)
         {
-            foreach (var (x, y) in PlotArea.CellsOf(map.X, map.Y))
-            {
-                var (outage, rate) = (map.X.RangeOf(x), map.Y.RangeOf(y));
-                if (panel[x, y] is { } cell)
-                {
-                    rows.Add(Row(panel.Version, [panel.SweptRetentionBytes, outage.From, outage.To, rate.From, rate.To], cell.Outcomes));
-                }
-            }
+            yield return RegionTables.OfCliff(_byVersion.Concat(_byRetention));
         }
-
-        string[] columns = ["retention_bytes", "outage_s_from", "outage_s_to", "write_bytes_per_s_from", "write_bytes_per_s_to"];
-        return Table("regions-cells", "The cells of the first map", columns, rows);
     }
 
-    private static ReportRow Row(ProtocolVersion version, double[] place, OutcomeCounts outcomes)
+    private ProtocolSummary TotalsOf(ProtocolVersion version) => _findings.Summary.Protocols[_findings.IndexOf(version)];
+
+    /// <summary>The sample is the better judge, because it leaves out the scenarios without an outage.</summary>
+    private bool IsPlainV1(ProtocolVersion version)
     {
-        double[] numbers = [.. place, outcomes.CaughtUp, outcomes.Rebuilt, outcomes.NotRecovered];
-        return new([TableCells.Version(version), .. Array.ConvertAll(numbers, number => TableCells.Number(number, ""))]);
+        var outcomes = _sample?.Versions.Find(one => one.Version == version)?.Outcomes ?? TotalsOf(version).Fates;
+        return version == ProtocolVersion.V1 && outcomes.CaughtUp + outcomes.NotRecovered < _leastV1Share * outcomes.Total;
     }
 
-    private static ReportTable Table(string name, string caption, string[] place, IEnumerable<ReportRow> rows)
+    private string Summary(List<ProtocolVersion> drawn) =>
+        RegionText.Summarise(_sample, drawn.ConvertAll(TotalsOf), [.. _versions.Except(drawn).Select(TotalsOf)]);
+
+    private RegionChart MapOf(FirstMap first, List<ProtocolVersion> versions)
     {
-        string[] columns = ["protocol", .. place, "caught_up", "rebuilt", "not_recovered"];
-        return new(name, caption, [.. columns.Select(column => new ReportColumn(column, column))], [.. rows])
-        {
-            IsFileOnly = true,
-            IsFolded = true,
-        };
+        var map = first.Arrange(versions, HoverTexts);
+        var withLine = _sample?.Versions.FindAll(one => map.Panels.Exists(panel => panel.Version == one.Version && panel.Edge is not null));
+        var title = first.Counts is null
+            ? $"{_main.Label} catches up in {NumberText.Percent(TotalsOf(_main).ShareOf(Fate.CaughtUp))} of scenarios"
+            : OverviewMaps.CaughtUpTitle(_findings, first.Counts);
+        var footer = first.Counts is null
+            ? RegionText.FirstScenarios(_findings.NameAndProgress, _sample!)
+            : RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, map.Panels);
+        var text = new RegionText(title, Summary(versions), footer);
+        return RegionChart.Of(map, withLine is [_, ..] ? text.WithFormula(_sample!, withLine) : text);
     }
 
-    private RegionChart MapOf(List<VersionRegions> versions)
+    /// <summary>The detailed map's texts mix all retentions. They serve a panel that does so too, and has no examples of its own.</summary>
+    private CellGrid HoverTexts(RegionPanel panel)
     {
-        var map = _map! with { Panels = _map.Panels.FindAll(panel => versions.Exists(version => version.Version == panel.Version)) };
-        var words = RegionText.ForMap(SweepName, _sample, versions);
-        return new(words, (text, frame) => new RegionMapFigure(map, text, _findings.UsualFolder, frame));
+        var hasExamples = panel.IsOverWriteBytes && panel.Sampled.Count > 0;
+        return !hasExamples && panel.Cells.All.Total == _findings.Scenarios && _map?.Counts is { } counts
+            ? MapFigures.HoverTexts(_findings, counts, panel.Version)
+            : PanelText.HoverTexts(panel, _findings.UsualFolder);
     }
 }

@@ -6,8 +6,8 @@ using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
-using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Steps;
+using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
@@ -30,7 +30,7 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     private List<BoundaryRow>? _rows;
     private OpenChoices? _choices;
     private RegionCharts? _regions;
-    private bool _hasChoices, _hasRegions;
+    private bool _hasChoices;
     private object? _safetyLock, _rowsLock, _choicesLock, _regionsLock;
 
     private readonly Lazy<LimitsOfSweep> _analyticLimits = new(() => new LimitsOfSweep(Config));
@@ -66,8 +66,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
     internal OpenChoices? Choices =>
         LazyInitializer.EnsureInitialized(ref _choices, ref _hasChoices, ref _choicesLock, () => OpenChoices.Simulate(this));
 
-    /// <inheritdoc cref="RegionSample.Simulate"/>
-    internal RegionCharts? Regions => LazyInitializer.EnsureInitialized(ref _regions, ref _hasRegions, ref _regionsLock, SimulateRegions);
+    /// <summary>Null without results.</summary>
+    internal RegionCharts? Regions =>
+        Scenarios == 0 ? null : LazyInitializer.EnsureInitialized(ref _regions, ref _regionsLock, () => new(this));
 
     /// <summary>What the answer needs and stored counts lack.</summary>
     internal DesignTrials FirstTrials => field ??= new(Config.EndingAt(Scenarios), Config.Shown, Extra.Saved, Extra.Stop);
@@ -155,6 +156,9 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
     internal bool IsComplete => Scenarios == Config.Count;
 
+    internal string NameAndProgress =>
+        IsComplete ? Config.Name : $"{Config.Name} ({NumberText.Count(Scenarios)} of {NumberText.Count(Config.Count)} scenarios done)";
+
     /// <summary>
     /// The default results folder. The report names it even if the results are elsewhere, so that a sweep always gives the same bytes.
     /// </summary>
@@ -173,13 +177,6 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 
         var boundaries = V2Boundary.FindAll(charted.Counts, charted.Config);
         return [.. boundaries.Select(boundary => new BoundaryVerdict(boundary, charted.Config))];
-    }
-
-    private RegionCharts? SimulateRegions()
-    {
-        List<ProtocolVersion> versions = [.. OverviewMaps.VersionsOf(Config).Select(index => Config.Protocols[index])];
-        var sample = Scenarios == 0 ? null : RegionSample.Simulate(Config.EndingAt(Scenarios), versions, Extra.Saved, Extra.Stop);
-        return sample is null ? null : new(this, sample);
     }
 
     private double ShareUnrecovered(ProtocolVersion version) => (double)TotalsOf(version).CountOf(Fate.NotRecovered) / Scenarios;

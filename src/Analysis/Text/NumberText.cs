@@ -201,6 +201,7 @@ public static class NumberText
         AxisUnit.Seconds => (UnitText.TimeUnits, _space, ""),
         AxisUnit.Bytes => (UnitText.ByteUnits, _space, ""),
         AxisUnit.ByteSeconds => (UnitText.ByteUnits, _space, "·s"),
+        AxisUnit.BytesPerSecond => (UnitText.ByteUnits, _space, "/s"),
         AxisUnit.PerSecond => (_prefixes, "", "/s"),
         _ => (_prefixes, "", ""),
     };

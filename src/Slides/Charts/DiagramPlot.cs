@@ -29,8 +29,7 @@ internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 
     public void Grid(BoxPx box, CellGrid grid) { }
 
-    public void Rectangle(BoxPx box, string style, string? tooltip = null) =>
-        Area([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom)], style);
+    public void Rectangle(BoxPx box, string style, string? tooltip = null) => Area([.. box.Corners], style);
 
     public void Line(ReadOnlySpan<PointPx> points, string style) => MapShapes.AddLine(plot, points, styles.Line(style));
 
@@ -38,4 +37,42 @@ internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 
     public void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false) =>
         plot.Add.Plottable(new PlotLabel(text, new(at.X, at.Y), styles.Text(style), anchor) { LabelRotation = turned ? -90 : 0 });
+
+    /// <summary>
+    /// A PDF viewer shows hairlines between shapes that only touch. So each run of cells reaches to the end of its row, and into the row
+    /// above, and later runs paint over it.
+    /// </summary>
+    void ICanvas.Cells(PlotArea area, Func<int, int, string?> styleOf) => Painter.Add(plot, (pack, axes) =>
+    {
+        Dictionary<string, SKColor> colours = [];
+        using var paint = new SKPaint();
+        foreach (var (x, y) in area.Cells)
+        {
+            if (x > 0 && styleOf(x, y) == styleOf(x - 1, y))
+            {
+                continue;
+            }
+
+            var style = styleOf(x, y) ?? "ground";
+            paint.Color = colours.TryGetValue(style, out var known) ? known : colours[style] = styles.Fill(style).ToSKColor();
+            var cell = area.CellBox(x, y);
+            var lowerLeft = PixelOf(axes, new(cell.X, cell.Bottom));
+            var upperRight = PixelOf(axes, new(area.Box.Right, Math.Max(area.Box.Y, cell.Y - cell.Height)));
+            pack.Canvas.DrawRect(new(lowerLeft.X, upperRight.Y, upperRight.X, lowerLeft.Y), paint);
+        }
+    });
+
+    void ICanvas.Region(IEnumerable<List<PointPx>> outlines, string style) => Painter.Add(plot, (pack, axes) =>
+    {
+        using var path = new SKPath();
+        foreach (var outline in outlines)
+        {
+            path.AddPoly([.. outline.ConvertAll(point => PixelOf(axes, point))]);
+        }
+
+        using var paint = new SKPaint { Color = styles.Fill(style).ToSKColor(), IsAntialias = true };
+        pack.Canvas.DrawPath(path, paint);
+    });
+
+    private static SKPoint PixelOf(IAxes axes, PointPx point) => new(axes.GetPixelX(point.X), axes.GetPixelY(point.Y));
 }

@@ -36,9 +36,7 @@ internal sealed class SlideMaps : IDisposable
     /// <summary>An edge without room for its name gets a number. If that is not allowed, nothing is drawn.</summary>
     internal bool TryDraw(SKCanvas canvas, bool mayNumberEdges)
     {
-        var caption = _maps.Scale is null ? "" : $"{_maps.Scale}:";
-        var captionPx = caption.Length == 0 ? 0 : _text.WidthPx(caption) + _text.SizePx;
-        var colours = new SlideLegend(_styles, _box.Width - captionPx, samplePx: 14);
+        var colours = new SlideLegend(_styles, _box.Width, samplePx: 14);
         _maps.Legend.ToList().ForEach(look => colours.Add(look.Label, look.Style));
         var notes = _maps.Notes.Count == 0 ? [] : _text.Wrap(string.Join(' ', _maps.Notes), _box.Width, _mostNoteLines);
         var headings = _maps.Panels.Select(map => MapLayout.HeadingOf(map.HeadingParts, _row.PageBox.Width)).ToList();
@@ -65,8 +63,7 @@ internal sealed class SlideMaps : IDisposable
         }
 
         _row.Draw(canvas);
-        _text.Draw(canvas, caption, _box.Left, bottom - numbersPx + (0.9f * _text.SizePx));
-        colours.Draw(canvas, _box.Left + captionPx, bottom - numbersPx);
+        colours.Draw(canvas, _box.Left, bottom - numbersPx);
         numbers.Draw(canvas, _box.Left, bottom - numbersPx + colours.HeightPx);
         foreach (var (index, line) in notes.Index())
         {

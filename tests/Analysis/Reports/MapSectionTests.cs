@@ -68,7 +68,8 @@ public sealed class MapSectionTests
     {
         var findings =
             Swept(Configs.Parse($$"""{ "name": "swept", "seed": 3, "count": 400, "protocols": ["v1", "v1_5", "v2"], {{members}} }"""));
-        var section = RegionSection.FromCounts(findings);
+        var section = RegionSection.Build(findings);
+        section = section with { Figures = [.. section.Figures.Where(figure => figure.Wide is not CliffFigure)] };
         Assert.Equal([("regions", false), ("regions-detail", true)], section.Figures.Select(figure => (figure.Wide.Name, figure.IsFolded)));
         Assert.Equal(hasLimits, Drawn.Alone(section.Figures[1].Wide).Contains("backlog = retention", StringComparison.Ordinal));
         var drawn = XDocument.Parse(Drawn.Alone(section.Figures[1].Wide)).Descendants().ToList();
@@ -76,7 +77,7 @@ public sealed class MapSectionTests
             drawn.Exists(element => ((string?)element.Attribute("class") ?? "").StartsWith(style, StringComparison.Ordinal));
         Assert.Equal((hasBars, hasLimits), (Draws("boundary"), Draws("curve")));
         Assert.Equal(hasBars ? ["boundaries-outage-write-rate", "boundary-rows-outage-write-rate"] : [],
-            section.Tables.Select(table => table.Name));
+            section.Tables.Select(table => table.Name).Except(["regions-cells", "regions-ratio"]));
         Assert.Equal(hasLimits, findings.Verdicts.Count > 0);
     }
 

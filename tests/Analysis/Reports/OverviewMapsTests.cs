@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Sweep.Config;
 
@@ -13,19 +12,7 @@ public sealed class OverviewMapsTests
     private static readonly SweepFindings _findings = new SimulatedFindings(ConfigOf(Choice), Count).Findings;
 
     [Fact]
-    public void The_first_map_has_a_scale_and_each_label_names_the_band_that_it_is_in()
-    {
-        var figure = RegionSection.FromCounts(_findings).Figures[0].Wide;
-        MessageAssert.InOrder(figure.Title, "longer the outage", "V2 catches up");
-        var drawn = XDocument.Parse(Drawn.Alone(figure)).Descendants().ToLookup(element => (string?)element.Attribute("class") ?? "");
-        var labels = ((MapRowFigure)figure).Layout.Pictures.SelectMany(picture => picture.Value.Labels).ToList();
-        Assert.InRange(labels.DistinctBy(label => label.Text).Count(), 2, 6);
-        Assert.All(labels, label => Assert.Equal(ShareScale.CaughtUp.Looks[label.Kind].Label, label.Text));
-        Assert.Contains(drawn["detail"], text => text.Value == "share caught up:");
-    }
-
-    [Fact]
-    public void Five_versions_fit_one_low_row_and_the_title_claims_only_what_the_map_shows()
+    public void An_overview_has_a_panel_for_each_version_and_a_title_with_its_finding()
     {
         var config = Configs.Parse("""
             {
@@ -35,12 +22,13 @@ public sealed class OverviewMapsTests
             }
             """);
         var findings = new SimulatedFindings(config, 2000).Findings;
-        var content = OverviewMaps.Of(findings, findings.Counts.Maps[0], "regions", ShareScale.CaughtUp);
-        var figure = new MapRowFigure(content, FigureShape.Wide);
-        Assert.Equal(["V1", "V1.5", "V2", "V2.1", "V2.2"], content.Panels.Select(map => map.Heading));
-        Assert.Equal("The longer the outage, the less often V2 catches up", figure.Title);
-        Assert.InRange(figure.HeightPx, 300, 360);
-        Assert.Equal("regions-not-recovered", RegionSection.FromCounts(findings).Figures[1].Wide.Name);
+        var plane = Assert.IsType<RegionMapFigure>(PlaneSection.Build(findings).Figures[0].Wide);
+        MessageAssert.InOrder(plane.Description, "V1:", "V1.5:", "V2:", "V2.1:", "V2.2:");
+        MessageAssert.InOrder(plane.Title, "V2 catches up in", "within the retention, and in 0 % beyond it");
+
+        var stranded = RegionSection.Build(findings).Figures.Single(figure => figure.Wide.Name == "regions-not-recovered").Wide;
+        var worst = NumberText.Percent(findings.Summary.Protocols.Max(line => line.ShareOf(Fate.NotRecovered)));
+        MessageAssert.InOrder(stranded.Title, $"does not recover in {worst}", "mostly where the write rate is", "MiB/s or more");
     }
 
     [Fact]
@@ -63,36 +51,68 @@ public sealed class OverviewMapsTests
         foreach (var counts in (OutcomeLayers[])[fine.First, fine.ByRetention])
         {
             var cells = trials.CountBy(trial => (
-                Layer: counts == fine.First ? 0 : fine.RetentionAxis!.CellOf(trial.Bytes), X: counts.X.CellOf(trial.OutageS),
+                Layer: counts == fine.First ? 0 : (int)Math.Log2(trial.Bytes / (64 << 20)) / 2, X: counts.X.CellOf(trial.OutageS),
                     Y: counts.Y.CellOf(trial.Rate), trial.Fate));
             Assert.All(cells, cell => Assert.Equal(cell.Value, counts.CellAt(cell.Key.Layer, 2, cell.Key.X, cell.Key.Y)[cell.Key.Fate]));
         }
 
-        Assert.Equal(_findings.Summary.Protocols[1].Fates, fine.First.TotalOf(0, 1));
+        Assert.Equal(_findings.Summary.Protocols[1].Fates, fine.First.GridOf(0, 1)!.All);
     }
 
     [Theory]
-    [InlineData(100_000, 24, 18)]
-    [InlineData(200_000, 48, 36)]
-    [InlineData(3_400_000_000, 96, 72)]
-    public void More_scenarios_give_smaller_cells(long scenarios, int columns, int rows)
+    [InlineData(0, 3, 3)]
+    [InlineData(1, 12, 9)]
+    [InlineData(4, 24, 18)]
+    [InlineData(30, 48, 36)]
+    [InlineData(5_000_000_000, 48, 36)]
+    public void Cells_are_merged_only_while_they_have_few_scenarios(long inEachCell, int columns, int rows)
     {
-        var regions = OverviewMaps.SharesOf(_findings with { Scenarios = scenarios }, _findings.Counts.Maps[0], 2);
-        Assert.Equal((columns, rows), (regions.X.CellCount, regions.Y.CellCount));
-        Assert.Equal(_findings.Summary.Protocols[2].Fates, regions.Within(0, 1, 0, 1));
+        var counts = _findings.Counts.Find<FineMaps>()!.ByRetention!;
+        var cells = new OutcomeGrid(counts.X, counts.Y, (column, _) => new(column < 0 ? 7 : inEachCell, 0, 0, 0)).WithFullCells();
+        Assert.Equal((columns, rows), (cells.X.CellCount, cells.Y.CellCount));
+        Assert.Equal((48 * 36 * inEachCell) + 7, cells.All.CaughtUp);
+    }
+
+    [Fact]
+    public void The_map_shows_the_stored_counts_even_beyond_two_billion()
+    {
+        const int Doublings = 31;
+        var counts = SweepTally.CountsOf(_findings.Config);
+        counts.AddSaved(_findings.Counts.Save());
+        for (var step = 0; step < Doublings; step++)
+        {
+            counts.AddSaved(counts.Save());
+        }
+
+        var findings = SimulatedFindings.In(counts, _findings.Config, (long)Count << Doublings, hasFailover: false);
+        var panels = FirstMap.Of(findings, sample: null, [ProtocolVersion.V2])!.Panels;
+        var written = RegionTables.OfCells(panels).Rows.SelectMany(row => row.Cells.TakeLast(3));
+        Assert.Equal(findings.Scenarios, written.Sum(cell => long.Parse(cell.Value, CultureInfo.InvariantCulture)));
+        Assert.Equal(findings.Settings!.Varied[0].Fates[2], panels.Select(panel => panel.Cells.All));
+    }
+
+    [Fact]
+    public void Every_map_gives_the_write_rate_in_bytes()
+    {
+        var figures = new[] { RegionSection.Build(_findings), ClusterSection.Build(_findings), PairSection.Build(_findings) }
+            .SelectMany(section => section!.Figures).Select(figure => figure.Wide)
+            .Where(figure => figure.Description.Contains("and write rate (", StringComparison.Ordinal)).ToList();
+        string[] expected = ["regions", "regions-detail", "regions-by-retention", "cluster-map", "differences"];
+        Assert.Empty(expected.Except(figures.Select(figure => figure.Name)));
+        Assert.All(figures, figure => Assert.Contains(">16\u00a0MiB/s<", Drawn.Alone(figure), StringComparison.Ordinal));
+        Assert.All(figures, figure => Assert.DoesNotMatch(@"\dk?/s\b", Drawn.Alone(figure)));
     }
 
     [Fact]
     [Heavy]
     public void Catch_ups_end_where_the_missed_WAL_reaches_each_retention()
     {
-        var content = OverviewMaps.ByRetention(_findings)!;
-        Assert.Equal(
-            ["64 MiB", "256 MiB", "1 GiB"], content.Panels.Select(map => map.Heading.Replace('\u00a0', ' ')));
-        foreach (var (map, entries) in content.Panels.Zip((double[])[1 << 14, 1 << 16, 1 << 18]))
+        var panels = FirstMap.Of(_findings, sample: null, [ProtocolVersion.V2])!.Panels;
+        Assert.Equal([64 << 20, 256 << 20, 1 << 30], panels.Select(panel => panel.Retention!.FromBytes));
+        foreach (var (_, cells, retention) in panels)
         {
-            var (x, y) = (content.X.FractionOf(entries / 1000), content.Y.FractionOf(1000));
-            Assert.Equal((5, 0), (map.Outlines.KindAt(x - 0.1, y), map.Outlines.KindAt(x + 0.1, y)));
+            var (x, y) = (cells.X.CellOf(retention!.FromBytes / 4096 / 1000), cells.Y.CellOf(1000));
+            Assert.Equal((1, 0), (cells[x - 2, y].ShareOf(Fate.CaughtUp), cells[x + 2, y].ShareOf(Fate.CaughtUp)));
         }
 
         Assert.Contains(
@@ -113,20 +133,17 @@ public sealed class OverviewMapsTests
     [Fact]
     public void A_range_of_retentions_is_shown_as_five_narrow_ranges()
     {
-        var content =
-            OverviewMaps.ByRetention(new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings)!;
-        Assert.Equal(
-            ["8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB", "2–4 GiB"],
-            content.Panels.Select(map => map.Heading.Replace('\u00a0', ' ')));
+        var findings = new SimulatedFindings(ConfigOf("""{ "log_uniform": ["4MiB", "4GiB"] }"""), 24_000).Findings;
+        var figure = findings.Regions!.ByRetention()!.OnPage("map").Wide;
+        MessageAssert.InOrder(figure.Description, "8–16 MiB", "32–64 MiB", "128–256 MiB", "512 MiB–1 GiB", "2–4 GiB");
     }
 
     [Fact]
-    public void The_folder_of_an_earlier_release_still_gets_an_overview_map()
+    public void Counts_that_mix_the_retentions_give_way_to_a_sample_and_the_map_says_so()
     {
         var findings = new SimulatedFindings(ConfigOf(Choice).CountedAs("counts 9, 3 maps 0"), 600).Findings;
-        Assert.Equal(
-            ["regions", "regions-detail", "regions-retention"],
-            RegionSection.FromCounts(findings).Figures.Select(figure => figure.Wide.Name));
+        MessageAssert.Names(findings.Regions!.Map!.Text.Footer, "a sample, the first 600 scenarios");
+        MessageAssert.InOrder(RegionSection.Build(findings).Figures[0].Wide.Description, "V2, retention 256 MiB");
     }
 
     [Fact]
@@ -142,9 +159,8 @@ public sealed class OverviewMapsTests
         Assert.Equal(300, findings.Summary.Protocols[0].Fates.NotRecovered);
 
         // The section itself draws nothing, because every scenario has the same outcome.
-        Assert.Empty(RegionSection.FromCounts(findings).Figures);
-        var figure = MapFigures.OverviewAndDetailed(findings, RegionSection.FirstMap(findings)!, "regions").First();
-        var grid = SvgWriter.WriteForPage(figure.Wide, Stream.Null)[0];
+        Assert.Empty(RegionSection.Build(findings).Figures);
+        var grid = MapFigures.HoverTexts(findings, RegionSection.FirstCounts(findings)!, ProtocolVersion.V2);
         var median = grid.Fields.ToList().FindIndex(field => field.Label == "median recovery");
         Assert.Equal(
             ["never"], new PlotArea(default, grid.X, grid.Y).Cells.Select(cell => grid.ValuesAt(cell.X, cell.Y)?[median]).OfType<string>()
@@ -154,15 +170,15 @@ public sealed class OverviewMapsTests
     [Fact]
     public void A_page_that_is_too_large_leaves_the_notes_of_folded_figures_to_their_files()
     {
-        string PageWith(int letters) => PageWriter.Write(new ReportPage("t", "", "", [], [], [RegionSection.FromCounts(_findings) with
+        string PageWith(int letters) => PageWriter.Write(new ReportPage("t", "", "", [], [], [RegionSection.Build(_findings) with
         {
             Paragraphs = [.. Enumerable.Repeat(new string('a', 1000), letters / 1000)],
         }]));
         var small = PageWith(0);
         var large = PageWith(PageWriter.MostBytes - Encoding.UTF8.GetByteCount(small) + 1000);
         Assert.InRange(Encoding.UTF8.GetByteCount(large), 0, PageWriter.MostBytes);
-        Assert.Equal((3, 2), (small.Split("application/json").Length, large.Split("application/json").Length));
-        Assert.Contains("open <a href=\"regions-retention.svg\">", large, StringComparison.Ordinal);
+        Assert.Equal((4, 3), (small.Split("application/json").Length, large.Split("application/json").Length));
+        Assert.Contains("open <a href=\"regions-detail.svg\">", large, StringComparison.Ordinal);
 
         // If that is not enough, the figure itself goes.
         var full = PageWith(PageWriter.MostBytes);

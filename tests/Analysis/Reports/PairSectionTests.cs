@@ -120,7 +120,7 @@ public sealed class PairSectionTests
     {
         var grids = GridsOf(section == "pairs"
             ? PairSection.Build(_findings).Figures[0]
-            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), RegionSection.FirstMap(_findings)!, "ablation-differences"));
+            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), RegionSection.FirstCounts(_findings)!, "ablation-differences"));
         var source = _all.CreateSource();
         var varied = new double[source.VariedCount];
         var writeRate = _all.Specs.Varied.Index().Single(parameter => parameter.Item == VolumeParameters.WriteRate).Index;

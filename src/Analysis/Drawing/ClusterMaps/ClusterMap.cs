@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Charts;
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -49,10 +50,15 @@ internal sealed class ClusterMap
     private readonly SweepConfig _scenario;
     private readonly OwnValues _own;
 
+    /// <summary>What differs between the points of a map, or between its versions.</summary>
+    private readonly ParameterDefinition[] _varied;
+
     /// <summary>The cluster must have no <see cref="OneCluster.Problem"/>. Without a retention, it keeps its own.</summary>
     internal ClusterMap(SweepConfig sweep, OneCluster cluster, MapFault fault, double? retentionBytes = null)
     {
-        (Across, Up, Fault, _own) = (new(cluster.Across!), new(cluster.Up!), fault, new(sweep));
+        _varied = [cluster.Across!.Parameter, cluster.Up!.Parameter, .. sweep.OwnParameters];
+        MapAxis AxisOver(ParameterRange range) => new(range, MapPlan.EntryBytesOf(range.Parameter, cluster.Specs, _varied));
+        (Across, Up, Fault, _own) = (AxisOver(cluster.Across), AxisOver(cluster.Up), fault, new(sweep));
         var changes = fault.Changes;
         if (retentionBytes is { } bytes && bytes != cluster.Specs.Support(VolumeParameters.RetentionBytes).Min)
         {
@@ -247,7 +253,7 @@ internal sealed class ClusterMap
         RelativeSpec { Ratio: ConstantSpec times } multiple =>
             $"{NumberText.Plain(times.Value)} × {multiple.BaseParameter.Key.Replace('_', ' ')}",
         AutoSpec => SpecReader.Auto,
-        _ => MapAxis.Text(ValueOf(parameter), parameter.Unit),
+        _ => MapAxis.Text(ValueOf(parameter), parameter.Unit, MapPlan.EntryBytesOf(parameter, _scenario.Specs, _varied)),
     };
 
     /// <summary>A parameter in words, in which # stands for its value.</summary>

@@ -6,21 +6,22 @@ using WalSweep.Sweep.Space;
 namespace WalSweep.Analysis.ClusterMaps;
 
 /// <summary>An axis of the map of one cluster.</summary>
-internal sealed class MapAxis(ParameterRange range)
+internal sealed class MapAxis(ParameterRange range, double? entryBytes)
 {
     private readonly double _logRange = DeterministicMath.Log(range.Max / range.Min);
 
     internal ParameterDefinition Parameter => range.Parameter;
 
-    internal Axis Axis { get; } = new(
+    internal Axis Axis { get; } = new Axis(
         range.Parameter.Column, range.Parameter.Key.Replace('_', ' '), MapPlan.UnitOf(range.Parameter.Unit),
-        MapPlan.ScaleOf(range.Min, range.Max), range.Min, range.Max, 1);
+        MapPlan.ScaleOf(range.Min, range.Max), range.Min, range.Max, 1).InEntriesOf(entryBytes);
 
     /// <summary>A value of a parameter as people read it.</summary>
-    internal static string Text(double value, UnitKind unit) => unit switch
+    internal static string Text(double value, UnitKind unit, double? entryBytes = null) => unit switch
     {
+        _ when entryBytes is { } bytes => NumberText.Value(value * bytes, AxisUnit.BytesPerSecond),
         UnitKind.RebuildTail or UnitKind.RebuildTarget => Units.Format(value, unit),
-        UnitKind.ByteRate => $"{NumberText.Bytes(value)}/s",
+        UnitKind.ByteRate => NumberText.Value(value, AxisUnit.BytesPerSecond),
         _ => NumberText.Value(value, MapPlan.UnitOf(unit)),
     };
 
@@ -39,5 +40,5 @@ internal sealed class MapAxis(ParameterRange range)
         return Math.Abs(Axis.FractionOf(round) - fraction) < 0.02 ? round : ValueAt(fraction);
     }
 
-    internal string Words(double value) => $"{Axis.Label} {Text(value, Parameter.Unit)}";
+    internal string Words(double value) => $"{Axis.Label} {Text(value, Parameter.Unit, Axis.EntryBytes)}";
 }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
 using static WalSweep.Sweep.Space.VolumeParameters;
@@ -16,7 +17,7 @@ internal sealed class OwnValues(SweepConfig config)
 
     private readonly SpaceSpecs _specs = config.Specs.With(config.Map.At);
 
-    /// <summary>A sentence if the WAL device is smaller than the retention, in some scenarios or all; otherwise null.</summary>
+    /// <summary>Says where the <see cref="RetainedWal"/> is not the retention, in some scenarios or all; otherwise null.</summary>
     internal static string? CapOf(SpaceSpecs specs)
     {
         var (kept, device) = (specs.Support(RetentionBytes), specs.Support(WalCapacityBytes));
@@ -29,7 +30,9 @@ internal sealed class OwnValues(SweepConfig config)
             _ => kept.Max > device.Min,
         };
         var where = device.Min == device.Max ? $"at {NumberText.Bytes(device.Min)}" : "wherever the device is smaller";
-        return isCapped ? $"The WAL device caps the retention {where}." : null;
+        var cap = isCapped ? $"The WAL device caps the retention {where}." : null;
+        var leastBytes = RetainedWal.Bytes(kept.Min, specs.Support(CheckpointWindow).Min, device.Min);
+        return leastBytes > kept.Min ? $"The checkpoint window keeps at least {NumberText.Bytes(leastBytes)}. {cap}".TrimEnd() : cap;
     }
 
     /// <summary>The faults to switch between, starting with the sweep's most frequent. A map that sets its own gets no other.</summary>

@@ -128,7 +128,7 @@ internal sealed class CellNotesWriter
         json.WriteStartObject(name);
         json.WriteString("label", Html.Shown(axis.Label));
         json.WriteBoolean("isChoice", axis.HasListedValues);
-        WriteTexts("edges", Enumerable.Range(0, axis.CellCount + 1).Select(edge => NumberText.Value(axis.EdgeAt(edge), axis.Unit)), json);
+        WriteTexts("edges", Enumerable.Range(0, axis.CellCount + 1).Select(edge => axis.Text(axis.EdgeAt(edge))), json);
         json.WriteEndObject();
     }
 

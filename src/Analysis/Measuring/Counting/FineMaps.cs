@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
@@ -48,7 +49,6 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         if (_retention is not null)
         {
             var cells = EvenlySpaced(_retention.Axis.CellCount);
-            (Retentions, RetentionAxis) = (cells, _retention.Axis);
             _layerOf = [.. Enumerable.Range(-1, _retention.Axis.CellCount + 1).Select(cell => cells.IndexOf(cell))];
             ByRetention = new OutcomeLayers(Map!, _retentionCuts, older < 0 || older == main ? [main] : [main, older], cells.Count);
         }
@@ -60,13 +60,8 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     /// <summary>Its outcomes, in a single layer.</summary>
     internal OutcomeLayers? First { get; }
 
-    /// <summary>A layer for each of <see cref="Retentions"/>; null unless outage, write rate and retention vary.</summary>
+    /// <summary>A layer for each of up to five retentions; null unless outage, write rate and retention vary.</summary>
     internal OutcomeLayers? ByRetention { get; }
-
-    internal Axis? RetentionAxis { get; }
-
-    /// <summary>The cells of <see cref="RetentionAxis"/> that have a map.</summary>
-    internal IReadOnlyList<int> Retentions { get; } = [];
 
     public long Scenarios => _scenarios[0];
 
@@ -89,6 +84,37 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
     {
         var indexOfV2 = versions.ToList().IndexOf(ProtocolVersion.V2);
         return indexOfV2 >= 0 ? indexOfV2 : VersionsShown(versions)[^1];
+    }
+
+    /// <summary>Null if that map or that version has no small cells.</summary>
+    internal OutcomeGrid? CellsOf(SweepMap map, int version) => Map?.Name == map.Name ? First!.GridOf(0, version) : null;
+
+    /// <summary>
+    /// A version's outcomes by ascending retention; empty if they were not counted that way. The retentions without a layer share one
+    /// more panel, which is the whole map minus the layers.
+    /// </summary>
+    internal List<RegionPanel> PanelsByRetention(ProtocolVersion version, int index)
+    {
+        if (ByRetention?.Versions.Contains(index) != true)
+        {
+            return [];
+        }
+
+        var axis = _retention!.Axis;
+        RetentionRange RangeOf(int cell) => new(axis.RangeOf(cell).From, axis.RangeOf(cell).To);
+        var hasLayer = Enumerable.Range(0, axis.CellCount).ToLookup(cell => _layerOf[cell + 1] >= 0);
+        var rest = First!.GridOf(0, index)!.MergedTo(ByRetention.X.CellCount * ByRetention.Y.CellCount);
+        List<RegionPanel> panels = [];
+        foreach (var cell in hasLayer[true])
+        {
+            var layer = ByRetention.GridOf(_layerOf[cell + 1], index)!;
+            panels.Add(new(version, layer, RangeOf(cell)));
+            rest = rest.Minus(layer);
+        }
+
+        var isRestOneValue = axis.HasListedValues && hasLayer[false].Count() == 1 && VersionRegions.UsesSweptRetention(version);
+        panels.Insert(0, new(version, rest, isRestOneValue ? RangeOf(hasLayer[false].Single()) : null));
+        return panels.FindAll(panel => panel.Cells.All.Total > 0);
     }
 
     /// <summary>The sweep's maps already read everything needed here.</summary>
@@ -162,7 +188,7 @@ internal sealed class OutcomeLayers : CountGroup
 
     internal OutcomeLayers(SweepMap map, int cuts, IReadOnlyList<int> versions, int layerCount)
     {
-        (_versions, Cuts) = ([.. versions], cuts);
+        _versions = [.. versions];
         _cells = new CellNumbers(map.X.Axis.CutEvenly(cuts * map.X.Axis.CellCount), map.Y.Axis.CutEvenly(cuts * map.Y.Axis.CellCount));
         _counts = new CountTable(layerCount * _versions.Length * Fates.Count * _cells.PerProtocol);
     }
@@ -170,8 +196,6 @@ internal sealed class OutcomeLayers : CountGroup
     internal Axis X => _cells.X;
 
     internal Axis Y => _cells.Y;
-
-    internal int Cuts { get; }
 
     internal IReadOnlyList<int> Versions => _versions;
 
@@ -185,10 +209,9 @@ internal sealed class OutcomeLayers : CountGroup
         return new FateCounts(_counts[first], _counts[first + step], _counts[first + (2 * step)], _counts[first + (3 * step)]);
     }
 
-    /// <summary>The outcomes of all scenarios of a layer.</summary>
-    internal FateCounts TotalOf(int layer, int protocolIndex) => FateCounts.Sum(
-        Enumerable.Range(0, X.CellCount * Y.CellCount).Select(cell => CellAt(layer, protocolIndex, cell % X.CellCount, cell / X.CellCount))
-            .Append(CellAt(layer, protocolIndex, -1, -1)));
+    /// <summary>Null if the version is not counted here.</summary>
+    internal OutcomeGrid? GridOf(int layer, int protocolIndex) =>
+        _versions.Contains(protocolIndex) ? new(X, Y, (column, row) => CellAt(layer, protocolIndex, column, row)) : null;
 
     /// <summary>Counts a group's trials at their places. Layer −1 is left out; without layers, all are in the first.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Maps;
 
@@ -85,6 +86,7 @@ public sealed class Axis
         : this(even.Column, even.Label, even.Unit, even.Scale, edges[0], edges[^1], edges.Length - 1)
     {
         (_lowerEdges, _hasOwnEdges, _isDrawnEvenly) = ([.. edges[..^1], double.PositiveInfinity], true, isDrawnEvenly);
+        EntryBytes = even.EntryBytes;
         FindFirstCells();
     }
 
@@ -104,7 +106,28 @@ public sealed class Axis
     internal Axis WithEdges(double[] edges, bool isDrawnEvenly) => new(this, edges, isDrawnEvenly);
 
     /// <summary>The same range in cells of equal length. Listed values keep their cells.</summary>
-    internal Axis CutEvenly(int cellCount) => HasListedValues ? this : new(Column, Label, Unit, Scale, Min, Max, cellCount);
+    internal Axis CutEvenly(int cellCount) =>
+        HasListedValues ? this : new(Column, Label, Unit, Scale, Min, Max, cellCount) { EntryBytes = EntryBytes };
+
+    /// <summary>Makes one cell of every so many neighbours.</summary>
+    internal Axis Merged(int cells) => cells == 1
+        ? this
+        : WithEdges([.. Enumerable.Range(0, (CellCount / cells) + 1).Select(edge => EdgeAt(edge * cells))], isDrawnEvenly: true);
+
+    /// <summary>The same axis with <see cref="EntryBytes"/>.</summary>
+    internal Axis InEntriesOf(double? bytes)
+    {
+        var copy = (Axis)MemberwiseClone();
+        copy.EntryBytes = bytes;
+        return copy;
+    }
+
+    /// <summary>The size of an entry, if its values are entries per second and people read them as bytes per second.</summary>
+    internal double? EntryBytes { get; private set; }
+
+    /// <summary>A value as people read it.</summary>
+    internal string Text(double value) =>
+        EntryBytes is { } bytes ? NumberText.Value(value * bytes, AxisUnit.BytesPerSecond) : NumberText.Value(value, Unit);
 
     /// <summary>The column's name.</summary>
     public string Column { get; }

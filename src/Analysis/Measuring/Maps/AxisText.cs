@@ -9,12 +9,12 @@ internal static class AxisText
     /// <summary>An axis with its ends, or with all values of a choice: outage (100 ms to 1 h).</summary>
     internal static string Span(Axis axis) => axis.HasListedValues
         ? $"{axis.Label} ({DisplayText.Listed(Enumerable.Range(0, axis.CellCount).Select(cell => Range(axis, cell)))})"
-        : $"{axis.Label} ({NumberText.Value(axis.Min, axis.Unit)} to {NumberText.Value(axis.Max, axis.Unit)})";
+        : $"{axis.Label} ({axis.Text(axis.Min)} to {axis.Text(axis.Max)})";
 
     /// <summary>A cell's range on an axis: 54 MiB – 128 MiB, or a single value.</summary>
     internal static string Range(Axis axis, int cellIndex)
     {
         var (from, to) = axis.RangeOf(cellIndex);
-        return from == to ? NumberText.Value(from, axis.Unit) : $"{NumberText.Value(from, axis.Unit)} – {NumberText.Value(to, axis.Unit)}";
+        return from == to ? axis.Text(from) : $"{axis.Text(from)} – {axis.Text(to)}";
     }
 }

@@ -169,6 +169,8 @@ public sealed class CellKinds : CountGroup
         return copy;
     }
 
+    internal OutcomeGrid GridOf(int protocolIndex) => new(X, Y, (column, row) => CellAt(protocolIndex, column, row));
+
     /// <summary>The counts of one cell.</summary>
     public FateCounts CellAt(int protocolIndex, int xIndex, int yIndex)
     {
@@ -231,6 +233,19 @@ public sealed class CellNumbers(Axis x, Axis y)
 
     /// <summary>The number for a protocol's trials that are in no cell.</summary>
     public int Outside(int protocolIndex) => Of(protocolIndex, -1, -1);
+
+    /// <summary>A value for each cell, by column and row.</summary>
+    internal T[,] Each<T>(Func<int, int, T> valueAt)
+    {
+        var values = new T[X.CellCount, Y.CellCount];
+        for (var cell = 0; cell < values.Length; cell++)
+        {
+            var (row, column) = Math.DivRem(cell, _perRow);
+            values[column, row] = valueAt(column, row);
+        }
+
+        return values;
+    }
 }
 
 /// <summary>How often each outcome occurred under one protocol, in a cell or in all scenarios.</summary>
@@ -268,10 +283,19 @@ public readonly record struct FateCounts(long CaughtUp, long RebuiltByDecision, 
         }
     }
 
-    internal static FateCounts Sum(IEnumerable<FateCounts> counts) => counts.Aggregate(
-        default(FateCounts),
-        (sum, cell) => new(sum.CaughtUp + cell.CaughtUp, sum.RebuiltByDecision + cell.RebuiltByDecision,
-            sum.RebuiltByAccident + cell.RebuiltByAccident, sum.NotRecovered + cell.NotRecovered));
+    internal long Rebuilt => RebuiltByDecision + RebuiltByAccident;
+
+    internal static FateCounts Sum(IEnumerable<FateCounts> counts) => counts.Aggregate(default(FateCounts), (sum, cell) => sum.Plus(cell));
+
+    internal FateCounts Plus(FateCounts other) => new(
+        CaughtUp + other.CaughtUp, RebuiltByDecision + other.RebuiltByDecision, RebuiltByAccident + other.RebuiltByAccident,
+        NotRecovered + other.NotRecovered);
+
+    internal FateCounts Minus(FateCounts other) =>
+        Plus(new(-other.CaughtUp, -other.RebuiltByDecision, -other.RebuiltByAccident, -other.NotRecovered));
+
+    /// <summary>NaN without trials.</summary>
+    internal double ShareOf(Fate fate) => (double)this[fate] / Total;
 
     /// <summary>How often an outcome occurred.</summary>
     public long this[Fate fate] => fate switch

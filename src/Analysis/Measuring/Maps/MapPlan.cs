@@ -173,7 +173,7 @@ public sealed class MapPlan
 
     private MapQuantity? Parameter(ParameterDefinition definition, int cellCount) =>
         _varied.Contains(definition) && AxisOf(definition, cellCount) is { } axis
-            ? MapQuantity.Parameter(axis, ValueOf(definition)!.Value)
+            ? MapQuantity.Parameter(axis.InEntriesOf(EntryBytesOf(definition, _specs, _own)), ValueOf(definition)!.Value)
             : null;
 
     /// <summary>Write rate ÷ catch-up rate. Below 1 a catch-up gains on the writes.</summary>
@@ -261,6 +261,14 @@ public sealed class MapPlan
         UnitKind.EntryRate or UnitKind.ByteRate => AxisUnit.PerSecond,
         _ => AxisUnit.None,
     };
+
+    /// <summary>Maps show write and catch-up rates in bytes. Null for another parameter, or if the size of an entry varies.</summary>
+    internal static double? EntryBytesOf(ParameterDefinition parameter, SpaceSpecs specs, IEnumerable<ParameterDefinition> alsoVaried)
+    {
+        var (least, most) = specs.Support(VolumeParameters.EntryBytes);
+        var isRate = parameter == VolumeParameters.WriteRate || parameter == VolumeParameters.CatchupRate;
+        return isRate && least == most && !alsoVaried.Contains(VolumeParameters.EntryBytes) ? least : null;
+    }
 
     internal static AxisScale ScaleOf(double min, double max) =>
         min > 0 && max >= _logarithmicRatio * min ? AxisScale.Logarithmic : AxisScale.Linear;

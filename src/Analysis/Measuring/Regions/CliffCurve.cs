@@ -1,7 +1,9 @@
+using WalSweep.Analysis.Maps;
+
 namespace WalSweep.Analysis.Regions;
 
 /// <summary>The trials whose missed WAL ÷ retention is above <c>From</c> and at most <c>To</c>. <c>Ratio</c> is their median.</summary>
-internal sealed record CliffPoint(double From, double To, double Ratio, OutcomeCounts Outcomes);
+internal sealed record CliffPoint(double From, double To, double Ratio, FateCounts Outcomes);
 
 /// <summary>A version's outcomes over missed WAL ÷ retention, for the sweep's retentions within a range.</summary>
 internal sealed record CliffCurve(VersionRegions Source, double FromBytes, double ToBytes, List<CliffPoint> Points)
@@ -19,7 +21,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
     /// <summary>The main version's curve for each retention, or for each third of their range.</summary>
     internal static List<CliffCurve> ByRetention(RegionSample sample)
     {
-        if (sample.Main.HasOwnRetention)
+        if (!VersionRegions.UsesSweptRetention(sample.Main.Version))
         {
             return [OverAllRetentions(sample.Main)];
         }
@@ -29,7 +31,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
             return sample.Retentions.ConvertAll(retention => Count(sample.Main, retention, retention));
         }
 
-        double[] retentions = [.. sample.Main.Trials.ConvertAll(trial => trial.SweptRetentionBytes).Distinct()];
+        double[] retentions = [.. sample.Main.Trials.ConvertAll(trial => trial.RetentionBytes).Distinct()];
         Array.Sort(retentions);
         var parts = retentions.Chunk((retentions.Length + _partsOfRange - 1) / _partsOfRange);
         return [.. parts.Select(part => Count(sample.Main, part[0], part[^1]))];
@@ -40,7 +42,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
         var byUpperEdge = Array.ConvertAll(_edges, _ => new List<RegionTrial>());
         foreach (var trial in version.Trials)
         {
-            if (trial.SweptRetentionBytes >= fromBytes && trial.SweptRetentionBytes <= toBytes)
+            if (trial.RetentionBytes >= fromBytes && trial.RetentionBytes <= toBytes)
             {
                 byUpperEdge[UpperEdgeOf(trial)].Add(trial);
             }
@@ -53,7 +55,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
             if (trials.Count >= _leastTrialsPerPoint)
             {
                 var ratio = RegionSample.Median(trials.ConvertAll(trial => trial.MissedOverRetention));
-                points.Add(new(_edges[edge - 1], _edges[edge], ratio, OutcomeCounts.Count(trials)));
+                points.Add(new(_edges[edge - 1], _edges[edge], ratio, RegionTrial.Count(trials)));
             }
         }
 

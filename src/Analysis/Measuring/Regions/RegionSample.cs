@@ -29,12 +29,12 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
     private static readonly Change _noTimer =
         Change.Tuning("no timer", (VolumeParameters.RetentionTime, new ConstantSpec(double.PositiveInfinity)));
 
-    /// <summary>The sweep's retentions, ascending. Empty if they are a range.</summary>
-    internal List<double> Retentions { get; } = FewValues(Main.Trials.ConvertAll(trial => trial.SweptRetentionBytes), _mostRetentions);
+    /// <summary>The main version's retentions, ascending. Empty if they are a range.</summary>
+    internal List<double> Retentions { get; } = FewValues(Main.Trials.ConvertAll(trial => trial.RetentionBytes), _mostRetentions);
 
     /// <summary>Null if too few scenarios have an outage, or if this program cannot simulate the sweep.</summary>
     internal static RegionSample? Simulate(
-        SweepConfig config, IReadOnlyList<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
+        SweepConfig config, IReadOnlyList<ProtocolVersion> versions, ProtocolVersion mainVersion, SavedTrials saved, CancellationToken stop)
     {
         const int LeastScenarios = 100;
         if (config.ModelVersion != Simulation.ModelVersion || versions.Any(version => version.Record is not null))
@@ -55,11 +55,10 @@ internal sealed record RegionSample(int Scenarios, List<VersionRegions> Versions
         var terms = FormulaTerms.Draw(config.CreateSource(), count);
         var results = InParallel.Map(designs, design => VersionRegions.Simulate(config, design, terms, saved, stop), stop);
         List<VersionRegions> shown = [.. results.Take(versions.Count)];
-        var main = shown.Find(result => result.Version == ProtocolVersion.V2) ?? shown.FindLast(result => !result.HasOwnRetention)
-            ?? shown[^1];
+        var main = shown.Single(result => result.Version == mainVersion);
         var withoutTimer = results.ElementAtOrDefault(versions.Count);
         var withTimer = shown.Find(result => result.Version == ProtocolVersion.V15);
-        var timerMatters = withoutTimer?.Outcomes.CaughtUpShare - withTimer?.Outcomes.CaughtUpShare >= _leastCostOfTimer;
+        var timerMatters = withoutTimer?.Outcomes.ShareOf(Fate.CaughtUp) - withTimer?.Outcomes.ShareOf(Fate.CaughtUp) >= _leastCostOfTimer;
         return main.Trials.Count < LeastScenarios ? null : new(count, shown, main, timerMatters ? withoutTimer : null);
     }
 

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Space;
@@ -8,20 +9,34 @@ namespace WalSweep.Analysis.Regions;
 /// <param name="Scenario">Its number in the sweep.</param>
 /// <param name="OutageS">The first outage.</param>
 /// <param name="WriteBytesPerS">The write rate outside bursts.</param>
-/// <param name="SweptRetentionBytes">The sweep's retention, which a variant may replace.</param>
-/// <param name="RetentionBytes">The version's own retention, capped by the WAL device.</param>
+/// <param name="RetentionBytes">The version's <c>retention_bytes</c>.</param>
+/// <param name="KeptBytes">Its <see cref="RetainedWal"/>.</param>
+/// <param name="WindowBytes">The checkpoint window, which outlasts the timer.</param>
 /// <param name="TimerS">How long the version keeps WAL for an absent replica; infinite if it has no timer.</param>
 /// <param name="Fate">The outcome.</param>
 /// <param name="WritesStopped">Whether writes stopped for most of the outage, so that little WAL was missed.</param>
 internal readonly record struct RegionTrial(
-    int Scenario, double OutageS, double WriteBytesPerS, double SweptRetentionBytes, double RetentionBytes, double TimerS, Fate Fate,
-    bool WritesStopped)
+    int Scenario, double OutageS, double WriteBytesPerS, double RetentionBytes, double KeptBytes, double WindowBytes, double TimerS,
+    Fate Fate, bool WritesStopped)
 {
-    internal double MissedOverRetention => OutageS * WriteBytesPerS / RetentionBytes;
+    internal double MissedOverRetention => OutageS * WriteBytesPerS / KeptBytes;
 
-    internal bool FormulaSaysCatchup => MissedOverRetention <= 1 && OutageS < TimerS;
+    internal bool IsTimedOut => OutageS >= TimerS && OutageS * WriteBytesPerS > WindowBytes;
+
+    internal bool FormulaSaysCatchup => MissedOverRetention <= 1 && !IsTimedOut;
 
     internal bool FormulaIsRight => FormulaSaysCatchup == (Fate == Fate.CaughtUp);
+
+    internal static FateCounts Count(List<RegionTrial> trials)
+    {
+        var counts = new long[Fates.Count];
+        trials.ForEach(trial => counts[(int)trial.Fate]++);
+        return new(counts[0], counts[1], counts[2], counts[3]);
+    }
+
+    /// <summary>Its cell on a map over the outage and the write rate, and its outcome.</summary>
+    internal (int Column, int Row, Fate Fate) PlaceOn(Axis x, Axis y) =>
+        (x.CellOf(OutageS), y.CellOf(WriteBytesPerS / y.EntryBytes!.Value), Fate);
 }
 
 /// <summary>What the formula needs of a scenario. It is not saved, because drawing a scenario again is cheap.</summary>
@@ -45,29 +60,6 @@ internal readonly record struct FormulaTerms(
     }
 }
 
-/// <summary>How some trials ended.</summary>
-internal sealed record OutcomeCounts(int CaughtUp, int Rebuilt, int NotRecovered)
-{
-    internal int Total => CaughtUp + Rebuilt + NotRecovered;
-
-    internal double CaughtUpShare => (double)CaughtUp / Total;
-
-    internal double NotRecoveredShare => (double)NotRecovered / Total;
-
-    internal static OutcomeCounts Count(List<RegionTrial> trials)
-    {
-        var caughtUp = 0;
-        var notRecovered = 0;
-        foreach (var trial in trials)
-        {
-            caughtUp += trial.Fate == Fate.CaughtUp ? 1 : 0;
-            notRecovered += trial.Fate == Fate.NotRecovered ? 1 : 0;
-        }
-
-        return new(caughtUp, trials.Count - caughtUp - notRecovered, notRecovered);
-    }
-}
-
 /// <summary>One version's trials in a <see cref="RegionSample"/>.</summary>
 internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial> Trials)
 {
@@ -77,22 +69,25 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     /// <summary>A sweep tests the formula only if this share of it lies on each side of the line.</summary>
     private const double _leastSideShare = 0.01;
 
-    internal OutcomeCounts Outcomes { get; } = OutcomeCounts.Count(Trials);
+    internal FateCounts Outcomes { get; } = RegionTrial.Count(Trials);
 
     internal double RightShare => ShareThat(trial => trial.FormulaIsRight);
-
-    /// <summary>V1 and some variants do not use the sweep's retention.</summary>
-    internal bool HasOwnRetention => Version.Retention == RetentionRule.CheckpointOnly
-        || (Version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
 
     internal bool HasTimer => double.IsFinite(TimerS);
 
     /// <summary>The median <c>retention_time</c>; infinite if no outage reaches it.</summary>
     internal double TimerS { get; } = MedianTimerS(Trials);
 
+    /// <summary>Whether the formula is mostly right on each side of its line. Reserving WAL at once takes a version past it.</summary>
+    internal bool EndsAtFormula { get; } = Version.Retention != RetentionRule.ReservationsFromBreak
+        && IsMostlyRight(Trials, whereWalFits: true) && IsMostlyRight(Trials, whereWalFits: false);
+
     /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
-    internal bool FollowsFormula =>
-        RightShare >= _leastRightShare && IsMostlyRight(whereWalFits: true) && IsMostlyRight(whereWalFits: false);
+    internal bool FollowsFormula => EndsAtFormula && RightShare >= _leastRightShare;
+
+    /// <summary>V1 and some variants do not.</summary>
+    internal static bool UsesSweptRetention(ProtocolVersion version) => version.Retention != RetentionRule.CheckpointOnly
+        && !(version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
 
     internal static VersionRegions Simulate(
         SweepConfig config, ProtocolVersion version, FormulaTerms[] swept, SavedTrials saved, CancellationToken stop)
@@ -104,10 +99,13 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         var ends = saved.GetOrSimulate("the map of regions", config, $"{version.Name} {settings} {count}", SimulateAll);
         var hasSettings = version is Variant { Settings.Count: > 0 };
         var own = hasSettings ? FormulaTerms.Draw(config.CreateSource(version), count) : swept;
-        return new(version, WithTerms(ends, swept, own, version));
+        return new(version, WithTerms(ends, own, version));
     }
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
+
+    internal List<RegionTrial> TrialsWith(double fromBytes, double toBytes) =>
+        Trials.FindAll(trial => trial.RetentionBytes >= fromBytes && trial.RetentionBytes <= toBytes);
 
     private static Ended EndOf(FinishedTrial trial)
     {
@@ -116,7 +114,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return new(trial.Fate, WritesStopped: missedLittle && trial.Outcome.BlockedS + trial.Outcome.UnavailableS > halfOutageS);
     }
 
-    private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] swept, FormulaTerms[] ofVersion, ProtocolVersion version)
+    private static List<RegionTrial> WithTerms(Ended[] ends, FormulaTerms[] ofVersion, ProtocolVersion version)
     {
         var hasTimer = version.Retention == RetentionRule.Holds;
         var trials = new List<RegionTrial>(ends.Length);
@@ -129,10 +127,10 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
             }
 
             var (fate, writesStopped) = ends[scenario];
-            var retentionBytes = RetainedWal.Bytes(version, own.RetentionBytes, own.WindowBytes, own.DeviceBytes);
+            var keptBytes = RetainedWal.Bytes(version, own.RetentionBytes, own.WindowBytes, own.DeviceBytes);
             var timerS = hasTimer ? own.TimerS : double.PositiveInfinity;
-            var sweptBytes = swept[scenario].RetentionBytes;
-            trials.Add(new(scenario, own.OutageS, own.WriteBytesPerS, sweptBytes, retentionBytes, timerS, fate, writesStopped));
+            trials.Add(
+                new(scenario, own.OutageS, own.WriteBytesPerS, own.RetentionBytes, keptBytes, own.WindowBytes, timerS, fate, writesStopped));
         }
 
         return trials;
@@ -140,7 +138,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     private static double MedianTimerS(List<RegionTrial> trials)
     {
-        var isReached = trials.Exists(trial => trial.OutageS >= trial.TimerS);
+        var isReached = trials.Exists(trial => trial.IsTimedOut);
         if (!isReached)
         {
             return double.PositiveInfinity;
@@ -150,12 +148,12 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
         return RegionSample.Median(timersS.FindAll(double.IsFinite));
     }
 
-    private bool IsMostlyRight(bool whereWalFits)
+    private static bool IsMostlyRight(List<RegionTrial> trials, bool whereWalFits)
     {
         bool IsOnSide(RegionTrial trial) => trial.MissedOverRetention <= 1 == whereWalFits;
-        var onSide = Trials.Count(IsOnSide);
-        var right = Trials.Count(trial => IsOnSide(trial) && trial.FormulaIsRight);
-        return onSide >= _leastSideShare * Trials.Count && right > onSide / 2;
+        var onSide = trials.Count(IsOnSide);
+        var right = trials.Count(trial => IsOnSide(trial) && trial.FormulaIsRight);
+        return onSide >= _leastSideShare * trials.Count && right > onSide / 2;
     }
 
     internal readonly record struct Ended(Fate Fate, bool WritesStopped);

@@ -1,5 +1,4 @@
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Sampling;
@@ -71,6 +70,6 @@ internal sealed record DotAxis(string Key, MapQuantity Quantity)
     {
         double value = 0;
         Quantity.Of(batch, new Span<double>(ref value));
-        return $"{Axis.Label} {NumberText.Value(value, Axis.Unit)}";
+        return $"{Axis.Label} {Axis.Text(value)}";
     }
 }

@@ -7,7 +7,7 @@
 /** @typedef {{x: Axis, y: Axis, looks: Look[], panels: (Panel | string)[], caption: string, scope?: string, stranded?: Stranded}} Maps
  * A string says why a version has no map. `scope` says how the scenarios of the maps differ from those of the numbers. */
 /** @typedef {{width: number, height: number}} Size */
-const outside = 65535, margin = { left: 48, top: 6, right: 6, bottom: 36 };
+const outside = 65535, margin = { left: 60, top: 6, right: 6, bottom: 36 };
 
 /** @param {string} name */
 const colour = name => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
@@ -54,7 +54,12 @@ export function paint(canvases, maps, marked) {
     Object.assign(pen, { font: fonts.axis, fillStyle: muted, strokeStyle: muted, textBaseline: "middle" });
     drawAxes(pen, plot, maps);
     if (typeof panel === "string") return pen.fillText(panel, plot.width / 2, plot.height / 2, plot.width);
-    for (const [kind, path] of panel.regions) Object.assign(pen, { fillStyle: themed(maps.looks[kind].fill) }).fill(new Path2D(path));
+    for (const [kind, path] of panel.regions) {
+      // The stroke covers the seams between cells.
+      const shape = new Path2D(path), fill = themed(maps.looks[kind].fill);
+      Object.assign(pen, { fillStyle: fill, strokeStyle: fill }).fill(shape);
+      if (!panel.edges) pen.stroke(shape);
+    }
     Object.assign(pen, { strokeStyle: "#3d444d", lineWidth: .7 }).stroke(new Path2D(panel.edges));
     const squares = maps.stranded?.paths[version];
     if (maps.stranded) Object.assign(pen, { fillStyle: themed(maps.stranded.fill) }).fill(new Path2D(squares));

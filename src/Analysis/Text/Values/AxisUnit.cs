@@ -18,4 +18,7 @@ public enum AxisUnit : byte
 
     /// <summary>Bytes kept over time, byte·s, written in powers of 1024.</summary>
     ByteSeconds,
+
+    /// <summary>Bytes per second, written in powers of 1024.</summary>
+    BytesPerSecond,
 }

@@ -96,7 +96,7 @@ public sealed partial class ThemeTests
         {
             // A figure's rules depend only on its type, so it does not need to be laid out. Those of maps follow their looks.
             Func<bool, string> rulesOf = figure == typeof(MapRowFigure)
-                ? isDark => TracedMap.StyleRules([.. PointKind.Looks, .. ShareScale.CaughtUp.Looks], isDark)
+                ? isDark => TracedMap.StyleRules(PointKind.Looks, isDark)
                 : ((IFigure)RuntimeHelpers.GetUninitializedObject(figure)).StyleRules;
             foreach (var (name, rules) in RulesByClass(rulesOf(false) + rulesOf(true)))
             {

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using WalSweep.Analysis.Regions;
 using WalSweep.Tests.Analysis.Charts;
 using WalSweep.Tests.Analysis.Reports;
 using WalSweep.Tests.Sweep.Config;
@@ -12,6 +13,7 @@ namespace WalSweep.Tests.Analysis.Regions;
 public sealed class RegionChartTests
 {
     private const string _fiveRetentions = """ "retention_bytes": { "choice": ["64MiB", "256MiB", "1GiB", "2GiB", "4GiB"] } """;
+    private const string _outages = """{ "log_uniform": ["5s", "1h"] }""";
     private const string _rule = "catches up while outage × write rate fits the retention";
 
     [Fact]
@@ -27,10 +29,10 @@ public sealed class RegionChartTests
             row.Number("outage_s") * BytesPerS(row) / Math.Min(row.Number("retention_bytes"), row.Number("wal_capacity_bytes"));
 
         var cells = Table("regions-cells");
-        Assert.Equal(9, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
+        Assert.Equal(6 + 6 + 1, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
         Assert.Contains(cells, cell => cell.Number("not_recovered") > 0);
         Assert.All(cells, cell => AssertCounts(cell, rows[cell["protocol"]].Where(row =>
-            row.Number("retention_bytes") == cell.Number("retention_bytes")
+            (cell["retention_bytes"] == "" || row.Number("retention_bytes") == cell.Number("retention_bytes"))
             && IsIn(cell, "outage_s", row.Number("outage_s")) && IsIn(cell, "write_bytes_per_s", BytesPerS(row)))));
 
         var points = Table("regions-ratio").FindAll(point => rows.Contains(point["protocol"]));
@@ -42,9 +44,10 @@ public sealed class RegionChartTests
         var caughtUp = rows["v2"].Where(row => row.Number("retention_bytes") == 1 << 30)
             .Average(row => OutcomeOf(row) == "caught_up" ? 1.0 : 0);
         string[] expected =
-            [_rule, $"{NumberText.Percent(right)} of the outcomes", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
+            [_rule, $"{NumberText.Percent(right)} under V2", $"V2, retention 1 GiB {NumberText.Percent(caughtUp)} catch up"];
         var slide = Slides.ReviewTests.PagesOf(File.ReadAllBytes(folder["report/review.pdf"]))[1];
         MessageAssert.Names(slide, [.. expected.Select(Slides.ReviewTests.Packed)]);
+        Assert.Equal(6, slide.Split(Slides.ReviewTests.Packed("% catch up")).Length - 1);
     }
 
     [Fact]
@@ -54,25 +57,60 @@ public sealed class RegionChartTests
         Assert.Equal(["regions", "regions-ratio"], figures.Select(figure => figure.Name));
         Assert.Equal($"A replica {_rule}", figures[0].Title);
         MessageAssert.InOrder(figures[0].Description, "V1.5, retention 64 MiB", "V1.5, retention 1 GiB", "V2, retention 4 GiB");
-        MessageAssert.InOrder(TextOf(figures[0]), "V1 always rebuilds", "V1.5's timer: 5 min");
+        MessageAssert.InOrder(TextOf(figures[0]), "V1 always rebuilds", "catches up", "rebuilds", "V1.5 drops WAL after 5 min");
 
         // The legend has one of each line. At 64 MiB, the WAL is gone before the timer ends.
         var shapes = ShapesOf(figures[0]);
         Assert.Equal((1 + 6, 1 + 2), (shapes["formula-line"].Count(), shapes["formula-line timer-line"].Count()));
-        Assert.Empty(shapes["stranded"]);
+        Assert.Empty(shapes[StrandedSquare.Style]);
     }
 
     [Fact]
-    public void The_cliff_replaces_the_map_if_the_retention_is_a_range()
+    public void The_cliff_replaces_the_map_if_only_the_write_rate_varies()
     {
-        var figure = Assert.Single(FiguresOf(""" "retention_bytes": { "log_uniform": ["64MiB", "4GiB"] } """));
+        var figure = Assert.Single(FiguresOf("\"replicas\": 2", outage: "\"1min\""));
         Assert.Equal("regions", Assert.IsType<CliffFigure>(figure).Name);
     }
+
+    [Theory]
+    [InlineData(""" "retention_bytes": "64MiB", "checkpoint_window": "1GiB" """)]
+    [InlineData(""" "retention_bytes": "16GiB", "wal_capacity_bytes": "1GiB", "volume_bytes": "1GiB" """)]
+    public void The_line_follows_the_WAL_that_is_really_kept(string parameters)
+    {
+        var findings = FindingsOf(parameters, "\"v2\"", _outages);
+        var sample = RegionSample.Simulate(findings.Config, [ProtocolVersion.V2], ProtocolVersion.V2, new(), default);
+        var panel = Assert.Single(FirstMap.Of(findings, sample, [ProtocolVersion.V2])!.Panels);
+        Assert.Equal(256, panel.Edge!.OutageSAt(1024));
+        Assert.InRange(sample!.Main.RightShare, 0.97, 1);
+        MessageAssert.InOrder(PanelText.Heading(panel), "(keeps 1 GiB)");
+    }
+
+    /// <summary>The checkpoint window outlasts the timer, and a full device slows the writes. The legend has one of each line.</summary>
+    [Theory]
+    [InlineData(""" "checkpoint_window": "1GiB", "retention_bytes": { "choice": ["64MiB", "1GiB"] } """, 1 + 2)]
+    [InlineData(""" "wal_capacity_bytes": "256MiB", "retention_bytes": { "choice": ["64MiB", "1GiB"] } """, 1 + 1)]
+    public void V1_5_gets_no_line_where_it_has_no_edge(string parameters, int lines)
+    {
+        var shapes = ShapesOf(FiguresOf(parameters, "\"v1_5\"")[0]);
+        Assert.Equal((lines, 0), (shapes["formula-line"].Count(), shapes["formula-line timer-line"].Count()));
+    }
+
+    [Fact]
+    public void A_version_that_reserves_WAL_at_once_gets_one_panel_without_a_line()
+    {
+        var figure = FiguresOf(_fiveRetentions, """ "v2", "v2_amended" """)[0];
+        MessageAssert.Names(figure.Description, "V2 amended, all retentions");
+        Assert.Equal(1 + 3, ShapesOf(figure)["formula-line"].Count());
+    }
+
+    [Fact]
+    public void A_sample_draws_the_map_if_the_entry_size_varies() => MessageAssert.Names(
+        TextOf(FiguresOf(""" "entry_bytes": { "choice": ["1KiB", "16KiB"] } """)[0]), _rule, "MiB/s", "a sample, the first 1,500");
 
     [Fact]
     public void Where_writes_stop_both_charts_say_so_and_neither_states_the_rule() => Assert.All(FiguresOf("\"replicas\": 1"), figure =>
     {
-        Assert.Matches("^(Where|How often) replicas catch up", figure.Title);
+        Assert.DoesNotMatch("(fits|exceeds) the retention", figure.Title);
         MessageAssert.Names(TextOf(figure), "Writes stop in");
     });
 
@@ -83,11 +121,14 @@ public sealed class RegionChartTests
     [Fact]
     public void Replicas_that_do_not_recover_show_even_where_most_catch_up()
     {
-        var figures = FiguresOf(""" "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] } """);
-        var shapes = ShapesOf(figures[0]);
-        static double Area(XElement box) => (double)box.Attribute("width")! * (double)box.Attribute("height")!;
-        var all = shapes.Where(style => style.Key.StartsWith("blend", StringComparison.Ordinal)).Sum(style => style.Sum(Area));
-        Assert.InRange(shapes["stranded"].Sum(Area) / all, 0.28, 0.38);
+        const string Rates = """ "catchup_rate": { "choice": ["100/s", "200k/s", "300k/s"] } """;
+        var cells = FirstMap.Of(FindingsOf(Rates, "\"v2\"", _outages), sample: null, [ProtocolVersion.V2])!.Panels[0].Cells;
+        var squares = new RegionPicture(cells, new(0, 0, 1, 1), Fate.CaughtUp).Stranded().ConvertAll(Polyline.BoxAround);
+        Assert.InRange(squares.Sum(square => square.Width * square.Height), 0.28, 0.38);
+
+        // The legend has one shape, and each version another.
+        var figures = FiguresOf(Rates);
+        Assert.Equal(1 + 3, ShapesOf(figures[0])[StrandedSquare.Style].Count());
         MessageAssert.Names(TextOf(figures[1]), "not recovered under V");
     }
 
@@ -123,15 +164,17 @@ public sealed class RegionChartTests
     private static string TextOf(IFigure figure) => string.Join(
         ' ', XDocument.Parse(Drawn.Alone(figure)).Descendants().Where(one => one.Name.LocalName == "text").Select(one => one.Value));
 
-    private static List<IFigure> FiguresOf(string parameters, string versions = """ "v1", "v1_5", "v2" """)
+    private static List<IFigure> FiguresOf(string parameters, string versions = """ "v1", "v1_5", "v2" """, string outage = _outages) =>
+        [.. RegionSection.Build(FindingsOf(parameters, versions, outage)).Figures.Where(one => !one.IsFolded).Select(one => one.Wide)];
+
+    private static SweepFindings FindingsOf(string parameters, string versions, string outage)
     {
         var config = Configs.Parse($$"""
             {
-              "name": "calm", "count": 1500, "protocols": [{{versions}}], "weather": { "outage": { "log_uniform": ["5s", "1h"] } },
+              "name": "calm", "count": 1500, "protocols": [{{versions}}], "weather": { "outage": {{outage}} },
               "parameters": { "write_rate": { "log_uniform": ["500/s", "20k/s"] }, {{parameters}} }
             }
             """);
-        var section = RegionSection.Build(new SimulatedFindings(config, 1500).Findings);
-        return [.. section.Figures.Where(figure => !figure.IsFolded).Select(figure => figure.Wide)];
+        return new SimulatedFindings(config, 1500).Findings;
     }
 }

@@ -38,7 +38,7 @@ internal sealed record CellMap(string Versions, string[] HeadingParts, CellGrid 
         return new()
         {
             Cells = (x, y) => Looks[x, y],
-            StrandedShares = (x, y) => Looks[x, y]?.StrandedShare ?? 0,
+            Stranded = StrandedSquare.In(area, (x, y) => Looks[x, y]?.StrandedShare ?? 0),
             Tooltips = hasTooltips ? Texts.Tooltips() : null,
             Lines =
             [

@@ -78,8 +78,8 @@ public sealed class DifferenceFigure : Figure
     private CellMap MapOf(DifferencePair pair, int index)
     {
         var kinds = _content.Map.Kinds;
-        var cells = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => _content.ChangesAt(pair.PairIndex, x, y));
-        var looks = MapShares.Each(kinds.X.CellCount, kinds.Y.CellCount, (x, y) => LookOf(cells[x, y], pair));
+        var cells = kinds.Cells.Each((x, y) => _content.ChangesAt(pair.PairIndex, x, y));
+        var looks = kinds.Cells.Each((x, y) => LookOf(cells[x, y], pair));
         var texts = RegionWords.Texts(
             NameOf(pair), kinds, _kinds.Select(pair.Changes.Label), (x, y) => [.. cells[x, y].Counts], _content.Notes, index);
         var shares = _kinds.Select(kind =>

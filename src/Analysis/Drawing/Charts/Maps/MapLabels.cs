@@ -45,6 +45,10 @@ internal sealed record MapLabel(string Text, PointPx Middle, PointPx Direction, 
     /// <summary>The distance from the middle of a text to its anchor.</summary>
     internal static double ToAnchorPx(Anchor anchor, double widthPx) => ((int)anchor - 1) * widthPx / 2;
 
+    /// <summary>The label in the ink that suits its kind of region.</summary>
+    internal MapLabel On(IReadOnlyList<RegionLook> looks) =>
+        this with { Style = $"{(IsOfEdge ? "edge" : "area")}-name on-{looks[Kind].Style}" };
+
     internal void Draw(ICanvas canvas)
     {
         if (Direction.Y == 0)
@@ -204,7 +208,7 @@ internal sealed class MapLabels
     private static bool Crosses(List<PointPx> line, PointPx from, PointPx to) =>
         Polyline.PiecesOf(line).Any(piece => Polyline.Distance((piece.From, piece.To), (from.Moved(from.DirectionTo(to), 1), to)) == 0);
 
-    private static bool Covers(MapLabel line, BoxPx[] flags) =>
+    internal static bool Covers(MapLabel line, params BoxPx[] flags) =>
         Array.Exists(flags, BoxPx.Spanned(line.Spine.From, line.Spine.To, MapLabel.RadiusPx).Overlaps);
 
     private static MapLabel[] Moved(MapLabel[] lines, PointPx shift) =>

@@ -12,8 +12,8 @@ internal sealed record MapPicture
     /// <summary>By column and row. A cell without a look is hatched.</summary>
     internal Func<int, int, CellLook?>? Cells { get; init; }
 
-    /// <summary>The share of each cell that a <see cref="StrandedSquare"/> covers.</summary>
-    internal Func<int, int, double>? StrandedShares { get; init; }
+    /// <summary>From <see cref="StrandedSquare.In"/>.</summary>
+    internal List<List<PointPx>> Stranded { get; init; } = [];
 
     /// <summary>The tooltips of the cells in an SVG file. Without them, equal neighbours are merged.</summary>
     internal Func<int, int, string>? Tooltips { get; init; }
@@ -33,11 +33,7 @@ internal sealed record MapPicture
             DrawCells(canvas, area, Cells);
         }
 
-        if (StrandedShares is not null)
-        {
-            StrandedSquare.Draw(canvas, area, StrandedShares);
-        }
-
+        StrandedSquare.Draw(canvas, Stranded);
         foreach (var (outlines, style) in Regions)
         {
             canvas.Region(outlines, style);
@@ -60,10 +56,7 @@ internal sealed record MapPicture
         canvas.Rectangle(area.Box, Theme.NoDataStyle);
         if (Tooltips is null || canvas.TellsOfGrids)
         {
-            foreach (var (style, blocks) in CellBlock.Of(area, (x, y) => lookOf(x, y)?.Style))
-            {
-                canvas.Blocks(area, blocks, style);
-            }
+            canvas.Cells(area, (x, y) => lookOf(x, y)?.Style);
         }
         else
         {

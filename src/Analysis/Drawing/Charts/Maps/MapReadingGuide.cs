@@ -8,13 +8,6 @@ namespace WalSweep.Analysis.Charts;
 /// <summary>Explains a map of outcomes beyond its legend.</summary>
 internal static class MapReadingGuide
 {
-    /// <summary>The lines about the overview maps, which precede those about the detailed ones.</summary>
-    internal static IReadOnlyList<string> OfOverviewMaps { get; } =
-    [
-        "Here every other parameter varies as in the sweep. The colour gives the share of the scenarios at each place.",
-        "Point at a map to see the shares, or open the detailed maps.",
-    ];
-
     /// <summary>The lines that apply to a map, which may have no catch-up limit.</summary>
     internal static IReadOnlyList<string> Of(MapCounts map, MapBoundary? catchupLimit) =>
         [.. Cells(map.Kinds), .. catchupLimit is null ? [] : (string[])[.. Bars(catchupLimit), .. Limits(catchupLimit)]];

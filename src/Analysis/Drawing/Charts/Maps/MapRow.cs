@@ -3,8 +3,8 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>One map of a <see cref="MapRow"/>. A page hides it together with <c>Version</c>, unless that is null.</summary>
-internal sealed record MapPanel(ProtocolVersion? Version, string Heading, Outlines Outlines, IReadOnlyList<EdgeName> EdgeNames)
+/// <summary>One map of a <see cref="MapRow"/>. A page hides it together with <c>Version</c>.</summary>
+internal sealed record MapPanel(ProtocolVersion Version, string Heading, Outlines Outlines, IReadOnlyList<EdgeName> EdgeNames)
 {
     /// <summary>A few words after the heading.</summary>
     internal string Detail { get; init; } = "";
@@ -14,9 +14,6 @@ internal sealed record MapPanel(ProtocolVersion? Version, string Heading, Outlin
 
     /// <summary>Other maps that look the same, and that this one is drawn for.</summary>
     internal IReadOnlyList<MapPanel> Twins { get; init; } = [];
-
-    /// <summary>The hover texts of its cells, if any.</summary>
-    internal CellGrid? Texts { get; init; }
 
     internal IEnumerable<MapPanel> WithTwins => Twins.Prepend(this);
 
@@ -47,12 +44,6 @@ internal sealed record MapPanel(ProtocolVersion? Version, string Heading, Outlin
 internal sealed record MapRow(
     string Name, string Title, string Subtitle, Axis X, Axis Y, IReadOnlyList<RegionLook> Looks, IReadOnlyList<MapPanel> Panels)
 {
-    /// <summary>What the colours measure, if they are the steps of a scale.</summary>
-    internal string? Scale { get; init; }
-
-    /// <summary>The height of a map on a desktop, which is also the least width.</summary>
-    internal double SidePx { get; init; } = 260;
-
     /// <summary>This many neighbours belong together. They stay in one row, and share the least width of one map.</summary>
     internal int GroupSize { get; init; } = 1;
 
@@ -108,10 +99,8 @@ internal sealed record MapRow(
         return dropped.Count == 0 ? this : this with { Panels = [.. Panels.Except(dropped)], Notes = [.. Notes, note] };
     }
 
-    /// <summary>A place without scenarios does not count as a second colour.</summary>
     private RegionLook? FlatLookOf(MapPanel map) =>
-        map.Outlines.Regions.Select(region => Looks[region.Kind]).Where(look => look.Label != RegionWords.NoScenarios).Distinct().ToList()
-            is [var only] ? only : null;
+        map.Outlines.Regions.Select(region => Looks[region.Kind]).Distinct().ToList() is [var only] ? only : null;
 
     private IEnumerable<string> Sentences(IEnumerable<MapPanel> maps) =>
         from map in maps
@@ -119,5 +108,5 @@ internal sealed record MapRow(
         where look is not null
         group map by look into same
         let names = DisplayText.Listed(same.SelectMany(map => map.WithTwins).Select(map => map.Heading))
-        select Scale is null ? $"{names}: always {same.Key.Label}." : $"{names}: {same.Key.Label} everywhere.";
+        select $"{names}: always {same.Key.Label}.";
 }

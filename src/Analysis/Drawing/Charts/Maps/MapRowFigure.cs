@@ -8,6 +8,9 @@ internal sealed class MapRowFigure : Figure
 {
     private const double _pagePx = 1264, _phonePx = 420;
 
+    /// <summary>The height of a map on a desktop, which is also the least width.</summary>
+    private const double _sidePx = 260;
+
     private readonly MapRow _row;
 
     /// <summary>The names of edges that only have a number on the maps.</summary>
@@ -16,7 +19,7 @@ internal sealed class MapRowFigure : Figure
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
             shape == FigureShape.Wide ? row : row with { Name = $"{row.Name}-narrow" },
-            shape == FigureShape.Wide ? new MapSize(_pagePx, row.SidePx / row.GroupSize, row.SidePx) : new(_phonePx, 140, 170))
+            shape == FigureShape.Wide ? new MapSize(_pagePx, _sidePx / row.GroupSize, _sidePx) : new(_phonePx, 140, 170))
     {
     }
 
@@ -28,17 +31,12 @@ internal sealed class MapRowFigure : Figure
             [.. row.Panels.Select(MapOf)], new(row.X) { Title = row.X.Label }, new(row.Y) { Title = row.Y.Label },
             size with { GroupSize = row.GroupSize }, TopPx);
 
-        // The legend lists the numbered edges, so their names must be placed now. A scale has none, and can wait until it is drawn.
-        if (row.Scale is null)
-        {
-            Layout.Pictures.ForEach(picture => _ = picture.Value);
-        }
-
-        LegendItem[] scale = row.Scale is null ? [] : [LegendItem.Note($"{row.Scale}:")];
+        // The legend lists the numbered edges, so their names must be placed now.
+        Layout.Pictures.ForEach(picture => _ = picture.Value);
         Show(
             Layout.Panels, Layout.BottomPx,
             [
-                [.. scale, .. row.Legend.Select(one => LegendItem.OfArea(one.Label, one.Style)), .. row.Notes.Select(LegendItem.Note)],
+                [.. row.Legend.Select(one => LegendItem.OfArea(one.Label, one.Style)), .. row.Notes.Select(LegendItem.Note)],
                 [.. _numbered.Select((name, index) => LegendItem.Note($"{TracedMap.NumberOf(index)} {name}"))],
             ]);
     }
@@ -53,7 +51,7 @@ internal sealed class MapRowFigure : Figure
 
     private static string Describe(MapPanel map)
     {
-        var edges = DisplayText.Listed(map.EdgeNames.Where(name => name.Band is null).Select(name => name.Text).Distinct());
+        var edges = DisplayText.Listed(map.EdgeNames.Select(name => name.Text).Distinct());
         return $"{string.Join(' ', map.HeadingParts)}{(edges.Length == 0 ? "" : $", with edges at {edges}")}.";
     }
 
@@ -64,8 +62,7 @@ internal sealed class MapRowFigure : Figure
         return new([.. map.HeadingParts], PictureIn)
         {
             // cluster-map.js keeps a shared map until all its versions are switched off.
-            Versions = map.Version is null ? null : string.Join('|', map.WithTwins.Select(one => one.Version!.Name)),
-            Texts = map.Texts,
+            Versions = string.Join('|', map.WithTwins.Select(one => one.Version.Name)),
         };
     }
 }

@@ -47,7 +47,7 @@ public sealed class RegionFigure : Figure
     {
         var cells = _content.Regions;
         var texts = RegionWords.Texts(version.Protocol.Label, cells, index, _content.Notes, index);
-        var looks = MapShares.Each(cells.X.CellCount, cells.Y.CellCount, (x, y) => CellLook.Of(cells.CellAt(index, x, y)));
+        var looks = cells.Cells.Each((x, y) => CellLook.Of(cells.CellAt(index, x, y)));
         var caughtUp = $"{NumberText.Percent(version.ShareOf(Fate.CaughtUp))} {Fates.Label(Fate.CaughtUp)}";
         ColourShare ShareOf(Fate fate) => new(Theme.FateStyle(fate, Theme.ShadeCount - 1), Fates.Label(fate), version.Fates[fate]);
         return new(version.Protocol.Name, [$"{version.Protocol.Label}:", caughtUp], texts, looks)

@@ -91,7 +91,7 @@ internal static class RegionWords
             {
                 var x = regions.X.ValueAt(band.Rows[row].EstimateCells / regions.X.CellCount);
                 var y = regions.Y.ValueAt((row + 0.5) / regions.Y.CellCount);
-                ends.Add($"{NumberText.Value(x, regions.X.Unit)} at {NumberText.Value(y, regions.Y.Unit)}");
+                ends.Add($"{regions.X.Text(x)} at {regions.Y.Text(y)}");
             }
         }
 

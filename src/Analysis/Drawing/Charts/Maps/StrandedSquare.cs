@@ -11,8 +11,9 @@ internal static class StrandedSquare
     private const double _leastShare = 0.05;
 
     private const double _sampleShare = 0.4;
+    private const string _meaning = "area: share not recovered";
 
-    internal static string Label => $"area: share not recovered, from {NumberText.ExactPercent(_leastShare)}";
+    internal static string Label => $"{_meaning}, from {NumberText.ExactPercent(_leastShare)}";
 
     internal static bool IsDrawn(double share) => share >= _leastShare;
 
@@ -24,19 +25,25 @@ internal static class StrandedSquare
         return [new(left, top), new(cell.Right, top), new(cell.Right, cell.Bottom), new(left, cell.Bottom)];
     }
 
-    /// <summary>All squares of a map are one shape, which keeps the page small.</summary>
-    internal static void Draw(ICanvas canvas, PlotArea area, Func<int, int, double> shareAt)
+    /// <summary>A map that shows nothing else has room for specks too.</summary>
+    internal static List<List<PointPx>> In(PlotArea area, Func<int, int, double> shareAt, bool hasSpecks = false)
     {
         List<List<PointPx>> squares = [];
         foreach (var (x, y) in area.Cells)
         {
             var share = shareAt(x, y);
-            if (IsDrawn(share))
+            if (hasSpecks ? share > 0 : IsDrawn(share))
             {
                 squares.Add(Outline(area.CellBox(x, y), share));
             }
         }
 
+        return squares;
+    }
+
+    /// <summary>All squares of a map are one shape, which keeps the page small.</summary>
+    internal static void Draw(ICanvas canvas, List<List<PointPx>> squares)
+    {
         if (squares.Count > 0)
         {
             canvas.Region(squares, Style);
@@ -44,7 +51,9 @@ internal static class StrandedSquare
     }
 
     /// <summary>A legend item, if any of the shares gets a square.</summary>
-    internal static LegendItem[] Legend(IEnumerable<double> shares) => shares.Any(IsDrawn) ? [new(Label, 14, DrawSample)] : [];
+    internal static LegendItem[] Legend(IEnumerable<double> shares) => shares.Any(IsDrawn) ? [Item(hasSpecks: false)] : [];
+
+    internal static LegendItem Item(bool hasSpecks) => new(hasSpecks ? _meaning : Label, 14, DrawSample);
 
     private static void DrawSample(ICanvas canvas, BoxPx sample)
     {

@@ -28,11 +28,7 @@ internal sealed record RegionLook(string Style, string Label, string Light, stri
 }
 
 /// <summary>A stretch of an edge, and what to write along it.</summary>
-internal sealed record EdgeName(string Text, List<PointPx> Points)
-{
-    /// <summary>The kind of region that the text names, and must lie in; null if it names the edge itself.</summary>
-    internal int? Band { get; init; }
-}
+internal sealed record EdgeName(string Text, List<PointPx> Points);
 
 /// <summary>
 /// Fits traced regions into a box, and finds places for their names. A name must fit within one region. An edge without room for its name
@@ -72,7 +68,7 @@ internal sealed class TracedMap
         {
             var lines = edge.Select(Along).FirstOrDefault(lines => lines is not null);
             _labels.Add(lines);
-            if (lines is null && edge[0].Band is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
+            if (lines is null && edge.Sum(name => Polyline.Length(name.Points)) >= ShortestNamedEdge)
             {
                 unnamed.Add(edge);
             }
@@ -112,7 +108,7 @@ internal sealed class TracedMap
     {
         Regions = [.. Regions.Select(region => new MapRegion(region, $"map-area {_looks[region.Key].Style}"))],
         Lines = _marks.ConvertAll(line => new MapLine(line, "map-mark", "map-mark-ground")),
-        Labels = Labels.ConvertAll(one => one with { Style = $"{(one.IsOfEdge ? "edge" : "area")}-name on-{_looks[one.Kind].Style}" }),
+        Labels = Labels.ConvertAll(one => one.On(_looks)),
     };
 
     internal static string StyleRules(IEnumerable<RegionLook> looks, bool isDark) => FormattableString.Invariant($$"""
@@ -125,12 +121,12 @@ internal sealed class TracedMap
 
     internal static string NumberOf(int index) => FormattableString.Invariant($"({index + 1})");
 
-    /// <summary>Groups the stretches that one label serves, longest first: those of one band, or neighbours with the same name.</summary>
+    /// <summary>Groups the stretches that one label serves, longest first: neighbours with the same name.</summary>
     private static List<List<EdgeName>> Joined(IEnumerable<EdgeName> names)
     {
         const double Near = 0.08;
         static bool Continues(EdgeName one, EdgeName other) => one.Text == other.Text
-            && (one.Band is not null || one.Points.Exists(point => other.Points.Exists(its => Polyline.Distance(point, its) < Near)));
+            && one.Points.Exists(point => other.Points.Exists(its => Polyline.Distance(point, its) < Near));
         List<List<EdgeName>> groups = [];
         foreach (var name in names.OrderByDescending(name => Polyline.Length(name.Points)))
         {
@@ -156,10 +152,10 @@ internal sealed class TracedMap
     private MapLabel[]? Along(EdgeName name)
     {
         var line = Polyline.Spaced(InBox(name.Points), 2);
-        return MapLabel.Breaks(name.Text).Take(2).Select(lines => Along(line, lines, name.Band)).FirstOrDefault(label => label is not null);
+        return MapLabel.Breaks(name.Text).Take(2).Select(lines => Along(line, lines)).FirstOrDefault(label => label is not null);
     }
 
-    private MapLabel[]? Along(List<PointPx> line, string[] lines, int? band)
+    private MapLabel[]? Along(List<PointPx> line, string[] lines)
     {
         // The text may stick out at each end by a sixth of its width.
         var half = lines.Max(text => DisplayText.WidthPx(text, MapLabel.SizePx)) / 3 / Polyline.Length(line);
@@ -180,8 +176,7 @@ internal sealed class TracedMap
                 var offPx = gapPx + (Math.Sign(gapPx) * MapLabel.RadiusPx * lines.Length);
                 MapLabel[] At(double distancePx) => EdgeLabel(lines, middle.Moved(direction.Turned, distancePx), direction);
                 var label = At(offPx);
-                if (_labels.IsFree(label)
-                    && (band is not null ? label[0].Kind == band : _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx))))))
+                if (_labels.IsFree(label) && _labels.IsFree(At(offPx + gapPx + (3 * Math.Sign(gapPx)))))
                 {
                     return label;
                 }

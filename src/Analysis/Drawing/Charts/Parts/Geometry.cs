@@ -32,6 +32,8 @@ public readonly record struct BoxPx(double X, double Y, double Width, double Hei
 
     internal PointPx Middle => new(X + (Width / 2), Y + (Height / 2));
 
+    internal List<PointPx> Corners => [new(X, Y), new(Right, Y), new(Right, Bottom), new(X, Bottom)];
+
     /// <summary>Whether the two overlap. Boxes that only touch do not.</summary>
     public bool Overlaps(BoxPx other) => X < other.Right && other.X < Right && Y < other.Bottom && other.Y < Bottom;
 

@@ -36,6 +36,15 @@ public interface ICanvas
     internal void Outline(BoxPx box, string style) =>
         Line([new(box.X, box.Y), new(box.Right, box.Y), new(box.Right, box.Bottom), new(box.X, box.Bottom), new(box.X, box.Y)], style);
 
+    /// <summary>Fills each cell in its style, by column and row. A cell whose style is null stays empty.</summary>
+    internal void Cells(PlotArea area, Func<int, int, string?> styleOf)
+    {
+        foreach (var (style, blocks) in CellBlock.Of(area, styleOf))
+        {
+            Blocks(area, blocks, style);
+        }
+    }
+
     internal void Blocks(PlotArea area, List<CellBlock> blocks, string style) =>
         blocks.ForEach(block => Rectangle(block.BoxIn(area), style));
 

@@ -28,8 +28,6 @@ internal static class Palette
     internal const string MapEdge = "#3d444d";
 
     /// <summary>A place without scenarios, on a map whose scale may be grey.</summary>
-    internal static string Sand(bool isDark) => isDark ? "#4a4332" : "#e9dfc8";
-
     internal static string BlueLine(bool isDark) => isDark ? "#3d9bdc" : Blue;
 
     internal static string YellowLine(bool isDark) => isDark ? "#e0bb55" : "#7d5a00";

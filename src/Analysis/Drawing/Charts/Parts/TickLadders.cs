@@ -53,7 +53,7 @@ internal static class TickLadders
     private static (double[][] Ladders, double[] Steps) Of(AxisUnit unit) => unit switch
     {
         AxisUnit.Seconds => ([_coarseTimes, _times, _fineTimes, _finestTimes], _timeSteps),
-        AxisUnit.Bytes or AxisUnit.ByteSeconds => (_byteLadders, _byteLadders[^1]),
+        AxisUnit.Bytes or AxisUnit.ByteSeconds or AxisUnit.BytesPerSecond => (_byteLadders, _byteLadders[^1]),
         _ => (_numberLadders, _numberSteps),
     };
 

@@ -25,7 +25,7 @@ public static class Ticks
     /// <param name="isVertical">Whether labels are above each other, not side by side.</param>
     public static IReadOnlyList<Tick> Choose(Axis axis, double lengthPx, double sizePx, bool isVertical)
     {
-        Tick TickOf(double value) => TickAt(axis, value, NumberText.Value(value, axis.Unit), lengthPx, sizePx, isVertical);
+        Tick TickOf(double value) => TickAt(axis, value, axis.Text(value), lengthPx, sizePx, isVertical);
         if (axis.HasListedValues)
         {
             var listed = new Tick[axis.CellCount];
@@ -36,6 +36,12 @@ public static class Ticks
 
             DropCrowdedLabels(listed, sizePx, isVertical);
             return listed;
+        }
+
+        if (axis.EntryBytes is { } bytes)
+        {
+            var inBytes = new Axis(axis.Column, axis.Label, AxisUnit.BytesPerSecond, axis.Scale, axis.Min * bytes, axis.Max * bytes, 1);
+            return [.. Choose(inBytes, lengthPx, sizePx, isVertical).Select(tick => tick with { Value = tick.Value / bytes })];
         }
 
         Tick[]? best = null;

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -75,10 +76,10 @@ internal sealed class CliffFigure : Figure
         LegendItem.OfLine(curve.Label, curve.LineStyle) with { Version = curve.Version?.Name };
 
     private static string LabelOf(CliffCurve curve) =>
-        $"{curve.Source.Version.Label} ({NumberText.Percent(curve.Source.Outcomes.CaughtUpShare)} in all)";
+        $"{curve.Source.Version.Label} ({NumberText.Percent(curve.Source.Outcomes.ShareOf(Fate.CaughtUp))} in all)";
 
     private static List<ChartPoint> CaughtUp(CliffCurve curve) =>
-        curve.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.CaughtUpShare));
+        curve.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(Fate.CaughtUp)));
 
     private static Series RetentionSeries(CliffCurve curve, int index, int count)
     {
@@ -103,9 +104,9 @@ internal sealed class CliffFigure : Figure
     private IEnumerable<Series> Stranded()
     {
         var worst = _byVersion.MaxBy(curve => curve.Source.Outcomes.NotRecovered)!;
-        if (worst.Points.Count > 0 && worst.Source.Outcomes.NotRecoveredShare >= RegionText.NotableShare)
+        if (worst.Points.Count > 0 && worst.Source.Outcomes.ShareOf(Fate.NotRecovered) >= RegionText.NotableShare)
         {
-            var points = worst.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.NotRecoveredShare));
+            var points = worst.Points.ConvertAll(point => new ChartPoint(point.Ratio, point.Outcomes.ShareOf(Fate.NotRecovered)));
             var version = worst.Source.Version;
             yield return new($"not recovered under {version.Label}", 0, points) { Emphasis = "stranded-curve", Version = version };
         }

@@ -1,5 +1,7 @@
+using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -14,23 +16,20 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     /// <summary>For a figure whose slide writes the words itself.</summary>
     internal static RegionText None { get; } = new("", "", "");
 
-    internal static RegionText ForMap(string sweep, RegionSample sample, List<VersionRegions> drawn)
+    /// <summary>Scores the formula for the versions whose panels have its line. It becomes the title if it holds.</summary>
+    internal RegionText WithFormula(RegionSample sample, List<VersionRegions> withLine)
     {
-        var title = "Where replicas catch up, by outage and write rate";
-        if (sample.Main.FollowsFormula)
-        {
-            var subject = sample.Versions.TrueForAll(IsNoException) ? "A replica" : sample.Main.Version.Label;
-            title = $"{subject} catches up while outage × write rate fits the retention";
-            title += sample.Main.HasTimer ? ", until its timer ends" : "";
-        }
-
-        var scores = MainFirst(sample, drawn).Select(version => version == sample.Main
-            ? $"{NumberText.Percent(version.RightShare)} of the outcomes under {version.Version.Label}"
-            : $"{NumberText.Percent(version.RightShare)} under {version.Version.Label}");
-        return new(title, Summarise(sample, drawn), $"{Origin(sweep, sample)} The formula predicts {DisplayText.Listed(scores)}.");
+        var main = sample.Main;
+        var subject = sample.Versions.TrueForAll(IsNoException) ? "A replica" : main.Version.Label;
+        var rule = $"{subject} catches up while outage × write rate fits the retention{(main.HasTimer ? ", until its timer ends" : "")}";
+        var scores = withLine.OrderBy(version => version != main).Take(_mostNamed)
+            .Select(version => $"{NumberText.Percent(version.RightShare)} under {version.Version.Label}");
+        var score = $"In a sample, the formula is right in {DisplayText.Listed(scores)}.";
+        return new(withLine.Contains(main) && main.FollowsFormula ? rule : Title, Summary, $"{Footer} {score}");
     }
 
-    internal static RegionText ForCliff(string sweep, RegionSample sample, List<VersionRegions> drawn, bool followsMap)
+    /// <summary>The cliff needs a <paramref name="summary"/> only where it replaces the map.</summary>
+    internal static RegionText ForCliff(string sweep, RegionSample sample, string? summary)
     {
         var main = sample.Main;
         var title = main.FollowsFormula && !main.HasTimer
@@ -38,60 +37,64 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
             : "How often replicas catch up, by missed WAL ÷ retention";
         var timer = main.HasTimer ? ", and the outage is shorter than the timer" : "";
         var score = $"{NumberText.Percent(main.RightShare)} of the outcomes under {main.Version.Label}";
-        var footer = $"{Origin(sweep, sample)} \"Catch up if the ratio is at most 1{timer}\" predicts {score}.";
-        return new(title, followsMap ? string.Concat(StoppedWrites(sample)) : Summarise(sample, drawn), footer);
+        var footer = $"{FirstScenarios(sweep, sample)} \"Catch up if the ratio is at most 1{timer}\" predicts {score}.";
+        return new(title, summary ?? string.Concat(StoppedWrites(sample)), footer);
+    }
+
+    internal static string TitleByRetention(RegionPanel least, RegionPanel most)
+    {
+        static string Share(RegionPanel panel) => NumberText.Percent(panel.Cells.All.ShareOf(Fate.CaughtUp));
+        return $"{least.Version.Label} catches up in {Share(least)} with a retention of {PanelText.Of(least.Retention!)}, "
+            + $"and in {Share(most)} with {PanelText.Of(most.Retention!)}";
+    }
+
+    /// <summary>Its shares of outcomes are those of the whole sweep, so that they equal the tables'.</summary>
+    internal static string Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) =>
+        string.Join(' ', [.. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)]);
+
+    /// <summary>The footer of panels that come from the stored counts.</summary>
+    internal static string AllScenarios(string sweep, long scenarios, List<RegionPanel> panels)
+    {
+        var ofFirst = panels.FindAll(panel => panel.Version == panels[0].Version);
+        var counted = ofFirst.Sum(panel => panel.Cells.All.Total);
+        var which = counted < scenarios ? " with these retentions" : "";
+        var hasOutside = panels.Exists(panel => panel.Cells.Outside.Total >= NotableShare * panel.Cells.All.Total);
+        var outside = hasOutside ? " The shares include those that are off the map." : "";
+        return $"{sweep}: all {NumberText.Counted(counted, "scenario")}{which}.{outside}";
+    }
+
+    /// <summary>The footer of a chart that comes from the sample.</summary>
+    internal static string FirstScenarios(string sweep, RegionSample sample)
+    {
+        var (all, shown) = (NumberText.Counted(sample.Scenarios, "scenario"), sample.Main.Trials.Count);
+        return shown == sample.Scenarios
+            ? $"{sweep}: a sample, the first {all}."
+            : $"{sweep}: a sample, the {NumberText.Count(shown)} of the first {all} that have an outage.";
     }
 
     private static bool IsNoException(VersionRegions version) => version.Version == ProtocolVersion.V1 || version.FollowsFormula;
 
-    private static IEnumerable<VersionRegions> MainFirst(RegionSample sample, List<VersionRegions> versions) =>
-        versions.OrderBy(version => version != sample.Main).Take(_mostNamed);
+    private static IEnumerable<string> Reserving(List<ProtocolSummary> drawn) =>
+        drawn.Where(version => version.Protocol.Retention == RetentionRule.ReservationsFromBreak).TakeLast(1)
+            .Select(version => $"{version.Protocol.Label} reserves WAL beyond the retention.");
 
-    private static string Summarise(RegionSample sample, List<VersionRegions> drawn) =>
-        string.Join(' ', [.. Timer(sample), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(sample, drawn)]);
-
-    private static string Origin(string sweep, RegionSample sample)
+    private static IEnumerable<string> Stranded(List<ProtocolSummary> drawn)
     {
-        var (all, shown) = (NumberText.Counted(sample.Scenarios, "scenario"), sample.Main.Trials.Count);
-        return shown == sample.Scenarios
-            ? $"{sweep}: the first {all}."
-            : $"{sweep}: the {NumberText.Count(shown)} of the first {all} that have an outage.";
-    }
-
-    private static IEnumerable<string> Reserving(List<VersionRegions> drawn) =>
-        drawn.Where(version => version.Version.Retention == RetentionRule.ReservationsFromBreak).TakeLast(1)
-            .Select(version => $"{version.Version.Label} reserves WAL beyond the retention.");
-
-    private static IEnumerable<string> Timer(RegionSample sample)
-    {
-        if (sample.WithoutTimer is null)
-        {
-            yield break;
-        }
-
-        var with = sample.Versions.Single(version => version.Version == ProtocolVersion.V15).Outcomes.CaughtUpShare;
-        var without = sample.WithoutTimer.Outcomes.CaughtUpShare;
-        yield return $"V1.5 also drops WAL on a timer, which cuts its catch-ups "
-            + $"from {NumberText.Percent(without)} to {NumberText.Percent(with)}.";
-    }
-
-    private static IEnumerable<string> Stranded(List<VersionRegions> drawn)
-    {
-        var shares = drawn.Where(version => version.Outcomes.NotRecoveredShare >= NotableShare)
-            .OrderByDescending(version => version.Outcomes.NotRecovered).Take(_mostNamed).ToList()
-            .ConvertAll(version => $"{NumberText.Percent(version.Outcomes.NotRecoveredShare)} under {version.Version.Label}");
+        var shares = drawn.Where(version => version.ShareOf(Fate.NotRecovered) >= NotableShare)
+            .OrderByDescending(version => version.Fates.NotRecovered).Take(_mostNamed).ToList()
+            .ConvertAll(version => $"{NumberText.Percent(version.ShareOf(Fate.NotRecovered))} under {version.Protocol.Label}");
         return shares.Count == 0 ? [] : [$"Not recovered: {DisplayText.Listed(shares)}."];
     }
 
-    private static IEnumerable<string> StoppedWrites(RegionSample sample)
+    private static IEnumerable<string> StoppedWrites(RegionSample? sample)
     {
-        var share = sample.Main.ShareThat(trial => trial.WritesStopped);
+        var share = sample?.Main.ShareThat(trial => trial.WritesStopped) ?? 0;
         return share < NotableShare ? [] : [$"Writes stop in {NumberText.Percent(share)} of outages, so little WAL is missed."];
     }
 
-    private static IEnumerable<string> NotDrawn(RegionSample sample, List<VersionRegions> drawn)
+    private static IEnumerable<string> NotDrawn(List<ProtocolSummary> versions)
     {
-        var others = sample.Versions.Except(drawn).ToLookup(version => version.Version == ProtocolVersion.V1);
+        var others = versions.ToLookup(version => version.Protocol == ProtocolVersion.V1);
         if (others.Contains(false))
         {
             yield return $"The page has {NumberText.Counted(others[false].Count(), "more version")}.";
@@ -99,15 +102,15 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
 
         foreach (var version in others[true])
         {
-            var (label, outcomes) = (version.Version.Label, version.Outcomes);
-            var stranded = outcomes.NotRecoveredShare < NotableShare
+            var (label, outcomes) = (version.Protocol.Label, version.Fates);
+            var stranded = outcomes.ShareOf(Fate.NotRecovered) < NotableShare
                 ? ""
-                : $", and leaves {NumberText.Percent(outcomes.NotRecoveredShare)} unrecovered";
+                : $", and leaves {NumberText.Percent(outcomes.ShareOf(Fate.NotRecovered))} unrecovered";
             yield return outcomes switch
             {
                 { CaughtUp: 0, NotRecovered: 0 } => $"{label} always rebuilds.",
                 { CaughtUp: 0 } => $"{label} never catches up{stranded}.",
-                _ => $"{label} (not drawn) catches up in {NumberText.Percent(outcomes.CaughtUpShare)}{stranded}.",
+                _ => $"{label} (not drawn) catches up in {NumberText.Percent(outcomes.ShareOf(Fate.CaughtUp))}{stranded}.",
             };
         }
     }

@@ -60,7 +60,7 @@ public sealed class PairsFigure : Figure
         var pair = settings.Pair;
         var panel = SettingsMap.Of(settings, box, setting => CaughtUpShades.StyleOf(shades.ShadeOf(pair.At(setting))), (canvas, area) =>
         {
-            StrandedSquare.Draw(canvas, area, (x, y) => StrandedShare(pair.At((x, y))));
+            StrandedSquare.Draw(canvas, StrandedSquare.In(area, (x, y) => StrandedShare(pair.At((x, y)))));
             foreach (var (x, y) in pair.Efficient)
             {
                 SettingsMap.DrawDot(canvas, area.CellBox(x, y));

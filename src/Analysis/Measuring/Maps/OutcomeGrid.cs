@@ -1,0 +1,96 @@
+using WalSweep.Analysis.Trials;
+
+namespace WalSweep.Analysis.Maps;
+
+/// <summary>One version's outcomes in the cells of a map.</summary>
+internal sealed class OutcomeGrid
+{
+    /// <summary>With fewer scenarios in the average cell, a map is mostly noise.</summary>
+    private const int _leastScenariosPerCell = 16;
+
+    /// <summary>More scenarios make the cells both smaller and steadier.</summary>
+    private const int _cellsPerRootOfScenarios = 8;
+
+    private const int _leastCellsOnAxis = 3, _mostLargeCells = 32 * 18;
+
+    private readonly FateCounts[,] _cells;
+
+    /// <summary><paramref name="cellAt"/> takes a column and a row. For −1, it gives the scenarios that are in no cell.</summary>
+    internal OutcomeGrid(Axis x, Axis y, Func<int, int, FateCounts> cellAt)
+    {
+        (X, Y) = (x, y);
+        _cells = new CellNumbers(x, y).Each(cellAt);
+        Outside = cellAt(-1, -1);
+        Inside = Within(0, x.CellCount, 0, y.CellCount);
+    }
+
+    internal Axis X { get; }
+
+    internal Axis Y { get; }
+
+    internal FateCounts Inside { get; }
+
+    /// <summary>The scenarios that lie beyond an axis, or have no value on it.</summary>
+    internal FateCounts Outside { get; }
+
+    internal FateCounts All => Inside.Plus(Outside);
+
+    internal FateCounts this[int column, int row] => column < 0 ? Outside : _cells[column, row];
+
+    /// <summary>Counts single trials. One with a column or row of −1 is outside.</summary>
+    internal static OutcomeGrid Count(Axis x, Axis y, int trials, Func<int, (int Column, int Row, Fate Fate)> trialAt)
+    {
+        var numbers = new CellNumbers(x, y);
+        var counts = new long[numbers.PerProtocol, Fates.Count];
+        for (var trial = 0; trial < trials; trial++)
+        {
+            var (column, row, fate) = trialAt(trial);
+            counts[numbers.Of(0, column, row), (int)fate]++;
+        }
+
+        FateCounts CountsOf(int cell) => new(counts[cell, 0], counts[cell, 1], counts[cell, 2], counts[cell, 3]);
+        return new(x, y, (column, row) => CountsOf(numbers.Of(0, column, row)));
+    }
+
+    /// <summary>Adds up a block of cells. The upper bounds are exclusive.</summary>
+    internal FateCounts Within(int left, int right, int low, int high)
+    {
+        var sum = default(FateCounts);
+        for (var column = left; column < right; column++)
+        {
+            for (var row = low; row < high; row++)
+            {
+                sum = sum.Plus(_cells[column, row]);
+            }
+        }
+
+        return sum;
+    }
+
+    internal OutcomeGrid Minus(OutcomeGrid part) => new(X, Y, (column, row) => this[column, row].Minus(part[column, row]));
+
+    /// <summary>The same outcomes in the smallest cells that have enough scenarios.</summary>
+    internal OutcomeGrid WithFullCells() =>
+        MergedTo(Math.Min(Inside.Total / _leastScenariosPerCell, (long)(_cellsPerRootOfScenarios * Math.Sqrt(Inside.Total))));
+
+    /// <summary>The same outcomes in cells that are large enough to carry a mark, and to point at.</summary>
+    internal OutcomeGrid WithLargeCells() => MergedTo(_mostLargeCells);
+
+    /// <summary>Merges neighbours until at most so many cells are left, as far as the axes allow.</summary>
+    internal OutcomeGrid MergedTo(long mostCells)
+    {
+        var (wide, high) = (1, 1);
+        for (var side = 2; side <= Axis.MaxCellCount && X.CellCount / wide * (Y.CellCount / high) > mostCells; side++)
+        {
+            wide = CanMerge(X, side) ? side : wide;
+            high = CanMerge(Y, side) ? side : high;
+        }
+
+        FateCounts Block(int column, int row) =>
+            column < 0 ? Outside : Within(column * wide, (column + 1) * wide, row * high, (row + 1) * high);
+        return wide * high == 1 ? this : new(X.Merged(wide), Y.Merged(high), Block);
+    }
+
+    private static bool CanMerge(Axis axis, int cells) =>
+        !axis.HasListedValues && axis.CellCount % cells == 0 && axis.CellCount / cells >= _leastCellsOnAxis;
+}

@@ -1,0 +1,103 @@
+using System.Text.Json;
+using WalSweep.Tests.Sweep.Parquet;
+using WalSweep.Tests.Sweep.Running;
+using Xunit.Abstractions;
+
+namespace WalSweep.Tests.Analysis.Regions;
+
+/// <summary>DuckDB counts the cells of the first map again, by the definitions in docs/maps.md.</summary>
+[Heavy]
+[Sampled]
+public sealed class RegionRecountTests(ITestOutputHelper output)
+{
+    /// <summary>Five retentions have counts of their own. Any others are found by subtraction.</summary>
+    private static readonly string[] _retentions =
+    [
+        """{ "choice": ["16MiB", "64MiB", "256MiB", "1GiB", "4GiB", "8GiB"] }""",
+        """{ "log_uniform": ["8MiB", "4GiB"] }""",
+        """{ "choice": ["8MiB", "16MiB", "32MiB", "64MiB", "128MiB", "256MiB", "1GiB", "4GiB"] }""",
+        """{ "choice": ["64MiB", "1GiB"] }""",
+        "\"256MiB\"",
+    ];
+
+    private static readonly string[] _weathers =
+    [
+        """ "outage": { "log_uniform": ["1s", "2h"] }, "restart_probability": 0.5 """,
+        """ "outage": { "lognormal": { "median": "30s", "sigma": 1.5 } }, "outages": { "choice": [0, 1, 2] } """,
+        """ "outage": { "choice": ["2s", "1min", "10min"] } """,
+    ];
+
+    private static readonly string[] _rates =
+        ["""{ "log_uniform": ["100/s", "50k/s"] }""", """{ "uniform": ["2k/s", "30k/s"] }""", """{ "choice": ["500/s", "5k/s"] }"""];
+
+    private static readonly string[] _others = ["\"v1\"", "\"v2_amended\"", "\"v1\", \"v2_3\"", """{ "name": "own", "of": "v2" }"""];
+
+    [NodeFact]
+    public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_the_sweep()
+    {
+        Assert.True(Node.IsThere, "node and npm are not on the path, and CI=true demands that the rows are counted again");
+        Node.Install(output);
+        var random = new Random(116 + TestSample.Seed);
+        for (var number = 0; number < TestSample.Size(2, 15); number++)
+        {
+            using var folder = new TemporaryFolder();
+            var retention = _retentions[number % _retentions.Length];
+            var entryBytes = 512 * random.Next(1, 17);
+
+            // More than the report's sample of 40,000.
+            var count = random.Next(41_000, TestSample.Size(45_000, 150_000));
+            File.WriteAllText(folder["config.json"], $$"""
+                {
+                  "name": "generated", "seed": {{random.Next()}}, "count": {{count}},
+                  "protocols": ["v1_5", "v2", {{_others[random.Next(_others.Length)]}}],
+                  "weather": { {{_weathers[number % _weathers.Length]}} },
+                  "parameters": {
+                    "write_rate": {{_rates[random.Next(_rates.Length)]}}, "catchup_rate": "25k/s", "entry_bytes": "{{entryBytes}}B",
+                    "retention_bytes": {{retention}}, "wal_capacity_bytes": "16GiB"
+                  }
+                }
+                """);
+            output.WriteLine(File.ReadAllText(folder["config.json"]));
+            TestCli.Expect(ExitCode.Done, "run", folder["config.json"], "--out", folder["out"], "--no-report");
+            var table = TestCli.Run("analyze", folder["out"], "--table", "regions-cells", "--format", "csv");
+            Assert.True(table.ExitCode == ExitCode.Done, table.Errors);
+            File.WriteAllText(folder["out/cells.csv"], table.Output);
+            File.WriteAllText(folder["queries.json"], JsonSerializer.Serialize(new[] { Query(retention, entryBytes) }));
+            var (exitCode, text) = Node.Run(output, "node", "queries.mjs", folder["out"], folder["queries.json"]);
+            Assert.True(exitCode == 0, text);
+            var versions = JsonSerializer.Deserialize<string[][][]>(text)![0][1..];
+            Assert.InRange(versions.Length, 2, 4);
+            Assert.All(versions, row => Assert.Equal([row[0], $"{count}", "0"], row));
+        }
+    }
+
+    /// <summary>For each version: the scenarios in its cells, and how many cells differ from the rows.</summary>
+    private static string Query(string retention, int entryBytes)
+    {
+        static string Within(string value, string range) =>
+            $"{range}.protocol = t.protocol and {value} >= {range}.low and ({value} < {range}.high or {value} = {range}.low)";
+        const string Panel = "kept is not distinct from k.low";
+        var keptTo = retention.Contains("log_uniform", StringComparison.Ordinal) ? "retention_bytes_to" : "retention_bytes";
+        return $"""
+            with cells as (select *, retention_bytes::double as kept, outage_s_from as x, write_bytes_per_s_from as y from 'cells.csv'),
+            k as (select distinct protocol, kept as low, {keptTo}::double as high from cells),
+            xs as (select distinct protocol, kept, x as low, outage_s_to as high from cells),
+            ys as (select distinct protocol, kept, y as low, write_bytes_per_s_to as high from cells),
+            recount as (
+              select t.protocol, k.low as kept, xs.low + 0 * ys.low as x, ys.low + 0 * xs.low as y,
+                     count_if(ended = 'completed' and path in ('no_gap', 'catchup')) as caught_up,
+                     count_if(ended = 'completed' and path not in ('no_gap', 'catchup', 'none')) as rebuilt,
+                     count_if(ended <> 'completed' or path = 'none') as not_recovered
+              from 'rows/*/*.parquet' t
+              left join k on {Within(retention[0] == '{' ? "t.retention_bytes" : "268435456", "k")}
+              left join xs on xs.{Panel} and {Within("outage_s", "xs")}
+              left join ys on ys.{Panel} and {Within($"write_rate_per_s * {entryBytes}", "ys")}
+              group by all)
+            select c.protocol, sum(c.caught_up + c.rebuilt + c.not_recovered),
+                   count_if((c.caught_up, c.rebuilt, c.not_recovered) is distinct from (r.caught_up, r.rebuilt, r.not_recovered))
+            from cells c left join recount r on c.protocol = r.protocol and c.kept is not distinct from r.kept
+              and c.x is not distinct from r.x and c.y is not distinct from r.y
+            group by all
+            """;
+    }
+}
