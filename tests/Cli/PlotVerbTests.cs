@@ -34,6 +34,13 @@ public sealed class PlotVerbTests(PlottedSweep sweep) : IClassFixture<PlottedSwe
     [InlineData("--minus v2_3", "--minus", "v1, v1_5, v2 and roomy")]
     [InlineData("--protocols v2 --minus v2", "two different versions")]
     [InlineData("--minus v2 --show outcome", "Show caught_up")]
+    [InlineData("--bins 257", "--bins", "2 to 256")]
+    [InlineData("--bins 64x1", "2 to 256")]
+    [InlineData("--bins 64x", "96x64")]
+    [InlineData("--bins 8x8x8", "one or two numbers")]
+    [InlineData("--bins 8x8 --across outage", "add --up")]
+    [InlineData("--bins 256 --show recovery_p99", "786,432 cells", "32,768", "fewer bins")]
+    [InlineData("--bins 256 --minus v2", "524,288")]
     [InlineData("--size 100000x900", "8000x8000")]
     [InlineData("--out map.jpg", ".png, .svg or .pdf")]
     public void A_mistake_is_refused_with_its_remedy(string options, params string[] facts)

@@ -34,6 +34,7 @@ internal sealed class PlotVerb : Verb
         show.CompletionSources.Add([.. PlotMeasure.Named.Select(measure => measure.Name)]);
         var protocols = TextOption("--protocols", "LIST", "The versions to draw, separated by commas. [default: all]");
         var minus = TextOption("--minus", "VERSION", "Plots the difference from this version, in the same scenarios.");
+        var bins = TextOption("--bins", "N[xM]", "The bins on each axis, from 2 to 256, such as 96x64. [default: grows with the rows]");
         var picture = TextOption("--out", "FILE", $"A PNG, SVG or PDF file. [default: {_defaultFile} in the results folder]")
             .Expecting("a file that ends in .png, .svg or .pdf", path => PlotFigure.Extensions.Contains(ExtensionOf(path)));
         var size = ParsedOption(
@@ -45,7 +46,7 @@ internal sealed class PlotVerb : Verb
             + "If the sweep is unfinished, uses the finished parts and exits with 3.";
         var command = new Command(Name, Purpose)
         {
-            folder, across, up, by, where, show, protocols, minus, picture, size, title, csv, threads,
+            folder, across, up, by, where, show, protocols, minus, bins, picture, size, title, csv, threads,
         };
         command.SetAction(call =>
         {
@@ -58,6 +59,7 @@ internal sealed class PlotVerb : Verb
                 Show = call.GetValue(show),
                 Protocols = call.GetValue(protocols) is { } names and not "all" ? names.Split(',', StringSplitOptions.TrimEntries) : [],
                 Minus = call.GetValue(minus),
+                Bins = call.GetValue(bins),
                 Title = call.GetValue(title),
             };
             var layout = new ResultsLayout(call.GetRequiredValue(folder));

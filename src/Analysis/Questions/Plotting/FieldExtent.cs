@@ -21,6 +21,8 @@ internal sealed record FieldExtent(double Min, double Max, AxisScale Scale, IRea
     /// <summary>Whether a range needs one more bin, for "never" or "none".</summary>
     internal bool HasInfinity { get; private init; }
 
+    internal int ExtraBins => Values is null ? (StartsAtZero ? 1 : 0) + (HasInfinity ? 1 : 0) : 0;
+
     /// <summary>What the config and the filters allow; null if only the rows can tell.</summary>
     internal static FieldExtent? InConfig(RowField field, IReadOnlyList<SpaceSpecs> specs, IEnumerable<RowFilter> allFilters)
     {

@@ -37,6 +37,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
             return new(field, Axis.OfValues(field.Column.Name, field.Label, field.Unit, values));
         }
 
+        count = Math.Min(count, Axis.MaxCellCount - extent.ExtraBins);
         var axis = EvenAxis(field, extent, count);
         if (field.Derived?.Divisor is not null && extent is { Min: < 1, Max: > 1 })
         {

@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
@@ -8,10 +9,14 @@ namespace WalSweep.Analysis.Plotting;
 /// <summary>A request that is checked against a sweep, with its defaults filled in and its bins chosen.</summary>
 internal sealed record PlotPlan
 {
-    private const int _fewestBins = 6, _mostBins = 32, _mostDefaultPanels = 6;
+    private const int _fewestBins = 6, _coarseBins = 32, _mostLineBins = 64, _mostMapBins = 128;
+    private const int _fewestAskedBins = 2, _mostDefaultPanels = 6;
 
-    /// <summary>Limits the memory for the histograms of a quantile.</summary>
-    private const int _mostHistograms = 8192;
+    /// <summary>These limit the memory. A quantile needs a histogram of several KiB in each cell.</summary>
+    private const int _mostCells = 1 << 20, _mostHistograms = 1 << 15;
+
+    /// <summary>The share of those limits that a plot may use without <c>--bins</c>.</summary>
+    private const double _defaultMemoryShare = 0.25;
 
     private readonly PlotScan _rows;
     private readonly FieldExtent _across;
@@ -43,6 +48,12 @@ internal sealed record PlotPlan
         By = by is null ? null : PlotBins.OfPanels(by, ExtentOf(by));
         (_across, _up) = (ExtentOf(across), up is null ? null : ExtentOf(up));
         (Across, Up) = Cut(across, up, rows.Scenarios);
+        var cells = Splits.Aggregate((long)Versions.Length, (product, bins) => product * bins.Count);
+        if (request.Bins is not null && cells > MostCells)
+        {
+            throw PlotRequest.Refusal("--bins", $"this needs {NumberText.Count(cells)} cells, but the limit for {Measure.Name} is "
+                + $"{NumberText.Count(MostCells)}. Use fewer bins, or fewer panels with --protocols or --where.");
+        }
     }
 
     internal SweepConfig Config { get; }
@@ -81,6 +92,8 @@ internal sealed record PlotPlan
 
     /// <summary>Whether the versions share their panels, with a line each.</summary>
     internal bool IsOfLines => Up is null && Measure != PlotMeasure.Outcome;
+
+    private int MostCells => (Measure.PerMille is null ? _mostCells : _mostHistograms) / (Baseline is null ? 1 : 2);
 
     /// <summary>The plan with bins that suit this many scenarios; null if they are the same.</summary>
     internal PlotPlan? CoarserFor(long scenarios)
@@ -177,19 +190,47 @@ internal sealed record PlotPlan
         ?? FieldExtent.InRows(field, _rows, PlaceOfVersion, Filters)
         ?? new(0, 0, default, [0]);
 
-    /// <summary>Few scenarios get few bins, so that the cells are not mostly noise.</summary>
     private (PlotBins Across, PlotBins? Up) Cut(RowField across, RowField? up, long scenarios)
     {
-        // Noise shows more in a line than in a colour, and most in a measure of rare events.
-        var cells = scenarios / (up is null ? 300.0 : 30.0) / (Measure.PerMille > 500 || Measure.IsFailure ? 7 : 1);
-        if (Measure.PerMille is not null)
+        var bins = Request.Bins is { } text ? ParseBins(text) : [DefaultBins(scenarios, _across), DefaultBins(scenarios, _up)];
+        return (PlotBins.OfAxis(across, _across, bins[0]), up is null ? null : PlotBins.OfAxis(up, _up!, bins[^1]));
+    }
+
+    private int[] ParseBins(string text)
+    {
+        var bins = Array.ConvertAll(text.Split('x', 'X', '×'), word => int.TryParse(word, CultureInfo.InvariantCulture, out var n) ? n : 0);
+        if (bins is not ([_] or [_, _]) || bins.Min() < _fewestAskedBins || bins.Max() > Axis.MaxCellCount)
         {
-            cells = Math.Min(cells, _mostHistograms / Versions.Length / (Baseline is null ? 1 : 2));
+            throw PlotRequest.Refusal("--bins", $"expected one or two numbers from {_fewestAskedBins} to {Axis.MaxCellCount}, "
+                + $"such as 64 or 96x64, found {QuotedText.Of(text)}.");
         }
 
+        return bins is [_] || _up is not null
+            ? bins
+            : throw PlotRequest.Refusal("--bins", "this plot has only one axis with bins. Give one number, or add --up.");
+    }
+
+    /// <summary>Few scenarios get few bins, so that the cells are not mostly noise.</summary>
+    private int DefaultBins(long scenarios, FieldExtent? extent)
+    {
+        // Noise shows more in a line than in a colour, and most in a measure of rare events.
+        var cells = scenarios / (_up is null ? 300.0 : 30.0) / (Measure.PerMille > 500 || Measure.IsFailure ? 7 : 1);
+        var filled = BinsFor(cells);
+
+        // Beyond a coarse grid, more rows give both smaller cells and less noise in each.
+        var bins = Math.Min(filled, Math.Sqrt(filled * _coarseBins));
+        var affordable = BinsFor(_defaultMemoryShare * MostCells / Versions.Length);
+        var most = _up is null ? _mostLineBins : _mostMapBins;
+
+        // A bin for 0 or "never" must stay wide enough to see.
+        return (int)Math.Clamp(Math.Min(bins, affordable), _fewestBins, extent?.ExtraBins > 0 ? _coarseBins : most);
+    }
+
+    /// <summary>The bins on an axis that give each version this many cells.</summary>
+    private double BinsFor(double cells)
+    {
         cells /= By?.Count ?? 1;
         var listedBins = _up is null ? 1 : (_across.Values ?? _up.Values)?.Count;
-        var bins = (int)Math.Clamp(cells / listedBins ?? Math.Sqrt(cells), _fewestBins, _mostBins);
-        return (PlotBins.OfAxis(across, _across, bins), up is null ? null : PlotBins.OfAxis(up, _up!, bins));
+        return cells / listedBins ?? Math.Sqrt(cells);
     }
 }

@@ -26,6 +26,9 @@ public sealed record PlotRequest
     /// <summary>A version to subtract. The plot then shows how each other version differs from it in the same scenarios.</summary>
     public string? Minus { get; init; }
 
+    /// <summary>The bins on each axis, such as <c>64</c> or <c>96x64</c>, from 2 to 256. The default grows with the rows.</summary>
+    public string? Bins { get; init; }
+
     /// <summary>Replaces the title.</summary>
     public string? Title { get; init; }
 

@@ -34,7 +34,7 @@ internal static class PlotText
         List<string> sentences = [$"Sweep {plan.Config.Name}{unfinished}{filter}: {used}."];
         if (plan.Config.RowsEvery > 1)
         {
-            sentences.Add($"It stores one scenario in {NumberText.Count(plan.Config.RowsEvery)}.");
+            sentences.Add($"Only one scenario in {NumberText.Count(plan.Config.RowsEvery)} is drawn, because the others have no rows.");
         }
 
         var unused = counts.SelectedRows - counts.UsedRows;

@@ -125,6 +125,36 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         Assert.Single(progress, share => share == 1);
     }
 
+    [Theory]
+    [InlineData("caught_up", "write_rate", 9_000, 17)]
+    [InlineData("caught_up", "write_rate", 1_000_000, 76)]
+    [InlineData("caught_up", "write_rate", 10_000_000_000, 128)]
+    [InlineData("caught_up", "recovery", 10_000_000_000, 33)]
+    [InlineData("recovery_median", "write_rate", 10_000_000_000, 45)]
+    public void The_default_bins_grow_with_the_rows(string show, string across, long scenarios, int bins)
+    {
+        var plan = sweep.Count(new() { Across = across, Up = "control_cycle", Show = show, Where = ["recovery>1s"] }).Plan;
+        Assert.Equal(bins, (plan.CoarserFor(scenarios) ?? plan).Across.Count);
+    }
+
+    [Theory]
+    [InlineData("control_cycle", "96x64", 96, 64)]
+    [InlineData("write_over_catchup", "2", 2, 2)]
+    [InlineData("outage", "256", 256, 256)]
+    [InlineData("restarted", "50", 2, 50)]
+    public void The_bins_asked_for_hold_every_row(string across, string bins, int width, int height)
+    {
+        var counts = sweep.Count(new() { Across = across, Up = "write_rate", Bins = bins, Protocols = ["v2"] });
+        Assert.Equal((width, height, 9000), (counts.Width, counts.Height, counts.UsedRows));
+    }
+
+    [Fact]
+    public void The_footer_says_if_only_some_scenarios_are_drawn()
+    {
+        var counts = PlottedSweep.CountRegions(new(), "--count 2000 --set rows.every=100");
+        MessageAssert.Names(PlotText.Footer(counts), "60 rows", "Only one scenario in 100 is drawn");
+    }
+
     private sealed class Shares : List<double>, IProgressSink
     {
         public TimeSpan Interval => TimeSpan.Zero;

@@ -42,9 +42,19 @@ public sealed class PlottedSweep : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    internal PlotCounts Count(PlotRequest request, IProgressSink? progress = null)
+    /// <summary>Plots a new sweep of <c>regions</c>, which runs with these options.</summary>
+    internal static PlotCounts CountRegions(PlotRequest request, string options)
     {
-        var (layout, config, audit) = StoredSweep.Find(new ResultsLayout(Root));
+        using var folder = new TemporaryFolder();
+        TestCli.Expect(ExitCode.Done, ["run", "regions", "--out", folder["out"], "--no-report", .. options.Split(' ')]);
+        return Count(folder["out"], request, null);
+    }
+
+    internal PlotCounts Count(PlotRequest request, IProgressSink? progress = null) => Count(Root, request, progress);
+
+    private static PlotCounts Count(string root, PlotRequest request, IProgressSink? progress)
+    {
+        var (layout, config, audit) = StoredSweep.Find(new ResultsLayout(root));
         return PlotCounts.Of(layout, config, audit, request, progress, CancellationToken.None);
     }
 }
