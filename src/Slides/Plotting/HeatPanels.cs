@@ -67,7 +67,7 @@ internal sealed class HeatPanels
         }
 
         _panels.SetInfinityApart(plot, _plan);
-        _panels.MarkRetention(plot, RetentionLine.Of(_plan, version, panel), "Dashed");
+        _panels.MarkRetention(plot, _plan, RetentionLine.Of(_plan, version, panel), "Dashed");
         if (NamesRegions)
         {
             NameRegion(plot, version, panel, PlotMeasure.CaughtUp, "catch-up", [(0, 0), (0, 1), (1, 0), (1, 1)]);

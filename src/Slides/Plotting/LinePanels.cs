@@ -91,8 +91,9 @@ internal sealed class LinePanels
         _panels.SetInfinityApart(plot, _plan);
 
         // Variants with different retentions would each need their own mark.
-        var marks = _counts.Versions.Select(version => RetentionLine.Of(_plan, version, panel)).ToList();
-        _panels.MarkRetention(plot, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
+        var marks = _counts.Versions.Where(version => RetentionLine.AppliesTo(_plan.Versions[version]))
+            .Select(version => RetentionLine.Of(_plan, version, panel)).DefaultIfEmpty([]).ToList();
+        _panels.MarkRetention(plot, _plan, marks.TrueForAll(marks[0].SequenceEqual) ? marks[0] : [], "Vertical line");
         return plot;
     }
 

@@ -76,7 +76,7 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
         .Max(tick => (SlideTheme.Text with { SizePx = textPx }).WidthPx(tick.Label));
 
     /// <summary>A white line lies below the dashes, so that they show on dark cells.</summary>
-    internal void MarkRetention(Plot plot, List<(double X, double Y)> points, string name)
+    internal void MarkRetention(Plot plot, PlotPlan plan, List<(double X, double Y)> points, string name)
     {
         if (points.Count == 0)
         {
@@ -86,6 +86,6 @@ internal sealed class PlotPanels(PlotBins across, ChartAxis y, float textPx)
         Coordinates[] line = [.. points.Select(point => new Coordinates(point.X, point.Y))];
         plot.Add.ScatterLine(line).LineStyle = new(textPx / 10, Colors.White.WithAlpha(0.7));
         plot.Add.ScatterLine(line).LineStyle = new(textPx / 10, PlotStyles.Ink) { Pattern = new([textPx / 2, textPx / 3], 0, name) };
-        Note($"{name}: missed WAL = retention.");
+        Note($"{name}: {RetentionLine.Label(plan)}.");
     }
 }

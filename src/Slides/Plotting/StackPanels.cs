@@ -26,7 +26,7 @@ internal static class StackPanels
             var plot = panels.AddPanel(plan, version, panel);
             Painter.Add(plot, (pack, axes) => DrawColumns(pack.Canvas, axes, counts, counts.CellsOf(version, panel)));
             panels.SetInfinityApart(plot, plan);
-            panels.MarkRetention(plot, RetentionLine.Of(plan, version, panel), "Dashed");
+            panels.MarkRetention(plot, plan, RetentionLine.Of(plan, version, panel), "Dashed");
         }
 
         return panels;

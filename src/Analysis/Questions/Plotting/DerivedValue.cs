@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
@@ -26,8 +27,13 @@ internal sealed record DerivedValue(
 
     private const double _ratioSteps = 1e12;
 
-    /// <summary>The factors, and then the divisor.</summary>
-    internal ParameterDefinition[] Parameters => Divisor is null ? Factors : [.. Factors, Divisor];
+    /// <summary>The factors, and then the divisor. A retention comes with the other arguments of <see cref="RetainedWal"/>.</summary>
+    internal ParameterDefinition[] Parameters => Divisor switch
+    {
+        null => Factors,
+        _ when Divisor == RetentionBytes => [.. Factors, RetentionBytes, CheckpointWindow, WalCapacityBytes],
+        _ => [.. Factors, Divisor],
+    };
 
     /// <summary>Rounds to twelve decimals, so that x ÷ 5x is 0.2 for every x.</summary>
     internal static double Ratio(double product, double divisor) => Math.Floor((product / divisor * _ratioSteps) + 0.5) / _ratioSteps;
@@ -35,14 +41,21 @@ internal sealed record DerivedValue(
     /// <summary>Whether its values fill <see cref="RangeIn"/>: its parameters are independent and bounded, and one is continuous.</summary>
     internal bool FillsRangeIn(SpaceSpecs specs) =>
         Parameters.All(one => specs[one] is ConstantSpec or ChoiceSpec or FamilySpec { Family.IsPair: true })
-        && Parameters.Any(one => specs[one] is FamilySpec && !one.IsWhole)
+        && Parameters.Take(Factors.Length + 1).Any(one => specs[one] is FamilySpec && !one.IsWhole)
         && (specs.Support(Outages).Min > 0 || !Factors.Contains(Outage));
 
     internal (double Min, double Max) RangeIn(SpaceSpecs specs)
     {
         var min = Factors.Aggregate(1.0, (product, factor) => product * specs.Support(factor).Min);
         var max = Factors.Aggregate(1.0, (product, factor) => product * specs.Support(factor).Max);
-        return Divisor is null ? (min, max) : (Ratio(min, specs.Support(Divisor).Max), Ratio(max, specs.Support(Divisor).Min));
+        return Array.ConvertAll(Parameters[Factors.Length..], specs.Support) switch
+        {
+            [var divisor] => (Ratio(min, divisor.Max), Ratio(max, divisor.Min)),
+            [var retention, var window, var device] => (
+                Ratio(min, RetainedWal.Bytes(retention.Max, window.Max, device.Max)),
+                Ratio(max, RetainedWal.Bytes(retention.Min, window.Min, device.Min))),
+            _ => (min, max),
+        };
     }
 
     /// <summary>Null if neither the rows nor the config have one of its parameters.</summary>

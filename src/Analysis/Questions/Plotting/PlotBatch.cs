@@ -18,7 +18,7 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         [.. Enumerable.Range(0, Enum.GetValues<Ending>().Length << _pathBits).Select(OutcomeOf)];
 
     private RowCursor _rows = null!;
-    private double[] _values = [], _terms = [];
+    private double[] _values = [], _terms = [], _windows = [], _devices = [];
     private int[] _cells = [], _bins = [];
 
     /// <summary>The cell of each row; negative if the row is left out.</summary>
@@ -133,14 +133,24 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
         values.Fill(1);
         foreach (var term in terms.AsSpan(0, derived.Factors.Length))
         {
-            var factors = ValuesOf(term);
+            var factors = ValuesOf(term, ref _terms);
             for (var row = 0; row < values.Length; row++)
             {
                 values[row] *= factors[row];
             }
         }
 
-        var divisors = derived.Divisor is null ? [] : ValuesOf(terms[^1]);
+        var divisors = derived.Divisor is null ? [] : ValuesOf(terms[derived.Factors.Length], ref _terms);
+        if (derived.Divisor == VolumeParameters.RetentionBytes)
+        {
+            var windows = ValuesOf(terms[^2], ref _windows);
+            var devices = ValuesOf(terms[^1], ref _devices);
+            for (var row = 0; row < divisors.Length; row++)
+            {
+                divisors[row] = RetainedWal.Bytes(divisors[row], windows[row], devices[row]);
+            }
+        }
+
         for (var row = 0; row < divisors.Length; row++)
         {
             values[row] = DerivedValue.Ratio(values[row], divisors[row]);
@@ -148,10 +158,10 @@ internal sealed class PlotBatch(RowColumn[] columns, Action<PlotBatch> take) : I
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private Span<double> ValuesOf(RowTerm term)
+    private Span<double> ValuesOf(RowTerm term, ref double[] buffer)
     {
-        Array.Resize(ref _terms, _values.Length);
-        var values = _terms.AsSpan(0, _rows.RowCount);
+        Array.Resize(ref buffer, _values.Length);
+        var values = buffer.AsSpan(0, _rows.RowCount);
         if (term.Column is null)
         {
             values.Fill(term.Times);

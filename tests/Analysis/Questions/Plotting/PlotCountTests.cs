@@ -155,6 +155,34 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
         MessageAssert.Names(PlotText.Footer(counts), "60 rows", "Only one scenario in 100 is drawn");
     }
 
+    [Theory]
+    [InlineData("checkpoint_window=1GiB", 0, "checkpoint window")]
+    [InlineData("wal_capacity_bytes=1GiB", 2, "WAL device")]
+    [InlineData("""wal_capacity_bytes={"log_uniform":["2GiB","1TiB"]}""", 1, "WAL device")]
+    [InlineData("""wal_capacity_bytes={"of":"retention_bytes","times":2}""", 1, "retention")]
+    public void The_mark_and_the_ratio_follow_the_kept_WAL(string setting, int panelWithOneGiB, string limit)
+    {
+        var options = $"--count 3000 --protocols v2 --set parameters.{setting}";
+        var plan = PlottedSweep.CountRegions(new(), options).Plan;
+        var (x, y) = RetentionLine.Of(plan, 0, panelWithOneGiB).First(point => point.X is > 0 and < 1);
+        Assert.Equal(1, plan.Across.Axis.ValueAt(x) * plan.Up!.Axis.ValueAt(y) * 4096 / (1 << 30), 6);
+        MessageAssert.Names(RetentionLine.Label(plan), limit);
+
+        var counts = PlottedSweep.CountRegions(new() { Across = "missed_over_retention", Bins = "16" }, options);
+        var firstBeyond = counts.Plan.Across.Axis.CellOf(1);
+        Assert.Equal(3000, counts.UsedRows);
+        Assert.InRange(counts.Values.ValueOf(firstBeyond - 1), 0.85, 1);
+        Assert.InRange(counts.Values.ValueOf(firstBeyond), 0, 0.25);
+    }
+
+    [Theory]
+    [InlineData("--protocols v1")]
+    [InlineData("--protocols v2_3")]
+    [InlineData("--protocols v1_5 --set parameters.wal_capacity_bytes=32MiB")]
+    [InlineData("""--protocols v2 --set parameters.checkpoint_window={"choice":["4MiB","1GiB"]}""")]
+    public void There_is_no_mark_if_the_retention_does_not_decide(string options) =>
+        Assert.Empty(RetentionLine.Of(PlottedSweep.CountRegions(new(), $"--count 100 {options}").Plan, 0, 0));
+
     private sealed class Shares : List<double>, IProgressSink
     {
         public TimeSpan Interval => TimeSpan.Zero;
