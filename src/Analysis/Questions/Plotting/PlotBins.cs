@@ -1,5 +1,6 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
+using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -9,6 +10,9 @@ namespace WalSweep.Analysis.Plotting;
 internal sealed record PlotBins(RowField Field, Axis Axis)
 {
     private const int _mostPanelValues = 8, _panelRanges = 3;
+
+    /// <summary>Ticks are chosen before their labels get a suffix, so they need more room.</summary>
+    private const double _suffixSpacing = 1.25;
 
     internal int Count => Axis.CellCount;
 
@@ -21,12 +25,17 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     /// <summary>The largest finite value, if one more bin follows it for ∞.</summary>
     private double? LastFinite { get; init; }
 
+    private double LabelFactor => Field.EntryBytes ?? 1;
+
+    private string Suffix => Field.EntryBytes is null ? Field.Suffix : "/s";
+
     internal ChartAxis ChartAxis => Axis.HasListedValues
         ? ChartAxis.OfNames(Field.Label, Enumerable.Range(0, Count).Select(TextOf))
-        : new(Axis)
+        : new(Field.EntryBytes is null ? Axis : AxisInBytes())
         {
             Title = Field.Label,
-            LabelOf = tick => tick.Value > LastFinite ? "" : tick.Label + Field.Suffix,
+            LabelOf = tick => tick.Value > LastFinite * LabelFactor ? "" : tick.Label + Suffix,
+            LabelSpacing = Suffix.Length > 0 ? _suffixSpacing : 1,
             OwnTicks = [.. OwnTicks()],
         };
 
@@ -87,22 +96,32 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     /// <summary>Such as "1 GiB" or "10 s to 5 min".</summary>
     internal string TextOf(int bin) => RangeOf(bin) switch
     {
-        var (from, to) when from == to => Field.Text(from),
+        var (from, to) when from == to => Text(from),
         var (from, to) when Field is { IsWhole: true, Unit: AxisUnit.None } && bin < Count - 1 =>
-            from == to - 1 ? Field.Text(from) : $"{Field.Text(from)} to {Field.Text(to - 1)}",
-        var (from, to) => $"{Field.Text(from)} to {Field.Text(to)}",
+            from == to - 1 ? Text(from) : $"{Text(from)} to {Text(to - 1)}",
+        var (from, to) => $"{Text(from)} to {Text(to)}",
     };
+
+    private string Text(double value) =>
+        Field.EntryBytes is null || double.IsInfinity(value) ? Field.Text(value) : $"{NumberText.Bytes(value * LabelFactor)}/s";
+
+    private Axis AxisInBytes()
+    {
+        double[] edges = [.. Enumerable.Range(0, Count + 1).Select(edge => Axis.EdgeAt(edge) * LabelFactor)];
+        var even = new Axis(Axis.Column, Axis.Label, AxisUnit.Bytes, Axis.Scale, edges[0], edges[^1], Count);
+        return even.WithEdges(edges, isDrawnEvenly: false);
+    }
 
     private IEnumerable<(double Value, string Label)> OwnTicks()
     {
         if (StartsAtZero)
         {
-            yield return (Axis.Min, "0");
+            yield return (Axis.Min * LabelFactor, "0");
         }
 
         if (LastFinite is not null)
         {
-            yield return (Axis.ValueAt(1 - (0.5 / Count)), Field.WordForInfinity);
+            yield return (Axis.ValueAt(1 - (0.5 / Count)) * LabelFactor, Field.WordForInfinity);
         }
     }
 

@@ -86,7 +86,7 @@ internal sealed record PlotPlan
     /// <summary>Cells are numbered by version, and then by these bins.</summary>
     internal PlotBins[] Splits => [.. new[] { By, Up, Across }.OfType<PlotBins>()];
 
-    /// <summary>The write rate in bytes gives the default map too, in another unit.</summary>
+    /// <summary>The write rate in bytes gives the default map too.</summary>
     internal bool HasDefaultAxes =>
         Request.Across is null && (Request.Up is null || Fields.Find("--up", Request.Up).Derived == DerivedValue.WriteBytes);
 

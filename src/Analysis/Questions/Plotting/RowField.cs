@@ -31,6 +31,9 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
     /// <summary>Where to find each parameter of <see cref="Derived"/>.</summary>
     internal RowTerm[] Terms { get; init; } = [];
 
+    /// <summary>The entry size, if this is a rate of entries and the size is fixed. Its bins are then labelled in bytes.</summary>
+    internal double? EntryBytes { get; init; }
+
     /// <summary>The columns that a scan must read for it.</summary>
     internal IEnumerable<RowColumn> Sources => Derived is null ? [Column] : Terms.Select(term => term.Column).OfType<RowColumn>();
 

@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Text;
 using WalSweep.Readers.Files;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Rows;
 using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Plotting;
@@ -10,7 +11,7 @@ internal sealed class SweepFields(SweepConfig config, PlotScan rows, IReadOnlyLi
 {
     internal IReadOnlyList<RowField> All { get; } =
     [
-        .. rows.Schema.Columns.Select(column => new RowField(column, ParameterSpace.All.FirstOrDefault(one => one.Column == column.Name))),
+        .. rows.Schema.Columns.Select(column => FieldOf(column, versions.Select(config.Specs.For))),
         .. DerivedValue.All.Select(value => value.FieldIn(rows.Schema, config.Specs)).OfType<RowField>(),
     ];
 
@@ -63,6 +64,12 @@ internal sealed class SweepFields(SweepConfig config, PlotScan rows, IReadOnlyLi
     }
 
     internal string ReportHint(string name) => ReportCharts.HintFor(name, rows.Layout);
+
+    private static RowField FieldOf(RowColumn column, IEnumerable<SpaceSpecs> specs)
+    {
+        var field = new RowField(column, ParameterSpace.All.FirstOrDefault(one => one.Column == column.Name));
+        return field.Kind == UnitKind.EntryRate ? field with { EntryBytes = FixedValue(VolumeParameters.EntryBytes, specs) } : field;
+    }
 
     /// <summary>Whether a derived value reads no column, or divides a column by a multiple of itself.</summary>
     private static bool IsConstant(RowField field) =>

@@ -183,6 +183,20 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     public void There_is_no_mark_if_the_retention_does_not_decide(string options) =>
         Assert.Empty(RetentionLine.Of(PlottedSweep.CountRegions(new(), $"--count 100 {options}").Plan, 0, 0));
 
+    [Fact]
+    public void A_write_rate_is_drawn_in_bytes_but_written_in_entries()
+    {
+        var counts = sweep.Count(new() { Across = "write_rate" });
+        var tick = counts.Plan.Across.ChartAxis.TicksAlong(1000, isVertical: false).Single(one => one.Value == 16 << 20);
+        Assert.Matches(@"^16\sMiB/s$", tick.Label);
+        Assert.Equal(4096, counts.Plan.Across.Axis.ValueAt(tick.AtPx / 1000), 3);
+        Assert.Matches(@"^400\sKiB/s to", counts.Plan.Across.TextOf(0));
+
+        using var csv = new StringWriter();
+        PlotText.WriteCsv(counts, csv);
+        MessageAssert.Names(csv.ToString(), "write_rate_per_s_from", "v2,100,");
+    }
+
     private sealed class Shares : List<double>, IProgressSink
     {
         public TimeSpan Interval => TimeSpan.Zero;

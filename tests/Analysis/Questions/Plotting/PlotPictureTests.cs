@@ -39,6 +39,7 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
     [InlineData("--across burst_factor --by burst", "12,000 rows.")]
     [InlineData("--across outage_gap --where outages<3", "Only scenarios with a second outage.")]
     [InlineData("--across missed_over_retention", "missed WAL = retention")]
+    [InlineData("--across write_rate", "10k/s")]
     [InlineData("--up write_bytes", "missed WAL = retention")]
     [InlineData("--up write_bytes", "大容量 WAL, retention")]
     [InlineData("--across outage", "大容量 WAL")]
