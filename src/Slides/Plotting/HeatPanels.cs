@@ -15,9 +15,6 @@ internal sealed class HeatPanels
     /// <summary>Where a larger share is not recovered, another outcome's name would cover the squares.</summary>
     private const double _mostCoveredShare = 0.005;
 
-    /// <summary>A smaller square would vanish.</summary>
-    private const float _smallestSquarePx = 1.5f;
-
     private readonly PlotCounts _counts;
     private readonly PlotPlan _plan;
     private readonly IColormap _colours;
@@ -51,9 +48,7 @@ internal sealed class HeatPanels
     private bool NamesRegions => _plan is { Measure.IsOfRegions: true, Baseline: null };
 
     private Swatch Square => new(
-        PlotColours.NotRecovered,
-        $"not recovered{(_plan.Baseline is null ? "" : " under the plotted version")} (the square's area is the share)",
-        Size: 0.6f);
+        PlotColours.NotRecovered, StrandedSquare.Label + (_plan.Baseline is null ? "" : ", under the plotted version"), Size: 0.6f);
 
     internal static PlotPanels Of(PlotCounts counts, float textPx) => new HeatPanels(counts, textPx)._panels;
 
@@ -124,11 +119,11 @@ internal sealed class HeatPanels
         return swatch?.Colour;
     }
 
-    /// <summary>A square covers the share of its cell that is not recovered. It stretches if the cell is too narrow.</summary>
+    /// <summary>All squares are one shape, so that no seams show between them.</summary>
     private void AddSquares(Plot plot, int version, int panel)
     {
-        var shares = _counts.CellsOf(version, panel).Select(cell => (float)_counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
-        var marked = shares.Index().Where(one => one.Item > 0).ToList();
+        var shares = _counts.CellsOf(version, panel).Select(cell => _counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
+        var marked = shares.Index().Where(one => StrandedSquare.IsDrawn(one.Item)).ToList();
         if (marked.Count == 0)
         {
             return;
@@ -138,14 +133,17 @@ internal sealed class HeatPanels
         var (width, height) = ((double)_counts.Width, (double)_counts.Height);
         Painter.Add(plot, (pack, axes) =>
         {
+            using var squares = new SKPath();
             foreach (var (place, share) in marked)
             {
                 var (y, x) = Math.DivRem(place, _counts.Width);
                 SKRect cell = SKRectI.Round(axes.GetPixelRect(new(x / width, (x + 1) / width, y / height, (y + 1) / height)).ToSKRect());
-                var area = Math.Max(share * cell.Width * cell.Height, _smallestSquarePx * _smallestSquarePx);
-                var widthPx = Math.Max(1, Math.Min(cell.Width, Math.Max(MathF.Sqrt(area), area / cell.Height)));
-                Painter.Fill(pack.Canvas, Painter.Around(new(cell.MidX, cell.MidY), widthPx, area / widthPx), PlotColours.NotRecovered);
+                var corners = StrandedSquare.Outline(new(cell.Left, cell.Top, cell.Width, cell.Height), share);
+                squares.AddPoly([.. corners.Select(corner => new SKPoint((float)corner.X, (float)corner.Y))]);
             }
+
+            using var paint = new SKPaint { Color = PlotColours.NotRecovered.ToSKColor(), IsAntialias = true };
+            pack.Canvas.DrawPath(squares, paint);
         });
     }
 

@@ -27,12 +27,13 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
         using var picture = SKBitmap.Decode(figure.ToFile(".png"));
         var panel = figure.Multiplot.Subplots.GetPlot(1).LastRender.DataRect;
         var blackShare = picture.Pixels.Count(pixel => pixel == SKColors.Black) / (panel.Width * panel.Height * filled);
-        var expected = counts.AllCellsOf(0).Average(cell => counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
+        var shares = counts.AllCellsOf(0).Select(cell => counts.ShareOf(PlotMeasure.NotRecovered, [cell]));
+        var expected = shares.Average(share => up is null || StrandedSquare.IsDrawn(share) ? share : 0);
         Assert.InRange(blackShare / expected, 0.95, 1.05);
     }
 
     [Theory]
-    [InlineData("--show rebuilt", "not recovered (the square's area is the share)")]
+    [InlineData("--show rebuilt", "area: share not recovered")]
     [InlineData("--across outage", "share not recovered")]
     [InlineData("--across outage --minus v1_5", "Not recovered: ")]
     [InlineData("--across burst_factor", "Only scenarios with a burst.")]
@@ -107,6 +108,18 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
         MessageAssert.Names(run.StandardError.ReadToEnd(), "Skia did not load");
         run.WaitForExit();
         Assert.Equal(ExitCode.Incomplete, run.ExitCode);
+    }
+
+    [Fact]
+    public void A_square_lies_in_the_lower_right_corner_unless_it_would_be_a_speck()
+    {
+        var counts = sweep.Count(new() { Across = "write_over_catchup", Up = "restarted", Bins = "8", Protocols = ["v2"] });
+        var figure = PlotFigure.Of(counts, null);
+        using var picture = SKBitmap.Decode(figure.ToFile(".png"));
+        var corners = Enumerable.Range(1, 8).Select(edge => figure.Multiplot.Subplots.GetPlot(1).GetPixel(new(edge / 8.0, 0)));
+        var expected = Enumerable.Range(0, 8).Select(cell => StrandedSquare.IsDrawn(counts.ShareOf(PlotMeasure.NotRecovered, [cell])));
+        Assert.Contains(true, expected);
+        Assert.Equal(expected, corners.Select(at => picture.GetPixel((int)at.X - 4, (int)at.Y - 4) == SKColors.Black));
     }
 
     private List<string> TextsOf(params string[] options)
