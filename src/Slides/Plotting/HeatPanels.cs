@@ -185,21 +185,28 @@ internal sealed class HeatPanels
         _panels.KeyPx = (3 * textPx) + PlotPanels.LabelsPx(scale, 30 * textPx, textPx);
     }
 
-    /// <summary>Viewers of PDF and SVG blur a bitmap, and show seams between rectangles that only touch.</summary>
+    /// <summary>Viewers of PDF and SVG blur a bitmap, so each run of equal cells in a row is a rectangle.</summary>
     private sealed class OverlappingCells(Color?[] ownColours) : Heatmap.IRenderStrategy
     {
         public void Render(RenderPack rp, Heatmap hm)
         {
             var (height, width) = ((double)hm.Intensities.GetLength(0), (double)hm.Intensities.GetLength(1));
+            var range = hm.GetRange();
+            SKColor ColourAt(int x, int y) =>
+                (ownColours[(y * (int)width) + x] ?? hm.Colormap.GetColor(hm.Intensities[y, x], range)).ToSKColor();
             using var paint = new SKPaint();
             for (var y = 0; y < height; y++)
             {
-                for (var x = 0; x < width; x++)
+                for (int start = 0, end = 1; end <= width; end++)
                 {
-                    var colour = ownColours[(y * (int)width) + x] ?? hm.Colormap.GetColor(hm.Intensities[y, x], hm.GetRange());
-                    paint.Color = colour.ToSKColor();
-                    var cell = hm.Axes.GetPixelRect(new(x / width, (x + 1.5) / width, y / height, (y + 1.5) / height));
-                    rp.Canvas.DrawRect(SKRectI.Round(cell.ToSKRect()), paint);
+                    if (end == width || ColourAt(end, y) != ColourAt(start, y))
+                    {
+                        var run = hm.Axes.GetPixelRect(new(start / width, end / width, y / height, (y + 1) / height)).ToSKRect();
+                        (run.Right, run.Top) = (run.Right + Painter.OverlapPx, run.Top - Painter.OverlapPx);
+                        paint.Color = ColourAt(start, y);
+                        rp.Canvas.DrawRect(SKRectI.Round(run), paint);
+                        start = end;
+                    }
                 }
             }
         }

@@ -6,6 +6,9 @@ namespace WalSweep.Slides;
 /// <summary>Draws what ScottPlot has no shape for.</summary>
 internal sealed class Painter(Action<RenderPack, IAxes> draw) : IPlottable
 {
+    /// <summary>Viewers of PDF and SVG show seams between rectangles that only touch, so each reaches under the next.</summary>
+    internal const int OverlapPx = 2;
+
     public bool IsVisible { get; set; } = true;
 
     public IAxes Axes { get; set; } = new Axes();

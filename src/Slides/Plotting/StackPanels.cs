@@ -40,9 +40,7 @@ internal static class StackPanels
             void Fill(double bottom, double top, Color colour)
             {
                 var box = axes.GetPixelRect(new((bin + gap) / counts.Width, (bin + 1 - gap) / counts.Width, bottom, top)).ToSKRect();
-
-                // Viewers of PDF and SVG show seams between rectangles that only touch.
-                box.Right++;
+                (box.Right, box.Top) = (box.Right + Painter.OverlapPx, box.Top - Painter.OverlapPx);
                 Painter.Fill(canvas, SKRectI.Round(box), colour);
             }
 

@@ -122,6 +122,17 @@ public sealed class PlotPictureTests(PlottedSweep sweep, FaultSweep faults)
         Assert.Equal(expected, corners.Select(at => picture.GetPixel((int)at.X - 4, (int)at.Y - 4) == SKColors.Black));
     }
 
+    [Fact]
+    public void Rows_of_tiny_cells_overlap_so_that_a_viewer_shows_no_seams()
+    {
+        TextsOf("--across", "outage", "--up", "write_rate", "--protocols", "v2", "--bins", "2x256", "--size", "400x300");
+        var cells = XDocument.Load(_folder["a.svg"]).Descendants().Where(one => one.Name.LocalName == "rect")
+            .GroupBy(rect => rect.Parent).MaxBy(group => group.Count())!;
+        var rows = cells.Select(rect => (Top: (float)rect.Attribute("y")!, Height: (float)rect.Attribute("height")!)).ToList();
+        Assert.InRange(rows.Count, 256, 512);
+        Assert.All(rows.Zip(rows.Skip(1)), pair => Assert.True(pair.Second.Top + pair.Second.Height > pair.First.Top));
+    }
+
     private List<string> TextsOf(params string[] options)
     {
         TestCli.Expect(ExitCode.Done, ["plot", faults.Root, "--out", _folder["a.svg"], .. options]);
