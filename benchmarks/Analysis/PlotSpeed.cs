@@ -36,7 +36,8 @@ internal static class PlotSpeed
         for (var pair = 0; pair < _pairs; pair++)
         {
             var clock = Stopwatch.StartNew();
-            var counts = PlotCounts.Of(layout, config, SweepTally.Audit(layout, config, null, default), new(), null, default);
+            var audit = SweepTally.Audit(layout, config, null, default);
+            var counts = PlotCounts.Of(layout, config, audit, new() { Bins = "32" }, null, default);
             var oursS = clock.Elapsed.TotalSeconds;
             var (theirsS, rows) = AskDuckDB(folder);
             ratios.Add(oursS / theirsS);
