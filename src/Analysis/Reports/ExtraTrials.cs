@@ -37,10 +37,17 @@ internal sealed class ExtraTrials(SweepConfig config, SweepAccumulator counts, H
     {
         // A trial with a failing primary takes about three times as long as one without.
         const double DrawingS = 3, OtherTrials = 700_000, LeastTrialsPerS = 50_000, FailoverCost = 3;
+
+        // OtherTrials includes the steps' usual sample. A single version has no steps.
+        const int DesignsOfSteps = 10;
+        var designs = sweep.Protocols.Count > 1 ? DesignsOfSteps : 0;
+        var sampled = Counting.SafetyTest.SizeFor(sweep, sweep.Count);
+        var testCost = SweepTally.CanLosePrimary(sweep) ? 0 : FailoverCost;
+        var ofSteps = (1 + testCost) * designs * Math.Max(0, sampled - WorkBudget.Scenarios);
+        var ofSafetyTest = testCost * sampled * sweep.Protocols.Count;
         var ofCharts = Math.Min(sweep.BoundaryCharts?.Count ?? 0, sweep.Count) * sweep.Protocols.Count;
-        var tested = SweepTally.CanLosePrimary(sweep) ? 0 : Counting.SafetyTest.SizeFor(sweep, sweep.Count);
-        var ofSafetyTest = FailoverCost * tested * sweep.Protocols.Count / threads;
-        return DrawingS + ((OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + ofSafetyTest) / Math.Max(trialsPerS, LeastTrialsPerS));
+        var trials = OtherTrials + LimitStudy.TrialsFor(sweep) + ofCharts + ((ofSteps + ofSafetyTest) / threads);
+        return DrawingS + (trials / Math.Max(trialsPerS, LeastTrialsPerS));
     }
 
     internal CutOffTrials CutOffOf(ProtocolVersion version, long scenarios) =>

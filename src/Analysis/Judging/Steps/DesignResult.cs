@@ -1,34 +1,54 @@
 using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Steps;
 
-/// <summary>One measure of a design. The sums are empty for a quantile.</summary>
-internal readonly record struct MeasureResult(Measured Estimate, MeanSums Sums);
+/// <summary>One measure of a design.</summary>
+internal readonly record struct MeasureResult(MeanSums Sums)
+{
+    public MeasureResult Plus(MeanSums more) => new(new(Sums.Count + more.Count, Sums.Sum + more.Sum, Sums.Squares + more.Squares));
+}
 
 /// <summary>What <see cref="DesignTrials"/> keeps of a design's trials. Without trials, each measure is NaN.</summary>
 internal sealed class DesignResult(MeasureResult[] results)
 {
     /// <summary>Every mean and share that any part of a report asks for, so that all can use one result.</summary>
-    public static List<Measure> Means { get; } = [.. StepMeasures.All.Union(Measure.OfTrials), Measure.Sent, Measure.HeldBack];
+    private static readonly Measure[] _means = [.. StepMeasures.All.Union(Measure.OfTrials), Measure.Sent, Measure.HeldBack];
 
-    private static List<Measure> Measures { get; } = [.. Means, Measure.Tail];
+    public static DesignResult Empty { get; } = new(new MeasureResult[_means.Length]);
 
-    public static DesignResult Empty { get; } = new(ForEachMeasure(_ => new MeasureResult(default(MeanSums).Mean, default)));
-
-    public int Scenarios => (int)ResultFor(Measure.NotRecovered).Sums.Count;
+    public int Scenarios => (int)SumsOf(Measure.NotRecovered).Count;
 
     public double this[Measure measure] => Estimate(measure).Value;
 
-    public static MeasureResult[] Summarise(TrialSample sample) =>
-        ForEachMeasure(measure => new MeasureResult(sample[measure], measure == Measure.Tail ? default : sample.SumsOf(measure)));
+    /// <summary>Keeps no trial, so any number of them fits in memory.</summary>
+    public static MeasureResult[] Summarise(IEnumerable<FinishedTrial> trials, bool skipsBestEffort)
+    {
+        var sums = new MeanSums[_means.Length];
+        foreach (var trial in trials)
+        {
+            var isSkipped = skipsBestEffort && trial.Durability == Durability.BestEffort;
+            for (var index = 0; index < sums.Length; index++)
+            {
+                var measure = _means[index];
+                sums[index].Add(isSkipped && measure.IsOfFailovers ? double.NaN : measure.InTrial!(trial));
+            }
+        }
 
-    public Measured Estimate(Measure measure) => ResultFor(measure).Estimate;
+        return Array.ConvertAll(sums, sum => new MeasureResult(sum));
+    }
+
+    public static MeasureResult[] Merge(MeasureResult[] some, MeasureResult[] others) =>
+        [.. some.Zip(others, (one, other) => one.Plus(other.Sums))];
+
+    /// <summary>NaN for a quantile.</summary>
+    public Measured Estimate(Measure measure) => SumsOf(measure).Mean;
 
     /// <summary>For a share: the trials that have its event, and all that count for it.</summary>
     public (long Count, long Trials) CountOf(Measure share)
     {
-        var sums = ResultFor(share).Sums;
+        var sums = SumsOf(share);
         return ((long)sums.Sum, (long)sums.Count);
     }
 
@@ -43,21 +63,7 @@ internal sealed class DesignResult(MeasureResult[] results)
         return Contrast.OfCounts(measure, count, rival.CountOf(measure).Count, trials);
     }
 
-    private static MeasureResult[] ForEachMeasure(Func<Measure, MeasureResult> resultOf)
-    {
-        var all = new MeasureResult[Measures.Count];
-        for (var index = 0; index < all.Length; index++)
-        {
-            all[index] = resultOf(Measures[index]);
-        }
-
-        return all;
-    }
-
     /// <summary>Measures that differ only in their words share a result.</summary>
-    private MeasureResult ResultFor(Measure measure)
-    {
-        var index = measure.InTrial is null ? Measures.IndexOf(measure) : Measures.FindIndex(known => known.InTrial == measure.InTrial);
-        return results[index];
-    }
+    private MeanSums SumsOf(Measure measure) =>
+        measure.InTrial is null ? default : results[Array.FindIndex(_means, known => known.InTrial == measure.InTrial)].Sums;
 }

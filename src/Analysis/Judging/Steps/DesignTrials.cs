@@ -1,7 +1,7 @@
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Trials;
-using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
 
 namespace WalSweep.Analysis.Steps;
 
@@ -9,16 +9,20 @@ namespace WalSweep.Analysis.Steps;
 /// Simulates designs on a sweep's first scenarios, for every part of a report that needs only their means and shares. Parts that ask
 /// for the same design and scenarios share one run.
 /// </summary>
-/// <param name="whole">The sweep.</param>
+/// <param name="whole">The sweep, as far as it is done. The samples grow with it, as its safety test does.</param>
 /// <param name="versions">The samples are as large as these versions can afford together.</param>
 /// <param name="saved">Keeps the results.</param>
 /// <param name="stop">Cancels the trials.</param>
 internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVersion> versions, SavedTrials saved, CancellationToken stop)
 {
+    /// <summary>A large sample runs in parallel blocks. They depend only on its size, so all machines get the same sums.</summary>
+    private const int _mostBlocks = 1_000;
+
     private int _failovers;
 
     /// <summary>The sweep, up to the last scenario that is simulated.</summary>
-    public SweepConfig Sweep { get; } = whole.EndingAt(WorkBudget.ScenariosOf(whole.With(versions), WorkBudget.Scenarios, stop: stop));
+    public SweepConfig Sweep { get; } =
+        whole.EndingAt(WorkBudget.ScenariosOfGrowing(whole.With(versions), SafetyTest.SizeFor(whole, whole.Count), stop));
 
     /// <summary>Best effort promises nothing, so the measures of failovers leave it out unless it is the only mode.</summary>
     private bool SkipsBestEffort => Sweep.Durability.Modes.Count > 1 && Sweep.Durability.Modes.Contains(Durability.BestEffort);
@@ -51,7 +55,8 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
         if (_failovers == 0)
         {
             // These trials can be far longer, because the test lifts the sweep's limits.
-            _failovers = WorkBudget.ScenariosOf(SafetyTest.ConfigOf(all), WorkBudget.Scenarios, stop: stop);
+            var affordable = WorkBudget.ScenariosOfGrowing(SafetyTest.ConfigOf(all), SafetyTest.SizeFor(whole, whole.Count), stop);
+            _failovers = (int)Math.Min(affordable, Sweep.Count);
         }
 
         // SharedTrials keeps only the versions that a config lists. Listing the sweep's keeps other designs from taking up room.
@@ -66,12 +71,19 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
 
     private DesignResult Run(SweepConfig config, ProtocolVersion version, int scenarios, bool skipsBestEffort)
     {
-        MeasureResult[] Simulate()
+        var blockSize = Math.Max(WorkBudget.Scenarios, scenarios / _mostBlocks);
+        MeasureResult[] SimulateBlock(int first)
         {
-            var trials = saved.Shared.First(scenarios, config, version, stop);
-            var sample = new TrialSample(scenarios, skipsBestEffort, [.. DesignResult.Means]).Fill(trials);
-            return DesignResult.Summarise(sample);
+            var count = Math.Min(blockSize, scenarios - first);
+            var trials = first == 0
+                ? saved.Shared.First(count, config, version, stop)
+                : new VersionTrials(config, version, stop).FinishRange(first, count);
+            return DesignResult.Summarise(trials, skipsBestEffort);
         }
+
+        MeasureResult[] Simulate() => scenarios <= blockSize
+            ? SimulateBlock(first: 0)
+            : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, blockSize)], SimulateBlock, stop).Aggregate(DesignResult.Merge);
 
         var design = version.Rules is null ? version.Name : $"{version.Rules} {Design.Of(version).SettingsKey}";
         return new(saved.GetOrSimulate("the versions, and changes to them", config, $"{design} {scenarios} {skipsBestEffort}", Simulate));

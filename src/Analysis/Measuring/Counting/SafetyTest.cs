@@ -153,8 +153,7 @@ internal sealed class SafetyTest
 
     private static SavedTest Run(SweepConfig config, SavedTrials saved, CancellationToken stop)
     {
-        var events = WorkBudget.Events / WorkBudget.Scenarios * Math.Max(config.Count, WorkBudget.Scenarios);
-        var scenarios = WorkBudget.ScenariosOf(config, (int)config.Count, events, stop);
+        var scenarios = WorkBudget.ScenariosOfGrowing(config, (int)config.Count, stop);
         void Add(SafetyTally tally, TrialBatch batch)
         {
             tally.Add(batch);

@@ -16,6 +16,10 @@ internal static class WorkBudget
 
     private const int _probes = 16;
 
+    /// <summary>Like <see cref="ScenariosOf"/>, for a sample that grows with its sweep. The budget grows in proportion.</summary>
+    internal static int ScenariosOfGrowing(SweepConfig config, int wanted, CancellationToken stop) =>
+        ScenariosOf(config.EndingAt(wanted), wanted, Events / Scenarios * Math.Max(wanted, Scenarios), stop);
+
     /// <summary>How many of a sweep's first scenarios fit under the shown versions, judged by the first few. It is at least 1.</summary>
     /// <exception cref="Sweep.Running.TrialFailedException">The simulator failed.</exception>
     internal static int ScenariosOf(SweepConfig config, int most, long events = Events, CancellationToken stop = default)

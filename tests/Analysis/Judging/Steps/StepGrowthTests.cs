@@ -1,0 +1,48 @@
+using WalSweep.Analysis.Steps;
+
+namespace WalSweep.Tests.Analysis.Steps;
+
+/// <summary>The steps of a long sweep. They need only its count, so the sweep itself does not run.</summary>
+public sealed class StepGrowthTests
+{
+    private const int _sampled = 45_001;
+
+    private static readonly SweepConfig _night = ConfigReader.Load(Golden.PathOf("configs/boundaries.json"))
+        .With([ProtocolVersion.V15, ProtocolVersion.V2]).EndingAt(1_000L * _sampled);
+
+    [Fact]
+    [Heavy]
+    public void The_steps_and_the_safety_test_give_the_same_share_of_lost_writes()
+    {
+        var test = SafetyTest.Of(_night, default, swept: _night.Count)!;
+        var tested = test.CountsOf(ProtocolVersion.V15, _night.Durability.Modes.Except([Durability.BestEffort]));
+        var step = TrialsOfSteps().WithFailingPrimary(ProtocolVersion.V15);
+
+        Assert.Equal(_sampled, step.Scenarios);
+        Assert.NotEqual(0, tested.Losses.Count);
+        Assert.Equal((tested.Losses.Count, tested.Scenarios), step.CountOf(StepMeasures.Lost));
+        Assert.Equal(tested.MeanWithoutPrimaryS, step[StepMeasures.WithoutPrimary], tolerance: 1e-3);
+    }
+
+    [Fact]
+    public void A_grown_sample_does_not_depend_on_the_threads()
+    {
+        var onOne = InParallel.Within(threads: 1, () => TrialsOfSteps().AsSwept(ProtocolVersion.V2));
+        var onAll = TrialsOfSteps().AsSwept(ProtocolVersion.V2);
+
+        Assert.Equal(_sampled, onAll.Scenarios);
+        Assert.Equal(StepMeasures.All.Select(onOne.Estimate), StepMeasures.All.Select(onAll.Estimate));
+    }
+
+    /// <summary>Primaries fail in this sweep, so it has no safety test that could grow.</summary>
+    [Fact]
+    public void The_plan_includes_the_time_for_the_steps()
+    {
+        var failover = ConfigReader.Load(Golden.PathOf("configs/failover.json"));
+        double PlannedS(long count) => ExtraTrials.EstimateS(failover.EndingAt(count), trialsPerS: 100_000, threads: 2);
+        Assert.InRange(PlannedS(2_000_000_000) - PlannedS(1_000_000_000), 25, 100);
+    }
+
+    private static DesignTrials TrialsOfSteps() =>
+        StepWalk.Between(_night, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!.Trials;
+}
