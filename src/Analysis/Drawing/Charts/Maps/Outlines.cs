@@ -13,7 +13,7 @@ internal sealed record Edge(int Left, int Right, List<PointPx> Points);
 /// The regions of a function over a square, in fractions of its sides from the lower left. A coarse grid finds the edges, which are then
 /// followed cell by cell. So the function is evaluated only near edges, and an island smaller than the coarse grid can be missed.
 /// </summary>
-internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cells, int Evaluations)
+internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cells)
 {
     /// <summary>Traces the kinds 0 to 14 over <paramref name="cells"/> × <paramref name="cells"/> points, a multiple of 32.</summary>
     internal static Outlines Trace(int cells, Func<double, double, int> kindAt)
@@ -105,7 +105,6 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
         private readonly Stack<Side> _found = new([new(0, 0, 1, 0)]);
         private readonly List<Outline> _regions = [];
         private readonly List<Edge> _edges = [];
-        private int _evaluations;
 
         public Outlines Run()
         {
@@ -128,7 +127,7 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
                 }
             }
 
-            return new(_regions, _edges, cells, _evaluations);
+            return new(_regions, _edges, cells);
         }
 
         private int KindOf(int x, int y)
@@ -141,7 +140,6 @@ internal sealed record Outlines(List<Outline> Regions, List<Edge> Edges, int Cel
             ref var mark = ref marks[(y * cells) + x];
             if (mark == 0)
             {
-                _evaluations++;
                 mark = (byte)(kindAt((x + 0.5) / cells, (y + 0.5) / cells) + 1);
             }
 

@@ -16,18 +16,12 @@ internal static class Palette
 
     internal const string Grey = "#808080";
 
-    // Shades for the colour scales of plots.
-    internal const string PaleBlue = "#a6cee4";
-    internal const string PaleYellow = "#f6ef9e";
-    internal const string DarkVermillion = "#9c4200";
-
     /// <summary>From light to dark, for curves that have an order.</summary>
     internal static readonly string[] Ordered = ["#a6d96a", "#5ab769", "#24988b", "#3d6fa8", "#5b4397", "#4a1259"];
 
     /// <summary>The line between two regions of a map.</summary>
     internal const string MapEdge = "#3d444d";
 
-    /// <summary>A place without scenarios, on a map whose scale may be grey.</summary>
     internal static string BlueLine(bool isDark) => isDark ? "#3d9bdc" : Blue;
 
     internal static string YellowLine(bool isDark) => isDark ? "#e0bb55" : "#7d5a00";
