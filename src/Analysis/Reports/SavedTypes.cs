@@ -22,7 +22,7 @@ namespace WalSweep.Analysis.Reports;
     [
         typeof(MeasureAsIndex), typeof(LimitAsIndex), typeof(ParameterAsIndex),
         typeof(ArrayAsBytes<bool>), typeof(ArrayAsBytes<int>), typeof(ArrayAsBytes<Fault>), typeof(ArrayAsBytes<Measured>),
-        typeof(ArrayAsBytes<MeasureResult>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
+        typeof(ArrayAsBytes<MeanSums>), typeof(ArrayAsBytes<SequenceCounts>), typeof(ArrayAsBytes<VersionRegions.Ended>),
         typeof(ListAsBytes<long>), typeof(ListAsBytes<PointPx>), typeof(ListAsBytes<TypicalScenarios.Entry>),
         typeof(ValueAsBytes<CutOffTrials>), typeof(ValueAsBytes<TrialPairs>),
     ])]
@@ -33,7 +33,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(List<byte[]>))]
 [JsonSerializable(typeof(List<List<long>>))]
 [JsonSerializable(typeof(List<List<StudyPoint>>))]
-[JsonSerializable(typeof(MeasureResult[]))]
+[JsonSerializable(typeof(MeanSums[]))]
 [JsonSerializable(typeof(VersionRegions.Ended[]))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
 [JsonSerializable(typeof(LimitStudy.SavedStudy))]

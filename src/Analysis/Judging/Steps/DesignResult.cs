@@ -4,26 +4,20 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Steps;
 
-/// <summary>One measure of a design.</summary>
-internal readonly record struct MeasureResult(MeanSums Sums)
-{
-    public MeasureResult Plus(MeanSums more) => new(new(Sums.Count + more.Count, Sums.Sum + more.Sum, Sums.Squares + more.Squares));
-}
-
 /// <summary>What <see cref="DesignTrials"/> keeps of a design's trials. Without trials, each measure is NaN.</summary>
-internal sealed class DesignResult(MeasureResult[] results)
+internal sealed class DesignResult(MeanSums[] results)
 {
     /// <summary>Every mean and share that any part of a report asks for, so that all can use one result.</summary>
     private static readonly Measure[] _means = [.. StepMeasures.All.Union(Measure.OfTrials), Measure.Sent, Measure.HeldBack];
 
-    public static DesignResult Empty { get; } = new(new MeasureResult[_means.Length]);
+    public static DesignResult Empty { get; } = new(new MeanSums[_means.Length]);
 
     public int Scenarios => (int)SumsOf(Measure.NotRecovered).Count;
 
     public double this[Measure measure] => Estimate(measure).Value;
 
     /// <summary>Keeps no trial, so any number of them fits in memory.</summary>
-    public static MeasureResult[] Summarise(IEnumerable<FinishedTrial> trials, bool skipsBestEffort)
+    public static MeanSums[] Summarise(IEnumerable<FinishedTrial> trials, bool skipsBestEffort)
     {
         var sums = new MeanSums[_means.Length];
         foreach (var trial in trials)
@@ -36,11 +30,10 @@ internal sealed class DesignResult(MeasureResult[] results)
             }
         }
 
-        return Array.ConvertAll(sums, sum => new MeasureResult(sum));
+        return sums;
     }
 
-    public static MeasureResult[] Merge(MeasureResult[] some, MeasureResult[] others) =>
-        [.. some.Zip(others, (one, other) => one.Plus(other.Sums))];
+    public static MeanSums[] Merge(MeanSums[] some, MeanSums[] others) => [.. some.Zip(others, (one, other) => one.Plus(other))];
 
     /// <summary>NaN for a quantile.</summary>
     public Measured Estimate(Measure measure) => SumsOf(measure).Mean;
@@ -65,5 +58,5 @@ internal sealed class DesignResult(MeasureResult[] results)
 
     /// <summary>Measures that differ only in their words share a result.</summary>
     private MeanSums SumsOf(Measure measure) =>
-        measure.InTrial is null ? default : results[Array.FindIndex(_means, known => known.InTrial == measure.InTrial)].Sums;
+        measure.InTrial is null ? default : results[Array.FindIndex(_means, known => known.InTrial == measure.InTrial)];
 }

@@ -1,4 +1,5 @@
 using WalSweep.Analysis.Counting;
+using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Trials;
 using WalSweep.Sweep.Config;
 using WalSweep.Sweep.Running;
@@ -72,7 +73,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
     private DesignResult Run(SweepConfig config, ProtocolVersion version, int scenarios, bool skipsBestEffort)
     {
         var blockSize = Math.Max(WorkBudget.Scenarios, scenarios / _mostBlocks);
-        MeasureResult[] SimulateBlock(int first)
+        MeanSums[] SimulateBlock(int first)
         {
             var count = Math.Min(blockSize, scenarios - first);
             var trials = first == 0
@@ -81,7 +82,7 @@ internal sealed class DesignTrials(SweepConfig whole, IReadOnlyList<ProtocolVers
             return DesignResult.Summarise(trials, skipsBestEffort);
         }
 
-        MeasureResult[] Simulate() => scenarios <= blockSize
+        MeanSums[] Simulate() => scenarios <= blockSize
             ? SimulateBlock(first: 0)
             : InParallel.Map([.. Enumerable.Sequence(0, scenarios - 1, blockSize)], SimulateBlock, stop).Aggregate(DesignResult.Merge);
 

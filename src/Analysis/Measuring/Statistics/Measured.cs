@@ -29,6 +29,8 @@ internal record struct MeanSums(double Count, double Sum, double Squares)
         }
     }
 
+    internal readonly MeanSums Plus(MeanSums more) => new(Count + more.Count, Sum + more.Sum, Squares + more.Squares);
+
     /// <summary>NaN is left out.</summary>
     internal void Add(double value)
     {
