@@ -12,6 +12,9 @@ internal static class MapSlide
     /// <summary>Text is enlarged this much, unless the maps would then not fit in one row, or have no room for their names.</summary>
     private const float _scale = 2.3f, _crowdedScale = 1.9f;
 
+    /// <summary>The size of a cluster's map, in the page's pixels.</summary>
+    private const double _leastWidthPx = 115, _mostWidthPx = 660, _leastHeightPx = 140;
+
     internal static Slide? OfCluster(SweepFindings findings)
     {
         if (findings.Scenarios <= 0)
@@ -41,11 +44,10 @@ internal static class MapSlide
 
     private static void Draw(RegionChart chart, SKCanvas canvas, SKRect box)
     {
-        // The figure's own margins may overlap the slide's.
-        const float Scale = 2, MarginPx = (float)Figure.MarginPx;
-        box.Inflate(Scale * MarginPx, 0);
-        box.Top -= 1.4f * Scale * MarginPx;
-        DiagramPlot.Draw(chart.LayOut(RegionText.None, new("regions", box.Width / Scale, box.Height / Scale)), canvas, box.Location, Scale);
+        const float Scale = 2;
+        var room = WithMargins(box, Scale);
+        var figure = chart.LayOut(RegionText.None, new("regions", room.Width / Scale, room.Height / Scale));
+        DiagramPlot.Draw(figure, canvas, room.Location, Scale);
     }
 
     private static void Draw(MapRow row, SKCanvas canvas, SKRect box)
@@ -53,14 +55,38 @@ internal static class MapSlide
         var scale = _scale;
         while (true)
         {
-            using var maps = new SlideMaps(row, box, scale);
-            var fits = maps.Fits || scale <= 1;
-            if (fits && maps.TryDraw(canvas, mayNumberEdges: scale <= _crowdedScale))
+            var room = WithMargins(box, scale);
+            var figure = Fit(row with { Title = "", Subtitle = "" }, room.Width / scale, (room.Height / scale) + Figure.MarginPx);
+            var fits = figure.Layout.IsOneRow || scale <= 1;
+            if (fits && (!figure.HasNumberedEdges || scale <= _crowdedScale))
             {
+                DiagramPlot.Draw(figure, canvas, room.Location, scale);
                 return;
             }
 
             scale = fits ? _crowdedScale : scale - 0.1f;
         }
+    }
+
+    /// <summary>The legend takes room from the maps, and shorter maps can need more numbered edges in the legend.</summary>
+    private static MapRowFigure Fit(MapRow row, double widthPx, double heightPx)
+    {
+        var size = new MapSize(widthPx, _leastWidthPx, Math.Floor(heightPx)) { MostPanelPx = _mostWidthPx };
+        var figure = new MapRowFigure(row, size);
+        while (figure.HeightPx > heightPx && size.PanelHeightPx > _leastHeightPx)
+        {
+            var excessPx = Math.Ceiling(figure.HeightPx - heightPx);
+            size = size with { PanelHeightPx = Math.Max(_leastHeightPx, size.PanelHeightPx - excessPx) };
+            figure = new(row, size);
+        }
+
+        return figure;
+    }
+
+    /// <summary>The figure's own margins may overlap the slide's.</summary>
+    private static SKRect WithMargins(SKRect box, float scale)
+    {
+        var marginPx = scale * (float)Figure.MarginPx;
+        return new(box.Left - marginPx, box.Top - (1.4f * marginPx), box.Right + marginPx, box.Bottom);
     }
 }

@@ -19,6 +19,8 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
 
     internal void AddTo(Plot plot, BoxPx box, PlotStyles styles)
     {
+        var canvas = new DiagramPlot(plot, styles);
+
         // Each outcome is one shape that reaches down behind the better ones, so that a PDF viewer shows no seams.
         var total = FateCounts.Sum(counts);
         for (var index = _outcomes.Length - 1; index >= 0; index--)
@@ -26,7 +28,7 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
             var outcome = _outcomes[index];
             if (total[outcome] > 0)
             {
-                MapShapes.AddArea(plot, [.. ShapeOf(outcome)], styles.Fill(StyleOf(outcome)), LineStyle.None);
+                canvas.Area([.. ShapeOf(outcome)], StyleOf(outcome));
             }
         }
 
@@ -39,7 +41,11 @@ internal sealed class OutcomeBars(IReadOnlyList<FateCounts> counts, double? line
         }
 
         labels.NameCells(counts.Count, _rows, NameAt);
-        MapShapes.AddNames(plot, labels.WithHalos([]), box, styles);
+        foreach (var name in labels.WithHalos([]))
+        {
+            var at = new PointPx((name.Baseline.X - box.X) / box.Width, (box.Bottom - name.Baseline.Y) / box.Height);
+            canvas.Text(at, name.Text, name.Style, Anchor.Middle);
+        }
     }
 
     private List<PointPx> ShapeOf(Fate outcome)

@@ -53,7 +53,12 @@ public sealed class ChartPlotTests
         var looks = RegionPicture.Looks;
         using var plot = ChartPlot.Blank(11);
         ChartPlot.SetAxes(plot, new(_outage), new(_share));
-        MapShapes.AddRegions(plot, Outlines.Trace(128, KindAt), looks, new(11, TracedMap.StyleRules(looks, isDark: false)));
+        ICanvas canvas = new DiagramPlot(plot, new(11, TracedMap.StyleRules(looks, isDark: false)));
+        foreach (var outlines in Outlines.Trace(128, KindAt).Regions.GroupBy(region => region.Kind, region => region.Points))
+        {
+            canvas.Region(outlines, looks[outlines.Key].Style);
+        }
+
         using var picture = SKBitmap.Decode(plot.GetImageBytes(400, 400, ScottPlot.ImageFormat.Png));
         Assert.All(
             [0.05, 0.15, 0.25, 0.35, 0.5], x => Assert.Equal(SKColor.Parse(looks[KindAt(x, 0.5)].Light), ColourAt(plot, picture, x, 0.5)));

@@ -4,7 +4,7 @@ using WalSweep.Analysis.Charts;
 
 namespace WalSweep.Slides;
 
-/// <summary>Turns a figure without axes, such as the lanes of a lost write, into a plot. Its coordinates are the page's pixels.</summary>
+/// <summary>Draws the page's shapes on a plot. For a whole figure, the plot's coordinates are the page's pixels.</summary>
 internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 {
     public bool TellsOfGrids => false;
@@ -31,12 +31,21 @@ internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 
     public void Rectangle(BoxPx box, string style, string? tooltip = null) => Area([.. box.Corners], style);
 
-    public void Line(ReadOnlySpan<PointPx> points, string style) => MapShapes.AddLine(plot, points, styles.Line(style));
+    public void Line(ReadOnlySpan<PointPx> points, string style) =>
+        plot.Add.ScatterLine(CoordinatesOf(points)).LineStyle = styles.Line(style);
 
-    public void Area(ReadOnlySpan<PointPx> points, string style) => MapShapes.AddArea(plot, points, styles.Fill(style), LineStyle.None);
+    public void Area(ReadOnlySpan<PointPx> points, string style)
+    {
+        // With smoothed edges, areas that touch would show seams.
+        var polygon = plot.Add.Polygon(CoordinatesOf(points));
+        (polygon.FillColor, polygon.FillStyle.AntiAlias, polygon.LineStyle) = (styles.Fill(style), false, LineStyle.None);
+    }
 
     public void Text(PointPx at, string text, string style, Anchor anchor = Anchor.Start, bool turned = false) =>
         plot.Add.Plottable(new PlotLabel(text, new(at.X, at.Y), styles.Text(style), anchor) { LabelRotation = turned ? -90 : 0 });
+
+    void ICanvas.TextAlong(PointPx at, PointPx direction, string text, string style) =>
+        plot.Add.Plottable(new PlotLabel(text, new(at.X, at.Y), styles.Text(style), Anchor.Middle) { Direction = direction });
 
     /// <summary>
     /// A PDF viewer shows hairlines between shapes that only touch. So each run of cells reaches to the end of its row, and into the row
@@ -72,7 +81,14 @@ internal sealed class DiagramPlot(Plot plot, PlotStyles styles) : ICanvas
 
         using var paint = new SKPaint { Color = styles.Fill(style).ToSKColor(), IsAntialias = true };
         pack.Canvas.DrawPath(path, paint);
+        if (styles.Line(style) is { Width: > 0 } border)
+        {
+            Drawing.DrawPath(pack.Canvas, pack.Paint, path, border);
+        }
     });
+
+    private static Coordinates[] CoordinatesOf(ReadOnlySpan<PointPx> points) =>
+        Array.ConvertAll(points.ToArray(), point => new Coordinates(point.X, point.Y));
 
     private static SKPoint PixelOf(IAxes axes, PointPx point) => new(axes.GetPixelX(point.X), axes.GetPixelY(point.Y));
 }

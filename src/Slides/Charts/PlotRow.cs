@@ -54,14 +54,10 @@ internal sealed class PlotRow(List<Plot> plots, PlotStyles styles) : IDisposable
     }
 
     /// <summary>Unlike ScottPlot's title, a heading starts at the left and shrinks to fit.</summary>
-    internal void AddHeading(Plot plot, List<string> lines, SlideText font)
+    internal void AddHeading(Plot plot, string heading, SlideText font)
     {
-        for (var line = 0; line < lines.Count; line++)
-        {
-            var (text, fitted) = font.Within(DisplayText.Clean(lines[line]), HeadingWidthPx);
-            var abovePx = (7 * styles.Scale) + ((lines.Count - 1 - line) * font.LinePx);
-            plot.Add.Plottable(new PlotLabel(text, new(0, 1), fitted) { OffsetY = -abovePx });
-        }
+        var (text, fitted) = font.Within(DisplayText.Clean(heading), HeadingWidthPx);
+        plot.Add.Plottable(new PlotLabel(text, new(0, 1), fitted) { OffsetY = -7 * styles.Scale });
     }
 
     internal void Draw(SKCanvas canvas) => plots.ForEach(plot => ChartPlot.Draw(plot, canvas, new(Slide.WidthPx, Slide.HeightPx)));

@@ -47,7 +47,7 @@ internal sealed record SlideCharts(params IReadOnlyList<Chart> Charts)
         foreach (var (plot, chart) in row.Plots.Zip(Charts))
         {
             plot.HideLegend();
-            row.AddHeading(plot, [chart.Heading], styles.Text("strong"));
+            row.AddHeading(plot, chart.Heading, styles.Text("strong"));
             if (SharesY && plot != row.Plots[0])
             {
                 ChartPlot.SetAxes(plot, chart.X, chart.Y, hasYLabels: false);

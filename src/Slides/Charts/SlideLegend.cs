@@ -17,7 +17,6 @@ internal sealed class SlideLegend
         (_styles, _room, _legend) = (styles, new(widthPx, Slide.HeightPx), ChartPlot.Blank(styles.TextPx).Legend);
         (_legend.FontSize, _legend.FontColor, _legend.BackgroundColor) = (null, null, Colors.Transparent);
         (_legend.Orientation, _legend.Padding, _legend.SymbolWidth) = (orientation, new(0), samplePx * styles.Scale);
-        _legend.SymbolPadding = samplePx > 0 ? _legend.SymbolPadding : 0;
     }
 
     internal float HeightPx
@@ -30,7 +29,7 @@ internal sealed class SlideLegend
     }
 
     /// <summary>The sample is an area or a line, as its style says. An empty style has none.</summary>
-    internal void Add(string label, string sampleStyle = "", string textStyle = "detail")
+    internal void Add(string label, string sampleStyle, string textStyle = "detail")
     {
         var roomPx = _room.Width - _legend.SymbolWidth - _legend.SymbolPadding;
         var (text, font) = _styles.Text(textStyle).Within(Analysis.Text.DisplayText.Clean(label), roomPx);

@@ -72,6 +72,8 @@ internal sealed class MapLayout
 
     internal double BottomPx { get; }
 
+    internal bool IsOneRow => Panels[0].Area.Box.Y == Panels[^1].Area.Box.Y;
+
     /// <summary>Rows have about equal length: three and three, not five and one.</summary>
     private static int Columns(int maps, int fitting, int groupSize)
     {
@@ -83,10 +85,10 @@ internal sealed class MapLayout
     private static double BarRoomPx(HeadedMap map) => map.Shares.Count > 0 ? 2 * _barPx : 0;
 
     /// <summary>The width that a map needs for its heading and the title of its axis.</summary>
-    internal static double LeastWidthPx(IEnumerable<string> headingParts, string title) => Math.Max(
+    private static double LeastWidthPx(IEnumerable<string> headingParts, string title) => Math.Max(
         headingParts.Max(part => DisplayText.WidthPx(part, _headingSizePx)) - _overhangPx, DisplayText.WidthPx(title, Theme.TextSizePx));
 
-    internal static List<string> HeadingOf(IEnumerable<string> parts, double mapPx)
+    private static List<string> HeadingOf(IEnumerable<string> parts, double mapPx)
     {
         List<string> lines = [];
         foreach (var part in parts)

@@ -3,7 +3,7 @@ using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Charts;
 
-/// <summary>Draws a <see cref="MapRow"/> as wide as the page.</summary>
+/// <summary>Draws a <see cref="MapRow"/> on the page or on a slide.</summary>
 internal sealed class MapRowFigure : Figure
 {
     private const double _pagePx = 1264, _phonePx = 420;
@@ -19,17 +19,17 @@ internal sealed class MapRowFigure : Figure
     internal MapRowFigure(MapRow row, FigureShape shape)
         : this(
             shape == FigureShape.Wide ? row : row with { Name = $"{row.Name}-narrow" },
-            shape == FigureShape.Wide ? new MapSize(_pagePx, _sidePx / row.GroupSize, _sidePx) : new(_phonePx, 140, 170))
+            shape == FigureShape.Wide
+                ? new MapSize(_pagePx, _sidePx / row.GroupSize, _sidePx, row.GroupSize)
+                : new MapSize(_phonePx, 140, 170, row.GroupSize))
     {
     }
 
-    private MapRowFigure(MapRow row, MapSize size)
+    internal MapRowFigure(MapRow row, MapSize size)
         : base(row.Name, row.Title, row.Subtitle, size.WidthPx, mostTitleLines: 6, mostSubtitleLines: 8)
     {
         _row = row;
-        Layout = new(
-            [.. row.Panels.Select(MapOf)], new(row.X) { Title = row.X.Label }, new(row.Y) { Title = row.Y.Label },
-            size with { GroupSize = row.GroupSize }, TopPx);
+        Layout = new([.. row.Panels.Select(MapOf)], new(row.X) { Title = row.X.Label }, new(row.Y) { Title = row.Y.Label }, size, TopPx);
 
         // The legend lists the numbered edges, so their names must be placed now.
         Layout.Pictures.ForEach(picture => _ = picture.Value);
@@ -45,6 +45,8 @@ internal sealed class MapRowFigure : Figure
         + $"{AxisText.Span(_row.Y)}. {string.Join(' ', _row.Panels.Select(Describe).Concat(_row.Notes))}";
 
     internal MapLayout Layout { get; }
+
+    internal bool HasNumberedEdges => _numbered.Count > 0;
 
     public override string StyleRules(bool isDark) =>
         TracedMap.StyleRules(_row.Looks, isDark) + (_row.Marks.Count > 0 ? TracedMap.MarkRules : "");
