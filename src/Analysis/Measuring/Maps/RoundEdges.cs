@@ -75,7 +75,7 @@ internal static class RoundEdges
     {
         double[][] ladders = axis.Unit switch
         {
-            AxisUnit.Bytes => [_powersOfTwo],
+            AxisUnit.Bytes or AxisUnit.BytesPerSecond => [_powersOfTwo],
             AxisUnit.Seconds => [_coarseTimes, _times, _fineTimes],
             _ => [_tens, _numbers, Decades(-12, 18, 1, 2, 3, 5)],
         };
@@ -125,7 +125,7 @@ internal static class RoundEdges
     /// <summary>The value in a range with the fewest digits; <paramref name="near"/> if all need more than three.</summary>
     private static double Roundest(double near, double low, double high, AxisUnit unit)
     {
-        List<double> candidates = unit == AxisUnit.Bytes ? [.. _powersOfTwo] : [];
+        List<double> candidates = unit is AxisUnit.Bytes or AxisUnit.BytesPerSecond ? [.. _powersOfTwo] : [];
         var size = SizeOf(high, unit);
         void AddNearestMultiples(double step)
         {
@@ -166,7 +166,7 @@ internal static class RoundEdges
 
     private static double SizeOf(double value, AxisUnit unit) => unit switch
     {
-        AxisUnit.Bytes => HighestUpTo(value, _byteUnits),
+        AxisUnit.Bytes or AxisUnit.BytesPerSecond => HighestUpTo(value, _byteUnits),
         AxisUnit.Seconds => value >= _day ? _day : value >= _hour ? _hour : value >= _minute ? _minute : 1,
         _ => 1,
     };

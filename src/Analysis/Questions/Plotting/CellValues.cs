@@ -129,7 +129,7 @@ internal sealed class CellMeans : CellStatistics
         {
             AxisUnit.Seconds => 1e9,
             AxisUnit.ByteSeconds => 1.0 / 4096,
-            AxisUnit.Bytes => 1,
+            AxisUnit.Bytes or AxisUnit.BytesPerSecond => 1,
             _ => field.Parameter?.IsWhole ?? field.IsWhole ? 1 : 1e9,
         };
         _means = [.. Enumerable.Range(0, cellCount).Select(_ => new ExactMean(_stepsPerUnit))];
@@ -153,7 +153,7 @@ internal sealed class CellQuantiles(RowField field, int perMille, int cellCount)
     private readonly bool _isWhole = field.IsWhole;
 
     /// <summary>Bytes are counted in larger units, so that the largest results stay within the histogram's range.</summary>
-    private readonly double _unit = field.Unit is AxisUnit.Bytes or AxisUnit.ByteSeconds ? 1 << 16 : 1;
+    private readonly double _unit = field.Unit is AxisUnit.Bytes or AxisUnit.BytesPerSecond or AxisUnit.ByteSeconds ? 1 << 16 : 1;
 
     internal override double ValueOf(int cell)
     {

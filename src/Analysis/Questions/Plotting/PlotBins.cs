@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Maps;
-using WalSweep.Analysis.Text;
 
 namespace WalSweep.Analysis.Plotting;
 
@@ -10,9 +9,6 @@ namespace WalSweep.Analysis.Plotting;
 internal sealed record PlotBins(RowField Field, Axis Axis)
 {
     private const int _mostPanelValues = 8, _panelRanges = 3;
-
-    /// <summary>Ticks are chosen before their labels get a suffix, so they need more room.</summary>
-    private const double _suffixSpacing = 1.25;
 
     internal int Count => Axis.CellCount;
 
@@ -25,17 +21,12 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     /// <summary>The largest finite value, if one more bin follows it for ∞.</summary>
     private double? LastFinite { get; init; }
 
-    private double LabelFactor => Field.EntryBytes ?? 1;
-
-    private string Suffix => Field.EntryBytes is null ? Field.Suffix : "/s";
-
     internal ChartAxis ChartAxis => Axis.HasListedValues
         ? ChartAxis.OfNames(Field.Label, Enumerable.Range(0, Count).Select(TextOf))
-        : new(Field.EntryBytes is null ? Axis : AxisInBytes())
+        : new(Axis)
         {
             Title = Field.Label,
-            LabelOf = tick => tick.Value > LastFinite * LabelFactor ? "" : tick.Label + Suffix,
-            LabelSpacing = Suffix.Length > 0 ? _suffixSpacing : 1,
+            LabelOf = tick => tick.Value > LastFinite ? "" : tick.Label,
             OwnTicks = [.. OwnTicks()],
         };
 
@@ -43,7 +34,7 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
     {
         if (extent.Values is { } values)
         {
-            return new(field, Axis.OfValues(field.Column.Name, field.Label, field.Unit, values));
+            return new(field, Axis.OfValues(field.Column.Name, field.Label, field.Unit, values).InEntriesOf(field.EntryBytes));
         }
 
         count = Math.Min(count, Axis.MaxCellCount - extent.ExtraBins);
@@ -102,31 +93,23 @@ internal sealed record PlotBins(RowField Field, Axis Axis)
         var (from, to) => $"{Text(from)} to {Text(to)}",
     };
 
-    private string Text(double value) =>
-        Field.EntryBytes is null || double.IsInfinity(value) ? Field.Text(value) : $"{NumberText.Bytes(value * LabelFactor)}/s";
-
-    private Axis AxisInBytes()
-    {
-        double[] edges = [.. Enumerable.Range(0, Count + 1).Select(edge => Axis.EdgeAt(edge) * LabelFactor)];
-        var even = new Axis(Axis.Column, Axis.Label, AxisUnit.Bytes, Axis.Scale, edges[0], edges[^1], Count);
-        return even.WithEdges(edges, isDrawnEvenly: false);
-    }
+    private string Text(double value) => Axis.EntryBytes is null || double.IsInfinity(value) ? Field.Text(value) : Axis.Text(value);
 
     private IEnumerable<(double Value, string Label)> OwnTicks()
     {
         if (StartsAtZero)
         {
-            yield return (Axis.Min * LabelFactor, "0");
+            yield return (Axis.Min, "0");
         }
 
         if (LastFinite is not null)
         {
-            yield return (Axis.ValueAt(1 - (0.5 / Count)) * LabelFactor, Field.WordForInfinity);
+            yield return (Axis.ValueAt(1 - (0.5 / Count)), Field.WordForInfinity);
         }
     }
 
     private static Axis EvenAxis(RowField field, FieldExtent extent, int count) =>
-        new(field.Column.Name, field.Label, field.Unit, extent.Scale, extent.Min, extent.Max, count);
+        new Axis(field.Column.Name, field.Label, field.Unit, extent.Scale, extent.Min, extent.Max, count).InEntriesOf(field.EntryBytes);
 
     private static PlotBins OfRanges(RowField field, FieldExtent extent, Axis axis)
     {

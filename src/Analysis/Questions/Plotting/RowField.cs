@@ -68,14 +68,11 @@ internal sealed record RowField(RowColumn Column, ParameterDefinition? Parameter
 
     internal AxisUnit Unit => Kind switch
     {
-        UnitKind.ByteRate => AxisUnit.Bytes,
+        UnitKind.ByteRate => AxisUnit.BytesPerSecond,
         _ when Column == RowColumns.WalPinnedByteS => AxisUnit.ByteSeconds,
         _ => MapPlan.UnitOf(Kind),
     };
 
-    /// <summary>What follows a value in <see cref="Unit"/>.</summary>
-    internal string Suffix => Kind == UnitKind.ByteRate ? "/s" : "";
-
     internal string Text(double value) =>
-        Names?[(int)value] ?? (double.IsInfinity(value) ? WordForInfinity : NumberText.Value(value, Unit) + Suffix);
+        Names?[(int)value] ?? (double.IsInfinity(value) ? WordForInfinity : NumberText.Value(value, Unit));
 }

@@ -45,7 +45,7 @@ internal static class ValueScale
 
         return new(axis)
         {
-            LabelOf = tick => tick.Value >= first && tick.Value <= max ? tick.Label + field.Suffix : "",
+            LabelOf = tick => tick.Value >= first && tick.Value <= max ? tick.Label : "",
             OwnTicks = ownTicks,
         };
     }

@@ -41,7 +41,8 @@ public static class Ticks
         if (axis.EntryBytes is { } bytes)
         {
             var inBytes = new Axis(axis.Column, axis.Label, AxisUnit.BytesPerSecond, axis.Scale, axis.Min * bytes, axis.Max * bytes, 1);
-            return [.. Choose(inBytes, lengthPx, sizePx, isVertical).Select(tick => tick with { Value = tick.Value / bytes })];
+            var ticks = Choose(inBytes, lengthPx, sizePx, isVertical);
+            return [.. ticks.Select(tick => TickAt(axis, tick.Value / bytes, tick.Label, lengthPx, sizePx, isVertical))];
         }
 
         Tick[]? best = null;
