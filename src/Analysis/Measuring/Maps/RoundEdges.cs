@@ -1,3 +1,5 @@
+using static WalSweep.Analysis.Maps.Ladder;
+
 namespace WalSweep.Analysis.Maps;
 
 /// <summary>Gives cells round edges: 64 MiB to 128 MiB, 2 min to 5 min.</summary>
@@ -9,26 +11,24 @@ internal static class RoundEdges
     /// <summary>An end cell shorter than this fraction of an even one is merged with its neighbour.</summary>
     private const double _leastEndCell = 0.3;
 
-    private const double _minute = 60, _hour = 3600, _day = 86400;
-
     private static readonly double[] _powersOfTwo = PowersOfTwo(62);
     private static readonly double[] _byteUnits = EveryNth(_powersOfTwo, 10);
     private static readonly double[] _tens = Decades(-12, 18, 1);
     private static readonly double[] _numbers = Decades(-12, 18, 1, 2, 5);
 
     private static readonly double[] _coarseTimes =
-        [.. Decades(-12, 2, 1), _minute, 10 * _minute, _hour, 6 * _hour, .. Times(_day, Decades(0, 4, 1))];
+        [.. Decades(-12, 2, 1), MinuteS, 10 * MinuteS, HourS, 6 * HourS, .. Times(DayS, Decades(0, 4, 1))];
 
     private static readonly double[] _times =
     [
-        .. Decades(-12, 1, 1, 2, 5), 10, 30, .. Times(_minute, 1, 2, 5, 10, 30), .. Times(_hour, 1, 2, 6, 12),
-        .. Times(_day, Decades(0, 4, 1, 2, 5)),
+        .. Decades(-12, 1, 1, 2, 5), 10, 30, .. Times(MinuteS, 1, 2, 5, 10, 30), .. Times(HourS, 1, 2, 6, 12),
+        .. Times(DayS, Decades(0, 4, 1, 2, 5)),
     ];
 
     private static readonly double[] _fineTimes =
     [
-        .. Decades(-12, 1, 1, 2, 3, 5), 10, 15, 20, 30, .. Times(_minute, 1, 2, 3, 5, 10, 15, 20, 30), .. Times(_hour, 1, 2, 3, 6, 12),
-        .. Times(_day, Decades(0, 4, 1, 2, 3, 5)),
+        .. Decades(-12, 1, 1, 2, 3, 5), 10, 15, 20, 30, .. Times(MinuteS, 1, 2, 3, 5, 10, 15, 20, 30), .. Times(HourS, 1, 2, 3, 6, 12),
+        .. Times(DayS, Decades(0, 4, 1, 2, 3, 5)),
     ];
 
     /// <summary>The same cells, with each inner edge moved to the roundest value close to it.</summary>
@@ -86,7 +86,7 @@ internal static class RoundEdges
         }
 
         var span = axis.Max - axis.Min;
-        double[] candidates = axis.Unit == AxisUnit.Seconds ? [.. _times, 15, 15 * _minute] : ladders[Math.Min(1, ladders.Length - 1)];
+        double[] candidates = axis.Unit == AxisUnit.Seconds ? [.. _times, 15, 15 * MinuteS] : ladders[Math.Min(1, ladders.Length - 1)];
         var steps = Array.FindAll(candidates, step => step < span && span <= 2 * axis.CellCount * step);
         Array.Sort(steps);
 
@@ -97,17 +97,6 @@ internal static class RoundEdges
         }
 
         return evenLadders;
-    }
-
-    private static double[] EveryNth(double[] ladder, int stride)
-    {
-        List<double> rungs = [];
-        for (var rung = 0; rung < ladder.Length; rung += stride)
-        {
-            rungs.Add(ladder[rung]);
-        }
-
-        return [.. rungs];
     }
 
     /// <summary>Enough multiples of a step to cover an axis, if the step is at least half a cell.</summary>
@@ -167,7 +156,7 @@ internal static class RoundEdges
     private static double SizeOf(double value, AxisUnit unit) => unit switch
     {
         AxisUnit.Bytes or AxisUnit.BytesPerSecond => HighestUpTo(value, _byteUnits),
-        AxisUnit.Seconds => value >= _day ? _day : value >= _hour ? _hour : value >= _minute ? _minute : 1,
+        AxisUnit.Seconds => value >= DayS ? DayS : value >= HourS ? HourS : value >= MinuteS ? MinuteS : 1,
         _ => 1,
     };
 
@@ -199,31 +188,4 @@ internal static class RoundEdges
 
         return isAscending;
     }
-
-    private static double[] PowersOfTwo(int count)
-    {
-        var powers = new double[count];
-        for (var exponent = 0; exponent < count; exponent++)
-        {
-            powers[exponent] = 1L << exponent;
-        }
-
-        return powers;
-    }
-
-    private static double[] Decades(int lowest, int end, params int[] mantissas)
-    {
-        List<double> values = [];
-        for (var exponent = lowest; exponent < end; exponent++)
-        {
-            foreach (var mantissa in mantissas)
-            {
-                values.Add(double.Parse(FormattableString.Invariant($"{mantissa}e{exponent}"), CultureInfo.InvariantCulture));
-            }
-        }
-
-        return [.. values];
-    }
-
-    private static double[] Times(double unit, params double[] counts) => Array.ConvertAll(counts, count => count * unit);
 }
