@@ -53,25 +53,33 @@ internal static class MapSlide
     private static void Draw(MapRow row, SKCanvas canvas, SKRect box)
     {
         var scale = _scale;
-        while (true)
+        while (scale > 1 && !MapRowFigure.FitsOneRow(row, SizeIn(box, scale)))
         {
-            var room = WithMargins(box, scale);
-            var figure = Fit(row with { Title = "", Subtitle = "" }, room.Width / scale, (room.Height / scale) + Figure.MarginPx);
-            var fits = figure.Layout.IsOneRow || scale <= 1;
-            if (fits && (!figure.HasNumberedEdges || scale <= _crowdedScale))
-            {
-                DiagramPlot.Draw(figure, canvas, room.Location, scale);
-                return;
-            }
-
-            scale = fits ? _crowdedScale : scale - 0.1f;
+            scale -= 0.1f;
         }
+
+        var untitled = row with { Title = "", Subtitle = "" };
+        var figure = Fit(untitled, SizeIn(box, scale));
+        if (figure.HasNumberedEdges && scale > _crowdedScale)
+        {
+            scale = _crowdedScale;
+            figure = Fit(untitled, SizeIn(box, scale));
+        }
+
+        DiagramPlot.Draw(figure, canvas, WithMargins(box, scale).Location, scale);
+    }
+
+    /// <summary>The maps start as high as the whole figure may be.</summary>
+    private static MapSize SizeIn(SKRect box, float scale)
+    {
+        var room = WithMargins(box, scale);
+        return new(room.Width / scale, _leastWidthPx, Math.Floor(room.Height / scale) + Figure.MarginPx) { MostPanelPx = _mostWidthPx };
     }
 
     /// <summary>The legend takes room from the maps, and shorter maps can need more numbered edges in the legend.</summary>
-    private static MapRowFigure Fit(MapRow row, double widthPx, double heightPx)
+    private static MapRowFigure Fit(MapRow row, MapSize size)
     {
-        var size = new MapSize(widthPx, _leastWidthPx, Math.Floor(heightPx)) { MostPanelPx = _mostWidthPx };
+        var heightPx = size.PanelHeightPx;
         var figure = new MapRowFigure(row, size);
         while (figure.HeightPx > heightPx && size.PanelHeightPx > _leastHeightPx)
         {

@@ -29,7 +29,7 @@ internal sealed class MapRowFigure : Figure
         : base(row.Name, row.Title, row.Subtitle, size.WidthPx, mostTitleLines: 6, mostSubtitleLines: 8)
     {
         _row = row;
-        Layout = new([.. row.Panels.Select(MapOf)], new(row.X) { Title = row.X.Label }, new(row.Y) { Title = row.Y.Label }, size, TopPx);
+        Layout = LayOut(row, size, TopPx, _numbered);
 
         // The legend lists the numbered edges, so their names must be placed now.
         Layout.Pictures.ForEach(picture => _ = picture.Value);
@@ -51,20 +51,24 @@ internal sealed class MapRowFigure : Figure
     public override string StyleRules(bool isDark) =>
         TracedMap.StyleRules(_row.Looks, isDark) + (_row.Marks.Count > 0 ? TracedMap.MarkRules : "");
 
+    /// <summary>Faster than building the figure, because it places no names.</summary>
+    internal static bool FitsOneRow(MapRow row, MapSize size) => LayOut(row, size, topPx: 0, numbered: []).IsOneRow;
+
     private static string Describe(MapPanel map)
     {
         var edges = DisplayText.Listed(map.EdgeNames.Select(name => name.Text).Distinct());
         return $"{string.Join(' ', map.HeadingParts)}{(edges.Length == 0 ? "" : $", with edges at {edges}")}.";
     }
 
-    private HeadedMap MapOf(MapPanel map)
+    private static MapLayout LayOut(MapRow row, MapSize size, double topPx, List<string> numbered)
     {
-        MapPicture PictureIn(PlotArea area) =>
-            new TracedMap(map.Outlines, _row.Looks, map.EdgeNames, area.Box, _numbered, _row.Marks).Picture;
-        return new([.. map.HeadingParts], PictureIn)
+        MapPicture PictureOf(MapPanel map, BoxPx box) =>
+            new TracedMap(map.Outlines, row.Looks, map.EdgeNames, box, numbered, row.Marks).Picture;
+        HeadedMap MapOf(MapPanel map) => new([.. map.HeadingParts], area => PictureOf(map, area.Box))
         {
             // cluster-map.js keeps a shared map until all its versions are switched off.
             Versions = string.Join('|', map.WithTwins.Select(one => one.Version.Name)),
         };
+        return new([.. row.Panels.Select(MapOf)], new(row.X) { Title = row.X.Label }, new(row.Y) { Title = row.Y.Label }, size, topPx);
     }
 }
