@@ -81,9 +81,6 @@ internal sealed class Verdict
     /// <summary>What any other does better than the choice, by topic.</summary>
     internal List<Contrast> Prices { get; }
 
-    /// <summary>The differences that a sentence must name.</summary>
-    internal IEnumerable<Contrast> Named => Gains.Take(1).Concat(Prices);
-
     /// <summary>What a gain in recovery time would hide: a longer median, or many scenarios that recover later. Null if nothing.</summary>
     internal Contrast? CatchOf(Alternative alternative, Contrast gain)
     {
