@@ -187,7 +187,7 @@ public sealed class PlotCountTests(PlottedSweep sweep) : IClassFixture<PlottedSw
     public void A_write_rate_is_drawn_in_bytes_but_written_in_entries()
     {
         var counts = sweep.Count(new() { Across = "write_rate" });
-        var tick = counts.Plan.Across.ChartAxis.TicksAlong(1000, isVertical: false).Single(one => one.Value == 16 << 20);
+        var tick = counts.Plan.Across.ChartAxis.TicksAlong(1000, isVertical: false).Single(one => one.Value == 4096);
         Assert.Matches(@"^16\sMiB/s$", tick.Label);
         Assert.Equal(4096, counts.Plan.Across.Axis.ValueAt(tick.AtPx / 1000), 3);
         Assert.Matches(@"^400\sKiB/s to", counts.Plan.Across.TextOf(0));
