@@ -78,7 +78,7 @@ internal static class OverviewMaps
     private static RegionPanel PanelOf(SweepFindings findings, MapCounts map, int version, Fate subject)
     {
         var cells = subject == Fate.NotRecovered ? map.Kinds.GridOf(version) : CellsOf(findings, map, version);
-        return new(findings.Config.Protocols[version], cells.WithFullCells());
+        return new(findings.Config.Protocols[version], cells.MergedIfSparse());
     }
 
     /// <summary>It names the top third of the map if most of the version's stranded replicas are there.</summary>

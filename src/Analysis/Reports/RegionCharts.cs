@@ -45,7 +45,7 @@ internal sealed class RegionCharts
         _main = OverviewMaps.MainOf(config);
         _versions = [.. OverviewMaps.VersionsOf(config).Select(index => config.Protocols[index])];
         _sample = RegionSample.Simulate(config.EndingAt(findings.Scenarios), _versions, _main, findings.Extra.Saved, findings.Extra.Stop);
-        _drawn = _versions.FindAll(version => version == _main || !IsPlainV1(version));
+        _drawn = _versions.FindAll(version => version == _main || !IsV1ThatMostlyRebuilds(version));
         _map = FirstMap.Of(findings, _sample, _drawn);
         if (_sample is not null)
         {
@@ -94,7 +94,7 @@ internal sealed class RegionCharts
             return null;
         }
 
-        panels = panels.ConvertAll(panel => FirstMap.Finished(_findings, panel, _sample));
+        panels = panels.ConvertAll(panel => FirstMap.ReadyToDraw(_findings, panel, _sample));
         var origin = RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, panels);
         return RegionChart.Of(new(panels, HoverTexts), new(RegionText.TitleByRetention(panels[0], panels[^1]), "", origin));
     }
@@ -115,7 +115,7 @@ internal sealed class RegionCharts
     private ProtocolSummary TotalsOf(ProtocolVersion version) => _findings.Summary.Protocols[_findings.IndexOf(version)];
 
     /// <summary>The sample is the better judge, because it leaves out the scenarios without an outage.</summary>
-    private bool IsPlainV1(ProtocolVersion version)
+    private bool IsV1ThatMostlyRebuilds(ProtocolVersion version)
     {
         var outcomes = _sample?.Versions.Find(one => one.Version == version)?.Outcomes ?? TotalsOf(version).Fates;
         return version == ProtocolVersion.V1 && outcomes.CaughtUp + outcomes.NotRecovered < _leastV1Share * outcomes.Total;
@@ -133,7 +133,9 @@ internal sealed class RegionCharts
             : OverviewMaps.CaughtUpTitle(_findings, first.Counts);
         var footer = first.Counts is null
             ? RegionText.FirstScenarios(_findings.NameAndProgress, _sample!)
-            : RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, map.Panels);
+            : RegionText.AllScenarios(_findings.NameAndProgress, _findings.Scenarios, map.Panels.Preferring(first.Panels.Contains));
+        var sampled = DisplayText.Listed(first.StandIns.Select(panel => panel.Version).Intersect(versions).Select(one => one.Label));
+        footer += sampled.Length == 0 ? "" : $" Only the first {NumberText.Count(_sample!.Scenarios)} for {sampled}.";
         var text = new RegionText(title, Summary(versions), footer);
         return RegionChart.Of(map, withLine is [_, ..] ? text.WithFormula(_sample!, withLine) : text);
     }

@@ -68,7 +68,7 @@ public sealed class OverviewMapsTests
     public void Cells_are_merged_only_while_they_have_few_scenarios(long inEachCell, int columns, int rows)
     {
         var counts = _findings.Counts.Find<FineMaps>()!.ByRetention!;
-        var cells = new OutcomeGrid(counts.X, counts.Y, (column, _) => new(column < 0 ? 7 : inEachCell, 0, 0, 0)).WithFullCells();
+        var cells = new OutcomeGrid(counts.X, counts.Y, (column, _) => new(column < 0 ? 7 : inEachCell, 0, 0, 0)).MergedIfSparse();
         Assert.Equal((columns, rows), (cells.X.CellCount, cells.Y.CellCount));
         Assert.Equal((48 * 36 * inEachCell) + 7, cells.All.CaughtUp);
     }

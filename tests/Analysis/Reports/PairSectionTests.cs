@@ -118,9 +118,10 @@ public sealed class PairSectionTests
     [InlineData("ablations", new[] { "v2_no_reservation", "v2_no_promotion_hold" })]
     public void Each_cell_names_a_scenario_that_is_typical_of_it(string section, string[] versions)
     {
+        var counts = RegionSection.FirstCounts(_findings)!;
         var grids = GridsOf(section == "pairs"
             ? PairSection.Build(_findings).Figures[0]
-            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), RegionSection.FirstCounts(_findings)!, "ablation-differences"));
+            : PairFigures.Maps(_findings, ComparedPair.Ablations(_findings), counts, "ablation-differences"));
         var source = _all.CreateSource();
         var varied = new double[source.VariedCount];
         var writeRate = _all.Specs.Varied.Index().Single(parameter => parameter.Item == VolumeParameters.WriteRate).Index;

@@ -22,6 +22,7 @@ public sealed class SecondReleaseTests
         Assert.Contains($"\nv2,{scenarios},", File.ReadAllText(folder["report/summary.csv"]), StringComparison.Ordinal);
         MessageAssert.Names(File.ReadAllText(folder["report/index.html"]), "lacks V2's boundaries");
         Assert.False(File.Exists(folder["report/v2-boundaries.csv"]));
+        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
     }
 
     /// <summary>This lets machines with Release 2 and with this version share one sweep.</summary>

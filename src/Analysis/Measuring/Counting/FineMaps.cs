@@ -79,7 +79,7 @@ internal sealed class FineMaps : CountGroup, IAddedCounts
         return shown.Count > 0 ? shown : all;
     }
 
-    /// <summary>The version that the titles of maps are about: V2, or else the last one shown.</summary>
+    /// <summary>The version whose counts are split by retention: V2, or else the last one shown.</summary>
     internal static int MainVersion(IReadOnlyList<ProtocolVersion> versions)
     {
         var indexOfV2 = versions.ToList().IndexOf(ProtocolVersion.V2);

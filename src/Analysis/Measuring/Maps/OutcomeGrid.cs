@@ -70,7 +70,7 @@ internal sealed class OutcomeGrid
     internal OutcomeGrid Minus(OutcomeGrid part) => new(X, Y, (column, row) => this[column, row].Minus(part[column, row]));
 
     /// <summary>The same outcomes in the smallest cells that have enough scenarios.</summary>
-    internal OutcomeGrid WithFullCells() =>
+    internal OutcomeGrid MergedIfSparse() =>
         MergedTo(Math.Min(Inside.Total / _leastScenariosPerCell, (long)(_cellsPerRootOfScenarios * Math.Sqrt(Inside.Total))));
 
     /// <summary>The same outcomes in cells that are large enough to carry a mark, and to point at.</summary>

@@ -40,14 +40,7 @@ internal sealed record CliffCurve(VersionRegions Source, double FromBytes, doubl
     private static CliffCurve Count(VersionRegions version, double fromBytes, double toBytes)
     {
         var byUpperEdge = Array.ConvertAll(_edges, _ => new List<RegionTrial>());
-        foreach (var trial in version.Trials)
-        {
-            if (trial.RetentionBytes >= fromBytes && trial.RetentionBytes <= toBytes)
-            {
-                byUpperEdge[UpperEdgeOf(trial)].Add(trial);
-            }
-        }
-
+        version.TrialsWith(new(fromBytes, toBytes)).ForEach(trial => byUpperEdge[UpperEdgeOf(trial)].Add(trial));
         List<CliffPoint> points = [];
         for (var edge = 1; edge < _edges.Length; edge++)
         {

@@ -25,10 +25,10 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
         && Cells.Y.EntryBytes is not null;
 
     /// <summary>Adds what only single trials can tell.</summary>
-    internal RegionPanel With(RegionSample? sample)
+    internal RegionPanel WithSample(RegionSample? sample)
     {
         var version = sample?.Versions.Find(one => one.Version == Version);
-        var trials = Retention is null ? version?.Trials : version?.TrialsWith(Retention.FromBytes, Retention.ToBytes);
+        var trials = version?.TrialsWith(Retention);
         if (version is null || trials is not [_, ..])
         {
             return this;
@@ -51,7 +51,7 @@ internal sealed record RegionPanel(ProtocolVersion Version, OutcomeGrid Cells, R
 internal sealed record FormulaEdge(Func<double, double> BytesPerSAt, Func<double, double> KeptBytesAt, double TimerS)
 {
     /// <summary>The median stands for a term if its quartiles are less than this factor apart.</summary>
-    private const double _mostSpread = 1.7;
+    private const double _mostSpread = 2.5;
 
     /// <summary>The share that catches up must fall this much across the line.</summary>
     private const double _leastDrop = 0.4;

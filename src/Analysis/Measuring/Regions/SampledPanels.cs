@@ -19,11 +19,16 @@ internal static class SampledPanels
             return null;
         }
 
-        OutcomeGrid CellsOf(List<RegionTrial> some) => OutcomeGrid.Count(x, y, some.Count, index => some[index].PlaceOn(x, y));
         List<RegionPanel> PanelsOf(VersionRegions one) => VersionRegions.UsesSweptRetention(one.Version)
-            ? sample.Retentions.ConvertAll(bytes => new RegionPanel(one.Version, CellsOf(one.TrialsWith(bytes, bytes)), new(bytes, bytes)))
-            : [new(one.Version, CellsOf(one.Trials))];
+            ? sample.Retentions.ConvertAll(bytes => Count(one, x, y, new(bytes, bytes)))
+            : [Count(one, x, y, retention: null)];
         return [.. sample.Versions.Where(one => versions.Contains(one.Version)).SelectMany(PanelsOf)];
+    }
+
+    internal static RegionPanel Count(VersionRegions version, Axis x, Axis y, RetentionRange? retention)
+    {
+        var trials = version.TrialsWith(retention);
+        return new(version.Version, OutcomeGrid.Count(x, y, trials.Count, index => trials[index].PlaceOn(x, y)), retention);
     }
 
     /// <summary>Null if the values differ only by rounding.</summary>

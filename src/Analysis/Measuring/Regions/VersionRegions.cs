@@ -104,8 +104,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     internal double ShareThat(Func<RegionTrial, bool> holds) => (double)Trials.Count(holds) / Trials.Count;
 
-    internal List<RegionTrial> TrialsWith(double fromBytes, double toBytes) =>
-        Trials.FindAll(trial => trial.RetentionBytes >= fromBytes && trial.RetentionBytes <= toBytes);
+    internal List<RegionTrial> TrialsWith(RetentionRange? range) =>
+        range is null ? Trials : Trials.FindAll(trial => trial.RetentionBytes >= range.FromBytes && trial.RetentionBytes <= range.ToBytes);
 
     private static Ended EndOf(FinishedTrial trial)
     {
@@ -129,8 +129,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
             var (fate, writesStopped) = ends[scenario];
             var keptBytes = RetainedWal.Bytes(version, own.RetentionBytes, own.WindowBytes, own.DeviceBytes);
             var timerS = hasTimer ? own.TimerS : double.PositiveInfinity;
-            trials.Add(
-                new(scenario, own.OutageS, own.WriteBytesPerS, own.RetentionBytes, keptBytes, own.WindowBytes, timerS, fate, writesStopped));
+            trials.Add(new(
+                scenario, own.OutageS, own.WriteBytesPerS, own.RetentionBytes, keptBytes, own.WindowBytes, timerS, fate, writesStopped));
         }
 
         return trials;

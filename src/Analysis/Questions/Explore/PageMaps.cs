@@ -61,7 +61,7 @@ internal static class PageMaps
         {
             (int, int, Fate) TrialAt(int at) => (CellAt(at, across), CellAt(at + 2, up), (Fate)dots[at + 4 + version]);
             var cells = OutcomeGrid.Count(across, up, sample.Count, scenario => TrialAt(scenario * sample.DotBytes));
-            return new(cells.WithFullCells(), request.Plot, subject);
+            return new(cells.MergedIfSparse(), request.Plot, subject);
         }
 
         int CellAt(int at, Axis axis)

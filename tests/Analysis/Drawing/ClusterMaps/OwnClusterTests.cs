@@ -104,6 +104,11 @@ public sealed class OwnClusterTests
     }
 
     [Fact]
+    public void A_map_says_that_the_checkpoint_window_overrules_a_smaller_retention() => MessageAssert.InOrder(
+        OwnValues.CapOf(Configs.Parse("""{ "name": "a", "count": 1, "parameters": { "checkpoint_window": "1GiB" } }""").Specs)!,
+        "The checkpoint window keeps at least 1 GiB");
+
+    [Fact]
     public void Frequent_faults_that_the_map_lacks_are_named()
     {
         var config = Configs.Parse(Json("", "1min", """, "outages": 3, "burst_probability": 1, "spike_probability": 0.1 """));

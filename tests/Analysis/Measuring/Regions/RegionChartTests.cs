@@ -104,6 +104,17 @@ public sealed class RegionChartTests
     }
 
     [Fact]
+    public void A_third_version_with_an_edge_gets_its_retentions_from_the_sample_and_the_map_says_so() => MessageAssert.InOrder(
+        TextOf(FiguresOf(_fiveRetentions, """ "v1_5", "v2", { "name": "own", "of": "v2", "parameters": { "max_rounds": 64 } } """)[0]),
+        "own, retention 4 GiB", "Only the first 1,500 for own");
+
+    [Fact]
+    public void A_rare_retention_does_not_displace_the_commonest() => MessageAssert.InOrder(
+        FiguresOf(""" "retention_bytes": { "choice": { "values": ["8MiB", "64MiB", "1GiB", "4GiB"], "weights": [1, 1, 90, 1] } } """)[0]
+            .Description,
+        "V2, retention 1 GiB");
+
+    [Fact]
     public void A_sample_draws_the_map_if_the_entry_size_varies() => MessageAssert.Names(
         TextOf(FiguresOf(""" "entry_bytes": { "choice": ["1KiB", "16KiB"] } """)[0]), _rule, "MiB/s", "a sample, the first 1,500");
 

@@ -30,7 +30,8 @@ public sealed class RegionRecountTests(ITestOutputHelper output)
     private static readonly string[] _rates =
         ["""{ "log_uniform": ["100/s", "50k/s"] }""", """{ "uniform": ["2k/s", "30k/s"] }""", """{ "choice": ["500/s", "5k/s"] }"""];
 
-    private static readonly string[] _others = ["\"v1\"", "\"v2_amended\"", "\"v1\", \"v2_3\"", """{ "name": "own", "of": "v2" }"""];
+    private static readonly string[] _others =
+        ["\"v1\"", "\"v2_amended\"", "\"v1\", \"v2_3\"", """{ "name": "own", "of": "v2", "parameters": { "max_rounds": 64 } }"""];
 
     [NodeFact]
     public void Each_cell_equals_a_count_of_the_rows_and_together_they_cover_the_sweep()

@@ -10,7 +10,7 @@ namespace WalSweep.Analysis.Charts;
 internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
 {
     /// <summary>Indexes of <see cref="Looks"/>. The blends lie between the first two.</summary>
-    internal const int Rebuilt = 0, CaughtUp = 20, Recovered = 21;
+    internal const int Rebuilt = 0, CaughtUp = 20, Plain = 21;
 
     private const int _stepsAcross = 6;
     private const double _insetPx = 6;
@@ -26,7 +26,7 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
 
     internal PlotArea Area => new(Box, Cells.X, Cells.Y);
 
-    internal IEnumerable<RegionLook> Legend => Subject == Fate.NotRecovered ? [Looks[Recovered]] : [Looks[CaughtUp], Looks[Rebuilt]];
+    internal IEnumerable<RegionLook> Legend => Subject == Fate.NotRecovered ? [Looks[Plain]] : [Looks[CaughtUp], Looks[Rebuilt]];
 
     internal LegendItem StrandedLegend => StrandedSquare.Item(hasSpecks: Subject == Fate.NotRecovered);
 
@@ -37,7 +37,7 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
         return StrandedSquare.In(new(Box, large.X, large.Y), (x, y) => large[x, y].ShareOf(Fate.NotRecovered), hasSpecks);
     }
 
-    /// <summary>An index of <see cref="Looks"/>; null for a cell without scenarios.</summary>
+    /// <summary>An index of <see cref="Looks"/>; null for a cell without scenarios. A cell in which nothing recovers is plain.</summary>
     internal int? KindAt(int column, int row)
     {
         var cell = Cells[column, row];
@@ -46,8 +46,8 @@ internal sealed record RegionPicture(OutcomeGrid Cells, BoxPx Box, Fate Subject)
             return null;
         }
 
-        var shareOfRecovered = (double)cell.CaughtUp / Math.Max(1, cell.CaughtUp + cell.Rebuilt);
-        return Subject == Fate.NotRecovered ? Recovered : (int)Math.Round(CaughtUp * shareOfRecovered);
+        var recovered = cell.CaughtUp + cell.Rebuilt;
+        return Subject == Fate.NotRecovered || recovered == 0 ? Plain : (int)Math.Round(CaughtUp * ((double)cell.CaughtUp / recovered));
     }
 
     /// <summary>Adds each region's name, as near its usual corner as there is room.</summary>

@@ -20,7 +20,7 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     internal RegionText WithFormula(RegionSample sample, List<VersionRegions> withLine)
     {
         var main = sample.Main;
-        var subject = sample.Versions.TrueForAll(IsNoException) ? "A replica" : main.Version.Label;
+        var subject = sample.Versions.TrueForAll(IsNoException) && !main.HasTimer ? "A replica" : main.Version.Label;
         var rule = $"{subject} catches up while outage × write rate fits the retention{(main.HasTimer ? ", until its timer ends" : "")}";
         var scores = withLine.OrderBy(version => version != main).Take(_mostNamed)
             .Select(version => $"{NumberText.Percent(version.RightShare)} under {version.Version.Label}");
@@ -49,8 +49,8 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     }
 
     /// <summary>Its shares of outcomes are those of the whole sweep, so that they equal the tables'.</summary>
-    internal static string Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) =>
-        string.Join(' ', [.. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)]);
+    internal static string Summarise(RegionSample? sample, List<ProtocolSummary> drawn, List<ProtocolSummary> notDrawn) => string.Join(
+        ' ', [.. WithoutOutage(sample), .. Reserving(drawn), .. Stranded(drawn), .. StoppedWrites(sample), .. NotDrawn(notDrawn)]);
 
     /// <summary>The footer of panels that come from the stored counts.</summary>
     internal static string AllScenarios(string sweep, long scenarios, List<RegionPanel> panels)
@@ -58,8 +58,8 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
         var ofFirst = panels.FindAll(panel => panel.Version == panels[0].Version);
         var counted = ofFirst.Sum(panel => panel.Cells.All.Total);
         var which = counted < scenarios ? " with these retentions" : "";
-        var hasOutside = panels.Exists(panel => panel.Cells.Outside.Total >= NotableShare * panel.Cells.All.Total);
-        var outside = hasOutside ? " The shares include those that are off the map." : "";
+        var offShare = panels.Max(panel => (double)panel.Cells.Outside.Total / panel.Cells.All.Total);
+        var outside = offShare >= NotableShare ? $" The shares include up to {NumberText.Percent(offShare)} that are off the map." : "";
         return $"{sweep}: all {NumberText.Counted(counted, "scenario")}{which}.{outside}";
     }
 
@@ -73,6 +73,10 @@ internal sealed record RegionText(string Title, string Summary, string Footer)
     }
 
     private static bool IsNoException(VersionRegions version) => version.Version == ProtocolVersion.V1 || version.FollowsFormula;
+
+    private static IEnumerable<string> WithoutOutage(RegionSample? sample) => sample?.Main.Trials.Count < sample?.Scenarios
+        ? ["Scenarios without an outage are not drawn, and count as caught up if nothing else fails."]
+        : [];
 
     private static IEnumerable<string> Reserving(List<ProtocolSummary> drawn) =>
         drawn.Where(version => version.Protocol.Retention == RetentionRule.ReservationsFromBreak).TakeLast(1)
