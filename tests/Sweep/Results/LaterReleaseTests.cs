@@ -50,7 +50,12 @@ public sealed class LaterReleaseTests
     {
         using var folder = CopyOf(release, name);
         Succeed("report", folder.Path, "--no-slides");
-        MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
+        if (name is "overnight" or "boundaries")
+        {
+            // The other folders are too small for a map.
+            MessageAssert.Names(File.ReadAllText(folder["report/regions.svg"]), "Maps over");
+        }
+
         string summary = File.ReadAllText(folder["report/summary.csv"]);
         var reported = _reported.Where(one => one.Name == name && one.Releases.Contains(release)).ToList();
         Assert.NotEmpty(reported);

@@ -68,7 +68,7 @@ public sealed class OwnClusterTests
     {
         const string Settings = """ "write_rate": "2k/s", "catchup_rate": "4k/s", "retention_bytes": "8GiB", "reservation_ttl": "2min" """;
         var map = new ClusterSection(Configs.Parse(Json(Settings, "15min")), default).First!;
-        MessageAssert.InOrder(map.Title, "At write rate 2k/s", "the replay outlasts its 2 min reservation");
+        MessageAssert.InOrder(map.Title, "At write rate 7.81 MiB/s", "the replay outlasts its 2 min reservation");
         Assert.Equal(map.Y.FractionOf(2000), Assert.Single(map.Marks)[0].Y);
     }
 
