@@ -149,6 +149,7 @@ internal static class ScenarioRules
             "stale_client_share and extent_fraction must lie between 0 and 1");
         Require(p.MinWriteShare is >= 0 and <= 1, "min_write_share must lie between 0 and 1");
         Require(p.RateEstimate is >= 0.01 and <= 100, "rate_estimate must lie between 0.01 and 100");
+        Require(p.BreakEvenFactor is >= 0.001 and <= 1000, "break_even_factor must lie between 0.001 and 1000");
         Require(p.HorizonS > 0 && double.IsFinite(p.HorizonS), "horizon must be positive and finite");
         Require(p.EventBudget >= 1, "event_budget must be at least 1");
         Require(Enum.IsDefined(p.Durability), "durability must be best_effort, sync_quorum or sync_all");

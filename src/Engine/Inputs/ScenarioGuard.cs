@@ -119,6 +119,7 @@ internal static class ScenarioGuard
         RequireAmount(p.ProbeFromRatePerS, nameof(p.ProbeFromRatePerS));
         Require(p.MinWriteShare is >= 0 and <= 1, p.MinWriteShare, nameof(p.MinWriteShare), "0 to 1");
         Require(p.RateEstimate is >= 0.01 and <= 100, p.RateEstimate, nameof(p.RateEstimate), "0.01 to 100");
+        Require(p.BreakEvenFactor is >= 0.001 and <= 1000, p.BreakEvenFactor, nameof(p.BreakEvenFactor), "0.001 to 1000");
         RequireAmount(p.LagLimitEntries, nameof(p.LagLimitEntries));
         RequirePeriod(p.HeartbeatIntervalS, nameof(p.HeartbeatIntervalS));
     }

@@ -211,6 +211,9 @@ public struct ScenarioParameters
     /// <summary>What hooks take the rates of a replay and a copy to be, as a multiple of the truth, until they have watched one.</summary>
     public double RateEstimate = 1;
 
+    /// <summary>V2 recommended copies beyond this multiple of the break-even gap; 0.001 to 1000.</summary>
+    public double BreakEvenFactor = 1;
+
     /// <summary>How far a node may be behind the primary's last heartbeat, and still be promoted by <c>lag_limit</c>, in entries.</summary>
     public double LagLimitEntries = 100;
 
@@ -224,6 +227,13 @@ public struct ScenarioParameters
     internal bool IsUncorrected;
 
     internal readonly bool StreamsBesideCopy => RebuildTail >= RebuildTail.Streamed;
+
+    /// <summary>Makes copies streamed, and written beside the old data. A shared link stays shared.</summary>
+    internal void CopyLive()
+    {
+        RebuildTail = RebuildTail == RebuildTail.Shared ? RebuildTail.Shared : RebuildTail.Streamed;
+        RebuildTarget = RebuildTarget.Beside;
+    }
 
     /// <summary>The part of the rebuild rate that the live stream takes.</summary>
     internal readonly double SharedBytesPerS => RebuildTail == RebuildTail.Shared ? WriteRatePerS * EntryBytes : 0;

@@ -22,8 +22,16 @@ public abstract partial class ProtocolVersion
     /// <summary>V2.1 that reserves WAL from the break on, and slows writes where nothing else would bring a replica back.</summary>
     public static readonly ProtocolVersion V22 = Of<ProtocolV22>("v2_2", "V2.2", Behaviour.V22, V2);
 
-    /// <summary>The version that WalSweep proposes: V2 that keeps a replica's WAL, and paces writes by a recovery's progress.</summary>
+    /// <summary>V2 that keeps a replica's WAL, and paces writes by a recovery's progress.</summary>
     public static readonly ProtocolVersion V23 = Of<ProtocolV23>("v2_3", "V2.3", Behaviour.V23, V2);
+
+    /// <summary>
+    /// The design that WalSweep recommends, if the link and the replica have room for live writes beside a copy. It is V2 with four
+    /// choices, and rebuilds at the break-even gap. It ignores <see cref="ScenarioParameters.RetentionBytes"/> and
+    /// <see cref="ScenarioParameters.RebuildTarget"/>, and every <see cref="ScenarioParameters.RebuildTail"/> but a shared one.
+    /// </summary>
+    public static readonly ProtocolVersion V2Recommended =
+        new Simulated<RecommendedRules>("v2_recommended", "V2 recommended", V2, default, RecommendedRules.List);
 
     /// <summary>V2 whose new addresses and rebuild orders wait for the control plane, as those of V1.5 do.</summary>
     public static readonly ProtocolVersion V2SharedControl =
@@ -47,7 +55,7 @@ public abstract partial class ProtocolVersion
     public static IReadOnlyList<ProtocolVersion> Generations { get; } = [V1, V15, V2];
 
     /// <summary>The versions that WalSweep has proposed in place of V2, oldest first.</summary>
-    internal static IReadOnlyList<ProtocolVersion> Successors { get; } = [V21, V22, V23];
+    internal static IReadOnlyList<ProtocolVersion> Successors { get; } = [V21, V22, V23, V2Recommended];
 
     /// <summary>Every version that can be named, in the order of a scenario's rows.</summary>
     public static IReadOnlyList<ProtocolVersion> All { get; } =
@@ -63,6 +71,7 @@ public abstract partial class ProtocolVersion
         Mix("v2_no_promotion_hold", "V2 no hold", V2Without(Rule.PromotionHold)),
         V22,
         V23,
+        V2Recommended,
     ];
 
     /// <summary>Its name in configurations and rows: lower-case letters, digits and "_".</summary>

@@ -104,6 +104,11 @@ public partial struct TrialState
         print.Add(node.Known || !node.Present ? 0 : node.PresentSinceS, rejoin + (16 * (node.AwaitsSend ? 1 : 0)) + (32 * node.Epoch));
         print.Add(node.Reachable ? node.ReachableSinceS : 0, node.Reachable || node.RegisteredAtS >= atS ? node.RegisteredAtS : 0);
         print.Add(node.PinExpiresS, node.Pinned ? node.AwayLimitEntries : 0);
+        if (node.Pinned && node.WorthKeepingEntries != 0)
+        {
+            print.Add(node.WorthKeepingEntries, 0);
+        }
+
         print.Add(node.HoldOverAtS, node.OverdueAtS);
         print.Add(
             atS < node.BrokenAtS + Parameters.FsyncS ? node.BrokenAtS : 0,
@@ -147,7 +152,7 @@ public partial struct TrialState
             print.Add(node.Rounds, node.FruitlessRounds);
             print.Add(node.Stage == SessionStage.Round ? node.Target : 0, node.Stage == SessionStage.Round ? node.RoundEntries : 0);
             print.Add(node.AskedHeadPerS, node.AskedReplayPerS);
-            print.Add(node.AskedCanCopy ? 1 : 0, node.AskedIsNeeded ? 1 : 0);
+            print.Add(node.GivesUpAtS, Fingerprint.Flags(node.AskedCanCopy, node.AskedIsNeeded, node.AskedCommitting));
         }
     }
 

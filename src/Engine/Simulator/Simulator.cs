@@ -85,6 +85,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         _s.DirtyNodes = 0;
         _s.VolumeDirty = _s.CommitDirty = false;
         _s.TracksOnlyFirstReplica = TScope.OneFaultyReplica;
+        OverruleSettings();
         BeginPrimary();
         if (TScope.AllRules)
         {
@@ -267,6 +268,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (Rules.WatchesForNeed)
         {
             WatchForNeed();
+        }
+
+        if (CommitsCanRest && Rules.ReplaysToBreakEven && _s.Replaying != 0)
+        {
+            WatchCommits();
         }
 
         if (_s.Estimates && Work != _s.WatchedWork)

@@ -8,7 +8,7 @@ public static class ParameterSpace
     public const int LastSlot = 79;
 
     /// <summary>One more than the highest possible slot. Slot 0 and those of <see cref="DrawPurposes"/> belong to no parameter.</summary>
-    internal const int Slots = 99;
+    internal const int Slots = 100;
 
     /// <summary>In documentation order. Keys and purposes are unique across sections.</summary>
     public static IReadOnlyList<ParameterDefinition> All { get; } =

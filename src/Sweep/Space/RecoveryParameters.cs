@@ -61,6 +61,10 @@ public static class RecoveryParameters
         79, "rate_estimate", UnitKind.Ratio, 0.01, 100, new((ref p) => ref p.RateEstimate),
         "What a node takes catchup_rate and rebuild_rate to be, as a multiple of the truth. It learns each by watching it for 1 s.");
 
+    internal static readonly ParameterDefinition BreakEvenFactor = _all.Add(
+        99, "break_even_factor", UnitKind.Ratio, 0.001, 1000, new((ref p) => ref p.BreakEvenFactor),
+        "V2 recommended copies beyond this multiple of the break-even gap. A larger one keeps more WAL, and can save traffic.");
+
     public static readonly ParameterDefinition PromotionHold = _all.Add(
         25, "promotion_hold", UnitKind.Duration, 0, Hour, new((ref p) => ref p.PromotionHoldS),
         "How long V2 watches a recovered replica before the replica counts as in sync.");

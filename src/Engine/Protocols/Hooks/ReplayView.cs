@@ -50,6 +50,12 @@ public readonly ref struct ReplayView
     /// <summary>Whether the data's safety may depend on this replica: commits have stopped, or no other replica is in sync.</summary>
     public bool IsNeeded { get; init; }
 
+    /// <summary>Whether too few replicas are in sync for a write to commit.</summary>
+    internal bool CommitsHaveStopped { get; init; }
+
+    /// <summary>Whether <see cref="ReplayRatePerS"/> comes from watching a replay, and is no longer an estimate.</summary>
+    internal bool IsReplayRateMeasured { get; init; }
+
     /// <summary>Whether another replica replays, and is not slower than this one.</summary>
     public bool OthersReplay { get; init; }
 

@@ -1,7 +1,7 @@
 namespace WalSweep.Engine;
 
 /// <summary>
-/// V2 amended, the one mix that is compiled into the simulator. It has no behaviour of its own: each answer comes from the version that
+/// V2 amended, a mix that is compiled into the simulator. It has no behaviour of its own: each answer comes from the version that
 /// <see cref="List"/> names for its rule. MixTests holds it to the outcomes of that list, to the last bit.
 /// </summary>
 internal readonly struct AmendedRules : IRules
@@ -68,4 +68,10 @@ internal readonly struct AmendedRules : IRules
     public bool ReadsHeartbeats => default(Compiled<ProtocolV2>).ReadsHeartbeats;
 
     public bool ResumesEmpty => default(Compiled<ProtocolV2>).ResumesEmpty;
+
+    public bool ReservesToBreakEven => false;
+
+    public bool ReplaysToBreakEven => false;
+
+    public bool CopiesLive => false;
 }

@@ -46,6 +46,15 @@ internal interface IRules
     /// <summary>Whether a primary that restarts without its disk stays primary, unless it has been replaced.</summary>
     bool ResumesEmpty { get; }
 
+    /// <summary>Whether <c>retention</c> is that of <see cref="RecommendedRules"/>.</summary>
+    bool ReservesToBreakEven { get; }
+
+    /// <summary>Whether <c>convergence</c> is that of <see cref="RecommendedRules"/>.</summary>
+    bool ReplaysToBreakEven { get; }
+
+    /// <summary>Whether a copy is streamed and written beside the old data, whatever the settings say.</summary>
+    bool CopiesLive { get; }
+
     LaggingTreatment CanAttemptCatchup(in ContactView view);
 
     ConvergenceVerdict CatchupConvergencePolicy(in ReplayView view);
@@ -102,6 +111,12 @@ internal readonly struct Compiled<TProtocol> : IRules
     public bool EstablishesEpochs => TProtocol.EstablishesEpochs;
 
     public bool ResumesEmpty => false;
+
+    public bool ReservesToBreakEven => false;
+
+    public bool ReplaysToBreakEven => false;
+
+    public bool CopiesLive => false;
 
     public LaggingTreatment CanAttemptCatchup(in ContactView view) => TProtocol.CanAttemptCatchup(in view);
 

@@ -22,7 +22,7 @@ internal readonly struct MixedRules : IRules
 
     public MixedRules(RuleSet rules)
     {
-        IRules Of(Rule rule) => _versions[(int)rules[rule]];
+        IRules Of(Rule rule) => rules[rule] >= Behaviour.BreakEven ? new RecommendedRules() : _versions[(int)rules[rule]];
         var (lagging, retention, grant, convergence) = (Of(Rule.Lagging), Of(Rule.Retention), Of(Rule.RebuildGrant), Of(Rule.Convergence));
         (_recoverability, _retention, _rebuildGrant) = (rules[Rule.Recoverability], rules[Rule.Retention], rules[Rule.RebuildGrant]);
         (_convergence, _promotion) = (rules[Rule.Convergence], rules[Rule.Promotion]);
@@ -83,6 +83,12 @@ internal readonly struct MixedRules : IRules
 
     public bool EstablishesEpochs { get; }
 
+    public bool ReservesToBreakEven => _retention == Behaviour.BreakEven;
+
+    public bool ReplaysToBreakEven => _convergence == Behaviour.BreakEven;
+
+    public bool CopiesLive => _rebuildGrant == Behaviour.LiveCopy;
+
     /// <summary>Without reservations, no check can find one too small.</summary>
     private bool Reserves => Retention >= RetentionRule.WindowAndReservations;
 
@@ -102,6 +108,7 @@ internal readonly struct MixedRules : IRules
         Behaviour.V2 => ProtocolV2.CatchupConvergencePolicy(in view),
         Behaviour.V21 => ProtocolV21.CatchupConvergencePolicy(in view),
         Behaviour.V22 => ProtocolV22.Converge(in view, in this),
+        Behaviour.BreakEven => default(RecommendedRules).CatchupConvergencePolicy(in view),
         _ => ProtocolV23.Converge(in view, in this),
     };
 
@@ -117,7 +124,7 @@ internal readonly struct MixedRules : IRules
     public RebuildVerdict GrantsRebuild(in RebuildView view) => _rebuildGrant switch
     {
         Behaviour.V1 => ProtocolV1.GrantsRebuild(in view),
-        Behaviour.V2 => ProtocolV2.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
+        Behaviour.V2 or Behaviour.LiveCopy => ProtocolV2.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
         Behaviour.V22 => ProtocolV22.GrantsRebuild(LimitsCopies ? view : WithoutReservationLimits(in view)),
         _ => ProtocolV23.GrantsRebuild(in view),
     };

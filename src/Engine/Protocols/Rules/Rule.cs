@@ -18,6 +18,10 @@ internal enum Behaviour : byte
     Established,
     EvenEmpty,
     LagAndEpoch,
+
+    // Those of V2 recommended.
+    BreakEven,
+    LiveCopy,
 }
 
 /// <summary>One difference between versions that a team could build by itself (docs/rules.md).</summary>
@@ -31,7 +35,7 @@ internal sealed class Rule
 
     /// <summary>By <see cref="Behaviour"/>.</summary>
     private static readonly string[] _words =
-        ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established", "even_empty", "lag_and_epoch"];
+        ["v1", "v1_5", "v2", "v2_1", "v2_2", "v2_3", "lag_limit", "established", "even_empty", "lag_and_epoch", "break_even", "live_copy"];
 
     /// <summary>A behaviour that several versions share is named after the first of these that has it.</summary>
     private static readonly Behaviour[] _bestKnown =
@@ -51,13 +55,15 @@ internal sealed class Rule
         (Behaviour.V15, "pins WAL for a replica, up to a size and a time"),
         (Behaviour.V2, "always keeps the retention, and reserves more for a session"),
         (Behaviour.V22, "reserves WAL as soon as a replica drops out, while a replay would beat a copy"),
-        (Behaviour.V23, "reserves WAL as soon as a replica drops out, up to the whole device"));
+        (Behaviour.V23, "reserves WAL as soon as a replica drops out, up to the whole device"),
+        (Behaviour.BreakEven, "reserves WAL as soon as a replica drops out, also across a failover, until a copy is sure to be faster"));
 
     public static readonly Rule RebuildGrant = new("rebuild_grant", _walAxis,
         (Behaviour.V1, "starts every copy"),
         (Behaviour.V2, "refuses a copy with a wrong base, or whose WAL would not fit its reservation"),
         (Behaviour.V22, "slows writes to an estimated rate, so that the copy's WAL fits"),
-        (Behaviour.V23, "paces writes by the copy's progress, and starts only a copy that can succeed"));
+        (Behaviour.V23, "paces writes by the copy's progress, and starts only a copy that can succeed"),
+        (Behaviour.LiveCopy, "streams live writes during a copy, and keeps the old data until it ends"));
 
     public static readonly Rule RebuildRetries = new("rebuild_retries", _walAxis,
         (Behaviour.V1, "gives a replica up after rebuild_attempts"),
@@ -88,7 +94,8 @@ internal sealed class Rule
         (Behaviour.V2, "replays in rounds, and rebuilds when a budget runs out"),
         (Behaviour.V21, "replays unless a copy is faster"),
         (Behaviour.V22, "replays unless a copy is faster, and slows writes to an estimated rate"),
-        (Behaviour.V23, "replays unless a copy is faster and harmless, and paces writes by progress"));
+        (Behaviour.V23, "replays unless a copy is faster and harmless, and paces writes by progress"),
+        (Behaviour.BreakEven, "replays until the gap exceeds the break-even, and never paces writes"));
 
     public static readonly Rule Turns = new("turns", _chaseAxis,
         (Behaviour.V1, "recovers all replicas at once"),

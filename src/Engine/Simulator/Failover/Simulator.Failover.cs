@@ -96,7 +96,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         var old = Primary;
         var lostSinceS = _s.Role.LostSinceS;
         var followers = FollowersOfStalePrimary(promoted);
-        CutOffEverybody();
+        var reserved = CutOffEverybody();
         StartContents();
         ReplacePrimary(old, followers);
         DropLostLog(old);
@@ -106,6 +106,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         BeginTerm(startLsn, newEpoch: true);
         var keptFromLsn = Committing ? startLsn - _s.AlwaysKept : Branchless.Min(startLsn - _s.AlwaysKept, _s.Commit.Lsn);
         _s.Wal.KeepOnlyAfter(Branchless.Min(startLsn, Branchless.Max(keptFromLsn, primary.BaseLsn)));
+        if (TakesOverReservations)
+        {
+            TakeOverReservations(reserved | Only(old));
+        }
+
         if (_s.FirstStreamEndedS >= lostSinceS)
         {
             MeasureReplacedInstead();
@@ -122,15 +127,19 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     }
 
     /// <summary>Ends every stream and session as if the old primary's links broke, and drops all pins.</summary>
-    private void CutOffEverybody()
+    /// <returns>The nodes whose pins it dropped.</returns>
+    private int CutOffEverybody()
     {
         LoseReach();
+        var pinned = PinnedReplicas;
         for (var node = 0; node <= _s.ReplicaCount; node++)
         {
             ref var replica = ref ReplicaAt(node);
             ExpectNothing(ref replica);
             Unpin(node, ref replica);
         }
+
+        return pinned;
     }
 
     private void TakeOver(int node, ref Replica primary)
@@ -249,6 +258,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             {
                 Join(node, ref ReplicaAt(node));
             }
+        }
+
+        if (TakesOverReservations)
+        {
+            PinWhereLogsAgree();
         }
     }
 

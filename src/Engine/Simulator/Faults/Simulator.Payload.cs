@@ -48,7 +48,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private void ChangeBase(bool newer)
     {
         _s.BaseNewer = newer;
-        Touch(Rules.WatchesForCopy ? AllReplicas : 0);
+        Touch(Rules.WatchesForCopy || Rules.ReservesToBreakEven ? AllReplicas : 0);
         if (!newer)
         {
             AskAllAgain();

@@ -116,6 +116,8 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         CanFollowWrites = CanFollowWrites(in replica),
         CanCopyNow = CanCopyNow,
         IsNeeded = AbsentAreNeeded,
+        CommitsHaveStopped = !Committing,
+        IsReplayRateMeasured = _s.ReplayEstimate == 1,
         OthersReplay = OthersReplay(in replica),
         ReplayRatePerS = BelievedPerS(ReplayPerS(in replica)),
         MissedEntries = _s.HeadEntries - replica.MissesFromLsn,

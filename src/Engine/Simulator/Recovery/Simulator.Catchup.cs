@@ -156,8 +156,9 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         {
             var ahead = _s.HeadEntries - replica.Position.At(_s.NowS) - BarrierEntriesOf(in replica);
             var closingPerS = replica.Position.RatePerS - HeadRatePerS;
-            return ahead <= 0 || MustAskAgain(in replica) ? _s.NowS : closingPerS > 0 ? _s.NowS + (ahead / closingPerS)
+            var endS = ahead <= 0 || MustAskAgain(in replica) ? _s.NowS : closingPerS > 0 ? _s.NowS + (ahead / closingPerS)
                 : double.PositiveInfinity;
+            return Rules.ReplaysToBreakEven ? Branchless.Min(endS, replica.GivesUpAtS) : endS;
         }
 
         return replica.Stage == SessionStage.Copy
@@ -179,6 +180,12 @@ internal partial struct Simulator<TRules, TScope, TObserver>
         if (MustAskAgain(in replica))
         {
             AskAgain(node, ref replica);
+            return;
+        }
+
+        if (Rules.ReplaysToBreakEven && _s.NowS >= replica.GivesUpAtS)
+        {
+            Abort(node, ref replica, Cause.CopyingFaster);
             return;
         }
 

@@ -7,8 +7,15 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool RebuildsBeside => _s.Parameters.RebuildTarget == RebuildTarget.Beside;
 
+    /// <summary>Old data cannot change an outcome while the other replicas commit.</summary>
+    private readonly bool TracksOldData
+    {
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => TScope.AllRules || (CommitsCanRest && Rules.CopiesLive);
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool HasOldData(in Replica replica) => TScope.AllRules && replica.KeptOldData && replica.IsRebuild;
+    private readonly bool HasOldData(in Replica replica) => TracksOldData && replica.KeptOldData && replica.IsRebuild;
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void KeepOldData(int node, ref Replica replica)

@@ -52,6 +52,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             {
                 replica.AskedIsNeeded = AbsentAreNeeded;
             }
+
+            if (Rules.ReplaysToBreakEven)
+            {
+                PlanToGiveUp(ref replica);
+            }
         }
     }
 
@@ -132,6 +137,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private bool MustAskAgain(in Replica replica) =>
         Rules.JudgesByGain && (replica.AskedHeadPerS != UnpacedPerS || replica.AskedReplayPerS != replica.Position.RatePerS
             || (Rules.WatchesForCopy && replica.AskedCanCopy != CanCopyNow)
+            || (CommitsCanRest && Rules.ReplaysToBreakEven && replica.AskedCommitting != Committing)
             || (Rules.WatchesForNeed && replica.AskedIsNeeded != AbsentAreNeeded));
 
     /// <summary>Whether a replica that is out of sync may have the only other copy of the acknowledged writes, or of the volume.</summary>

@@ -9,7 +9,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private bool StreamsBesideCopy
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules && _s.Parameters.RebuildTail == RebuildTail.Streamed;
+        get => Rules.CopiesLive || (TScope.AllRules && _s.Parameters.RebuildTail == RebuildTail.Streamed);
     }
 
     private readonly bool CanCopyNow
@@ -137,7 +137,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             Unpin(node, ref replica);
         }
 
-        if (TScope.AllRules && RebuildsBeside)
+        if (TracksOldData && RebuildsBeside)
         {
             KeepOldData(node, ref replica);
         }

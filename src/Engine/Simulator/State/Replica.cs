@@ -90,6 +90,7 @@ public struct Replica
     internal bool CopiesNewerBase;
     internal bool AskedCanCopy;
     internal bool AskedIsNeeded;
+    internal bool AskedCommitting;
     internal double CopyBytes;
     internal double HollowSinceLsn;
 
@@ -105,6 +106,10 @@ public struct Replica
     // How far it may fall behind without a session before its reservation ends, and the limit on writes that its session asked for.
     internal double AwayLimitEntries;
     internal double WriteLimitPerS;
+
+    // Under the break-even rules: the lag at which its reservation ends, and when its replay gives way to a copy.
+    internal double WorthKeepingEntries;
+    internal double GivesUpAtS;
 
     // During a copy that is paced by progress: the position of the head at which its budget is used up. Otherwise +∞.
     internal double BudgetEndsLsn;

@@ -107,6 +107,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
             _observer.OnAbsence(in _s, node, in view, wantedEntries);
         }
 
+        if (Rules.ReservesToBreakEven)
+        {
+            replica.WorthKeepingEntries = RecommendedRules.WorthKeepingEntries(in view);
+        }
+
         // A reservation within the window would keep nothing more.
         replica.AwayLimitEntries = Branchless.Min(wantedEntries, _s.CapacityEntries);
         if (replica.AwayLimitEntries > Branchless.Max(_s.AlwaysKept, _s.HeadEntries - replica.Position.Value))
@@ -173,7 +178,10 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     {
         if (ReservesFromBreak && !replica.IsRebuild)
         {
-            return replica.HasSession ? double.PositiveInfinity : replica.AwayLimitEntries;
+            var awayEntries = Rules.ReservesToBreakEven && !_s.ControlPlaneDown && !_s.BaseNewer
+                ? Branchless.Min(replica.AwayLimitEntries, replica.WorthKeepingEntries)
+                : replica.AwayLimitEntries;
+            return replica.HasSession ? double.PositiveInfinity : awayEntries;
         }
 
         if (Reserves)
