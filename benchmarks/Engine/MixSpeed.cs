@@ -23,7 +23,7 @@ internal static class MixSpeed
         }
 
         Console.WriteLine("| version | its own, µs a trial | as a mix | ratio |\n|---|--:|--:|--:|");
-        foreach (var version in ProtocolVersion.Generations.Append(Variant.V2Amended.Base))
+        foreach (var version in TrialBenchmarks.Protocols)
         {
             var mix = ProtocolVersion.Mix("mix", "Mix", version.Rules!.Value);
             var turns = Enumerable.Range(0, _warmingTurns + _turns).Select(_ => (Own: Time(version, scenarios), Mix: Time(mix, scenarios)))

@@ -24,7 +24,8 @@ public class TrialBenchmarks
     [ParamsSource(nameof(Protocols))]
     public ProtocolVersion Protocol { get; set; } = ProtocolVersion.V1;
 
-    public static IEnumerable<ProtocolVersion> Protocols => [.. ProtocolVersion.Generations, Variant.V2Amended.Base];
+    public static IEnumerable<ProtocolVersion> Protocols =>
+        [.. ProtocolVersion.Generations, Variant.V2Amended.Base, ProtocolVersion.V2Recommended];
 
     [GlobalSetup]
     public void Prepare()

@@ -7,7 +7,7 @@ namespace WalSweep.Benchmarks.Probe;
 /// <summary>Members that the first releases lack. The probe must compile against those too, so it finds these by name.</summary>
 internal static class LaterFeatures
 {
-    /// <summary>V1, V1.5, V2, and V2 amended if the revision has it.</summary>
+    /// <summary>V1, V1.5, V2, and V2 amended and V2 recommended if the revision has them.</summary>
     public static Dictionary<string, ProtocolVersion> Versions { get; } = FindVersions();
 
     /// <summary>Tries every sequence of two faults on V2, and returns their number. Null before Release 7.</summary>
@@ -49,6 +49,11 @@ internal static class LaterFeatures
         catch (ConfigException)
         {
             // The revision does not know that name, so the report marks its row as new.
+        }
+
+        if (ProtocolVersion.Find("v2_recommended") is { } recommended)
+        {
+            versions[recommended.Name] = recommended;
         }
 
         return versions;

@@ -137,7 +137,7 @@ public static class CommandLine
 
     private static RootCommand Build(Streams streams, Verb[] verbs)
     {
-        string versions = DisplayText.Listed(ProtocolVersion.Generations.Append(Variant.V2Amended).Select(version => version.Label));
+        string versions = DisplayText.Listed(ProtocolVersion.Generations.Append(ProtocolVersion.V2Recommended).Select(one => one.Label));
         var root = new RootCommand($"Simulates how WAL replicas recover from outages, and compares the protocol versions {versions}.");
         foreach (var verb in verbs)
         {

@@ -64,8 +64,7 @@ internal static class BoundarySlide
         var note = row.Name switch
         {
             ExampleRow.Name => ControlPlaneShare.Assumption(findings),
-            ChoiceRow.Name => "",
-            _ when row.Named.Exists(line => line.Label == ThreeChoices.Label) => $"{ThreeChoices.Meaning} Shaded: 95 % interval.",
+            ChoiceRow.Name or BreakEvenRow.Name => "",
             _ => "Shaded: 95 % interval.",
         };
         return new(row.Title, $"{origin.TrimEnd('.')}. {note}", charts.Draw) { Caption = row.Text };

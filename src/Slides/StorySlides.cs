@@ -1,4 +1,5 @@
 using SkiaSharp;
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Reports;
 using WalSweep.Analysis.Timeline;
@@ -23,10 +24,12 @@ internal static class StorySlides
         var title = answer.IsDecision ? answer.Headline : answer.Sentences[0];
         var choices = ChoicesColumn.For(findings, table);
         var variants = findings.Versions.OfType<Variant>().Select(VariantText.Definition).ToList();
-        string?[] sentences =
-            [.. answer.Sentences.Except([title]), .. answer.Warnings, choices?.Definition, .. variants.Count > 2 ? [] : variants];
+        var showsRecommended = choices is not null || findings.Versions.Contains(ProtocolVersion.V2Recommended);
+        string[] recommended = showsRecommended ? [FourChoices.Definition, FourChoices.Condition] : [];
+        string[] sentences =
+            [.. answer.Sentences.Except([title]), .. answer.Warnings, .. recommended, .. variants.Count > 2 ? [] : variants];
         var caption = "";
-        foreach (var sentence in sentences.OfType<string>())
+        foreach (var sentence in sentences.Distinct())
         {
             caption += caption.Length + sentence.Length < _lettersInThreeLines ? $"{sentence} " : "";
         }

@@ -14,13 +14,14 @@ public sealed class ReviewTests
         var (pdf, slides) = (ReviewOf(report), ReportSlides.InReview(report, ReportSlides.Of(report)));
         var pages = PagesOf(pdf);
         MessageAssert.Fits(
-            "Build V2…\nV2 catches up while…\nLineage cuts…\n…only V2 gives up\nV1.5 promotes…\n…a replay would beat…\n"
-                + "Use a retention…\n…writes outrun…\n…V2 needs a round limit…\nV2 is sound…\nV2 was left without a primary…",
+            "Build V2 recommended…\nV2 catches up while…\nLineage cuts…\n…only V2 gives up\nV1.5 promotes…\n…a replay would beat…\n"
+                + "Rebuild at the break-even…\nUse a retention…\n…writes outrun…\nFour choices…\nV2 was left without a primary…",
             string.Join('\n', slides.Select(slide => slide.Title)));
         Assert.All(slides, slide => Assert.InRange(slide.Title.Split(' ').Length, 1, 18));
         Assert.All(slides.Zip(pages), one => Assert.Contains(Packed(one.First.Caption), one.Second, StringComparison.Ordinal));
         Assert.All(pages, page => Assert.DoesNotMatch("(?<!sync)_", page));
-        MessageAssert.Names(pages[0], Packed("V2 with choices"));
+        MessageAssert.Names(pages[0], Packed(FourChoices.Definition));
+        Assert.All([pages[0], pages[6], pages[9]], page => MessageAssert.Names(page, Packed(FourChoices.Condition)));
         MessageAssert.Names(pages[5], Packed("had no WAL left to replay, so the remedy is retention"));
         Assert.Equal(pdf, ReviewOf(report));
     }

@@ -30,8 +30,7 @@ internal static class BoundarySection
             + $"than your config, or do over {NumberText.ExactPercent(LimitCost.ClearHarm)} worse.",
         "The measures are replicas not recovered, blocked writes, and the mean and p99 of the recovery time. Another 0.1 percentage "
             + "points or 2 s are allowed on top.",
-        "The three choices are to stream new WAL during a copy, to keep the old data until it ends, and to let a new primary wait for "
-            + "replicas to join its epoch.",
+        FourChoices.Definition,
     ];
 
     internal static ReportSection Build(SweepFindings findings)
@@ -41,12 +40,12 @@ internal static class BoundarySection
         var where =
             main.Base == ProtocolVersion.V1 ? "Where do the versions stop recovering?" : $"Where does {main.Label} stop catching up?";
         var section = new ReportSection(Id, study is null ? where : LimitTable.Question(study));
-        if (study is null && verdicts.Count == 0 && findings.LimitStudy is not { RecoversMore: true })
+        var rows = findings.BoundaryRows;
+        if (study is null && verdicts.Count == 0 && rows.Count == 0 && findings.LimitStudy is not { RecoversMore: true })
         {
             return section with { Missing = new MissingData("Where are V2's boundaries?", "configs/boundaries.json") };
         }
 
-        var rows = findings.BoundaryRows;
         static ReportFigure Draw(string name, string heading, string origin, List<BoundaryRow> drawn) =>
             ReportFigure.Of(shape => new BoundaryFigure(name, heading, origin, drawn, shape));
         var inReview = RowsInReview(findings);
@@ -97,7 +96,7 @@ internal static class BoundarySection
         BoundaryRow? Row(params string[] names) => findings.BoundaryRows.Find(row => names.Contains(row.Name));
         BoundaryRow?[] rows =
         [
-            Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(V2Limit.Retention.Name),
+            Row(ExampleRow.Name), Row(ChoiceRow.Name), Row(BreakEvenRow.Name), Row(V2Limit.Retention.Name),
             Row(RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name), ValueRow.OfBudgets(study), Row(V2Limit.Grant.Name),
         ];
         return [.. rows.OfType<BoundaryRow>().Take(_mostInReview)];

@@ -1,4 +1,3 @@
-using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Steps;
@@ -7,24 +6,23 @@ using WalSweep.Analysis.Verdicts;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>V2 with its advised choices, as a column of the first slide. The sweep lacks it, so its first scenarios run again.</summary>
+/// <summary>V2 recommended as a column of the first slide, in a sweep that lacks it. The first scenarios run again.</summary>
 internal sealed class ChoicesColumn(SweepFindings findings, OpenChoices choices)
 {
     private const string _ofTest = "test_";
 
-    private readonly DesignResult _asSwept = findings.FirstTrials.AsSwept(choices.Chosen);
-    private readonly DesignResult _inFailovers = findings.FirstTrials.WithFailingPrimary(choices.Chosen);
+    private readonly DesignResult _asSwept = findings.FirstTrials.AsSwept(choices.Recommended);
+    private readonly DesignResult _inFailovers = findings.FirstTrials.WithFailingPrimary(choices.Recommended);
 
-    internal string Origin => $"\"{Label}\" is from the first {NumberText.Count(_asSwept.Scenarios)}.";
+    internal string Origin => $"{Label} is from the first {NumberText.Count(_asSwept.Scenarios)}.";
 
-    internal string Definition =>
-        $"\"With choices\" means {DisplayText.Listed(choices.Needed.Select(one => ThreeChoices.ActionOf([one])!))}.";
+    private string Label => choices.Recommended.Label;
 
-    private string Label => $"{choices.Version.Label} with choices";
-
-    /// <summary>Null if no choice is advised, or if the table has a row for each version.</summary>
+    /// <summary>Null if no choice is advised, if the sweep has V2 recommended, or if the table has a row for each version.</summary>
     internal static ChoicesColumn? For(SweepFindings findings, ReportTable table) =>
-        findings.Choices is { } choices && table.IsTurned ? new(findings, choices) : null;
+        findings.Choices is { } choices && table.IsTurned && !findings.Versions.Contains(choices.Recommended)
+            ? new(findings, choices)
+            : null;
 
     internal ReportTable AddTo(ReportTable table)
     {

@@ -11,7 +11,8 @@ internal static class LimitRows
 {
     private static readonly List<string> _order =
     [
-        .. new[] { ExampleRow.Name, ChoiceRow.Name, V2Limit.Retention.Name, RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name }
+        ExampleRow.Name, ChoiceRow.Name, BreakEvenRow.Name,
+        .. new[] { V2Limit.Retention.Name, RuleRows.Chase, V2Limit.FullDevice.Name, V2Limit.Progress.Name }
             .Union(V2Limit.All.OrderBy(limit => limit == V2Limit.Grant).Select(limit => limit.Name)),
     ];
 
@@ -41,7 +42,7 @@ internal static class LimitRows
     {
         if (study.Findings.Count == 0)
         {
-            return [];
+            return study.Config.Protocols.Contains(ProtocolVersion.V2Recommended) ? OfBreakEven(study, saved, stop) : [];
         }
 
         var ofRules = InParallel.Begin(() => OfRules(study, saved, stop));
@@ -57,12 +58,22 @@ internal static class LimitRows
         [
             .. new[] { ExampleRow.Of(examples) }.OfType<BoundaryRow>(),
             .. choice is null ? [] : new[] { choice with { Origin = $"The first {NumberText.Counted(config.Count, "scenario")}" } },
+            .. OfBreakEven(study, saved, stop),
             .. from found in study.Findings
                where found.Curve is { } curve
                    && (curve.Flaws.Exists(one => one is not null) || BoundaryRow.KindOf(found.Limit) is not null)
                select ValueRow.Of(study, found, found.Curve!),
             .. ofRules.GetAwaiter().GetResult(),
         ];
+    }
+
+    private static List<BoundaryRow> OfBreakEven(LimitStudy study, SavedTrials saved, CancellationToken stop)
+    {
+        // It has nearly twenty designs, so each gets a fifth of a large study's scenarios.
+        const int LeastScenarios = 1000, StudiedPerScenario = 5;
+        var scenarios = Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario));
+        var found = BreakEvenStudy.For(study.Config.EndingAt(scenarios), saved, stop);
+        return new BreakEvenRow(found).Build() is { } row ? [row] : [];
     }
 
     private static List<BoundaryRow> OfRules(LimitStudy study, SavedTrials saved, CancellationToken stop)

@@ -9,7 +9,7 @@ using WalSweep.Sweep.Space;
 
 namespace WalSweep.Analysis.Reports;
 
-/// <summary>Simulates three choices that V2's design leaves open: each one alone, and then all that V2 needs in a sweep.</summary>
+/// <summary>Simulates the choices that V2's design leaves open: each one alone, and then all four as V2 recommended.</summary>
 internal sealed class OpenChoices
 {
     /// <summary>A design runs in half of the study's scenarios, but in at least this many if the study has them.</summary>
@@ -36,15 +36,16 @@ internal sealed class OpenChoices
             return;
         }
 
-        var chosen = Chosen;
+        var chosen = Recommended;
         var plan = CheckPlan.OfReport(findings.Config, [chosen], check.Plan.Modes[0]);
-        CheckResult RunSearch() => SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop);
+        VersionResult RunSearch() =>
+            check.ResultOf(chosen) ?? SafetyCase.Ask(findings.Config, plan, findings.Extra.Saved, findings.Extra.Stop).Versions[0];
 
         // The rest of the report waits for the search and for the failovers, so both run at once. Their results are saved.
         Func<object>[] slowParts = [RunSearch, () => findings.FirstTrials.WithFailingPrimary(chosen)];
         InParallel.Map(slowParts, simulate => simulate());
 
-        Search = RunSearch().Versions[0];
+        Search = RunSearch();
         if (Search.KeepsAll)
         {
             IsSound = ConfirmSoundness(chosen);
@@ -61,27 +62,16 @@ internal sealed class OpenChoices
 
     internal bool StreamRecoversMore { get; }
 
-    /// <summary>What the report's search finds with all those choices.</summary>
+    /// <summary>What the report's search finds with all four choices.</summary>
     internal VersionResult? Search { get; }
 
     /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and V2's rare cases.</summary>
     internal bool IsSound { get; }
 
-    /// <summary>V2 with the choices that it needs.</summary>
-    internal Variant Chosen => VariantWith([.. Needed]);
+    internal ProtocolVersion Recommended => FourChoices.MadeBy(Version);
 
-    /// <summary>V2's rare failures, simulated again with those choices.</summary>
-    internal RareRetries RareRetries => new RareFailures(_findings).Retry(Version, Chosen);
-
-    /// <summary>Such as "three more choices".</summary>
-    internal string HowMany => Counted("more");
-
-    internal string Counted(string adjective) => Needed.Count switch
-    {
-        1 => $"one {adjective} choice",
-        2 => $"two {adjective} choices",
-        _ => $"three {adjective} choices",
-    };
+    /// <summary>V2's rare failures, simulated again under V2 recommended.</summary>
+    internal RareRetries RareRetries => new RareFailures(_findings).Retry(Version, Recommended);
 
     /// <summary>Null unless the sweep has V2, and that needs at least one of the choices.</summary>
     internal static OpenChoices? Simulate(SweepFindings findings)
@@ -139,7 +129,7 @@ internal sealed class OpenChoices
         }
 
         var withoutStream = Run();
-        var withStream = Run(ThreeChoices.Stream);
+        var withStream = Run(FourChoices.Stream);
         return withoutStream.IsWorseThan(withStream, Measure.NotRecovered);
     }
 
@@ -149,23 +139,23 @@ internal sealed class OpenChoices
         var needsStream = StreamRecoversMore;
         if (!needsStream)
         {
-            needsStream = FixesCounterexample(ThreeChoices.Stream, Promise.NotRecovered);
+            needsStream = FixesCounterexample(FourChoices.Stream, Promise.NotRecovered);
         }
 
         if (needsStream)
         {
-            needed.Add(ThreeChoices.Stream);
+            needed.Add(FourChoices.Stream);
         }
 
         if (Losses is not null)
         {
-            needed.Add(ThreeChoices.Beside);
+            needed.Add(FourChoices.Beside);
         }
 
-        var needsEstablish = FixesCounterexample(ThreeChoices.Establish, Promise.NoPrimary);
+        var needsEstablish = FixesCounterexample(FourChoices.Establish, Promise.NoPrimary);
         if (needsEstablish)
         {
-            needed.Add(ThreeChoices.Establish);
+            needed.Add(FourChoices.Establish);
         }
 
         return needed;
@@ -184,7 +174,7 @@ internal sealed class OpenChoices
     }
 
     /// <summary>Simulates what the search does not cover, and stops at the first harm.</summary>
-    private bool ConfirmSoundness(Variant chosen)
+    private bool ConfirmSoundness(ProtocolVersion chosen)
     {
         // The search varies the defaults, but not a variant's own settings. So V2's counterexamples run again too.
         foreach (var example in _searchWithoutChoices.Shortest.OfType<Counterexample>())
@@ -201,7 +191,7 @@ internal sealed class OpenChoices
             return false;
         }
 
-        var sample = Run([.. Needed]);
+        var sample = Run(chosen);
         var harms = StudyPoint.OfSafety.Append(Measure.NotRecovered);
         if (harms.Any(harm => sample[harm] != 0))
         {
@@ -218,16 +208,16 @@ internal sealed class OpenChoices
         return !retries.BreaksPromise;
     }
 
-    /// <summary>Simulates a counterexample under a variant, and returns the set of promises that it breaks.</summary>
-    private static int BrokenBy(Counterexample example, Variant changed)
+    /// <summary>Simulates a counterexample under a changed V2, and returns the set of promises that it breaks.</summary>
+    private static int BrokenBy(Counterexample example, ProtocolVersion changed)
     {
         var parameters = example.Space.Parameters;
-        Change[] choices = [ThreeChoices.Stream, ThreeChoices.Beside];
+        Change[] choices = [FourChoices.Stream, FourChoices.Beside];
         foreach (var choice in choices)
         {
             foreach (var (setting, spec) in choice.Settings)
             {
-                var isChosen = spec.Equals(changed.Settings.GetValueOrDefault(setting));
+                var isChosen = spec.Equals(Design.Of(changed).Settings.GetValueOrDefault(setting));
                 if (isChosen)
                 {
                     setting.Field!.Value.Set(ref parameters, ((ConstantSpec)spec).Value);

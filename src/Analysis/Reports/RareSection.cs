@@ -71,7 +71,7 @@ internal static class RareSection
         if (findings.Choices is { RareRetries: { Tried: > 0 } retries } choices)
         {
             var result = retries.Failed == 0 ? "the failure was gone" : $"{retries.Failed} still failed";
-            yield return $"We ran {retries.Tried} of {choices.Version.Label}'s rare cases again with its choices, and {result}.";
+            yield return $"We ran {retries.Tried} of {choices.Version.Label}'s rare cases again with the four choices, and {result}.";
         }
     }
 

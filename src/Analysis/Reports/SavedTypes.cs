@@ -35,6 +35,7 @@ namespace WalSweep.Analysis.Reports;
 [JsonSerializable(typeof(List<List<StudyPoint>>))]
 [JsonSerializable(typeof(MeanSums[]))]
 [JsonSerializable(typeof(VersionRegions.Ended[]))]
+[JsonSerializable(typeof(BreakEvenStudy))]
 [JsonSerializable(typeof(CommonLoss.SavedLoss))]
 [JsonSerializable(typeof(LimitStudy.SavedStudy))]
 [JsonSerializable(typeof(ReplayOrCopy.SavedCounts))]

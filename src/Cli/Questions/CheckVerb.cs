@@ -21,7 +21,7 @@ internal sealed class CheckVerb : Verb
 
     public override string Name => "check";
 
-    public override string Example => "walsweep check --protocols v2,v2_amended --durability sync_all --out found";
+    public override string Example => "walsweep check --protocols v2,v2_recommended --durability sync_all --out found";
 
     public override Command Build(Streams streams)
     {

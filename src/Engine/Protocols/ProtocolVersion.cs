@@ -74,6 +74,9 @@ public abstract partial class ProtocolVersion
         V2Recommended,
     ];
 
+    /// <summary>Nothing else may have their names. Up to Release 9, users were free to call a design "v2_recommended".</summary>
+    private static IEnumerable<ProtocolVersion> Reserved => All.Where(version => version != V2Recommended);
+
     /// <summary>Its name in configurations and rows: lower-case letters, digits and "_".</summary>
     public string Name { get; }
 
@@ -121,8 +124,8 @@ public abstract partial class ProtocolVersion
         ArgumentNullException.ThrowIfNull(label);
         Require(IsName(name), "the name of a protocol is 1 to 64 lower-case letters, digits and \"_\", beginning with a letter", name);
         Require(IsLabel(label), "the label of a protocol is 1 to 40 visible characters on one line, without spaces around them", label);
-        Require(All.All(version => version.Name != name), "WalSweep itself has a protocol of this name", name);
-        Require(All.All(version => !string.Equals(version.Label, label, StringComparison.OrdinalIgnoreCase)),
+        Require(Reserved.All(version => version.Name != name), "WalSweep itself has a protocol of this name", name);
+        Require(Reserved.All(version => !string.Equals(version.Label, label, StringComparison.OrdinalIgnoreCase)),
             "WalSweep itself has a protocol of this label", label);
         Require(
             Enum.IsDefined(TProtocol.Retention) && Enum.IsDefined(TProtocol.OrdersRebuilds) && Enum.IsDefined(TProtocol.Fencing),
@@ -170,6 +173,8 @@ public abstract partial class ProtocolVersion
     /// <summary>The same among other versions. Letter case does not matter, and a name wins over a label.</summary>
     internal static ProtocolVersion? Find(string name, IEnumerable<ProtocolVersion> versions) =>
         versions.FirstOrDefault(version => version.Name == name) ?? versions.FirstOrDefault(version => version.IsCalled(name));
+
+    internal static bool IsReserved(string name) => Find(name, Reserved) is not null;
 
     internal bool IsCalled(string text) =>
         Name.Equals(text, StringComparison.OrdinalIgnoreCase) || Label.Equals(text, StringComparison.OrdinalIgnoreCase);

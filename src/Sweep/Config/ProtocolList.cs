@@ -151,7 +151,7 @@ internal sealed class ProtocolList(ErrorList errors, IReadOnlyList<ProtocolVersi
         string retention = errors.ReadText(item, ConfigKeys.Retention);
         var rule = Array.Find(_retentionRules, pair => pair.Word == retention);
         var rounds = item.Find(ConfigKeys.Rounds)!;
-        if (!ProtocolVersion.IsName(name) || !ProtocolVersion.IsLabel(label) || ProtocolVersion.Find(name) is not null || rule.Word is null
+        if (!ProtocolVersion.IsName(name) || !ProtocolVersion.IsLabel(label) || ProtocolVersion.IsReserved(name) || rule.Word is null
             || rounds.Kind is not (JsonKind.True or JsonKind.False))
         {
             errors.Add(item, "expected a name, or a protocol as walsweep describes it in config.lock.json");

@@ -113,7 +113,7 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
         }
 
         var problem = given.Kind != JsonKind.Text || !isValid(given.Text) ? $"expected {rule}, found {given.Describe()}"
-            : ProtocolVersion.Find(given.Text) is not null ? $"{given.Describe()} is a built-in version; give the variant another {key}"
+            : ProtocolVersion.IsReserved(given.Text) ? $"{given.Describe()} is a built-in version; give the variant another {key}"
             : null;
         if (problem is not null)
         {
@@ -138,10 +138,29 @@ internal sealed class VariantReader(ErrorList errors, ParameterReader parameters
 
     private void WarnOfUnreadSettings(Variant variant, LocatedValue item)
     {
-        var unread = variant.Rules!.Value.LimitsLag ? []
-            : variant.Settings.Keys.Intersect([RecoveryParameters.LagLimitEntries, RecoveryParameters.HeartbeatInterval]);
-        errors.Warnings.AddRange(unread.Select(setting => item.Find(ConfigKeys.Parameters)!.Find(setting.Key)!)
-            .Select(given => new ConfigError(given.Place, given.Path, "has no effect without the rule \"promotion\": \"lag_limit\"")));
+        var rules = variant.Rules!.Value;
+        void Warn(string reason, params ParameterDefinition[] unread) => errors.Warnings.AddRange(
+            from setting in variant.Settings.Keys.Intersect(unread)
+            let given = item.Find(ConfigKeys.Parameters)!.Find(setting.Key)!
+            select new ConfigError(given.Place, given.Path, $"has no effect {reason}"));
+        if (!rules.LimitsLag)
+        {
+            Warn("without the rule \"promotion\": \"lag_limit\"", RecoveryParameters.LagLimitEntries, RecoveryParameters.HeartbeatInterval);
+        }
+
+        if (rules.ReservesToBreakEven)
+        {
+            Warn("with the rule \"retention\": \"break_even\"; set break_even_factor instead", VolumeParameters.RetentionBytes);
+        }
+        else if (!rules.ReplaysToBreakEven)
+        {
+            Warn("without the rules of v2_recommended", RecoveryParameters.BreakEvenFactor);
+        }
+
+        if (rules.CopiesLive)
+        {
+            Warn("with the rule \"rebuild_grant\": \"live_copy\"", RecoveryParameters.RebuildTarget);
+        }
     }
 
     /// <summary>A setting also changes the faults if one of them is a multiple of it.</summary>

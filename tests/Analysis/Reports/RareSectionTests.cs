@@ -84,7 +84,7 @@ public sealed class RareSectionTests : IDisposable
         Assert.Equal((RareFailure.TooFewCopies, false, exposed), (featured.Failure, featured.IsInTest, featured.Cases.Count));
 
         var unchanged = rare.Retry(ProtocolVersion.V2, ProtocolVersion.V2);
-        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(ThreeChoices.All).AsVariant());
+        var chosen = rare.Retry(ProtocolVersion.V2, Design.Of(ProtocolVersion.V2).With(FourChoices.ForSoundness).AsVariant());
         Assert.Equal((unchanged.Tried, 0), (unchanged.Failed, chosen.Failed));
     }
 

@@ -40,6 +40,11 @@ internal static class UnworkableClusters
         {
             var canSlowWrites = config.Protocols.Any(version => version.Retention == RetentionRule.ReservationsFromBreak);
             var unless = canSlowWrites ? " unless writes are slowed" : "";
+            if (canSlowWrites && config.Protocols.Any(version => version.Rules?.CopiesLive == true))
+            {
+                unless += " or streamed during a copy";
+            }
+
             warnings.Add($"In {ShareText(shares.SlowReplay)} of the scenarios, "
                 + $"replay is no faster than writes, so almost no replica recovers{unless}. {_liveStream}");
         }
@@ -57,12 +62,18 @@ internal static class UnworkableClusters
     {
         var drawn = new ScenarioBuffer(config.CreateSource());
         var count = Math.Min(config.Count, _sampleScenarios);
+        var allCopyLive = config.Protocols.All(version => version.Rules?.CopiesLive == true);
         var slow = 0.0;
         var tooLong = 0.0;
         var outrun = 0.0;
         for (var scenario = 0; scenario < count; scenario++)
         {
-            ref readonly var parameters = ref drawn.Draw(scenario).Parameters;
+            var parameters = drawn.Draw(scenario).Parameters;
+            if (allCopyLive)
+            {
+                parameters.CopyLive();
+            }
+
             var backlogEntries = parameters.WriteRatePerS * drawn.Weather.FirstOutageS;
             var ratios = BoundaryRatios.Of(in parameters, backlogEntries);
             if (ratios.IsReplayTooSlow && !ScenarioWarnings.OneOutageBlocksWrites(in parameters))

@@ -29,7 +29,8 @@ internal sealed class V2Boundary
         _counts = counts;
         Main = ProtocolPair.ReferenceOf(config.Protocols);
         var main = config.Protocols[Main];
-        IsStreamed = config.Specs.For(main).Support(RecoveryParameters.RebuildTail).Min >= (double)RebuildTail.Streamed;
+        IsStreamed = main.Rules?.CopiesLive == true
+            || config.Specs.For(main).Support(RecoveryParameters.RebuildTail).Min >= (double)RebuildTail.Streamed;
         Points = FindPoints();
         if (CanStop(kind, main))
         {

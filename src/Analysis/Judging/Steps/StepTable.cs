@@ -29,8 +29,8 @@ internal sealed class StepTable
 
     /// <param name="walk">The steps.</param>
     /// <param name="earlier">A version for the row above them; null for none.</param>
-    /// <param name="choices">The last version with its open choices, for the row below them; null for none.</param>
-    public StepTable(StepWalk walk, ProtocolVersion? earlier, (ProtocolVersion Version, string Label)? choices)
+    /// <param name="recommended">The last version with its open choices, for the row below them; null for none.</param>
+    public StepTable(StepWalk walk, ProtocolVersion? earlier, ProtocolVersion? recommended)
     {
         Walk = walk.SimulateAll();
         if (earlier is not null)
@@ -45,10 +45,9 @@ internal sealed class StepTable
             Add(step.Name, StepWords.For(plan, step), versionAfter, isStep: true);
         }
 
-        if (choices is not null)
+        if (recommended is not null)
         {
-            var (chosen, label) = choices.Value;
-            Add(OpenChoices, new StepWords(label, Action: "making the open choices", Cause: ""), chosen, isStep: true);
+            Add(OpenChoices, new StepWords("four choices", Action: "making the open choices", Cause: ""), recommended, isStep: true);
         }
     }
 

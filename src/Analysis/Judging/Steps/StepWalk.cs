@@ -78,7 +78,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
         return partAsFirst >= _leastPartOfGap && partAsLast >= _leastPartOfGap ? cause : null;
     }
 
-    /// <summary>The first of the <see cref="ThreeChoices"/> that closes the gap, or else all together. Empty if that fails too.</summary>
+    /// <summary>The first of the <see cref="FourChoices"/> that closes the gap, or else all together. Empty if that fails too.</summary>
     public IReadOnlyList<Change> FindCure(Measure harm, ProtocolVersion worse)
     {
         var gap = CountGap(harm, worse);
@@ -87,7 +87,7 @@ internal sealed record StepWalk(StepPlan Plan, DesignTrials Trials)
             return [];
         }
 
-        List<IReadOnlyList<Change>> cures = [.. ThreeChoices.All.Select(choice => new[] { choice }), ThreeChoices.All];
+        List<IReadOnlyList<Change>> cures = [.. FourChoices.ForSoundness.Select(choice => new[] { choice }), FourChoices.ForSoundness];
         foreach (var cure in cures)
         {
             var cured = Design.Of(worse).With(cure);

@@ -38,6 +38,10 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
 
     private static readonly int _cellsPerVersion = _kindCount * 2 * RangeCount;
 
+    /// <summary>A live copy needs neither a fast replay nor room on the WAL device, so neither is blamed for its failures.</summary>
+    private static readonly byte[] _noFlaws = new byte[_scenariosPerChunk];
+
+    private readonly bool[] _copiesLive;
     private readonly BatchRatios _ratios;
     private readonly int _main;
     private readonly VersionGroup[] _groups;
@@ -61,6 +65,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
         (_ratios, _main) = (new BatchRatios(config), ProtocolPair.ReferenceOf(config.Protocols));
         (_fates, _recoveryS, _blocked) = (new long[cellCount * Fates.Count], new(cellCount), new(cellCount, hasSquares: true));
         _groups = VersionGroup.Of(config, variant => variant.ChangesIn(config.Specs).Overlaps(BoundaryRatios.Parameters));
+        _copiesLive = [.. config.Protocols.Select(version => version.Rules?.CopiesLive == true)];
         Failures = new FailureCounts(config.Protocols.Count);
     }
 
@@ -104,7 +109,7 @@ internal sealed class BoundaryCounts : CountGroup, IAddedCounts
                     if (group.Has(version))
                     {
                         Add(batch, found.RecoverySlots, places, version);
-                        Failures.Add(batch, first, _flaws.AsSpan(0, count), version);
+                        Failures.Add(batch, first, (_copiesLive[version] ? _noFlaws : _flaws).AsSpan(0, count), version);
                     }
                 }
             }

@@ -192,7 +192,7 @@ public readonly record struct ProtocolPair(int First, int Second)
             }
         }
 
-        bool IsProposal(int index) => protocols[index] == ProtocolVersion.V22 || protocols[index] == ProtocolVersion.V23;
+        bool IsProposal(int index) => ProtocolVersion.Successors.Skip(1).Contains(protocols[index]);
 
         ProtocolPair PairOf(int index) =>
             protocols[index].ComparedWith is { } partner && protocols[reference].ComparedWith is null

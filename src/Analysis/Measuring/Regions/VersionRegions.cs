@@ -87,6 +87,7 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
 
     /// <summary>V1 and some variants do not.</summary>
     internal static bool UsesSweptRetention(ProtocolVersion version) => version.Retention != RetentionRule.CheckpointOnly
+        && version.Rules?.ReservesToBreakEven != true
         && !(version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
 
     internal static VersionRegions Simulate(

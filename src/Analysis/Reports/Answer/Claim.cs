@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Checking;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Statistics;
@@ -87,7 +88,13 @@ internal sealed record Claim(string Headline)
             }
         }
 
-        return Describe(findings, pair) with
+        var claim = Describe(findings, pair);
+        if (pair.Choice.Origin == ProtocolVersion.V2Recommended && pair.Stance is Stance.Build or Stance.Prefer)
+        {
+            claim = claim.WithCondition();
+        }
+
+        return claim with
         {
             IsCheckedAgainstCutOff = true,
             IsDecision = pair.Stance == Stance.Build,
@@ -118,6 +125,13 @@ internal sealed record Claim(string Headline)
 
         return Compose(version, advice, worst: null, AllUrgent(VersionFlaw.FindAll(findings, version)));
     }
+
+    /// <summary>Makes the condition of V2 recommended the first sentence after the headline.</summary>
+    private Claim WithCondition() => this with
+    {
+        Overflow = FourChoices.Condition,
+        OtherFlaws = Overflow is null or FourChoices.Condition ? OtherFlaws : [Overflow, .. OtherFlaws],
+    };
 
     /// <summary>Says that a version can lose writes, or else how often it catches up.</summary>
     private static Claim DescribeAlone(SweepFindings findings, ProtocolVersion version)
@@ -177,8 +191,12 @@ internal sealed record Claim(string Headline)
         var openChoices = findings.Choices;
         if (openChoices is { IsSound: true } && openChoices.Version == pair.Rival)
         {
-            var mainClause = $"Build {pair.Rival.Label} with {openChoices.HowMany}, or {pair.Choice.Label}: both are safe";
-            return Compose(pair.Choice, mainClause, worst: null, pair.Flaws);
+            var build = $"Build {openChoices.Recommended.Label}";
+            var isOurs = pair.Choice.Equals(openChoices.Recommended) || VariantText.IsAmended(pair.Choice);
+            var mainClause = isOurs
+                ? $"{build}: four choices make {pair.Rival.Label} safe"
+                : $"{build}, or {pair.Choice.Label}: both are safe";
+            return Compose(pair.Choice, mainClause, worst: null, pair.Flaws).WithCondition();
         }
 
         return SayHowTheyCompare(findings, pair, opening: $"Build {pair.Choice.Label}: it");

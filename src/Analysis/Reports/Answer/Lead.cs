@@ -169,7 +169,7 @@ internal sealed record Lead(string Numbers, StepWalk? Walk)
 
         // The open choices are V2's, but streaming can save any version's replicas.
         var mayBeCured = worse.Origin == ProtocolVersion.V2 || harm == Measure.NotRecovered;
-        var cure = mayBeCured ? ThreeChoices.ActionOf(walk.FindCure(harm, worse)) : null;
+        var cure = mayBeCured ? FourChoices.ActionOf(walk.FindCure(harm, worse)) : null;
         return (cause, cure) switch
         {
             (null, null) => "",

@@ -100,7 +100,7 @@ internal sealed class LimitAnswer(LimitStudy study)
     {
         var strandedAsAdvised = study.Confirmed[_asAdvised][Measure.NotRecovered];
         return StrandingCure.Helps(strandedAsAdvised, cure.WithStreaming)
-            ? $"If you stream WAL during a copy instead ({ThreeChoices.Streaming}), {LimitText.Recovered(cure.WithStreaming)}."
+            ? $"If you stream WAL during a copy instead ({FourChoices.Streaming}), {LimitText.Recovered(cure.WithStreaming)}."
             : "Streaming WAL during a copy would not save most of them.";
     }
 }

@@ -173,6 +173,15 @@ internal readonly record struct RuleSet
     /// <summary>Whether its promotion rule reads the primary's heartbeats.</summary>
     public bool LimitsLag => this[Rule.Promotion] is Behaviour.LagLimit or Behaviour.LagAndEpoch;
 
+    /// <inheritdoc cref="IRules.ReservesToBreakEven"/>
+    public bool ReservesToBreakEven => this[Rule.Retention] == Behaviour.BreakEven;
+
+    /// <inheritdoc cref="IRules.ReplaysToBreakEven"/>
+    public bool ReplaysToBreakEven => this[Rule.Convergence] == Behaviour.BreakEven;
+
+    /// <inheritdoc cref="IRules.CopiesLive"/>
+    public bool CopiesLive => this[Rule.RebuildGrant] == Behaviour.LiveCopy;
+
     /// <summary>Every rule as a version has it.</summary>
     public static RuleSet Of(Behaviour version)
     {

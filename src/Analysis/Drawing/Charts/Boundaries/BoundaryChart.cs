@@ -38,14 +38,14 @@ internal sealed record BoundaryChart(string Measure, string Heading, AxisUnit Un
         return new(measure.Name, heading, unit, curves) { IsLogarithmic = measure == Verdicts.Measure.Tail };
     }
 
-    /// <summary>The line of V2 with its three choices; none if it would hardly differ from V2's own.</summary>
-    internal static IEnumerable<(Series Look, List<StudyPoint> Points)> WithChoices(
-        ProtocolVersion version, List<StudyPoint> own, List<StudyPoint> withChoices, List<Measure> measures)
+    /// <summary>The line of V2 recommended; none if it would hardly differ from V2's own.</summary>
+    internal static IEnumerable<(Series Look, List<StudyPoint> Points)> Recommended(
+        ProtocolVersion version, List<StudyPoint> own, List<StudyPoint> recommended, List<Measure> measures)
     {
-        const int Style = 4;
+        var look = LookOf(ProtocolVersion.V2Recommended, []) with { Version = version };
         bool Differ(StudyPoint first, StudyPoint second) =>
             measures.Exists(measure => first.IsWorseThan(second, measure) || second.IsWorseThan(first, measure));
-        return own.Zip(withChoices, Differ).Contains(true) ? [(new(ThreeChoices.Label, Style, []) { Version = version }, withChoices)] : [];
+        return own.Zip(recommended, Differ).Contains(true) ? [(look, recommended)] : [];
     }
 
     internal static Series LookOf(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep) =>

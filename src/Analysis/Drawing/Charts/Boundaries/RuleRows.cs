@@ -17,6 +17,8 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     private const int _leastPoints = 3;
 
+    private Design Recommended => Design.Of(FourChoices.MadeBy(study.Version));
+
     private bool CanOutrun
     {
         get
@@ -36,7 +38,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         }
 
         var kind = limit == V2Limit.Grant ? BoundaryKind.WalDevice : BoundaryKind.ReplayRate;
-        var sides = RatioCurves.Simulate(study, kind, [design, design.With(limit.Lift), design.With(ThreeChoices.All)], saved, stop);
+        var sides = RatioCurves.Simulate(study, kind, [design, design.With(limit.Lift), Recommended], saved, stop);
         var (with, without) = (sides[0], sides[1]);
         var gains = found.Buys.Take(limit == V2Limit.Progress ? 2 : 1)
             .Select(one => one == Measure.Blocked ? Measure.HeldBack : one).ToList();
@@ -73,7 +75,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
             measures = [.. measures.Union([Measure.NotRecovered])];
         }
 
-        var lines = looks.Zip(sides).Concat(BoundaryChart.WithChoices(study.Version, with, sides[2], measures));
+        var lines = looks.Zip(sides).Concat(BoundaryChart.Recommended(study.Version, with, sides[2], measures));
         var row = Row(kind, measures, [.. lines], one => one == price ? harmed.FirstOrDefault(-1) : quoted);
         return row with
         {
@@ -124,22 +126,21 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
         return WithRemedies(row, lines[versions.IndexOf(study.Version)], quoted);
     }
 
-    /// <summary>Adds a chart of what would save V2's stranded replicas: its three choices, or more rounds.</summary>
+    /// <summary>Adds a chart of what would save V2's stranded replicas: the four choices, or more rounds.</summary>
     private BoundaryRow WithRemedies(BoundaryRow row, List<StudyPoint> own, int quoted)
     {
         const int SharedLinkStyle = 0;
         var (design, stranded, name) = (Design.Of(study.Version), Measure.NotRecovered, study.Version.Label);
-        var chosen = design.With(ThreeChoices.All);
-        List<Design> designs = [chosen, chosen.With(ThreeChoices.StreamOnSharedLink), design.With(V2Limit.Rounds.Lift)];
+        List<Design> designs = [Recommended, Recommended.With(FourChoices.StreamOnSharedLink), design.With(V2Limit.Rounds.Lift)];
         var results = RatioCurves.Simulate(study, BoundaryKind.ReplayRate, designs, saved, stop);
         var (streamed, shared, unlimited) = (results[0], results[1], results[2]);
         string Share(StudyPoint point) => stranded.Text(point[stranded]);
 
-        var (lines, text) = (BoundaryChart.WithChoices(study.Version, own, streamed, [stranded]).ToList(), row.Text);
+        var (lines, text) = (BoundaryChart.Recommended(study.Version, own, streamed, [stranded]).ToList(), row.Text);
         if (lines.Count > 0)
         {
             lines.Add((new("on a shared link", SharedLinkStyle, []) { Version = study.Version }, shared));
-            text += $" With the three choices, {name} strands {Share(streamed[quoted])}, or {Share(shared[quoted])} on a shared link.";
+            text += $" V2 recommended strands {Share(streamed[quoted])}, or {Share(shared[quoted])} on a shared link.";
         }
 
         var worst = Enumerable.Range(0, own.Count).MaxBy(at => own[at][stranded] - unlimited[at][stranded]);

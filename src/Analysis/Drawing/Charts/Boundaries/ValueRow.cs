@@ -16,11 +16,9 @@ internal static class ValueRow
     {
         var look = BoundaryChart.LookOf(ProtocolVersion.V2, []) with
         { Label = study.Version.Label, Version = study.Version, Emphasis = Series.Main };
-        var measures = MeasuresOf(curve);
-        List<(Series Look, List<StudyPoint> Points)> lines =
-            [(look, curve.Points), .. BoundaryChart.WithChoices(study.Version, curve.Points, curve.WithChoices, measures)];
-        var comparable = lines.ConvertAll(line => (line.Look, line.Points.FindAll(point => !HasMisleadingMean(curve, point))));
-        var plotted = measures.ConvertAll(measure => BoundaryChart.Of(measure, measure == Measure.Mean ? comparable : lines));
+        var comparable = curve.Points.FindAll(point => !HasMisleadingMean(curve, point));
+        var plotted = MeasuresOf(curve)
+            .ConvertAll(measure => BoundaryChart.Of(measure, (look, measure == Measure.Mean ? comparable : curve.Points)));
         var others = study.Moves.FindAll(move => move.Setting != curve.Setting);
         var charts = plotted.ConvertAll(chart => Draw(chart, curve, isKept: found.Move is null));
         return new(found.Limit.Name, LimitText.Title(study, found), Caption(study, found, curve), plotted, charts)
@@ -73,16 +71,7 @@ internal static class ValueRow
             return $"{version.Label} can keep its {kept}";
         }
 
-        var start = shown.TrueForAll(found => found.Move is null || IsMootWithChoices(found.Curve!)) ? "Without the three choices, " : "";
-        return $"{start}{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
-    }
-
-    /// <summary>Whether the config's own value is as good as the advised one, once V2 makes its three choices.</summary>
-    private static bool IsMootWithChoices(ValueCurve curve)
-    {
-        StudyPoint WithChoices(StudyPoint point) => curve.WithChoices[curve.Points.IndexOf(point)];
-        return curve.Worst is { } own
-            && !LimitCost.Measures.Any(measure => WithChoices(own).IsWorseThan(WithChoices(curve.Advised), measure));
+        return $"{version.Label} needs {needed}{(kept.Length == 0 ? "" : $", but can keep its {kept}")}";
     }
 
     private static bool HasMisleadingMean(ValueCurve curve, StudyPoint point) =>
@@ -141,10 +130,10 @@ internal static class ValueRow
             : least == most ? $"now {Text(least)}"
             : Text(point.X == PlaceOf(least) ? least : most);
         Series Dotted(Series line) => line with { Points = [.. line.Points.Select(point => point with { Tooltip = NameOf(point) })] };
-        List<Series> series = [.. chart.Series.Take(1).Select(Dotted), .. chart.Series.Skip(1)];
+        List<Series> series = [.. chart.Series.Select(Dotted)];
 
         // A label stands to the right of its dot, on the side that the curve leaves free.
-        List<ChartPoint> points = [.. series.Take(1).SelectMany(one => one.Points)];
+        List<ChartPoint> points = [.. series.SelectMany(one => one.Points)];
         ChartLabel Label(ChartPoint point)
         {
             var (rises, hasRoomBelow) = (points[^1].Y > point.Y, chart.Y.Axis.DrawnAt(point.Y) > 0.12);

@@ -9,10 +9,10 @@ internal static class VersionTheme
     private static readonly string[] _dashes = ["none", "9 4", "2 3", "9 3 2 3", "14 3", "5 5", "9 3 2 3 2 3", "1 5"];
 
     /// <summary>The versions with a style of their own, at its index.</summary>
-    private static readonly ProtocolVersion?[] _owners =
+    private static readonly ProtocolVersion[] _owners =
     [
-        ProtocolVersion.V1, ProtocolVersion.V15, ProtocolVersion.V2, ProtocolVersion.V23, null, ProtocolVersion.V21, ProtocolVersion.V22,
-        ProtocolVersion.V2SharedControl,
+        ProtocolVersion.V1, ProtocolVersion.V15, ProtocolVersion.V2, ProtocolVersion.V23, ProtocolVersion.V2Recommended,
+        ProtocolVersion.V21, ProtocolVersion.V22, ProtocolVersion.V2SharedControl,
     ];
 
     /// <summary>

@@ -19,7 +19,8 @@ internal static class PanelText
     /// <summary>It also says what is really kept, if the checkpoint window or the WAL device overrules the retention.</summary>
     internal static string Heading(RegionPanel panel, bool isShort = false)
     {
-        if (panel.Retention is not { } retention || panel.Version.Retention == RetentionRule.CheckpointOnly)
+        var ignoresRetention = panel.Version.Retention == RetentionRule.CheckpointOnly || panel.Version.Rules?.ReservesToBreakEven == true;
+        if (panel.Retention is not { } retention || ignoresRetention)
         {
             return panel.Version.Label;
         }

@@ -91,8 +91,8 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
 
     internal string LabelOf(StepRow row)
     {
-        var isLast = row.Version == Table.Walk.Plan.To;
-        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(isLast ? $" = {row.Version.Label}" : "")}";
+        var hasName = row.Version == Table.Walk.Plan.To || row.Name == StepTable.OpenChoices;
+        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? $" = {row.Version.Label}" : "")}";
     }
 
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>

@@ -47,7 +47,7 @@ internal sealed record StrandingCure(List<Move> Moves, double WithMoves, double 
 
         var withAdviceAlone = SimulateStranded([]);
         var withMoves = SimulateStranded(moves);
-        var withStreaming = SimulateStranded([ThreeChoices.Streaming]);
+        var withStreaming = SimulateStranded([FourChoices.Streaming]);
         return new(Helps(withAdviceAlone, withMoves) ? moves : [], withMoves, withStreaming);
     }
 

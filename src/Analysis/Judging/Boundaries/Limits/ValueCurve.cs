@@ -12,10 +12,8 @@ internal sealed record OwnRange(double Min, double Max);
 /// <param name="Own">The config's lowest and highest value.</param>
 /// <param name="Value">The advised value, or the config's highest if that stays.</param>
 /// <param name="Points">By ascending value.</param>
-/// <param name="WithChoices">The same points with <see cref="ThreeChoices"/>.</param>
 /// <param name="Flaws">For each point, the first measure in which it is worse than the advised one; null for none.</param>
-internal sealed record ValueCurve(
-    ParameterDefinition Setting, OwnRange Own, double Value, List<StudyPoint> Points, List<StudyPoint> WithChoices, List<Measure?> Flaws)
+internal sealed record ValueCurve(ParameterDefinition Setting, OwnRange Own, double Value, List<StudyPoint> Points, List<Measure?> Flaws)
 {
     /// <summary>The points within the config's values.</summary>
     internal List<StudyPoint> OwnPoints => Points.FindAll(point => point.At >= Own.Min && point.At <= Own.Max);
@@ -41,13 +39,11 @@ internal sealed record ValueCurve(
 
         var changes = advice.ConvertAll(move => move.Change);
         var samples = trials.SimulateValues(limit, values, changes);
-        var samplesWithChoices = trials.SimulateValues(limit, values, [.. changes, .. ThreeChoices.All]);
 
         var advised = samples[values.IndexOf(advisedValue)];
         var flaws = samples.ConvertAll(sample => FindFlaw(sample, advised));
         List<StudyPoint> points = [.. samples.Zip(values, StudyPoint.FromSample)];
-        List<StudyPoint> pointsWithChoices = [.. samplesWithChoices.Zip(values, StudyPoint.FromSample)];
-        return new(setting, new(configured.Min, configured.Max), advisedValue, points, pointsWithChoices, flaws);
+        return new(setting, new(configured.Min, configured.Max), advisedValue, points, flaws);
     }
 
     public Measure? FlawOf(StudyPoint? point) => point is null ? null : Flaws[Points.IndexOf(point)];

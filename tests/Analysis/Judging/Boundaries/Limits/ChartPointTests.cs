@@ -9,12 +9,12 @@ namespace WalSweep.Tests.Analysis.Boundaries;
 public sealed class ChartPointTests
 {
     private const int _count = 10_000;
-    private const string _choices = "rebuild_tail=streamed rebuild_target=beside promotion=established";
+    private const string _choices = "retention=break_even convergence=break_even rebuild_grant=live_copy promotion=established";
 
     private static readonly string[] _inputs =
     [
         "backlog_entries", "volume_bytes", "write_rate_per_s", "catchup_rate_per_s", "rebuild_rate_bytes_per_s", "wal_capacity_bytes",
-        "retention_bytes",
+        "retention_bytes", "worst_recovery_s",
     ];
 
     /// <summary>What docs/boundaries.md says that each rule's second line changes.</summary>
@@ -38,6 +38,7 @@ public sealed class ChartPointTests
         var lines = TestSample.Cases(numbers, name => name == "max_rounds").SelectMany(name => charts[name].GroupBy(one => one["line"]));
         Assert.All(lines, line => CheckValues([.. line]));
         Assert.All(TestSample.Cases(overRatios, name => name == "no_progress_rounds"), name => CheckRanges([.. charts[name]]));
+        CheckBreakEven([.. charts["break_even"]]);
         if (TestSample.IsFull)
         {
             CheckChoices([.. charts["replay_or_copy"]]);
@@ -74,8 +75,7 @@ public sealed class ChartPointTests
     private static void CheckValues(List<Row> points)
     {
         var setting = ParameterSpace.Find(points[0]["chart"])!;
-        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}"
-            + (point["line"] == ThreeChoices.Label ? $" {_choices}" : "");
+        string DesignOf(Row point) => $"{point["changes"]} {setting.Key}={Units.Format(point.Number("x"), setting.Unit)}";
         var rows = Run(points.Select(DesignOf));
         foreach (var point in points)
         {
@@ -90,7 +90,7 @@ public sealed class ChartPointTests
         {
             "without it" or "block writes" => $"{point["changes"]} {_lifts[point["chart"]]}",
             "with the rule" or "give up" => isOfCopies ? "v2" : point["changes"],
-            ThreeChoices.Label => $"{point["changes"]} {_choices}",
+            "V2 recommended" => "v2_recommended",
             "on a shared link" => $"{_choices} rebuild_tail=shared",
             "no round limit" => "max_rounds=none",
             var version => version,
@@ -115,11 +115,26 @@ public sealed class ChartPointTests
         }
     }
 
+    private static void CheckBreakEven(List<Row> points)
+    {
+        const string Fixed = "rebuild_tail=streamed rebuild_target=beside promotion=established max_rounds=none reservation_ttl=none";
+        static string DesignOf(Row point) =>
+            point["line"] == "retention_bytes" ? $"{Fixed} retention_bytes={point["x"]}B" : $"{_choices} break_even_factor={point["x"]}";
+        var rows = Run(points.Select(DesignOf), _count / 5);
+        var recovered = Enumerable.Range(0, _count / 5).Where(at => rows.Values.All(all => all[at]["ended"] == "completed"));
+        var compared = recovered.Take((int)points[0].Number("scenarios")).ToList();
+        foreach (var point in points)
+        {
+            var column = point["measure"][..^"_mean".Length];
+            Check(point, compared.Select(at => rows[DesignOf(point)][at]).Select(row => row[column] == "NULL" ? 0 : row.Number(column)));
+        }
+    }
+
     private static void CheckChoices(List<Row> points)
     {
         const string Replay = "retention_bytes=64TiB max_rounds=none reservation_ttl=none reservation_bytes=none max_sessions=none";
         const string Copy = $"{Replay} recoverability=v1";
-        var rows = Run([Replay, Copy, "v1_5", "v2", "v2_amended"]);
+        var rows = Run([Replay, Copy, "v1_5", "v2", "v2_recommended"]);
         static double TimeOf(Row row) => row["recovery_s"] == "NULL" ? double.PositiveInfinity : row.Number("recovery_s");
         double Faster(int at) => rows[Replay][at]["path"] == "catchup" && TimeOf(rows[Replay][at]) < TimeOf(rows[Copy][at]) ? 1 : 0;
         double Ratio(int at) => 4096 * Optional(rows[Replay][at], "backlog_entries") / rows[Replay][at].Number("volume_bytes");
@@ -135,7 +150,7 @@ public sealed class ChartPointTests
     }
 
     /// <summary>The rows of each design: a version's name, or V2's changes as key=value.</summary>
-    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs)
+    private static Dictionary<string, List<Row>> Run(IEnumerable<string> designs, int count = _count)
     {
         var names = designs.Distinct().Index().ToDictionary(one => one.Item, one => one.Item.Contains('=') ? $"d{one.Index}" : one.Item);
         static JsonNode VariantOf(string design, string name)
@@ -151,7 +166,7 @@ public sealed class ChartPointTests
         }
 
         JsonArray protocols = [.. names.Select(one => one.Key == one.Value ? one.Key : VariantOf(one.Key, one.Value))];
-        var rows = RowsOf("boundaries", [$"count={_count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
+        var rows = RowsOf("boundaries", [$"count={count}", "rows=all", $"protocols={protocols.ToJsonString()}"], _inputs);
 
         // Rows do not say when a trial ended.
         var config =

@@ -172,7 +172,6 @@ public sealed class LimitStudyTests(Xunit.Abstractions.ITestOutputHelper output)
         var row = ValueRow.Of(study, found, found.Curve!);
         Assert.Equal(["Mean time, if recovered", "Not recovered"], row.Charts[1..3].Select(chart => chart.Heading));
         Assert.All([row.Text, LimitText.Reason(found)], (string text) => MessageAssert.InOrder(text, "recovery time", "% stranded"));
-        Assert.Contains(row.Named, line => line.Label == ThreeChoices.Label);
         Assert.Equal("catchup_rate=1.5k/s", string.Join(' ', study.Cure!.Moves));
     }
 

@@ -1,0 +1,127 @@
+using WalSweep.Analysis.Statistics;
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Config;
+using WalSweep.Sweep.Running;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>The results of one place for the boundary between a replay and a copy.</summary>
+/// <param name="At">A multiple of the break-even gap, or a fixed retention in bytes.</param>
+/// <param name="SlowestS">The mean recovery time of a scenario's slowest replica.</param>
+/// <param name="ExcessS">How much longer that is than at the break-even gap, scenario by scenario.</param>
+/// <param name="PeakBytes">The mean of the peak WAL.</param>
+/// <param name="Stranded">The scenarios that do not recover.</param>
+internal sealed record TriedBoundary(double At, Measured SlowestS, Measured ExcessS, Measured PeakBytes, int Stranded);
+
+/// <summary>V2 recommended with its boundary moved, and with a fixed retention in its place, in the same scenarios.</summary>
+/// <param name="Scenarios">How many were simulated.</param>
+/// <param name="Compared">How many recover under every design. All means cover only these.</param>
+/// <param name="Factors">By ascending multiple of the break-even gap.</param>
+/// <param name="Retentions">By ascending retention.</param>
+/// <param name="GapBytes">The median break-even gap; 0 if the writes outrun the replay.</param>
+/// <param name="IsOneGap">Whether all scenarios have that gap, as in one cluster.</param>
+/// <param name="HighPeakBytes">The p99 of V2 recommended's peak WAL.</param>
+internal sealed record BreakEvenStudy(
+    int Scenarios, int Compared, List<TriedBoundary> Factors, List<TriedBoundary> Retentions, double GapBytes, bool IsOneGap,
+    double HighPeakBytes)
+{
+    /// <summary>Each retention is this many times the one before, up to this share of the largest device.</summary>
+    private const double _retentionStep = 4, _mostOfDevice = 0.875;
+
+    /// <summary>A retention this far beyond the largest gap only replays what a copy does faster.</summary>
+    private const double _mostGaps = 16;
+
+    private static readonly double[] _factors = [1.0 / 64, 1.0 / 16, 0.25, 0.5, 1, 2, 4, 16, 64];
+
+    internal TriedBoundary AtBreakEven => At(factor: 1);
+
+    public TriedBoundary At(double factor) => Factors.Find(point => point.At == factor)!;
+
+    /// <summary>Simulates all of the config's scenarios.</summary>
+    public static BreakEvenStudy For(SweepConfig config, SavedTrials saved, CancellationToken stop) =>
+        saved.GetOrSimulate("the break-even gap", config, $"{config.Count}", () => Simulate(config, stop));
+
+    /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
+    private static Design WithRetention(double bytes) => Design.Of(ProtocolVersion.V2).With(
+        FourChoices.LiveCopy, FourChoices.Establish, V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
+        new Move(VolumeParameters.RetentionBytes, bytes).Change);
+
+    private static Design WithFactor(double factor) =>
+        Design.Of(ProtocolVersion.V2Recommended).With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change);
+
+    private static BreakEvenStudy Simulate(SweepConfig config, CancellationToken stop)
+    {
+        var gaps = SortedGaps(config, stop);
+        var medianGap = gaps[gaps.Length / 2];
+        var retentions = RetentionsToTry(config, medianGap, gaps[^1]).FindAll(bytes => WithRetention(bytes).Suits(config.Specs));
+        Design[] designs = [.. _factors.Select(WithFactor), .. retentions.Select(WithRetention)];
+        var trials = InParallel.Map(designs, design => Run(config, design, stop)).ToList();
+
+        var own = trials[Array.IndexOf(_factors, 1)];
+        List<int> compared = [.. Enumerable.Range(0, own.Length).Where(scenario => trials.TrueForAll(all => all[scenario].Recovers))];
+        List<TriedBoundary> points = [.. _factors.Concat(retentions).Zip(trials, (at, all) => Summarise(at, all, own, compared))];
+        var peaks = compared.Select(scenario => own[scenario].PeakBytes).DefaultIfEmpty().Order().ToList();
+        var highPeak = peaks[(int)(0.99 * peaks.Count)];
+        return new(
+            own.Length, compared.Count, points[.._factors.Length], points[_factors.Length..], medianGap, gaps[0] == gaps[^1], highPeak);
+    }
+
+    /// <summary>Each scenario's break-even gap in bytes, at its usual write rate and for a copy of the whole volume.</summary>
+    private static double[] SortedGaps(SweepConfig config, CancellationToken stop)
+    {
+        var drawn = new VersionTrials(config, ProtocolVersion.V2Recommended, stop).Drawn;
+        var gaps = new double[config.Count];
+        for (var scenario = 0; scenario < gaps.Length; scenario++)
+        {
+            drawn.Draw(scenario);
+            var p = drawn.Parameters;
+            p.CopyLive();
+            var entries = ProtocolV21.BreakEvenEntries(p.CatchupRatePerS, p.WriteRatePerS, p.VolumeBytes, in p);
+            gaps[scenario] = Math.Max(0, entries) * p.EntryBytes;
+        }
+
+        Array.Sort(gaps);
+        return gaps;
+    }
+
+    /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>
+    private static List<double> RetentionsToTry(SweepConfig config, double medianGapBytes, double largestGapBytes)
+    {
+        var fittingBytes = _mostOfDevice * config.Specs.Support(VolumeParameters.WalCapacityBytes).Max;
+        var mostBytes = Math.Min(fittingBytes, Math.Max(_mostGaps * largestGapBytes, RecommendedRules.RetentionBytes));
+        List<double> retentions = [mostBytes, Math.Min(mostBytes, Math.Max(medianGapBytes, RecommendedRules.RetentionBytes))];
+        for (var bytes = RecommendedRules.RetentionBytes; bytes < mostBytes; bytes *= _retentionStep)
+        {
+            retentions.Add(bytes);
+        }
+
+        return [.. retentions.Select(Math.Floor).Distinct().Order()];
+    }
+
+    private static Trial[] Run(SweepConfig config, Design design, CancellationToken stop)
+    {
+        static Trial Keep(FinishedTrial trial)
+        {
+            var slowestS = double.IsNaN(trial.Outcome.WorstRecoveryS) ? 0 : trial.Outcome.WorstRecoveryS;
+            return new(trial.StrandedBy is null, slowestS, trial.Outcome.WalPeakBytes);
+        }
+
+        return [.. new VersionTrials(config, design.AsVariant(), stop).FinishRange(first: 0, config.Count).Select(Keep)];
+    }
+
+    private static TriedBoundary Summarise(double at, Trial[] trials, Trial[] atBreakEven, List<int> compared)
+    {
+        MeanSums slowestS = default, excessS = default, peakBytes = default;
+        foreach (var scenario in compared)
+        {
+            slowestS.Add(trials[scenario].SlowestS);
+            excessS.Add(trials[scenario].SlowestS - atBreakEven[scenario].SlowestS);
+            peakBytes.Add(trials[scenario].PeakBytes);
+        }
+
+        return new(at, slowestS.Mean, excessS.Mean, peakBytes.Mean, trials.Count(trial => !trial.Recovers));
+    }
+
+    private readonly record struct Trial(bool Recovers, double SlowestS, double PeakBytes);
+}

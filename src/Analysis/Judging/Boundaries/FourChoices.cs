@@ -1,0 +1,51 @@
+using WalSweep.Analysis.Trials;
+using WalSweep.Sweep.Space;
+
+namespace WalSweep.Analysis.Boundaries;
+
+/// <summary>The four choices that V2's design leaves open, and that V2 recommended makes (docs/versions.md).</summary>
+internal static class FourChoices
+{
+    internal const string Definition =
+        "V2 recommended streams WAL during a copy, keeps the old data, waits for the epoch, and copies at the break-even gap.";
+
+    /// <summary>Whatever recommends the design must say this too.</summary>
+    internal const string Condition = "The link and the replica must have room for live writes beside a copy.";
+
+    internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
+
+    internal static readonly Move Streaming = new(RecoveryParameters.RebuildTail, (double)RebuildTail.Streamed);
+    internal static readonly Change Stream = Streaming.Change;
+    internal static readonly Change Beside = new Move(RecoveryParameters.RebuildTarget, (double)RebuildTarget.Beside).Change;
+    internal static readonly Change Establish = Change.Of(Rule.Promotion, Behaviour.Established);
+
+    /// <summary>Streaming without a link of its own.</summary>
+    internal static readonly Change StreamOnSharedLink = new Move(RecoveryParameters.RebuildTail, (double)RebuildTail.Shared).Change;
+
+    /// <summary>The first two choices as one rule. Unlike <see cref="Stream"/>, it keeps a config's shared link.</summary>
+    internal static readonly Change LiveCopy = Change.Of(Rule.RebuildGrant, Behaviour.LiveCopy);
+
+    private static readonly Change _breakEven =
+        new("break-even", ChangeKind.Rule) { Rules = [(Rule.Retention, Behaviour.BreakEven), (Rule.Convergence, Behaviour.BreakEven)] };
+
+    /// <summary>The three that each cure a flaw. The fourth only makes recovery faster.</summary>
+    internal static IReadOnlyList<Change> ForSoundness { get; } = [Stream, Beside, Establish];
+
+    /// <summary>V2 recommended, or a variant of it if the version has other settings or rules than V2.</summary>
+    internal static ProtocolVersion MadeBy(ProtocolVersion version)
+    {
+        var recommended = ProtocolVersion.V2Recommended;
+        var design = Design.Of(version).With(LiveCopy, Establish, _breakEven);
+        return design == Design.Of(recommended) ? recommended : design.AsVariant("own_recommended", "V2 recommended, adapted", recommended);
+    }
+
+    /// <summary>One choice or all three, as an action; null for none.</summary>
+    internal static string? ActionOf(IReadOnlyList<Change> choices) => choices switch
+    {
+        [] => null,
+        [var only] when only == Stream => "streaming WAL during a copy",
+        [var only] when only == Beside => "keeping the old data until a copy ends",
+        [_] => "letting a new primary wait for replicas",
+        _ => "making three of the open choices",
+    };
+}

@@ -1,0 +1,63 @@
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Analysis.Boundaries;
+
+/// <summary>The words of the break-even chart. <see cref="ChartPointTests"/> checks its points against rows.</summary>
+public sealed class BreakEvenTests
+{
+    private const double _gib = 1 << 30;
+
+    /// <summary>(110 MiB/s − 10 MiB/s) × (2.4 s + 10,000 MiB ÷ 100 MiB/s) = 10 GiB.</summary>
+    [Fact]
+    public void One_cluster_gets_its_gap_in_bytes_and_a_retention_of_that_size_ties()
+    {
+        var row = RowOf(StudyOf("\"10000MiB\""));
+        MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
+        MessageAssert.InOrder(Plain(row.Text), "Here it is 10 GiB", FourChoices.Condition);
+    }
+
+    [Fact]
+    public void A_boundary_that_no_outage_reaches_gets_no_chart() =>
+        Assert.Null(new BreakEvenRow(StudyOf("\"10000MiB\"", outage: "\"2s\"")).Build());
+
+    [Fact]
+    public void The_means_do_not_depend_on_the_horizon()
+    {
+        static IEnumerable<double> MeansWith(string horizon) =>
+            StudyOf($"\"10000MiB\", \"horizon\": \"{horizon}\"").Factors.Select(point => point.SlowestS.Value + point.PeakBytes.Value);
+        Assert.Equal(MeansWith("2d"), MeansWith("30d"));
+    }
+
+    [Theory]
+    [InlineData(20, 5, 0, "Rebuild at the break-even gap: the best fixed retention takes 20 % longer")]
+    [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
+    [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, which needs 75 % less WAL")]
+    [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
+    [InlineData(20, 5, 50, "A retention of 4 GiB strands fewer replicas than the break-even gap here: 0 against 50")]
+    public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
+    {
+        Measured Around(double value) => new(value, new(value - errorS, value + errorS));
+        TriedBoundary Point(double at, double longerS, double peakBytes) =>
+            new(at, Around(100 + longerS), Around(longerS), Around(peakBytes), Stranded: 0);
+        List<TriedBoundary> factors = [Point(0.5, 50, _gib), Point(1, 0, _gib) with { Stranded = stranded }, Point(2, 50, _gib)];
+        List<TriedBoundary> retentions = [Point(_gib, 90, _gib), Point(4 * _gib, excessS, 4 * _gib)];
+        var study = new BreakEvenStudy(1000, 1000 - stranded, factors, retentions, _gib, IsOneGap: false, _gib);
+        MessageAssert.Fits(title, Plain(RowOf(study).Title));
+    }
+
+    private static string Plain(string text) => text.Replace('\u00a0', ' ');
+
+    private static BoundaryRow RowOf(BreakEvenStudy study) => new BreakEvenRow(study).Build()!;
+
+    private static BreakEvenStudy StudyOf(string volume, string outage = """{ "log_uniform": ["10s", "3h"] }""")
+    {
+        var config = Configs.With($$"""
+            "weather": { "outage": {{outage}} },
+            "parameters": {
+              "write_rate": "10MiB/s", "catchup_rate": "110MiB/s", "rebuild_rate": "100MiB/s", "plan_delay": "2.4s",
+              "wal_capacity_bytes": "200GiB", "volume_bytes": {{volume}}
+            }
+            """);
+        return BreakEvenStudy.For(config.EndingAt(300), new(), default);
+    }
+}

@@ -1,0 +1,42 @@
+using WalSweep.Tests.Sweep.Config;
+
+namespace WalSweep.Tests.Sweep.Designs;
+
+public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper output)
+{
+    [Fact]
+    [Heavy]
+    [Sampled]
+    public void It_recovers_about_as_fast_as_the_best_fixed_retention_in_nineteen_clusters_of_twenty()
+    {
+        var clusters = TestSample.Size(small: 10, full: 100);
+        var scenarios = TestSample.Size(small: 200, full: 400);
+        var rivalries = Enumerable.Range(TestSample.Seed, clusters)
+            .Select(seed => ConfigReader.Parse(Encoding.UTF8.GetBytes(GeneratedCluster.Config(seed, scenarios)), "", ""))
+            .Select(Rivalry.In).ToList();
+        var slower = rivalries.Count(one => one.Ratio > 1.1);
+        output.WriteLine($"{slower} of {clusters} are slower, and the worst takes {rivalries.Max(one => one.Ratio):F3} times as long");
+        Assert.InRange(slower, 0, clusters / 20);
+        Assert.All(rivalries, one => Assert.InRange(one.Own.Stranded, 0, one.Rival.Stranded));
+        Assert.All(rivalries, one => Assert.InRange(one.Own.WithoutWritesS, 0, (1.15 * one.Rival.WithoutWritesS) + 2));
+    }
+
+    [Fact]
+    public void A_variant_that_had_its_name_first_keeps_it()
+    {
+        var config = Configs.With("""
+            "protocols": [{ "name": "v2_recommended", "label": "V2 recommended", "of": "v2", "parameters": { "max_rounds": 128 } }]
+            """);
+        Assert.Equal(ProtocolVersion.V2.Rules, config.Protocols.Single().Rules);
+    }
+
+    [Theory]
+    [InlineData("v2_recommended", "retention_bytes", "1GiB")]
+    [InlineData("v2_recommended", "rebuild_target", "in_place")]
+    [InlineData("v2", "break_even_factor", "2")]
+    public void A_variant_is_warned_of_a_setting_that_its_rules_ignore(string version, string key, string value)
+    {
+        var config = Configs.With($$""" "protocols": [{ "name": "a", "of": "{{version}}", "parameters": { "{{key}}": "{{value}}" } }] """);
+        MessageAssert.InOrder(config.Warnings.Single().ToString(), key, "has no effect");
+    }
+}
