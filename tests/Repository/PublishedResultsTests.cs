@@ -7,7 +7,7 @@ namespace WalSweep.Tests.Repository;
 public sealed class PublishedResultsTests
 {
     private const string Folder = "results/published";
-    private const string Config = "configs/boundaries.json";
+    private const string Config = "configs/earlier/boundaries.release-9.json";
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 

@@ -104,11 +104,12 @@ internal static class ChangeSection
     {
         var (before, after) = (choices.Run(FourChoices.LiveCopy, FourChoices.Establish), choices.Run(choices.Recommended));
         List<Measure> measures = [Measure.NotRecovered, Measure.Mean, Measure.Sent, Measure.Blocked, Measure.WalKept];
+        var prices = measures.FindAll(measure => after.IsWorseThan(before, measure));
         return
         [
             "Reserve WAL when a replica drops out, and copy only beyond the break-even gap",
             Sentence(before, after, measures.FindAll(measure => before.IsWorseThan(after, measure))),
-            Sentence(before, after, measures.FindAll(measure => after.IsWorseThan(before, measure))),
+            $"Room for that gap on every WAL device.{(prices.Count == 0 ? "" : $" {Sentence(before, after, prices)}")}",
         ];
     }
 

@@ -87,6 +87,7 @@ internal static class LimitRows
     private static List<ProtocolVersion> VersionsOf(LimitStudy study) =>
     [
         .. study.Config.Shown.Intersect([ProtocolVersion.V15]), study.Version,
-        .. study.Config.Shown.Where(one => one != study.Version && one.Rules?[Rule.Convergence] > Behaviour.V2).TakeLast(1),
+        .. study.Config.Shown.Where(one => one != study.Version && one.Rules?[Rule.Convergence] > Behaviour.V2)
+            .OrderBy(one => one == ProtocolVersion.V2Recommended).TakeLast(1),
     ];
 }

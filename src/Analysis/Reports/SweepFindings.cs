@@ -187,12 +187,12 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadOnlyList<MapCounts> Maps,
     IReadOnlyList<KnobSettings> Varied, IReadOnlyList<KnobPair> Pairs, KnobPair? MostTelling)
 {
-    /// <summary>Null if the sweep varies no setting, or has several versions without V2.</summary>
+    /// <summary>Null if the sweep varies no setting, has several versions without V2, or has only V2 recommended.</summary>
     internal static SettingFindings? Of(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<MapCounts> maps)
     {
         MapCounts[] settingMaps = [.. maps.Where(map => map.Map.IsOfKnobs)];
         var main = versions.Count == 1 ? 0 : versions.ToList().IndexOf(ProtocolVersion.V2);
-        if (settingMaps.Length == 0 || main < 0)
+        if (settingMaps.Length == 0 || main < 0 || versions[main].Rules?.ReservesToBreakEven == true)
         {
             return null;
         }

@@ -94,13 +94,14 @@ public sealed class LeadTests
 
     [Fact]
     [Heavy]
-    public void A_choice_that_the_config_has_made_is_not_advised_and_a_price_is_a_cost()
+    public void A_choice_that_the_config_has_made_is_not_needed_and_a_price_is_a_cost()
     {
         using var sweep = Sweep(""" "rebuild_target": "beside" """, """ "outage": "1ms" """, """ "v2", "v2_amended" """);
         Assert.Contains(FourChoices.Establish, sweep.Findings.Choices!.Needed);
         Assert.DoesNotContain(FourChoices.Beside, sweep.Findings.Choices.Needed);
         Assert.DoesNotContain(
-            ChangeSection.Of(sweep.Findings)!.Tables[0].Rows, row => row.Cells[^1].Text.Contains("WAL", StringComparison.Ordinal));
+            ChangeSection.Of(sweep.Findings)!.Tables[0].Rows,
+            row => row.Cells[^1].Text.Contains("peak WAL", StringComparison.OrdinalIgnoreCase));
     }
 
     [Fact]

@@ -16,7 +16,7 @@ internal sealed class Mix(SweepConfig sweep, Dictionary<ParameterDefinition, Par
     public Mix Held => field ??= new(sweep, changes.Where(one => one.Key != RecoveryParameters.RebuildTail).ToDictionary());
 
     public StepTable Steps =>
-        field ??= new(StepWalk.Between(Config, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!, earlier: null, choices: null);
+        field ??= new(StepWalk.Between(Config, ProtocolVersion.V15, ProtocolVersion.V2, new(), default)!, earlier: null, recommended: null);
 
     private SpaceSpecs Specs { get; } = sweep.Specs.With(changes);
 

@@ -7,10 +7,10 @@ namespace WalSweep.Analysis.Boundaries;
 internal static class FourChoices
 {
     internal const string Definition =
-        "V2 recommended streams WAL during a copy, keeps the old data, waits for the epoch, and copies at the break-even gap.";
+        "V2 recommended rebuilds at the break-even gap, streams WAL during a copy, keeps the old data, and lets a new primary wait.";
 
     /// <summary>Whatever recommends the design must say this too.</summary>
-    internal const string Condition = "The link and the replica must have room for live writes beside a copy.";
+    internal const string Condition = "For V2 recommended, the link and the replica must have room for live writes beside a copy.";
 
     internal const string Formula = "(replay rate − write rate) × (plan delay + copy time)";
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using WalSweep.Analysis.Boundaries;
 using WalSweep.Analysis.Knobs;
 using WalSweep.Analysis.Pages;
+using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
 using WalSweep.Analysis.Text;
 using WalSweep.Analysis.Verdicts;
@@ -48,8 +49,8 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
             return ChooseSmallestUnbeaten(findings, settings.Version, [.. cells]);
         }
 
-        // The chosen version may not use the setting: V1 keeps no WAL, and a variant may have a value of its own.
-        var version = chosen.IsVariant || chosen == ProtocolVersion.V1 ? settings.Version : chosen;
+        // The chosen version may not use the setting: V1 and V2 recommended ignore the retention, and a variant may have its own value.
+        var version = chosen.IsVariant || !VersionRegions.UsesSweptRetention(chosen) ? settings.Version : chosen;
         var versionIndex = findings.IndexOf(version);
         var weightiest = settings.Varied.MaxBy(setting => setting.SpreadOf(versionIndex))!;
         var ranges = weightiest.Costs[versionIndex].Select((costs, range) => new SettingRanges([(weightiest.Knob, range)], costs));

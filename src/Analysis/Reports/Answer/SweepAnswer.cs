@@ -19,8 +19,8 @@ internal sealed record SweepAnswer(string Question, string Headline)
 {
     private const int _mostWarnings = 2;
 
-    /// <summary>The limit for up to four versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
-    private const int _mostLines = 27, _mostVersionsOnScreen = 4;
+    /// <summary>The limit for up to five versions. A screen of 30 lines then has room for the advised command and two paths.</summary>
+    private const int _mostLines = 27, _mostVersionsOnScreen = 5;
 
     /// <summary>A sweep that crosses this many of V2's boundaries is about the versions, not about one setting.</summary>
     private const int _manyBoundaries = 3;

@@ -92,7 +92,8 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
     internal string LabelOf(StepRow row)
     {
         var hasName = row.Version == Table.Walk.Plan.To || row.Name == StepTable.OpenChoices;
-        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? $" = {row.Version.Label}" : "")}";
+        var name = row.Version == ProtocolVersion.V2Recommended ? " =\u00a0V2\u00a0recommended" : $" = {row.Version.Label}";
+        return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? name : "")}";
     }
 
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>

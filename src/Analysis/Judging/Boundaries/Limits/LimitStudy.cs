@@ -219,7 +219,8 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         var listedSizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
         var advisesListedSize = listedSizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        var canRetentionMatter = Version.Retention != RetentionRule.CheckpointOnly && now[Measure.NotRecovered] < 1;
+        var readsRetention = Version.Retention != RetentionRule.CheckpointOnly && Version.Rules?.ReservesToBreakEven != true;
+        var canRetentionMatter = readsRetention && now[Measure.NotRecovered] < 1;
         if (listedSizes.Count > 1 && !advisesListedSize && canRetentionMatter)
         {
             study = study with { Pick = search.PickRetention(listedSizes) };
