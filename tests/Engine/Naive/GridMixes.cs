@@ -14,6 +14,25 @@ internal static class GridMixes
 
         // The scenarios of V2.2 and V2.3 provoke pacing.
         var madeFor = random.Of(ProtocolVersion.V2, ProtocolVersion.V2, ProtocolVersion.V22, ProtocolVersion.V23);
+        return (RandomMixes.Version(rules), DrawScenario(seed, random, rules, madeFor));
+    }
+
+    public static (ProtocolVersion Version, GridScenario Scenario) DrawRecommended(ulong seed)
+    {
+        var version = ProtocolVersion.V2Recommended;
+        return (version, DrawScenario(seed, new GridRandom(seed ^ 0x629A292A367CD507), version.Rules!.Value, version));
+    }
+
+    /// <summary>These mixes have seeds of their own, so that those of <see cref="Draw"/> keep their scenarios.</summary>
+    public static (ProtocolVersion Version, GridScenario Scenario) DrawWithBreakEven(ulong seed)
+    {
+        var random = new GridRandom(seed ^ 0x9159015A3070DD17);
+        var rules = RandomMixes.DrawWithBreakEven(new Random(random.Below(int.MaxValue)));
+        return (RandomMixes.Version(rules), DrawScenario(seed, random, rules, ProtocolVersion.V2Recommended));
+    }
+
+    private static GridScenario DrawScenario(ulong seed, GridRandom random, RuleSet rules, ProtocolVersion madeFor)
+    {
         var scenario = random.Below(6) switch
         {
             0 => GridEstimates.Draw(seed, madeFor),
@@ -25,6 +44,6 @@ internal static class GridMixes
         p.HeartbeatIntervalS = random.Of(1, 4, 16, 16, 40, 128) * scenario.DtS;
         p.LagLimitEntries = random.Percent(10) ? double.PositiveInfinity
             : Math.Ceiling(p.WriteRatePerS * scenario.DtS * random.Of(0, 1, 4, 16, 64));
-        return (RandomMixes.Version(rules), scenario with { Name = $"mix {seed} ({rules}), {scenario.Name}", Parameters = p });
+        return scenario with { Name = $"mix {seed} ({rules}), {scenario.Name}", Parameters = p };
     }
 }

@@ -3,6 +3,8 @@ namespace WalSweep.Tests.Engine.Naive;
 /// <summary>A scenario's parameters in ticks and entries, and the rules of its version (docs/model.md §1, §5, §6, §22).</summary>
 internal sealed class GridParameters
 {
+    private const double _fixedRetentionBytes = 64 << 20;
+
     private readonly RuleSet _rules;
 
     public GridParameters(in ScenarioParameters p, ProtocolVersion version, Grid grid)
@@ -37,6 +39,7 @@ internal sealed class GridParameters
         StaleClientShare = p.StaleClientShare;
         MinWriteShare = p.MinWriteShare;
         RateEstimate = p.RateEstimate;
+        BreakEvenFactor = p.BreakEvenFactor;
         ExtentFraction = p.ExtentFraction;
         WriteRate = grid.PerTick(p.WriteRatePerS, "write_rate");
         ProbeFromRate = grid.PerTick(p.ProbeFromRatePerS, "probe_from_rate");
@@ -47,9 +50,9 @@ internal sealed class GridParameters
         ChangedFraction = p.ChangedFraction;
         BarrierEntries = p.BarrierEntries;
         InflightEntries = p.InflightEntries;
-        RebuildTailRolls = p.RebuildTail == RebuildTail.Rolling;
-        StreamsBesideCopies = p.RebuildTail == RebuildTail.Streamed;
-        KeepsOldData = p.RebuildTarget == RebuildTarget.Beside;
+        RebuildTailRolls = !CopiesLive && p.RebuildTail == RebuildTail.Rolling;
+        StreamsBesideCopies = CopiesLive || p.RebuildTail == RebuildTail.Streamed;
+        KeepsOldData = CopiesLive || p.RebuildTarget == RebuildTarget.Beside;
         IsUncorrected = p.IsUncorrected;
         MaxCatchupEntries = p.MaxCatchupEntries;
         SnapshotLag = Entries(p.SnapshotLagBytes, "snapshot_lag");
@@ -59,7 +62,7 @@ internal sealed class GridParameters
         RebuildReservationEntries =
             LimitsCopies ? Entries(p.RebuildReservationBytes, "rebuild_reservation_bytes") : double.PositiveInfinity;
         CheckpointWindow = Entries(p.CheckpointWindowBytes, "checkpoint_window");
-        Keep = Math.Max(CheckpointWindow, Entries(p.RetentionBytes, "retention_bytes"));
+        Keep = Math.Max(CheckpointWindow, Entries(ReservesToBreakEven ? _fixedRetentionBytes : p.RetentionBytes, "retention_bytes"));
         AlwaysKept = Reserves ? Math.Min(Keep, Capacity) : CheckpointWindow;
 
         LagLimitEntries = p.LagLimitEntries;
@@ -98,7 +101,14 @@ internal sealed class GridParameters
     public bool ReservesFromTheBreak => _rules[Rule.Retention] >= Behaviour.V22;
 
     /// <summary>Only the device limits any reservation.</summary>
-    public bool ReservesWholeDevice => _rules[Rule.Retention] == Behaviour.V23;
+    public bool ReservesWholeDevice => _rules[Rule.Retention] is Behaviour.V23 or Behaviour.BreakEven;
+
+    public bool ReservesToBreakEven => _rules[Rule.Retention] == Behaviour.BreakEven;
+
+    /// <summary>Reservations outlast a promotion.</summary>
+    public bool HandsOverReservations => ReservesToBreakEven && Truncates && FencesItself;
+
+    public bool CopiesLive => _rules[Rule.RebuildGrant] == Behaviour.LiveCopy;
 
     /// <summary>The reservation of a copy has a size and a time.</summary>
     public bool LimitsCopies => Reserves && !ReservesWholeDevice;
@@ -139,7 +149,9 @@ internal sealed class GridParameters
     public bool AsksWhetherToGoOn => _rules[Rule.Convergence] >= Behaviour.V21;
 
     /// <summary>Fewer writes are admitted so that a replay can end.</summary>
-    public bool PacesReplays => _rules[Rule.Convergence] >= Behaviour.V22;
+    public bool PacesReplays => _rules[Rule.Convergence] is Behaviour.V22 or Behaviour.V23;
+
+    public bool ReplaysToBreakEven => _rules[Rule.Convergence] == Behaviour.BreakEven;
 
     public bool PacesReplaysByProgress => _rules[Rule.Convergence] == Behaviour.V23;
 
@@ -232,6 +244,8 @@ internal sealed class GridParameters
     public double MinWriteShare { get; }
 
     public double RateEstimate { get; }
+
+    public double BreakEvenFactor { get; }
 
     public double ExtentFraction { get; }
 

@@ -12,6 +12,7 @@ internal static class GridScenarios
     public static GridScenario Draw(ulong seed, ProtocolVersion version) =>
         version == ProtocolVersion.V23 ? GridProgress.Add(seed, GridPacing.Add(seed, Draw(seed)))
         : version == ProtocolVersion.V22 ? GridPacing.Add(seed, Draw(seed))
+        : version == ProtocolVersion.V2Recommended ? GridBreakEven.Add(seed, Draw(seed))
         : Draw(seed);
 
     /// <summary>The scenario of a seed.</summary>

@@ -77,7 +77,12 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
     private static NaiveResult Compare(ulong seed, bool isUncorrected = false)
     {
         var (version, scenario) = GridMixes.Draw(seed);
-        scenario = scenario with { Parameters = scenario.Parameters with { IsUncorrected = isUncorrected } };
+        return Compare((version, scenario with { Parameters = scenario.Parameters with { IsUncorrected = isUncorrected } }));
+    }
+
+    internal static NaiveResult Compare((ProtocolVersion Version, GridScenario Scenario) trial)
+    {
+        var (version, scenario) = trial;
         var result = scenario.RunNaively(version);
         if (result.Outcome is { } naive)
         {
@@ -89,7 +94,7 @@ public sealed class MixAgreementTests(ITestOutputHelper output)
 
             var (parameters, state) = (scenario.Parameters, new TrialState());
             Simulation.Run(version, new Scenario(in parameters, [.. scenario.Timeline]), ref state);
-            Assert.True(result.HadTwoPrimaries == state.HadTwoPrimaries, $"seed {seed}: only one simulator had two primaries");
+            Assert.True(result.HadTwoPrimaries == state.HadTwoPrimaries, $"{scenario.Name}: only one simulator had two primaries");
         }
 
         return result;

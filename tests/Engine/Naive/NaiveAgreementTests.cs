@@ -110,7 +110,10 @@ public sealed class NaiveAgreementTests(ITestOutputHelper output)
         for (var seed = 0UL; seed < 2000; seed++)
         {
             GridScenario[] scenarios =
-                [GridScenarios.Draw(seed), GridScenarios.Draw(seed, ProtocolVersion.V22), GridEstimates.Draw(seed, ProtocolVersion.V23)];
+            [
+                GridScenarios.Draw(seed), GridScenarios.Draw(seed, ProtocolVersion.V22), GridEstimates.Draw(seed, ProtocolVersion.V23),
+                GridScenarios.Draw(seed, ProtocolVersion.V2Recommended),
+            ];
             foreach (var scenario in scenarios)
             {
                 var p = scenario.Parameters;

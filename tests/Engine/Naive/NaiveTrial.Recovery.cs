@@ -224,7 +224,7 @@ internal sealed partial class NaiveTrial
         }
         else
         {
-            Note(_p.Reserves, $"reservation dropped at {r.ReservedUpTo}");
+            Note(_p.Reserves, $"reservation dropped at {(SecondLimitDecides(r) ? "its second limit" : r.ReservedUpTo)}");
             r.HasPin = false;
             r.PinExpires = Grid.Never;
         }

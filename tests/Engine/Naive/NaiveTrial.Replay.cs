@@ -30,7 +30,11 @@ internal sealed partial class NaiveTrial
 
     /// <summary>It is asked again whether to go on as soon as one of these changes.</summary>
     private (double, double, bool, bool, bool, bool) Circumstances(Replica r) =>
-        (JudgedRate, RateOf(r), _p.PacesReplays && CopyCanStart, _p.WatchesForNeed && ReplicasAreNeeded, KnowsReplayRate, KnowsCopyRate);
+        (JudgedRate, RateOf(r), (_p.PacesReplays || _p.ReplaysToBreakEven) && CopyCanStart, _p.WatchesForNeed && ReplicasAreNeeded,
+            KnowsReplayRate, KnowsCopyRate);
+
+    private bool MustAskAgain(Replica r) =>
+        r.AskedAt != Circumstances(r) || (_p.ReplaysToBreakEven && r.WasCommittingWhenAsked != IsCommitting);
 
     /// <summary>Why a replay is not even begun, or null.</summary>
     private Cause? ObjectionToReplay(Replica r, double gap)
@@ -58,7 +62,10 @@ internal sealed partial class NaiveTrial
         !double.IsPositiveInfinity(_p.MaxCatchupTicks) && (elapsed * rate) + entries > _p.MaxCatchupTicks * rate;
 
     private Cause? ObjectionToGoingOn(Replica r) =>
-        _p.PacesReplaysByProgress ? ObjectionByProgress(r) : CopyingIsFaster(r) && CopyWouldFollow(r) ? Cause.CopyingFaster : null;
+        _p.ReplaysToBreakEven ? ObjectionAtBreakEven(r)
+        : _p.PacesReplaysByProgress ? ObjectionByProgress(r)
+        : CopyingIsFaster(r) && CopyWouldFollow(r) ? Cause.CopyingFaster
+        : null;
 
     /// <summary>Never while writes outrun the replay that would follow the copy. What pacing holds back is added to the rate.</summary>
     private bool CopyingIsFaster(Replica r)
@@ -113,6 +120,8 @@ internal sealed partial class NaiveTrial
     private void GoOn(Replica r)
     {
         r.AskedAt = Circumstances(r);
+        r.WasCommittingWhenAsked = IsCommitting;
+        r.Deadline = _p.ReplaysToBreakEven ? DeadlineOf(r) : _noLimit;
         r.WriteLimit = !_p.PacesReplaysByProgress ? LimitOfReplay(r) : IsPacedByProgress(r) ? ReplayRate(r) / 2 : _noLimit;
     }
 
@@ -124,7 +133,7 @@ internal sealed partial class NaiveTrial
             return r.Position >= r.Target;
         }
 
-        return IsWithinOneBarrier(r) || (_p.AsksWhetherToGoOn && r.AskedAt != Circumstances(r));
+        return IsWithinOneBarrier(r) || (_p.AsksWhetherToGoOn && MustAskAgain(r)) || r.Deadline <= _now;
     }
 
     private void ReachTarget(Replica r)
@@ -137,6 +146,11 @@ internal sealed partial class NaiveTrial
         {
             StartBarrier(r);
         }
+        else if (r.Deadline <= _now && !MustAskAgain(r))
+        {
+            _measures.Words.Add(PatienceTicks(r) > 0 ? "deadline as the gap grows" : "deadline as patience ends");
+            Abort(r, Cause.CopyingFaster);
+        }
         else if (ObjectionToGoingOn(r) is { } objection)
         {
             Note(_p.PacesReplays && !r.AskedAt.CopyCanStart, "replay given up once a copy can start");
@@ -145,6 +159,7 @@ internal sealed partial class NaiveTrial
         }
         else
         {
+            Note(r.Deadline != _noLimit && DeadlineOf(r) == _noLimit, "deadline withdrawn");
             GoOn(r);
         }
     }

@@ -28,21 +28,23 @@ internal sealed partial class NaiveTrial
         r.ReservedUpTo = r.Reserved == breakEven ? (_p.StreamsBesideCopies ? "break-even of a streamed copy" : "break-even")
             : r.Reserved == _p.Capacity ? "the device"
             : "wal_slow_bytes";
+        r.SecondLimit = _p.ReservesToBreakEven ? ScaledBreakEven(BelievedRateAlone(r), 0, _p.VolumeBytes) : _noLimit;
         StartPin(r);
     }
+
+    private double BelievedRateAlone(Replica r) => (KnowsReplayRate ? 1 : _p.RateEstimate) * Math.Min(_catchupRate, r.Node.AppliesAtMost);
 
     /// <summary>The gap from which on a copy of the whole volume is faster than a replay, at the usual write rate.</summary>
     private double BreakEven(Replica r)
     {
-        var alone = Math.Min(_catchupRate, r.Node.AppliesAtMost);
-        var (rate, usual) = (KnowsReplayRate ? alone : _p.RateEstimate * alone, _p.WriteRate);
+        var (rate, usual) = (BelievedRateAlone(r), _p.WriteRate);
         if (Outruns(usual, rate) && ReplayLimit(rate, usual) is var limit and not _noLimit)
         {
             _measures.Words.Add("break-even counts on pacing");
             rate += usual - limit;
         }
 
-        var ticks = _p.PlanDelay + _grid.Divide(_p.VolumeBytes, BelievedRebuildRate, "the time of a copy");
+        var ticks = _p.PlanDelay + BelievedCopyTicks(_p.VolumeBytes);
         return _p.StreamsBesideCopies ? (rate - usual) * ticks : _p.SnapshotLag + (rate * ticks);
     }
 }

@@ -118,6 +118,7 @@ internal sealed partial class NaiveTrial
                 Require(_p.ReplaysInRounds
                     ? r.Position <= r.Target
                     : _volume.Head - r.Position >= OneBarrier(r) || headBefore - before <= OneBarrier(r), "target reached");
+                Require(_now <= r.Deadline, "the deadline");
                 Require(before >= _volume.Committed || r.Position <= _volume.Committed || _volume.Committing, "the frozen commit");
             }
 

@@ -22,11 +22,7 @@ internal sealed partial class NaiveTrial
         var followers = _p.FollowsStalePrimaries && Serves
             ? _replicas.Where(r => r is { State: ReplicaState.InSync, Live: true } && r.Node != next).Select(r => r.Node).ToList()
             : [];
-        foreach (var r in _replicas)
-        {
-            CutOff(r);
-        }
-
+        var hadPins = CutOffAll();
         Acknowledge(CurrentTerm, _volume.Committed);
         if (Serves)
         {
@@ -53,6 +49,11 @@ internal sealed partial class NaiveTrial
         _primary = next;
         _replicas = [.. others.Append(oldReplica).OrderBy(r => r.Node.Number)];
         BeginTerm(CurrentTerm.Epoch + 1, tail, committed);
+        foreach (var r in _replicas.Where(r => _p.HandsOverReservations && (r == oldReplica || hadPins.Contains(r))))
+        {
+            ReserveAfterPromotion(r, r == oldReplica ? "the primary is replaced" : "a promotion ends its pin");
+        }
+
         _measures.NoteReplaced(old);
         if (old.Blank)
         {
@@ -65,11 +66,27 @@ internal sealed partial class NaiveTrial
             Join(r);
         }
 
+        PinAtStartOfTerm();
         if (Hear(old))
         {
             _measures.Words.Add("blank primary replaced while it runs");
             ComeBack(old);
         }
+    }
+
+    /// <summary>Returns the replicas whose pins end.</summary>
+    private List<Replica> CutOffAll()
+    {
+        Array.ForEach(_replicas, CutOff);
+        var hadPins = _replicas.Where(r => r.HasPin).ToList();
+        Note(_p.ReservesFromTheBreak && hadPins.Count > 0, "promotion ends a reservation");
+        foreach (var r in _replicas)
+        {
+            r.HasPin = false;
+            r.PinExpires = Grid.Never;
+        }
+
+        return hadPins;
     }
 
     private void CutOff(Replica r)
@@ -83,10 +100,6 @@ internal sealed partial class NaiveTrial
         {
             r.NextRecovery = new Recovery();
         }
-
-        Note(_p.ReservesFromTheBreak && r.HasPin, "promotion ends a reservation");
-        r.HasPin = false;
-        r.PinExpires = Grid.Never;
     }
 
     /// <summary>The primary resumes from the end of its disk, in a new term.</summary>
@@ -107,6 +120,8 @@ internal sealed partial class NaiveTrial
         {
             Join(r);
         }
+
+        PinAtStartOfTerm();
     }
 
     private void BeginTerm(int epoch, double tail, double committed)

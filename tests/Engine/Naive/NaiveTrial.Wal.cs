@@ -149,7 +149,8 @@ internal sealed partial class NaiveTrial
 
         if (_p.ReservesFromTheBreak && !HasSession(r))
         {
-            return behind - r.Reserved;
+            Note(behind > r.SecondLimit && !SecondLimitDecides(r), "kept beyond the second limit");
+            return behind - (SecondLimitDecides(r) ? r.SecondLimit : r.Reserved);
         }
 
         return _p.Reserves ? behind - _p.AlwaysKept - _p.ReservationEntries : behind - _p.Keep;

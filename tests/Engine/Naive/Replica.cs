@@ -92,6 +92,11 @@ internal sealed class Replica(Node node)
     /// <summary>What held when it was last asked whether to go on.</summary>
     public (double Unpaced, double Replay, bool CopyCanStart, bool Needed, bool KnowsReplayRate, bool KnowsCopyRate) AskedAt { get; set; }
 
+    public bool WasCommittingWhenAsked { get; set; }
+
+    /// <summary>The tick at which its replay is given up, unless it is asked again.</summary>
+    public double Deadline { get; set; } = double.PositiveInfinity;
+
     /// <summary>The write limit of its copy or replay, in entries per tick.</summary>
     public double WriteLimit { get; set; } = double.PositiveInfinity;
 
@@ -134,6 +139,9 @@ internal sealed class Replica(Node node)
 
     /// <summary>What decided that size, for the test of what is covered.</summary>
     public string ReservedUpTo { get; set; } = "";
+
+    /// <summary>The limit of that reservation while a copy could be ordered.</summary>
+    public double SecondLimit { get; set; } = double.PositiveInfinity;
 
     public long PinExpires { get; set; } = Grid.Never;
 
