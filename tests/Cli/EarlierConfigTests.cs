@@ -29,7 +29,7 @@ public sealed class EarlierConfigTests : IDisposable
 
     public void Dispose() => _clone.Dispose();
 
-    /// <summary>The shipped sweeps are frozen since Release 6, except that <c>boundaries</c> gained a version after Release 9.</summary>
+    /// <summary>The shipped sweeps are frozen since Release 6, so only Releases 2 to 5 have earlier texts.</summary>
     [Fact]
     public void A_shipped_sweep_never_changes()
     {
@@ -38,8 +38,7 @@ public sealed class EarlierConfigTests : IDisposable
         {
             string today = EarlierConfig.LineOf(name, ConfigReader.Load(Golden.PathOf($"configs/{name}.json")));
             Assert.True((EarlierConfig.LatestLine(name, listed) ?? today) == today, $"{name} has changed. Give the new sweep a new name.");
-            var earlier = EarlierConfig.FilesOf(name, Golden.PathOf("configs"));
-            Assert.All(earlier, path => Assert.Matches(@"(\.release-[2-5]|boundaries\.release-9)\.json$", path));
+            Assert.All(EarlierConfig.FilesOf(name, Golden.PathOf("configs")), path => Assert.Matches(@"\.release-[2-5]\.json$", path));
         }
     }
 

@@ -156,7 +156,7 @@ public sealed partial class TerminalWidthTests
     public void The_help_lists_all_commands_in_groups_and_fits_80_columns()
     {
         string help = TestCli.RunAt(80, "help").Output;
-        Assert.Contains("V2 amended", help.ReplaceLineEndings(" "), StringComparison.Ordinal);
+        Assert.Contains("V2 recommended", help.ReplaceLineEndings(" "), StringComparison.Ordinal);
         Assert.Contains("\nAnswer a question:\n  check ", help, StringComparison.Ordinal);
         Assert.All(CommandLine.Verbs, verb =>
         {

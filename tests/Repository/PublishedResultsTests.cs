@@ -7,14 +7,14 @@ namespace WalSweep.Tests.Repository;
 public sealed class PublishedResultsTests
 {
     private const string Folder = "results/published";
-    private const string Config = "configs/earlier/boundaries.release-9.json";
+    private const string Config = "configs/boundaries.json";
     private const string Outdated =
         "The published results are out of date. Run the sweep in results/README.md again, then results/publish.";
 
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
-        var config = ConfigReader.Load(Golden.PathOf(Config));
+        var config = ConfigReader.Load(Golden.PathOf(Config)).AsInRelease9();
         var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
         Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
         Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");
@@ -25,8 +25,9 @@ public sealed class PublishedResultsTests
     public void The_first_published_scenarios_still_give_the_same_outcomes()
     {
         using var folder = new TemporaryFolder();
-        Assert.Equal(
-            ExitCode.Done, TestCli.Run("run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report").ExitCode);
+        var published = string.Join(',', Table("summary.csv").Select(row => row["protocol"]));
+        TestCli.Expect(
+            ExitCode.Done, "run", Golden.PathOf(Config), "--protocols", published, "--count", "2000", "--out", folder.Path, "--no-report");
         var today = TestCli.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }

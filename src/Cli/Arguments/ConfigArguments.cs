@@ -95,8 +95,7 @@ internal sealed class ConfigArguments(Argument<string> path)
         var kept = StoredRules.ApplyTo(sweep.Config, new(root));
         if (kept != sweep.Config)
         {
-            streams.Say($"{root} was started when v2_amended had four rules, and keeps them.\n"
-                + "To add the fifth, rebuild_retries, choose another folder with --out.");
+            streams.Say(string.Join('\n', StoredRules.Notices(sweep.Config, kept, root)));
             sweep = new SweepToRun(kept, root, Origin: root);
         }
 

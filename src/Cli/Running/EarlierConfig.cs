@@ -52,7 +52,7 @@ internal sealed record EarlierConfig(string Name, SweepConfig Config, ResultsLay
 
     /// <summary>A config's line in <see cref="DigestsFile"/>. With Release 7's rules, an unchanged file keeps its digest.</summary>
     public static string LineOf(string name, SweepConfig config) =>
-        FormattableString.Invariant($"{name} {config.Count} {ConfigLock.Digest(config.AsInRelease7())}");
+        FormattableString.Invariant($"{name} {config.Count} {ConfigLock.Digest(config.AsInRelease9().AsInRelease7())}");
 
     /// <summary>The last line for a config in <see cref="DigestsFile"/>; null if it has none.</summary>
     public static string? LatestLine(string name, IEnumerable<string> lines) =>

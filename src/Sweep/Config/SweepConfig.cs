@@ -190,15 +190,22 @@ public sealed class SweepConfig
     }
 
     /// <summary>A copy in which <c>v2_amended</c> has four rules. If the config does not use that name, the config itself.</summary>
-    internal SweepConfig AsInRelease7()
-    {
-        if (!Protocols.Any(version => version is Variant { InheritsFifthRule: true }))
-        {
-            return this;
-        }
+    internal SweepConfig AsInRelease7() => Protocols.Any(version => version is Variant { InheritsFifthRule: true })
+        ? CloneWith(Protocols.Select(version => (version as Variant)?.AsInRelease7() ?? version))
+        : this;
 
+    /// <summary>A copy of the shipped sweep <c>boundaries</c> without V2 recommended. For any other sweep, the config itself.</summary>
+    internal SweepConfig AsInRelease9()
+    {
+        ProtocolVersion[] shipped = [.. ProtocolVersion.Generations, ProtocolVersion.V2Recommended, Variant.V2Amended];
+        var isShipped = Name.StartsWith("boundaries", StringComparison.Ordinal) && Protocols.SequenceEqual(shipped);
+        return isShipped ? CloneWith(Protocols.Except([ProtocolVersion.V2Recommended])) : this;
+    }
+
+    private SweepConfig CloneWith(IEnumerable<ProtocolVersion> protocols)
+    {
         var copy = (SweepConfig)MemberwiseClone();
-        copy._protocols = [.. Protocols.Select(version => (version as Variant)?.AsInRelease7() ?? version)];
+        copy._protocols = [.. protocols];
         copy.Digest = null;
         return copy;
     }

@@ -2,7 +2,7 @@ using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Sweep.Results;
 
-/// <summary>A folder keeps the four rules that V2 amended had in Release 7.</summary>
+/// <summary>A folder keeps the designs that it began with.</summary>
 public sealed class StoredRulesTests : IDisposable
 {
     private const string _notice = "four rules, and keeps them";
@@ -22,6 +22,20 @@ public sealed class StoredRulesTests : IDisposable
         TestCli.Expect(ExitCode.Done, "verify", _folder["old"]);
         Assert.Equal(4, AmendedIn("old").OwnRules.Count());
         MessageAssert.Names(VariantText.Definition(AmendedIn("old")), "four rules", "rebuild_retries");
+    }
+
+    [Theory]
+    [InlineData(8)]
+    [InlineData(9)]
+    public void A_folder_without_V2_recommended_resumes_without_it(int release)
+    {
+        StoredFolder.Copy($"release-{release}/boundaries", _folder["old"]);
+        var said = Run("old", ExitCode.Done, "--count", "150");
+        MessageAssert.Names(said, "without v2_recommended", "--out");
+        Assert.DoesNotContain(_notice, said, StringComparison.Ordinal);
+        TestCli.Expect(ExitCode.Done, "verify", _folder["old"]);
+        var stored = SweepFolder.ReadLocked(new(_folder["old"]))!;
+        Assert.Equal((150, "v1 v1_5 v2 v2_amended"), (stored.Count, string.Join(' ', stored.Protocols)));
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public class ParameterSpaceTests
         9 barrier_entries, 10 inflight_entries, 11 checkpoint_window, 12 snapshot_lag, 13 retention_bytes, 14 retention_time,
         15 wal_capacity_bytes, 91 wal_slow_bytes, 92 wal_slow_rate, 93 sync_interval, 39 extent_fraction, 16 reservation_ttl,
         17 reservation_bytes, 18 rebuild_reservation_ttl, 19 rebuild_reservation_bytes, 20 max_rounds, 21 no_progress_rounds,
-        22 max_sessions, 23 max_catchup_entries, 24 max_catchup_time, 80 min_write_share, 79 rate_estimate,
+        22 max_sessions, 23 max_catchup_entries, 24 max_catchup_time, 80 min_write_share, 79 rate_estimate, 99 break_even_factor,
         25 promotion_hold, 26 reconnect_interval, 89 probe_from_rate,
         27 control_cycle, 28 heartbeat_delay, 90 restart_notice, 29 registration_delay, 30 plan_delay, 31 volume_bytes, 32 rebuild_rate,
         33 rebuild_attempts, 34 rebuild_backoff, 40 rebuild_tail, 98 rebuild_target, 88 changed_fraction,

@@ -159,7 +159,7 @@ public sealed class ChartPointTests
             foreach (var change in design.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(one => one.Split('=')))
             {
                 var section = variant[Rule.Find(change[0]) is null ? "parameters" : "rules"] ??= new JsonObject();
-                section[change[0]] = change[1];
+                section[change[0]] = change[0] == "break_even_factor" ? JsonNode.Parse(change[1]) : change[1];
             }
 
             return variant;

@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Sweep.Designs;
+namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>A random kind of cluster, under V2 recommended and under V2 with its other three choices at several fixed retentions.</summary>
 internal static class GeneratedCluster

@@ -1,6 +1,6 @@
 using WalSweep.Tests.Sweep.Config;
 
-namespace WalSweep.Tests.Sweep.Designs;
+namespace WalSweep.Tests.Analysis.Boundaries;
 
 public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper output)
 {
@@ -31,12 +31,12 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
     }
 
     [Theory]
-    [InlineData("v2_recommended", "retention_bytes", "1GiB")]
-    [InlineData("v2_recommended", "rebuild_target", "in_place")]
+    [InlineData("v2_recommended", "retention_bytes", "\"1GiB\"")]
+    [InlineData("v2_recommended", "rebuild_target", "\"in_place\"")]
     [InlineData("v2", "break_even_factor", "2")]
     public void A_variant_is_warned_of_a_setting_that_its_rules_ignore(string version, string key, string value)
     {
-        var config = Configs.With($$""" "protocols": [{ "name": "a", "of": "{{version}}", "parameters": { "{{key}}": "{{value}}" } }] """);
+        var config = Configs.With($$""" "protocols": [{ "name": "a", "of": "{{version}}", "parameters": { "{{key}}": {{value}} } }] """);
         MessageAssert.InOrder(config.Warnings.Single().ToString(), key, "has no effect");
     }
 }

@@ -1,4 +1,4 @@
-namespace WalSweep.Tests.Sweep.Designs;
+namespace WalSweep.Tests.Analysis.Boundaries;
 
 /// <summary>One version's results. The means cover the scenarios in which both it and its rival recover.</summary>
 internal sealed record Showing(string Name, int Stranded, double RecoveryS, double WithoutWritesS, double PeakGiB);
