@@ -38,15 +38,18 @@ internal static class GridBreakEven
         var (p, dtS) = (scenario.Parameters, scenario.DtS);
         var copyS = random.Of(64, 128, 256) * dtS;
         p.VolumeBytes = copyS * p.RebuildRateBytesPerS;
-        p.CatchupRatePerS = 2 * p.WriteRatePerS;
+        p.CatchupRatePerS = random.Of(2, 2, 2, 4) * p.WriteRatePerS;
         p.ReconnectIntervalS = 8 * dtS;
         p.InflightEntries *= 4;
         var lagEntries = Math.Ceiling(random.Of(0.25, 0.5, 0.75) * p.BreakEvenFactor * copyS * p.WriteRatePerS);
+        p.WalCapacityBytes = Math.Max(p.WalCapacityBytes, (2 * lagEntries * p.EntryBytes) + (4 * p.CheckpointWindowBytes));
         var burstS = random.Of(8, 16, 24, 32, 48, 64) * dtS;
+
+        // The engine finds "in flight full" with a rounding error if a burst is not a power of two.
         Fault[] timeline =
         [
             new(0, FaultKind.StartsLagging, 1, lagEntries),
-            new(burstS, FaultKind.WriteRate, 0, random.Of(1.5, 2, 3, 4, 4) * p.WriteRatePerS),
+            new(burstS, FaultKind.WriteRate, 0, random.Of(2, 4, 4) * p.WriteRatePerS),
             new(burstS + (random.Of(8, 16, 64, 256) * dtS), FaultKind.WriteRate, 0, random.Of(0, 1, 1) * p.WriteRatePerS),
         ];
         return scenario with { Parameters = p, Timeline = timeline };

@@ -42,7 +42,7 @@ internal sealed class GridComparison
 
     /// <summary>A variant shares most of its rules with V2, so fewer scenarios do.</summary>
     internal static int FullSize(ProtocolVersion version) =>
-        ProtocolVersion.Generations.Contains(version) || version.Name is "v2_1" or "v2_2" or "v2_3" ? 10_000 : 5_000;
+        ProtocolVersion.Generations.Contains(version) || ProtocolVersion.Successors.Contains(version) ? 10_000 : 5_000;
 
     private void Compare(ProtocolVersion version, Func<int, GridScenario> draw, int wanted)
     {

@@ -4,7 +4,7 @@ namespace WalSweep.Tests.Engine.Naive;
 [Sampled]
 public sealed class InFlightAgreementTests
 {
-    public static TheoryData<string> Versions => ["v1", "v1_5", "v2", "v2_3"];
+    public static TheoryData<string> Versions => ["v1", "v1_5", "v2", "v2_3", "v2_recommended"];
 
     [Theory]
     [MemberData(nameof(Versions))]
@@ -20,6 +20,16 @@ public sealed class InFlightAgreementTests
     {
         HashSet<string> mustOccur = ["in flight drained", "writes in flight limited"];
         Assert.Superset(mustOccur, RequireAgreement(name, firstSeed: 0, wanted: 100));
+    }
+
+    /// <summary>Its leaving stops the commits, and so lifts the limit on writes in flight.</summary>
+    [Theory]
+    [InlineData("v2")]
+    [InlineData("v2_recommended")]
+    public void A_replica_that_starts_lagging_is_judged_by_the_rate_before_the_trial(string name)
+    {
+        var scenario = WithSmallDevice(GridScenarios.Draw(981, ProtocolVersion.V2Recommended), new GridRandom(~981UL));
+        Assert.True(MixAgreementTests.Compare((ProtocolVersion.Find(name)!, scenario)).Outcome?.NeedlessRebuild);
     }
 
     /// <summary>Returns what happened in the compared scenarios.</summary>

@@ -16,11 +16,7 @@ internal sealed partial class NaiveTrial
 
         _measures.Words.Add("resumed empty");
         Acknowledge(CurrentTerm, _volume.Committed);
-        foreach (var r in _replicas)
-        {
-            CutOff(r);
-        }
-
+        CutOffAll();
         var start = _primary.Content!.Last;
         _primary.Content = Content.Of(_safety.FirstLsn, Content.NothingBefore(CurrentTerm.Number + 1), start);
         (_primary.Blank, _primary.BaseClaims) = (false, start);
