@@ -7,11 +7,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 {
     private readonly bool RebuildsBeside => _s.Parameters.RebuildTarget == RebuildTarget.Beside;
 
-    /// <summary>Old data cannot change an outcome while the other replicas commit.</summary>
+    /// <summary>Even where old data cannot change the outcome, a caller can read it from the final state.</summary>
     private readonly bool TracksOldData
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => TScope.AllRules || (CommitsCanRest && Rules.CopiesLive);
+        get => TScope.AllRules || Rules.CopiesLive;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
