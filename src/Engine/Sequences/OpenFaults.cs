@@ -55,7 +55,7 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
     {
         var count = 0;
         var (first, last) = space.SparesReplicas ? (primary, primary) : (0, space.Parameters.Replicas);
-        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Link); node++)
+        for (var node = first; node <= last && (kinds & StepKinds.Link) != 0; node++)
         {
             steps[count++] = new(atS, Has(LinksDown, node) ? FaultKind.LinkUp : FaultKind.LinkDown, node);
         }
@@ -67,23 +67,23 @@ internal readonly record struct OpenFaults(int LinksDown, int Crashed, int Isola
                 steps[count++] = new(atS, FaultKind.RestartSameAddress, node);
                 steps[count++] = new(atS, FaultKind.RestartNewAddress, node);
             }
-            else if (kinds.HasFlag(StepKinds.Crash))
+            else if ((kinds & StepKinds.Crash) != 0)
             {
                 steps[count++] = new(atS, FaultKind.Crash, node);
             }
         }
 
-        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Isolation); node++)
+        for (var node = first; node <= last && (kinds & StepKinds.Isolation) != 0; node++)
         {
             steps[count++] = new(atS, Has(Isolated, node) ? FaultKind.IsolationEnd : FaultKind.IsolationStart, node);
         }
 
-        if (kinds.HasFlag(StepKinds.Control))
+        if ((kinds & StepKinds.Control) != 0)
         {
             steps[count++] = new(atS, ControlPlaneDown ? FaultKind.ControlPlaneUp : FaultKind.ControlPlaneDown);
         }
 
-        for (var node = first; node <= last && kinds.HasFlag(StepKinds.Disk) && LostDisks < space.MostLostDisks; node++)
+        for (var node = first; node <= last && (kinds & StepKinds.Disk) != 0 && LostDisks < space.MostLostDisks; node++)
         {
             if (!Has(Crashed, node))
             {
