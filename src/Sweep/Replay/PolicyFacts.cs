@@ -84,6 +84,30 @@ internal static class PolicyFacts
             Fact.Of("usual_per_s", view.UsualRatePerS),
         ]);
 
+    /// <summary>With the facts of <c>convergence: break_even</c>. A mix that paces copies shows some of them already.</summary>
+    public static PolicyDecision WithBreakEven(PolicyDecision decision, in ReplayView view, double deadlineS)
+    {
+        Fact[] facts =
+        [
+            Fact.Of("offered_per_s", view.OfferedRatePerS),
+            Fact.Of("usual_per_s", view.UsualRatePerS),
+            Fact.Of("can_follow_writes", view.CanFollowWrites),
+            Fact.Of("can_copy_now", view.CanCopyNow),
+            Fact.Of("wal_slow_entries", view.Limits.WalSlowBytes / view.Limits.EntryBytes),
+            Fact.Of("commits_stopped", view.CommitsHaveStopped),
+            Fact.Of("replay_measured", view.IsReplayRateMeasured),
+            Fact.Of("break_even_entries", RecommendedRules.BreakEvenEntries(in view, view.AdmittedRatePerS)),
+            Fact.Of("usual_break_even_entries", RecommendedRules.BreakEvenEntries(in view, view.UsualRatePerS)),
+            Fact.Of("patience_s", Math.Max(0, RecommendedRules.PatienceLeftS(in view))),
+            Fact.Of("deadline_s", deadlineS),
+        ];
+        return decision with { Facts = [.. decision.Facts.UnionBy(facts, fact => fact.Name)] };
+    }
+
+    /// <summary>With the second limit of <c>retention: break_even</c>.</summary>
+    public static PolicyDecision WithBreakEven(PolicyDecision decision, in AbsenceView view) =>
+        decision with { Facts = [.. decision.Facts, Fact.Of("worth_keeping_entries", RecommendedRules.WorthKeepingEntries(in view))] };
+
     public static PolicyDecision Of(int node, in AbsenceView view, double reservedEntries, double windowEntries) =>
         new(PolicyHooks.Absence, node, "reserve", null,
         [

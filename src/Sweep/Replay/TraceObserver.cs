@@ -20,10 +20,15 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
     public readonly void OnContact(in TrialState state, int node, ContactView view, LaggingTreatment treatment) =>
         _steps.Add(PolicyFacts.Of(node, view, treatment));
 
-    public readonly void OnReplay(in TrialState state, int node, in ReplayView view, ConvergenceVerdict verdict) =>
-        _steps.Add(_showsProgress ? PolicyFacts.WithProgress(node, in view, verdict)
+    public readonly void OnReplay(in TrialState state, int node, in ReplayView view, ConvergenceVerdict verdict)
+    {
+        var decision = _showsProgress ? PolicyFacts.WithProgress(node, in view, verdict)
             : _showsPacing ? PolicyFacts.WithPacing(node, in view, verdict)
-            : PolicyFacts.Of(node, in view, verdict));
+            : PolicyFacts.Of(node, in view, verdict);
+        _steps.Add(IsBreakEven(Rule.Convergence)
+            ? PolicyFacts.WithBreakEven(decision, in view, DeadlineS(in state, node, in view, verdict.Step))
+            : decision);
+    }
 
     public readonly void OnGap(in TrialState state, int node, in GapView view, GapVerdict verdict) =>
         _steps.Add(PolicyFacts.Of(node, in view, verdict));
@@ -33,8 +38,11 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
             : _showsPacing ? PolicyFacts.WithPacing(node, in view, verdict)
             : PolicyFacts.Of(node, in view, verdict));
 
-    public readonly void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries) =>
-        _steps.Add(PolicyFacts.Of(node, in view, reservedEntries, state.WindowEntries));
+    public readonly void OnAbsence(in TrialState state, int node, in AbsenceView view, double reservedEntries)
+    {
+        var decision = PolicyFacts.Of(node, in view, reservedEntries, state.WindowEntries);
+        _steps.Add(IsBreakEven(Rule.Retention) ? PolicyFacts.WithBreakEven(decision, in view) : decision);
+    }
 
     public readonly void OnRestart(in TrialState state, int node, RestartView view, RejoinRoute route) =>
         _steps.Add(PolicyFacts.Of(node, view, route));
@@ -60,8 +68,25 @@ internal struct TraceObserver(Action<TraceEvent> sink, Action<TraceState>? atEnd
     public readonly void OnEnd(in TrialState state) => atEnd?.Invoke(Snapshot(in state));
 
     /// <summary>Whether a version may pace writes as this one or a later one does. Another program's protocol may do anything.</summary>
-    private static bool Paces(Behaviour since, ProtocolVersion? version) =>
-        version?.Rules is not { } rules || rules[Rule.Convergence] >= since || rules[Rule.RebuildGrant] >= since;
+    private static bool Paces(Behaviour since, ProtocolVersion? version)
+    {
+        bool IsPacing(Behaviour choice) => choice >= since && choice <= Behaviour.V23;
+        return version?.Rules is not { } rules || IsPacing(rules[Rule.Convergence]) || IsPacing(rules[Rule.RebuildGrant]);
+    }
+
+    /// <summary>The deadline that a replay gets if it goes on, or the one that it has just reached; +∞ if there is none.</summary>
+    private static double DeadlineS(in TrialState state, int node, in ReplayView view, ReplayStep step)
+    {
+        if (step == ReplayStep.ChaseHead)
+        {
+            return state.NowS + RecommendedRules.CopiesInS(in view);
+        }
+
+        var replica = state.ReplicaOf(node);
+        return replica.Stage == SessionStage.Chase && replica.GivesUpAtS <= state.NowS ? replica.GivesUpAtS : double.PositiveInfinity;
+    }
+
+    private readonly bool IsBreakEven(Rule rule) => version?.Rules?[rule] == Behaviour.BreakEven;
 
     private readonly TraceState Snapshot(in TrialState state) =>
         TraceState.Of(in state) with { IsPaced = _showsPacing ? state.IsPaced : null };

@@ -7,7 +7,8 @@ namespace WalSweep.Tests.Sweep.Replay;
 /// <summary>The JSON trace matches docs/trace-format.md.</summary>
 public sealed partial class JsonTraceTests
 {
-    private static ProtocolVersion[] Versions => [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
+    private static ProtocolVersion[] Versions =>
+        [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23, ProtocolVersion.V2Recommended];
 
     private static IReadOnlyList<JsonElement> Lines(string name, string version)
     {

@@ -33,8 +33,11 @@ internal readonly struct RecommendedRules : IRules
     /// ordered. The write rate is left out, because a low estimate of the replay would then leave nothing.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static double WorthKeepingEntries(in AbsenceView view) =>
-        view.Limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, 0, view.Limits.VolumeBytes, in view.Limits);
+    public static double WorthKeepingEntries(in AbsenceView view)
+    {
+        ref readonly var limits = ref view.Limits;
+        return limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, 0, limits.VolumeBytes, in limits);
+    }
 
     /// <summary><c>retention</c>: replicas keep the WAL that the primary keeps, so a new primary takes the reservations over.</summary>
     public bool ReservesToBreakEven => true;
@@ -66,7 +69,7 @@ internal readonly struct RecommendedRules : IRules
     public static double CopiesInS(in ReplayView view)
     {
         var leftS = PatienceLeftS(in view);
-        if (leftS <= 0 || !MayCopy(in view))
+        if (leftS <= 0 || view.AdmittedRatePerS <= view.UsualRatePerS || !MayCopy(in view))
         {
             return double.PositiveInfinity;
         }
@@ -110,12 +113,18 @@ internal readonly struct RecommendedRules : IRules
     private static bool MayCopy(in ReplayView view) => MayGiveUp(in view) && view.CanCopyNow && view.CanFollowWrites && !view.AfterRebuild;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static double PatienceLeftS(in ReplayView view) =>
-        (_patience * (view.CopyBytes / view.Limits.RebuildRateBytesPerS)) - view.ElapsedS;
+    public static double PatienceLeftS(in ReplayView view)
+    {
+        ref readonly var limits = ref view.Limits;
+        return (_patience * (view.CopyBytes / limits.RebuildRateBytesPerS)) - view.ElapsedS;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static double BreakEvenEntries(in ReplayView view, double writesPerS) =>
-        view.Limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, writesPerS, view.CopyBytes, in view.Limits);
+    public static double BreakEvenEntries(in ReplayView view, double writesPerS)
+    {
+        ref readonly var limits = ref view.Limits;
+        return limits.BreakEvenFactor * ProtocolV21.BreakEvenEntries(view.ReplayRatePerS, writesPerS, view.CopyBytes, in limits);
+    }
 
     // The rest is as in V2, except that only the device limits the WAL of a copy that is not live.
     bool IRules.LimitsRebuildReservations => false;

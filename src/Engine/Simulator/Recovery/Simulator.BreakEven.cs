@@ -38,6 +38,18 @@ internal partial struct Simulator<TRules, TScope, TObserver>
     private double EndOfPatienceS(in Replica replica) =>
         _s.NowS + RecommendedRules.CopiesInS(ViewReplay(in replica, replica.Position.At(_s.NowS)));
 
+    /// <summary>The hook is not asked again, because rounding would decide its answer. Observers still see a decision.</summary>
+    private void GiveUpAtDeadline(int node, ref Replica replica)
+    {
+        if (TObserver.IsWatching)
+        {
+            var view = ViewReplay(in replica, replica.Position.At(_s.NowS));
+            _observer.OnReplay(in _s, node, in view, new(ReplayStep.Abort, Cause.CopyingFaster));
+        }
+
+        Abort(node, ref replica, Cause.CopyingFaster);
+    }
+
     /// <summary>After each event: reschedules the replays that were last asked before commits stopped or resumed.</summary>
     private void WatchCommits()
     {

@@ -185,7 +185,7 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
         if (Rules.ReplaysToBreakEven && _s.NowS >= replica.GivesUpAtS)
         {
-            Abort(node, ref replica, Cause.CopyingFaster);
+            GiveUpAtDeadline(node, ref replica);
             return;
         }
 
