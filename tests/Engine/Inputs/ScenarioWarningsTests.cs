@@ -34,10 +34,11 @@ public sealed class ScenarioWarningsTests
             Assert.Empty(scenario.Validate());
             var warning = Assert.Single(scenario.Warnings()).Rule;
             Assert.StartsWith("no replica can catch up", warning, StringComparison.Ordinal);
+            Assert.Contains("unless the copy is streamed (V2 recommended)", warning, StringComparison.Ordinal);
             var exemptsPacing = warning.Contains("only pacing writes (", StringComparison.Ordinal);
             foreach (var version in ProtocolVersion.All.Except(exemptsPacing ? [ProtocolVersion.V22, ProtocolVersion.V23] : []))
             {
-                Assert.NotEqual(Ending.Completed, Simulation.Run(version, in scenario).Ended);
+                Assert.Equal(version == ProtocolVersion.V2Recommended, Simulation.Run(version, in scenario).Ended == Ending.Completed);
             }
         }
     }
