@@ -7,8 +7,7 @@ public class HookDecisionsTests
 {
     private const string Page = "tests/Engine/Protocols/Hooks/hook-decisions.md";
 
-    private static readonly ProtocolVersion[] _full =
-        [.. ProtocolVersion.Generations, ProtocolVersion.V21, ProtocolVersion.V22, ProtocolVersion.V23];
+    private static readonly ProtocolVersion[] _full = [.. ProtocolVersion.Generations, .. ProtocolVersion.Successors];
 
     private static readonly VersionHooks[] _versions = [.. _full.Select(VersionHooks.Of)];
 
@@ -28,7 +27,7 @@ public class HookDecisionsTests
             # What the hooks decide
 
             A version answers five main hooks, and some smaller ones (`src/Engine/Protocols/Hooks/IProtocol.cs`). The tables put
-            the same situations to the hooks of V1 to V2.3, and show their answers side by side.
+            the same situations to the hooks of V1 to V2.3 and V2 recommended, and show their answers side by side.
 
             Hook 5 chooses a new primary from what the remaining nodes report. Node 0 is the lost primary, and its epoch
             is 5. Unless a row says otherwise, a node is in sync and took part in epoch 5. It has all entries up to 100 on
@@ -158,8 +157,11 @@ public class HookDecisionsTests
         select (new[] { Spelling.Of(tail), Number(usualPerS), double.IsFinite(slow) ? Number(slow) : "none" },
             (Func<VersionHooks, string>)(version => AskAbsence(version, limits, usualPerS))));
 
-    private static string AskAbsence(VersionHooks version, ScenarioParameters limits, double usualPerS) =>
-        version.Absence(new AbsenceView(in limits) { ReplayRatePerS = 1000, UsualRatePerS = usualPerS });
+    private static string AskAbsence(VersionHooks version, ScenarioParameters limits, double usualPerS)
+    {
+        var seen = version.Overrule(limits);
+        return version.Absence(new AbsenceView(in seen) { ReplayRatePerS = 1000, UsualRatePerS = usualPerS });
+    }
 
     private void Restarts(StringBuilder page) => Table(
         page, "4. RestartRejoinPolicy", ["restarted at a new address"],

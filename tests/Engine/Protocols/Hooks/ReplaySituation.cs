@@ -36,6 +36,10 @@ internal sealed record ReplaySituation(string Name)
 
     private bool IsNeeded { get; init; }
 
+    private bool CommitsHaveStopped { get; init; }
+
+    private bool IsEstimate { get; init; }
+
     private bool OthersReplay { get; init; }
 
     private double SlowsFromEntries { get; init; } = double.PositiveInfinity;
@@ -67,6 +71,11 @@ internal sealed record ReplaySituation(string Name)
         new("the backlog is larger; no copy can start") { Remainder = _replayedWhileCopied + 1, CanCopyNow = false },
         new("the backlog is larger; the replica is needed") { Remainder = _replayedWhileCopied + 1, IsNeeded = true },
         new("the backlog is larger; another replica replays") { Remainder = _replayedWhileCopied + 1, OthersReplay = true },
+        new("the backlog is larger; commits have stopped") { Remainder = _replayedWhileCopied + 1, CommitsHaveStopped = true },
+        new("the backlog is larger; the replay rate is an estimate") { Remainder = _replayedWhileCopied + 1, IsEstimate = true },
+        new("the backlog is the break-even of a streamed copy") { Remainder = 26_100 },
+        new("the backlog is one entry more") { Remainder = 26_101 },
+        new("clients write as fast as the replay, after a quarter of the copy time") { WritesPerS = 1000, ElapsedS = 12.8 },
         new("clients always write at 90 % of the replay rate") { Remainder = 5000, WritesPerS = 900, UsualPerS = 900 },
         new("clients always write faster than that") { Remainder = 5000, WritesPerS = 901, UsualPerS = 901 },
         new("the same; the replica cannot follow them") { Remainder = 5000, WritesPerS = 901, UsualPerS = 901, CanFollowWrites = false },
@@ -84,7 +93,7 @@ internal sealed record ReplaySituation(string Name)
 
     public string Ask(VersionHooks version, bool afterRebuild)
     {
-        var limits = _limits with { WalSlowBytes = SlowsFromEntries * _limits.EntryBytes };
+        var limits = version.Overrule(_limits with { WalSlowBytes = SlowsFromEntries * _limits.EntryBytes });
         var view = new ReplayView(in limits)
         {
             AfterRebuild = afterRebuild,
@@ -101,7 +110,9 @@ internal sealed record ReplaySituation(string Name)
             UsualRatePerS = UsualPerS,
             CanFollowWrites = CanFollowWrites,
             CanCopyNow = CanCopyNow,
-            IsNeeded = IsNeeded,
+            IsNeeded = IsNeeded || CommitsHaveStopped,
+            CommitsHaveStopped = CommitsHaveStopped,
+            IsReplayRateMeasured = !IsEstimate,
             OthersReplay = OthersReplay,
             ReplayRatePerS = 1000,
         };

@@ -12,7 +12,7 @@ public partial class ViewSourceTests
         nameof(ScenarioParameters.MaxCatchupEntries), nameof(ScenarioParameters.MaxCatchupTimeS),
         nameof(ScenarioParameters.PlanDelayS), nameof(ScenarioParameters.RebuildTail), nameof(ScenarioParameters.RebuildRateBytesPerS),
         nameof(ScenarioParameters.SnapshotLagBytes), nameof(ScenarioParameters.EntryBytes), nameof(ScenarioParameters.VolumeBytes),
-        nameof(ScenarioParameters.WalSlowBytes), nameof(ScenarioParameters.MinWriteShare),
+        nameof(ScenarioParameters.WalSlowBytes), nameof(ScenarioParameters.MinWriteShare), nameof(ScenarioParameters.BreakEvenFactor),
     ];
 
     [Fact]
@@ -21,6 +21,7 @@ public partial class ViewSourceTests
         foreach (var view in Views())
         {
             var members = view.GetMembers(BindingFlags.Public | BindingFlags.Instance).Where(member => member is PropertyInfo or FieldInfo)
+                .Concat(view.GetProperties(BindingFlags.NonPublic | BindingFlags.Instance).Where(property => property.CanWrite))
                 .Select(member => member.Name);
             Assert.Equal(members.Order(), ViewSources.All.Where(entry => entry.View == view).Select(entry => entry.Member).Order());
         }

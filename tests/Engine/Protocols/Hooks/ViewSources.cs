@@ -26,6 +26,9 @@ internal static class ViewSources
         (typeof(ReplayView), nameof(ReplayView.CanCopyNow),
             "whether the control plane answers, the check of the base, and the primary's own sessions"),
         (typeof(ReplayView), nameof(ReplayView.IsNeeded), "the primary's own commit, and its streams to the other replicas"),
+        (typeof(ReplayView), nameof(ReplayView.CommitsHaveStopped), "the primary's own commit"),
+        (typeof(ReplayView), nameof(ReplayView.IsReplayRateMeasured), "whether the primary has watched a replay for a second"),
+        (typeof(ReplayView), nameof(ReplayView.MissedEntries), "the primary's head, and the position at which its stream ended"),
         (typeof(ReplayView), nameof(ReplayView.OthersReplay), "the primary's own sessions, and the rates that the replicas report"),
         (typeof(ReplayView), nameof(ReplayView.Rebuild), "as for `RebuildView`"),
         (typeof(ReplayView), nameof(ReplayView.ReplayRatePerS),
@@ -81,5 +84,8 @@ internal static class ViewSources
         (typeof(PromotionView), nameof(PromotionView.Durability), "configuration"),
         (typeof(PromotionView), nameof(PromotionView.Nodes), "configuration"),
         (typeof(PromotionView), nameof(PromotionView.Epoch), "the control plane's record of the epochs it gave out"),
+        (typeof(PromotionView), nameof(PromotionView.HeartbeatLsn), "the lost primary's last heartbeat"),
+        (typeof(PromotionView), nameof(PromotionView.LagLimitEntries), "configuration"),
+        (typeof(PromotionView), nameof(PromotionView.RebuildsBeside), "configuration"),
     ];
 }
