@@ -55,7 +55,7 @@ public class EndTests(ITestOutputHelper output)
                 if (version.Retention >= RetentionRule.WindowAndReservations)
                 {
                     // The recent window is kept until then.
-                    Assert.Equal(outcome.WalPinnedByteS + (WindowBytes(scenario.Parameters) * (horizonS - outcome.EndS)),
+                    Assert.Equal(outcome.WalPinnedByteS + (WindowBytes(scenario.Parameters, version) * (horizonS - outcome.EndS)),
                         longer.WalPinnedByteS, 1e-6 * (1 + longer.WalPinnedByteS));
                     expected.WalPinnedByteS = longer.WalPinnedByteS;
                 }
@@ -114,8 +114,11 @@ public class EndTests(ITestOutputHelper output)
     }
 
     /// <summary>What V2 always keeps beyond the checkpoint window.</summary>
-    internal static double WindowBytes(in ScenarioParameters p) =>
-        Math.Min(Math.Max(p.CheckpointWindowBytes, p.RetentionBytes), p.WalCapacityBytes) - p.CheckpointWindowBytes;
+    internal static double WindowBytes(in ScenarioParameters p, ProtocolVersion version)
+    {
+        var retentionBytes = version == ProtocolVersion.V2Recommended ? 64 << 20 : p.RetentionBytes;
+        return Math.Min(Math.Max(p.CheckpointWindowBytes, retentionBytes), p.WalCapacityBytes) - p.CheckpointWindowBytes;
+    }
 
     private static bool MayBeHollow(TestScenario scenario) =>
         scenario.Parameters.ExtentFraction > 0 && scenario.Timeline.Any(fault => fault.Kind == FaultKind.PayloadLoss);

@@ -64,7 +64,8 @@ public class FaultTests(ITestOutputHelper output)
 
                 AssertNoRecovery(in outcome, $"seed {_seed + 1}, scenario {index}, {version}");
                 Assert.Equal(timeline.Length, outcome.Events);
-                var windowByteS = version.Retention >= RetentionRule.WindowAndReservations ? EndTests.WindowBytes(in p) * outcome.EndS : 0;
+                var keepsWindow = version.Retention >= RetentionRule.WindowAndReservations;
+                var windowByteS = keepsWindow ? EndTests.WindowBytes(in p, version) * outcome.EndS : 0;
                 Assert.Equal(windowByteS, outcome.WalPinnedByteS, 1e-9 * windowByteS);
             }
         }

@@ -1,9 +1,15 @@
+using System.Reflection;
+using WalSweep.Tests.Engine.Rules;
+
 namespace WalSweep.Tests.Engine.Metamorphic;
 
 /// <summary>Laws that hold whatever the model's text says. <see cref="InvariantObserver"/> checks three of them after each event.</summary>
 [Sampled]
 public sealed class PhysicalLawTests
 {
+    private static readonly FieldInfo[] _sizes =
+        Array.FindAll(typeof(ScenarioParameters).GetFields(), field => field.Name.Contains("Bytes", StringComparison.Ordinal));
+
     public static TheoryData<ScenarioFamily> Families => [.. Enum.GetValues<ScenarioFamily>()];
 
     private static int Count => TestSample.Size(small: 1_000, full: FullCount);
@@ -37,19 +43,48 @@ public sealed class PhysicalLawTests
     [MemberData(nameof(Families))]
     public void Doubling_all_sizes_and_byte_rates_changes_no_time(ScenarioFamily family)
     {
-        var sizes = Array.FindAll(typeof(ScenarioParameters).GetFields(), field => field.Name.Contains("Bytes", StringComparison.Ordinal));
         foreach (var (_, version, scenario) in Trials(family).Take(Count))
         {
-            object doubled = scenario.Parameters;
-            Array.ForEach(sizes, size => size.SetValue(doubled, 2 * (double)size.GetValue(doubled)!));
-            var timeline = Array.ConvertAll(
-                scenario.Timeline, fault => fault.Kind == FaultKind.RebuildRate ? fault with { Value = 2 * fault.Value } : fault);
-            var expected = scenario.Run(version);
-            expected.TransferredBytes *= 2;
-            expected.WalPeakBytes *= 2;
-            expected.WalPinnedByteS *= 2;
-            Assert.Equal(expected, new TestScenario((ScenarioParameters)doubled, timeline).Run(version));
+            AssertDoublingChangesNoTime(version, scenario);
         }
+    }
+
+    /// <summary>The fixed retention does not double, and hides small gaps. So the checkpoint window is enlarged beyond it.</summary>
+    [Theory]
+    [MemberData(nameof(Families))]
+    public void All_laws_hold_under_V2_recommended_and_mixes_with_its_rules(ScenarioFamily family)
+    {
+        var random = new Random(62);
+        foreach (var (index, _, drawn) in Trials(family).Take(Count))
+        {
+            var version = index % 2 == 0 ? ProtocolVersion.V2Recommended : RandomMixes.Version(RandomMixes.DrawWithBreakEven(random));
+            var p = index % 3 == 0 ? OnSmallDevice(drawn, index, isUncorrected: false).Parameters : drawn.Parameters;
+            p.BreakEvenFactor = Math.Pow(4, random.Next(-2, 3));
+            var doublings = Math.Ceiling(Math.Log2(RecommendedRules.RetentionBytes / p.CheckpointWindowBytes));
+            var scenario = Enlarge(new(p, drawn.Timeline), Math.ScaleB(1, (int)doublings));
+
+            var violation = ViolationIn(version, scenario);
+            Assert.True(violation.Length == 0, $"scenario {index}, {version.Rules}: {violation}");
+            AssertDoublingChangesNoTime(version, scenario);
+        }
+    }
+
+    private static void AssertDoublingChangesNoTime(ProtocolVersion version, TestScenario scenario)
+    {
+        var expected = scenario.Run(version);
+        expected.TransferredBytes *= 2;
+        expected.WalPeakBytes *= 2;
+        expected.WalPinnedByteS *= 2;
+        Assert.Equal(expected, Enlarge(scenario, 2).Run(version));
+    }
+
+    private static TestScenario Enlarge(TestScenario scenario, double factor)
+    {
+        object enlarged = scenario.Parameters;
+        Array.ForEach(_sizes, size => size.SetValue(enlarged, factor * (double)size.GetValue(enlarged)!));
+        var timeline = Array.ConvertAll(
+            scenario.Timeline, fault => fault.Kind == FaultKind.RebuildRate ? fault with { Value = factor * fault.Value } : fault);
+        return new((ScenarioParameters)enlarged, timeline);
     }
 
     /// <summary>Node 1 is promoted without any WAL, and writes less than snapshot_lag before it rebuilds node 0.</summary>

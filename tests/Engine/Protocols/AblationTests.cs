@@ -22,10 +22,13 @@ public class AblationTests(ITestOutputHelper output)
             [Cause.NotConverging, Cause.NoProgress, Cause.BudgetRounds, Cause.BudgetEntries, Cause.BudgetTime, Cause.BudgetSessions,
                 Cause.RebuildAttempts], [Cause.CopyingFaster]),
 
-        // Its not_converging needs wal_slow_bytes, which these scenarios do not set.
+        // Their not_converging needs wal_slow_bytes, which these scenarios do not set.
         ["v2_3"] = (
             [Cause.NotConverging, Cause.NoProgress, Cause.BudgetRounds, Cause.BudgetEntries, Cause.BudgetTime, Cause.BudgetSessions,
                 Cause.RebuildAttempts, Cause.ReservationExpired], [Cause.CopyingFaster]),
+        ["v2_recommended"] = (
+            [Cause.NotConverging, Cause.NoProgress, Cause.BudgetRounds, Cause.BudgetEntries, Cause.BudgetTime, Cause.BudgetSessions,
+                Cause.RebuildAttempts, Cause.ReservationExpired, Cause.ReservationRefused], [Cause.CopyingFaster]),
         ["v2_no_reservation"] =
             ([Cause.ReservationRefused, Cause.ReservationExpired, Cause.ReservationRevoked], [Cause.HistoryLostMidway, Cause.WalFull]),
         ["v2_no_convergence_budget"] = (

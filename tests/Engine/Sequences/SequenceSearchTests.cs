@@ -63,10 +63,12 @@ public sealed class SequenceSearchTests
         Assert.InRange(all.Undecided, 1, all.Sequences / 2);
     }
 
-    [Fact]
-    public void The_search_allocates_nothing()
+    [Theory]
+    [InlineData("v2_3")]
+    [InlineData("v2_recommended")]
+    public void The_search_allocates_nothing(string name)
     {
-        var space = _usual.SpaceOf(ProtocolVersion.V23, Durability.SyncQuorum, _usual.Clusters[0]);
+        var space = _usual.SpaceOf(ProtocolVersion.Find(name)!, Durability.SyncQuorum, _usual.Clusters[0]);
         var search = new SequenceSearch(new(sizeBits: 12), default);
         SequenceJob[] jobs = [.. Enumerable.Range(0, 10).Select(number => new SequenceJob(space, number, [], Length: 3, Wanted: 0))];
         Assert.Equal(0, Allocations.EachTime(time => search.Run(jobs[time])));
@@ -94,18 +96,19 @@ public sealed class SequenceSearchTests
     }
 
     [Theory]
-    [InlineData("v1_5")]
-    [InlineData("v2")]
-    [InlineData("v2_3")]
-    public void The_last_time_comes_after_an_absent_replica_has_lost_its_WAL(string name)
+    [InlineData("v1_5", Cause.Recovered)]
+    [InlineData("v2", Cause.Recovered)]
+    [InlineData("v2_3", Cause.Recovered)]
+    [InlineData("v2_recommended", Cause.CopyingFaster)]
+    public void The_last_time_comes_after_an_absent_replica_has_lost_its_WAL(string name, Cause reasonBefore)
     {
         var space = _usual.SpaceOf(ProtocolVersion.Find(name)!, Durability.SyncQuorum, _usual.Clusters[1]);
         Fault down = new(1, FaultKind.LinkDown, Node: 1);
         var steps = new SequenceSearch(new(sizeBits: 12), default).StepsAfter(space, [down]);
         double[] times = [.. steps.Select(step => step.TimeS).Distinct()];
-        int RebuildsAfter(double upS) =>
-            Simulation.Run(space.Version, new(in space.Parameters, [down, new(upS, FaultKind.LinkUp, 1)])).Rebuilds;
-        Assert.Equal((0, 1), (RebuildsAfter(times[^2]), RebuildsAfter(times[^1])));
+        Outcome After(double upS) => Simulation.Run(space.Version, new(in space.Parameters, [down, new(upS, FaultKind.LinkUp, 1)]));
+        var (before, last) = (After(times[^2]), After(times[^1]));
+        Assert.Equal((reasonBefore, Cause.NotRetained, 1), (before.Reason, last.Reason, last.Rebuilds));
     }
 
     [Fact]

@@ -21,15 +21,17 @@ public sealed class PausingTrialTests
     public void Pausing_a_trial_does_not_change_its_outcome(ScenarioFamily family) => Compare(family.Drawing(_seed), Scenarios);
 
     /// <summary>These scenarios have many events at the same time, small event budgets and all the optional settings.</summary>
-    [Fact]
-    public void Pausing_a_trial_does_not_change_its_outcome_in_grid_scenarios()
+    [Theory]
+    [InlineData("v2")]
+    [InlineData("v2_recommended")]
+    public void Pausing_a_trial_does_not_change_its_outcome_in_grid_scenarios(string madeFor)
     {
         var seed = 0UL;
         Compare(Next, Scenarios);
 
         TestScenario Next()
         {
-            var drawn = RebuildRateAgreementTests.Draw(seed++);
+            var drawn = RebuildRateAgreementTests.Draw(seed++, ProtocolVersion.Find(madeFor));
             return new TestScenario(drawn.Parameters, [.. drawn.Timeline]);
         }
     }

@@ -12,7 +12,7 @@ public class RandomSweepTests(ITestOutputHelper output)
 
     /// <summary>To save time, the ablations run in every fourth scenario only.</summary>
     private static ProtocolVersion[] VersionsIn(int index) =>
-        index % 4 == 0 ? _versions : [.. ProtocolVersion.Generations, ProtocolVersion.V22, ProtocolVersion.V23];
+        index % 4 == 0 ? _versions : [.. ProtocolVersion.Generations, .. ProtocolVersion.Successors.Except([ProtocolVersion.V21])];
 
     private static int Scenarios => TestSample.Size(small: 8_000, full: 40_000, longest: 3_000_000);
 

@@ -55,6 +55,11 @@ public sealed class MixTests
         detail => Assert.Equal(detail.GetValue(new MixedRules(AmendedRules.List)), detail.GetValue(default(AmendedRules))));
 
     [Fact]
+    public void V2_recommended_is_compiled_with_every_detail_of_its_list() => Assert.All(
+        typeof(IRules).GetProperties(),
+        detail => Assert.Equal(detail.GetValue(new MixedRules(RecommendedRules.List)), detail.GetValue(default(RecommendedRules))));
+
+    [Fact]
     public void Every_choice_of_every_rule_changes_some_outcome()
     {
         var random = new Random(73);
