@@ -12,6 +12,10 @@ internal static partial class MutantTable
         {
             Tests = ["WalSweep.Tests.Engine.Naive.MixAgreementTests", "WalSweep.Tests.Engine.Rules.PromotionRuleTests"],
         }),
+        .. Recommended().Select(mutant => mutant with
+        {
+            Tests = ["WalSweep.Tests.Engine.RecommendedTests", "WalSweep.Tests.Engine.Naive.BreakEvenAgreementTests"],
+        }),
     ];
 
     private static Mutant[] Hooks() =>

@@ -1,0 +1,23 @@
+namespace WalSweep.Mutants;
+
+// docs/model.md §25.
+internal static partial class MutantTable
+{
+    private static Mutant[] Recommended() =>
+    [
+        new("recommended-waits-half-a-copy", "RecommendedRules.cs", "_patience = 0.25;", "_patience = 0.5;"),
+        new("recommended-ignores-a-growing-gap", "RecommendedRules.cs", "return roomEntries / growsPerS;", "return leftS;"),
+        new("recommended-aborts-while-commits-wait", "RecommendedRules.cs", "!view.CommitsHaveStopped && ", ""),
+        new("recommended-trusts-estimates", "RecommendedRules.cs", " && view.IsReplayRateMeasured;", ";"),
+        new("recommended-copies-slow-replicas", "RecommendedRules.cs", " && view.CanFollowWrites", ""),
+        new("recommended-lets-the-store-throttle", "RecommendedRules.cs", "_nearlySlowingShare = 0.75;", "_nearlySlowingShare = 2;"),
+        new("recommended-drops-wal-without-control-plane", "Simulator.Wal.cs", "Rules.ReservesToBreakEven && !_s.ControlPlaneDown",
+            "Rules.ReservesToBreakEven"),
+        new("recommended-forgets-the-old-primary", "Simulator.Failover.cs", "reserved | Only(old)", "reserved"),
+        new("recommended-pins-a-divergent-tail", "Simulator.BreakEven.cs", "replica.Position.Value > _s.HeadEntries", "false"),
+        new("recommended-reserves-below-its-base", "Simulator.BreakEven.cs", "replica.Position.Value >= ReplicaAt(Primary).BaseLsn",
+            "true"),
+        new("recommended-misses-resumed-commits", "Simulator.BreakEven.cs", "replica.AskedCommitting != Committing", "false"),
+        new("recommended-ignores-a-shared-link", "ScenarioParameters.cs", "RebuildTail == RebuildTail.Shared ? RebuildTail.Shared : ", ""),
+    ];
+}
