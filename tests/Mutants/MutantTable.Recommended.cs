@@ -7,8 +7,9 @@ internal static partial class MutantTable
     [
         new("recommended-waits-half-a-copy", "RecommendedRules.cs", "_patience = 0.25;", "_patience = 0.5;"),
         new("recommended-ignores-a-growing-gap", "RecommendedRules.cs", "return roomEntries / growsPerS;", "return leftS;"),
-        new("recommended-aborts-while-commits-wait", "RecommendedRules.cs", "!view.CommitsHaveStopped && ", ""),
-        new("recommended-trusts-estimates", "RecommendedRules.cs", " && view.IsReplayRateMeasured;", ";"),
+        new("recommended-aborts-while-commits-wait", "RecommendedRules.cs", "if (view.CommitsHaveStopped)", "if (view.ElapsedS < 0)"),
+        new("recommended-overwrites-a-needed-replica", "RecommendedRules.cs", "RebuildTarget.InPlace", "RebuildTarget.Beside"),
+        new("recommended-trusts-estimates", "RecommendedRules.cs", "return view.IsReplayRateMeasured && ", "return "),
         new("recommended-copies-slow-replicas", "RecommendedRules.cs", " && view.CanFollowWrites", ""),
         new("recommended-lets-the-store-throttle", "RecommendedRules.cs", "_nearlySlowingShare = 0.75;", "_nearlySlowingShare = 2;"),
         new("recommended-drops-wal-without-control-plane", "Simulator.Wal.cs", "Rules.ReservesToBreakEven && !_s.ControlPlaneDown",

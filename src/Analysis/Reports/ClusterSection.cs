@@ -57,6 +57,12 @@ internal sealed class ClusterSection
         }
 
         var (known, retentions) = (_versions.FindAll(version => version.Record is null), _own.Retentions(cluster));
+        if (known.Count > 0 && known.TrueForAll(version => version.Rules?.ReservesToBreakEven == true))
+        {
+            // V2 recommended ignores the retention, so its maps would all be the same.
+            retentions = retentions[..1];
+        }
+
         List<ClusterMap> maps =
         [
             .. from fault in _own.Faults()

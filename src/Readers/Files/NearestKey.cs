@@ -3,13 +3,13 @@ namespace WalSweep.Readers.Files;
 /// <summary>Suggests a correction for a mistyped key.</summary>
 internal static class NearestKey
 {
-    private const int _longestKey = 64;
+    private const int _longestKey = 64, _mostListed = 16;
 
     /// <summary>A sentence for the end of a message: the likely key, or all of them if they are few.</summary>
     public static string Hint(string key, IReadOnlyCollection<string> candidates) => Find(key, candidates) switch
     {
         { } nearest => $"; did you mean {QuotedText.Of(nearest)}?",
-        _ when candidates.Count <= 15 => $"; expected one of {string.Join(", ", candidates)}",
+        _ when candidates.Count <= _mostListed => $"; expected one of {string.Join(", ", candidates)}",
         _ => "",
     };
 

@@ -96,7 +96,7 @@ internal static class PolicyFacts
             Fact.Of("wal_slow_entries", view.Limits.WalSlowBytes / view.Limits.EntryBytes),
             Fact.Of("commits_stopped", view.CommitsHaveStopped),
             Fact.Of("replay_measured", view.IsReplayRateMeasured),
-            Fact.Of("break_even_entries", RecommendedRules.BreakEvenEntries(in view, view.AdmittedRatePerS)),
+            Fact.Of("break_even_entries", RecommendedRules.BreakEvenEntries(in view, view.CommitsHaveStopped ? 0 : view.AdmittedRatePerS)),
             Fact.Of("usual_break_even_entries", RecommendedRules.BreakEvenEntries(in view, view.UsualRatePerS)),
             Fact.Of("patience_s", Math.Max(0, RecommendedRules.PatienceLeftS(in view))),
             Fact.Of("deadline_s", deadlineS),

@@ -12,7 +12,7 @@ public sealed class BreakEvenAgreementTests(ITestOutputHelper output)
         "kept beyond the second limit", "reserved when the primary is replaced", "reserved when a promotion ends its pin",
         "pin set back to the start of a term", "replay given up before writes are slowed", "beyond break-even at the handshake",
         "beyond break-even during a replay", "beyond break-even only at the current rate",
-        "beyond break-even, but the primary is not committing", "beyond break-even, but its rate is not measured",
+        "beyond break-even while commits have stopped", "beyond break-even, but its rate is not measured",
         "beyond break-even, but no copy can start", "beyond break-even, but the replica is slow", "deadline as the gap grows",
         "deadline as patience ends", "deadline withdrawn", "streamed copy",
     ];
@@ -24,8 +24,9 @@ public sealed class BreakEvenAgreementTests(ITestOutputHelper output)
 
     [Fact]
     [Heavy]
-    public void Both_simulators_agree_on_every_rule_in_mixes() =>
-        RequireAgreement(0, 4_000, GridMixes.DrawWithBreakEven, [.. _mustOccur, "beyond break-even, but it follows a copy"]);
+    public void Both_simulators_agree_on_every_rule_in_mixes() => RequireAgreement(
+        0, 4_000, GridMixes.DrawWithBreakEven,
+        [.. _mustOccur, "beyond break-even, but it follows a copy", "beyond break-even, but the primary is not committing"]);
 
     [Fact]
     public void Both_simulators_agree_on_further_seeds()

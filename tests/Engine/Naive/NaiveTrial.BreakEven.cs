@@ -23,7 +23,7 @@ internal sealed partial class NaiveTrial
 
     /// <summary>Check 2: why nothing can abort a replay, or null.</summary>
     private string? ObstacleToAborting =>
-        !IsCommitting ? "the primary is not committing" : !KnowsReplayRate ? "its rate is not measured" : null;
+        !IsCommitting && !_p.KeepsOldData ? "the primary is not committing" : !KnowsReplayRate ? "its rate is not measured" : null;
 
     /// <summary>Check 4: why a replay is not compared with a copy, or null.</summary>
     private string? ObstacleToCopying(Replica r) =>
@@ -35,14 +35,14 @@ internal sealed partial class NaiveTrial
     /// <summary>Checks 2 to 6: why a replay is given up, or null.</summary>
     private Cause? ObjectionAtBreakEven(Replica r)
     {
-        if (ObstacleToAborting is null && NearlySlowsWrites(r) && _volume.Offered >= BelievedReplayRate(r))
+        if (IsCommitting && ObstacleToAborting is null && NearlySlowsWrites(r) && _volume.Offered >= BelievedReplayRate(r))
         {
             _measures.Words.Add("replay given up before writes are slowed");
             return Cause.NotConverging;
         }
 
         var (gap, isPatient) = (_volume.Head - r.Position, PatienceTicks(r) > 0);
-        if (gap <= BreakEvenOfReplay(r, isPatient ? Math.Min(_p.WriteRate, JudgedRate) : JudgedRate))
+        if (gap <= BreakEvenOfReplay(r, !IsCommitting ? 0 : isPatient ? Math.Min(_p.WriteRate, JudgedRate) : JudgedRate))
         {
             return null;
         }
@@ -54,6 +54,7 @@ internal sealed partial class NaiveTrial
         }
 
         _measures.Words.Add(r.Replaying ? "beyond break-even during a replay" : "beyond break-even at the handshake");
+        Note(!IsCommitting, "beyond break-even while commits have stopped");
         Note(!isPatient && gap <= BreakEvenOfReplay(r, _p.WriteRate), "beyond break-even only at the current rate");
         return Cause.CopyingFaster;
     }
@@ -62,7 +63,7 @@ internal sealed partial class NaiveTrial
     private double DeadlineOf(Replica r)
     {
         var patience = PatienceTicks(r);
-        if ((ObstacleToAborting ?? ObstacleToCopying(r)) is not null || patience <= 0 || JudgedRate <= _p.WriteRate)
+        if ((ObstacleToAborting ?? ObstacleToCopying(r)) is not null || !IsCommitting || patience <= 0 || JudgedRate <= _p.WriteRate)
         {
             return _noLimit;
         }

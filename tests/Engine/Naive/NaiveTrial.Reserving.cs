@@ -28,7 +28,8 @@ internal sealed partial class NaiveTrial
         r.ReservedUpTo = r.Reserved == breakEven ? (_p.StreamsBesideCopies ? "break-even of a streamed copy" : "break-even")
             : r.Reserved == _p.Capacity ? "the device"
             : "wal_slow_bytes";
-        r.SecondLimit = _p.ReservesToBreakEven ? ScaledBreakEven(BelievedRateAlone(r), 0, _p.VolumeBytes) : _noLimit;
+        var fullRate = (KnowsReplayRate ? 1 : _p.RateEstimate) * _catchupRate;
+        r.SecondLimit = _p.ReservesToBreakEven ? ScaledBreakEven(fullRate, 0, _p.VolumeBytes) : _noLimit;
         StartPin(r);
     }
 

@@ -69,19 +69,40 @@ public sealed class RecommendedTests
     }
 
     /// <summary>
-    /// Writes block at 2.02 s. Both replicas start at 3.5 s, and replay 958 entries at 400 a second. The hold then takes 1 s. With a factor
-    /// of 0.001, the break-even is only 40 entries.
+    /// Writes block at 2.02 s. Both replicas start at 3.5 s, and replay 958 entries at 400 a second. The hold then takes 1 s. At the usual
+    /// write rate, the break-even would be negative.
     /// </summary>
     [Fact]
     public void A_replay_goes_on_while_commits_wait_but_not_just_because_no_replica_is_in_sync()
     {
-        var p = _cluster with { CatchupRatePerS = 800, BreakEvenFactor = 0.001 };
+        var p = _cluster with { CatchupRatePerS = 800 };
         Fault[] bothAway = [.. Away(3), .. Away(3, node: 2)];
         var waiting = Run(p, bothAway);
 
         Assert.Equal(0, waiting.Rebuilds);
         Assert.Equal(3.5 + (958.0 / 400) + 1 - 2.02, waiting.BlockedS, _toleranceS);
         Assert.Equal(2, Run(p with { Durability = Durability.BestEffort }, bothAway).Rebuilds);
+    }
+
+    /// <summary>Node 2 leaves at 800 s. Node 1 could replay its 800,000 entries in 160 s, but a copy takes 101 s.</summary>
+    [Fact]
+    public void A_replica_that_commits_wait_for_is_copied_if_that_is_faster_and_destroys_nothing()
+    {
+        Fault[] control = [new(2, FaultKind.ControlPlaneDown), new(805, FaultKind.ControlPlaneUp)];
+        Fault[] timeline = [.. Away(801), .. control, new(800, FaultKind.LinkDown, 2), new(2_000, FaultKind.LinkUp, 2)];
+        var inPlace = ProtocolVersion.Mix("mix", "Mix", RecommendedRules.List.With(Rule.RebuildGrant, Behaviour.V2));
+
+        AssertAbortsAfter(3.5, Cause.CopyingFaster, Run(_cluster, timeline));
+        Assert.Equal(RecoveryPath.Catchup, ScenarioOf(_cluster, timeline).Run(inPlace).Path);
+    }
+
+    /// <summary>At its slow rate, only 10,100 entries would be worth keeping.</summary>
+    [Fact]
+    public void A_replica_that_was_slow_when_it_left_keeps_its_WAL()
+    {
+        Fault[] slow = [new(0.9, FaultKind.SlowStart, 1, 100), new(60, FaultKind.SlowEnd, 1)];
+
+        Assert.Equal(RecoveryPath.Catchup, Run(_cluster, [.. slow, .. Away(120)]).Path);
     }
 
     /// <summary>Node 2 is back before writes block, so no rate changes when commits resume.</summary>

@@ -35,8 +35,9 @@ internal sealed class BoundaryVerdict
     /// <summary>Indexes of the versions that are drawn and compared.</summary>
     internal IReadOnlyList<int> Versions { get; }
 
-    /// <summary>False for the WAL device if WAL is streamed during a copy. Only tables list such a boundary.</summary>
-    internal bool Exists => Boundary is not { Kind: BoundaryKind.WalDevice, IsStreamed: true };
+    /// <summary>False for the WAL device if WAL is streamed during a copy, and for a retention that is ignored.</summary>
+    internal bool Exists => Boundary is not { Kind: BoundaryKind.WalDevice, IsStreamed: true }
+        && !(Boundary.Kind == BoundaryKind.Retention && Config.Protocols[Boundary.Main].Rules?.ReservesToBreakEven == true);
 
     /// <summary>The finding in one line.</summary>
     internal string Title

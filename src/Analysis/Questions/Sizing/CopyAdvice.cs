@@ -31,7 +31,7 @@ internal sealed class CopyAdvice
     public double? RetentionBytes { get; }
 
     /// <summary>The space that a copy needs on the WAL device.</summary>
-    public double DeviceBytes => RetentionBytes ?? (DeviceMargin * _copy.Bytes);
+    public double DeviceBytes => IsStreamed ? 0 : RetentionBytes ?? (DeviceMargin * _copy.Bytes);
 
     public bool FitsDisk => Disk is null || DeviceBytes <= Disk.RoomBytes;
 
@@ -40,6 +40,8 @@ internal sealed class CopyAdvice
 
     /// <summary>Whether a copy succeeds, given enough WAL.</summary>
     public bool CanSucceed => _obstacle is null;
+
+    private bool IsStreamed => _trials.Cluster.Version.Rules?.CopiesLive == true;
 
     private string WithLessRoom => $"With less room, {_advice.Name} slows writes during the copy, or refuses it.";
 
@@ -83,6 +85,11 @@ internal sealed class CopyAdvice
     public string Line(SizeDecision? decision, bool isNeedSaid)
     {
         var takes = $"A copy of the volume takes {SizeText.Duration(_copy.TimeS)}";
+        if (IsStreamed)
+        {
+            return $"{takes}, and keeps no WAL. {Boundaries.FourChoices.Condition}";
+        }
+
         return isNeedSaid ? $"{takes}." : $"{takes} and needs {_advice.CopySize(_copy.Bytes)} of WAL. {_obstacle ?? WhatToKeep(decision)}";
     }
 

@@ -53,15 +53,12 @@ internal readonly struct RecommendedRules : IRules
 
         ref readonly var limits = ref view.Limits;
         var slowsWrites = view.RemainderEntries * limits.EntryBytes >= _nearlySlowingShare * limits.WalSlowBytes;
-        if (slowsWrites && view.OfferedRatePerS >= view.ReplayRatePerS && MayGiveUp(in view))
+        if (slowsWrites && view.OfferedRatePerS >= view.ReplayRatePerS && !view.CommitsHaveStopped && view.IsReplayRateMeasured)
         {
             return new(ReplayStep.Abort, Cause.NotConverging);
         }
 
-        // At first, a higher rate than usual is taken for a burst.
-        var waitsOutBurst = view.AdmittedRatePerS > view.UsualRatePerS && PatienceLeftS(in view) > 0;
-        var writesPerS = waitsOutBurst ? view.UsualRatePerS : view.AdmittedRatePerS;
-        var copies = view.RemainderEntries > BreakEvenEntries(in view, writesPerS) && MayCopy(in view);
+        var copies = view.RemainderEntries > BreakEvenEntries(in view, ExpectedWritesPerS(in view)) && MayCopy(in view);
         return copies ? new(ReplayStep.Abort, Cause.CopyingFaster) : new(ReplayStep.ChaseHead);
     }
 
@@ -69,7 +66,7 @@ internal readonly struct RecommendedRules : IRules
     public static double CopiesInS(in ReplayView view)
     {
         var leftS = PatienceLeftS(in view);
-        if (leftS <= 0 || view.AdmittedRatePerS <= view.UsualRatePerS || !MayCopy(in view))
+        if (leftS <= 0 || view.CommitsHaveStopped || view.AdmittedRatePerS <= view.UsualRatePerS || !MayCopy(in view))
         {
             return double.PositiveInfinity;
         }
@@ -104,13 +101,28 @@ internal readonly struct RecommendedRules : IRules
     public int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         ProtocolV2.PromoteFromNewestEpoch(reports, in view);
 
-    /// <summary>While commits have stopped, the gap hardly grows and writes may wait for this replay. An estimate can be low.</summary>
+    /// <summary>None while commits have stopped. At first, a higher rate than usual is taken for a burst.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool MayGiveUp(in ReplayView view) => !view.CommitsHaveStopped && view.IsReplayRateMeasured;
+    private static double ExpectedWritesPerS(in ReplayView view)
+    {
+        if (view.CommitsHaveStopped)
+        {
+            return 0;
+        }
 
-    /// <summary>A replica that cannot follow live writes would drop out again after its copy.</summary>
+        var waitsOutBurst = view.AdmittedRatePerS > view.UsualRatePerS && PatienceLeftS(in view) > 0;
+        return waitsOutBurst ? view.UsualRatePerS : view.AdmittedRatePerS;
+    }
+
+    /// <summary>An estimated replay rate can be low. A replica that cannot follow live writes would drop out again.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static bool MayCopy(in ReplayView view) => MayGiveUp(in view) && view.CanCopyNow && view.CanFollowWrites && !view.AfterRebuild;
+    private static bool MayCopy(in ReplayView view)
+    {
+        // Only a mix of rules copies in place. That could overwrite the last replica of an acknowledged write.
+        ref readonly var limits = ref view.Limits;
+        var isUnsafe = view.CommitsHaveStopped && limits.RebuildTarget == RebuildTarget.InPlace;
+        return view.IsReplayRateMeasured && view.CanCopyNow && view.CanFollowWrites && !view.AfterRebuild && !isUnsafe;
+    }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static double PatienceLeftS(in ReplayView view)

@@ -91,9 +91,11 @@ internal partial struct Simulator<TRules, TScope, TObserver>
 
     private void ReserveWhileAway(int node, ref Replica replica)
     {
+        // A replica that was slow when it left may be fast when it returns, so V2 recommended counts on the full rate.
+        var fullPerS = _s.Parameters.CatchupRatePerS;
         var view = new AbsenceView(in Beliefs)
         {
-            ReplayRatePerS = BelievedPerS(AppliedPerS(in replica, _s.Parameters.CatchupRatePerS)),
+            ReplayRatePerS = BelievedPerS(Rules.ReservesToBreakEven ? fullPerS : AppliedPerS(in replica, fullPerS)),
             UsualRatePerS = _s.Parameters.WriteRatePerS,
         };
         var wantedEntries = Rules.ReserveWhileAway(in view);

@@ -1,4 +1,5 @@
 using WalSweep.Tests.Sweep.Config;
+using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
@@ -19,6 +20,15 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
         Assert.InRange(slower, 0, clusters / 20);
         Assert.All(rivalries, one => Assert.InRange(one.Own.Stranded, 0, one.Rival.Stranded));
         Assert.All(rivalries, one => Assert.InRange(one.Own.WithoutWritesS, 0, (1.15 * one.Rival.WithoutWritesS) + 2));
+    }
+
+    [Fact]
+    public void Size_asks_for_no_WAL_during_its_copy_and_states_its_condition()
+    {
+        var command = "size --protocol v2_recommended --write-rate 20MB/s --outage 40s --volume 2TiB --disk 10GiB";
+        var answer = TestCli.Expect(ExitCode.Done, command.Split(' ')).Output.ReplaceLineEndings(" ");
+        MessageAssert.InOrder(answer, "keeps no WAL", FourChoices.Condition);
+        Assert.DoesNotContain("slows writes", answer, StringComparison.Ordinal);
     }
 
     [Fact]
