@@ -7,7 +7,6 @@ using WalSweep.Sweep.Parquet;
 using WalSweep.Sweep.Results;
 using WalSweep.Sweep.Running;
 using WalSweep.Sweep.Scenarios;
-using WalSweep.Sweep.Space;
 
 namespace WalSweep.Cli;
 

@@ -106,7 +106,7 @@ internal static class MapFigures
         ];
     }
 
-    private static CellNotes Notes(SweepFindings findings, MapCounts map, IReadOnlyList<int> shown) => new(
+    private static CellNotes Notes(SweepFindings findings, MapCounts map, List<int> shown) => new(
         panelIndex => [new("median recovery"), findings.ReplayField(shown[panelIndex])],
         (panelIndex, x, y) => [Recovery(map, shown[panelIndex], x, y), findings.ReplayValue(map, shown[panelIndex], x, y)]);
 

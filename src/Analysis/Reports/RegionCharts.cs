@@ -1,6 +1,5 @@
 using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Counting;
-using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;

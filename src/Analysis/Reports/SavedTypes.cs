@@ -7,7 +7,6 @@ using WalSweep.Analysis.ClusterMaps;
 using WalSweep.Analysis.Counting;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Statistics;
-using WalSweep.Analysis.Steps;
 using WalSweep.Analysis.Trials;
 using WalSweep.Analysis.Verdicts;
 using WalSweep.Sweep.Space;

@@ -56,7 +56,7 @@ internal sealed record BreakEvenStudy(
         var medianGap = gaps[gaps.Length / 2];
         var retentions = RetentionsToTry(config, medianGap, gaps[^1]).FindAll(bytes => WithRetention(bytes).Suits(config.Specs));
         Design[] designs = [.. _factors.Select(WithFactor), .. retentions.Select(WithRetention)];
-        var trials = InParallel.Map(designs, design => Run(config, design, stop)).ToList();
+        var trials = InParallel.Map(designs, design => Run(config, design, stop), stop).ToList();
 
         var own = trials[Array.IndexOf(_factors, 1)];
         List<int> compared = [.. Enumerable.Range(0, own.Length).Where(scenario => trials.TrueForAll(all => all[scenario].Recovers))];

@@ -1,5 +1,4 @@
 using WalSweep.Tests.Sweep.Config;
-using WalSweep.Tests.Sweep.Running;
 
 namespace WalSweep.Tests.Analysis.Boundaries;
 
@@ -20,6 +19,17 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
         Assert.InRange(slower, 0, clusters / 20);
         Assert.All(rivalries, one => Assert.InRange(one.Own.Stranded, 0, one.Rival.Stranded));
         Assert.All(rivalries, one => Assert.InRange(one.Own.WithoutWritesS, 0, (1.15 * one.Rival.WithoutWritesS) + 2));
+    }
+
+    [Theory]
+    [InlineData("0")]
+    [InlineData("0.5")]
+    [Nightly]
+    public void It_keeps_all_five_promises_in_a_million_sequences_with_and_without_lost_payloads(string extentFraction)
+    {
+        var command = "check --protocols v2_recommended --durability sync_quorum,sync_all --faults 3 --random 1M --strict";
+        var answer = TestCli.Expect(ExitCode.Done, [.. command.Split(' '), "--set", $"parameters.extent_fraction={extentFraction}"]).Output;
+        MessageAssert.InOrder(answer, "sync_quorum", "keeps all five promises", "sync_all", "keeps all five promises");
     }
 
     [Fact]

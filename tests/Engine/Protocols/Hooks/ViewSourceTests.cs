@@ -11,6 +11,7 @@ public partial class ViewSourceTests
         nameof(ScenarioParameters.MaxSessions), nameof(ScenarioParameters.MaxRounds), nameof(ScenarioParameters.NoProgressRounds),
         nameof(ScenarioParameters.MaxCatchupEntries), nameof(ScenarioParameters.MaxCatchupTimeS),
         nameof(ScenarioParameters.PlanDelayS), nameof(ScenarioParameters.RebuildTail), nameof(ScenarioParameters.RebuildRateBytesPerS),
+        nameof(ScenarioParameters.RebuildTarget),
         nameof(ScenarioParameters.SnapshotLagBytes), nameof(ScenarioParameters.EntryBytes), nameof(ScenarioParameters.VolumeBytes),
         nameof(ScenarioParameters.WalSlowBytes), nameof(ScenarioParameters.MinWriteShare), nameof(ScenarioParameters.BreakEvenFactor),
     ];
