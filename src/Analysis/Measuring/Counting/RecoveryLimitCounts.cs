@@ -17,12 +17,13 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
 
     private const int _seen = 0, _sampled = 1, _withLimit = 2, _unrecoverable = 3, _totalCount = 4;
 
+    private readonly IReadOnlyList<ProtocolVersion> _versions = config.Protocols;
     private readonly long[] _totals = new long[_totalCount];
     private readonly long[] _behind = new long[config.Protocols.Count];
-    private readonly long[] _unrecoverableOfVariants = new long[config.Protocols.Any(one => one.IsVariant) ? config.Protocols.Count : 0];
+    private readonly long[] _unrecoverableOfVariants = new long[config.Protocols.Any(HasOwnLimit) ? config.Protocols.Count : 0];
     private readonly ScenarioBuffer _source = new(config.CreateSource());
     private readonly ScenarioBuffer?[] _ofVariants =
-        [.. config.Protocols.Select(one => one.IsVariant ? new ScenarioBuffer(config.CreateSource(one)) : null)];
+        [.. config.Protocols.Select(one => HasOwnLimit(one) ? new ScenarioBuffer(config.CreateSource(one)) : null)];
 
     public long Scenarios => _totals[_seen];
 
@@ -57,7 +58,7 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
             if (number >= 0 && (number < SampledWhole || number % SampleStep == 0))
             {
                 _totals[_sampled]++;
-                if (batch.HasOneOutage[scenario] && LimitOf(_source, number) is { } limit)
+                if (batch.HasOneOutage[scenario] && RecoveryLimit.Of(_source.Draw(number).Scenario) is { } limit)
                 {
                     Add(batch, scenario, limit);
                 }
@@ -65,7 +66,7 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
         }
     }
 
-    private static RecoveryLimit? LimitOf(ScenarioBuffer source, long number) => RecoveryLimit.Of(source.Draw(number).Scenario);
+    private static bool HasOwnLimit(ProtocolVersion version) => version.IsVariant || version == ProtocolVersion.V2Recommended;
 
     private void Add(TrialBatch batch, int scenario, RecoveryLimit limit)
     {
@@ -77,7 +78,7 @@ internal sealed class RecoveryLimitCounts(SweepConfig config) : CountGroup, IAdd
             var own = limit;
             if (_ofVariants[version] is { } source)
             {
-                own = LimitOf(source, batch.Ordinals[scenario] - 1)!.Value;
+                own = RecoveryLimit.Of(source.Draw(batch.Ordinals[scenario] - 1).Scenario, _versions[version])!.Value;
                 _unrecoverableOfVariants[version] += double.IsPositiveInfinity(own.LagS) ? 1 : 0;
             }
 

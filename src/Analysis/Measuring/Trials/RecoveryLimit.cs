@@ -18,6 +18,18 @@ internal readonly record struct RecoveryLimit(double LagS, double UnnoticedS)
     internal double LagOf(Fate fate, double recoveryWithoutHoldS) =>
         fate == Fate.NotRecovered ? double.PositiveInfinity : Math.Max(0, recoveryWithoutHoldS - UnnoticedS);
 
+    /// <summary>The limit for one version: V2 recommended streams during a copy, whatever the scenario says.</summary>
+    internal static RecoveryLimit? Of(in Scenario scenario, ProtocolVersion version)
+    {
+        var parameters = scenario.Parameters;
+        if (version.Rules?.CopiesLive == true)
+        {
+            parameters.CopyLive();
+        }
+
+        return Of(new Scenario(in parameters, scenario.Timeline));
+    }
+
     /// <summary>The limit of a scenario; null unless it has one outage of one replica, and writes can go on without that replica.</summary>
     internal static RecoveryLimit? Of(in Scenario scenario)
     {

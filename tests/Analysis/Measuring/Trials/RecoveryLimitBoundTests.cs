@@ -122,6 +122,7 @@ public sealed class RecoveryLimitBoundTests(ITestOutputHelper output)
             RandomProtocol.Seed = (ulong)number;
             foreach (var version in ProtocolVersion.All.Append(RandomProtocol.Version))
             {
+                limit = RecoveryLimit.Of(drawn.Scenario, version)!.Value;
                 var (outcome, watchedS, _) = WatchedTrial.Run(version, drawn.Scenario, ref state);
                 var lagS = LagOf(limit, outcome);
 
