@@ -27,6 +27,7 @@ public sealed class PngPicturesTests : IDisposable
         Expect(ExitCode.Done, "run", ConfigFiles.Stormy(_folder, 200), "--out", _folder["out"]);
         string[] slides =
         [
+            "slide-boundary-break-even.png",
             "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png", "slide-boundary-retention.png", "slide-cluster-map.png",
             "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png", "slide-steps.png",
         ];
@@ -94,6 +95,7 @@ public sealed class PngPicturesTests : IDisposable
         Assert.Equal(
             [
                 "cluster-map.png", "lost-writes.png", "pair-times.png", "recovery.png", "regions-detail.png",
+                "slide-boundary-break-even.png",
                 "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
                 "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-steps.png",
                 "steps.png", "v2-boundaries.png",

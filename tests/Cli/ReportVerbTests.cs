@@ -18,6 +18,7 @@ public sealed class ReportVerbTests
         "regions-cells.csv", "regions-detail-narrow.svg", "regions-detail.svg", "regions-narrow.svg",
         "regions-ratio-narrow.svg", "regions-ratio.csv", "regions-ratio.svg", "regions.svg", "review.pdf",
         "safety-test.csv", "safety-test.json",
+        "slide-boundary-break-even.png",
         "slide-boundary-examples.png", "slide-boundary-replay-or-copy.png",
         "slide-boundary-retention.png", "slide-cluster-map.png", "slide-lost-writes.png", "slide-recovery.png", "slide-regions.png",
         "slide-steps.png", "steps-narrow.svg", "steps.csv", "steps.json", "steps.svg",

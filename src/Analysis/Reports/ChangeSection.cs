@@ -25,16 +25,13 @@ internal static class ChangeSection
 
         var (name, recommended) = (choices.Version.Label, choices.Recommended);
         string[][] rows = [Stream(choices), Beside(choices), Establish(choices), BreakEven(choices)];
-
-        // Scripts find V2 with only the choices that it needs in this file.
-        var chosen = choices.VariantWith([.. choices.Needed]);
         var checkedVersion = recommended.IsVariant ? "" : $" --protocols {recommended.Name}";
-        var versions = ProtocolList.InOrder([.. new[] { chosen, choices.Version }.DistinctBy(version => version.Name)]);
+        var versions = ProtocolList.InOrder([.. new[] { choices.WithNeeded, choices.Version }.DistinctBy(version => version.Name)]);
         var file =
             new ReportConfig(
                 "v2-choices.json", findings.Config.Sibling("-choices", "Is V2 sound?", findings.LimitStudy!.Scenarios, versions));
         var claim = choices.IsSound ? $"Four choices make {name} sound: build {recommended.Label}." : $"{name} leaves four choices open.";
-        string[] headings = ["Choice", $"Effect on {name}", "Price"];
+        string[] headings = [$"Choice of {recommended.Label}", $"Effect on {name}", "Price"];
         return new(Id, "What does V2's design leave open?")
         {
             Paragraphs = [claim],
@@ -64,6 +61,7 @@ internal static class ChangeSection
     private static string[] Stream(OpenChoices choices)
     {
         var (own, shared) = (choices.Run(FourChoices.Stream), choices.Run(FourChoices.StreamOnSharedLink));
+        var onOwnLink = choices.SharesLink ? "Only with a link of its own, which this config lacks: " : "";
         var stranded = Measure.NotRecovered;
         var price = shared.IsWorseThan(own, stranded) ? $" If it shares the copy's link, {stranded.Text(shared[stranded])} do not recover."
             : shared.IsWorseThan(own, Measure.Mean) ? $" If it shares the copy's link: {LimitText.Changes(own, shared, [Measure.Mean])}."
@@ -71,7 +69,7 @@ internal static class ChangeSection
         return
         [
             "Stream new WAL to the replica during a copy, so that it need not fit the device",
-            choices.StreamRecoversMore ? Sentence(choices.Run(), own, [stranded])
+            choices.StreamRecoversMore ? $"{onOwnLink}{Sentence(choices.Run(), own, [stranded])}"
                 : IfNeeded(choices, FourChoices.Stream, "Completes a rebuild that failed in our search."),
             $"Bandwidth for the stream.{price}",
         ];

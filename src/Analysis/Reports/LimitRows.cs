@@ -72,7 +72,7 @@ internal static class LimitRows
         // It has nearly twenty designs, so each gets a fifth of a large study's scenarios.
         const int LeastScenarios = 1000, StudiedPerScenario = 5;
         var scenarios = Math.Min(study.Scenarios, Math.Max(LeastScenarios, study.Scenarios / StudiedPerScenario));
-        var found = BreakEvenStudy.For(study.Config.EndingAt(scenarios), saved, stop);
+        var found = BreakEvenStudy.For(study.Config.EndingAt(scenarios), study.Version, saved, stop);
         return new BreakEvenRow(found).Build() is { } row ? [row] : [];
     }
 

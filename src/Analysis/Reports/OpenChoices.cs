@@ -68,7 +68,12 @@ internal sealed class OpenChoices
     /// <summary>Whether V2 then keeps all five promises, in the search, the first scenarios and V2's rare cases.</summary>
     internal bool IsSound { get; }
 
-    internal ProtocolVersion Recommended => FourChoices.MadeBy(Version);
+    internal ProtocolVersion Recommended => FourChoices.MadeBy(Version, _findings.Config.Protocols);
+
+    /// <summary>V2 with only the choices that it needs, as released files have it.</summary>
+    internal Variant WithNeeded => VariantWith([.. Needed]);
+
+    internal bool SharesLink => _study.Config.Specs.For(Version).Support(RecoveryParameters.RebuildTail).Max == (double)RebuildTail.Shared;
 
     /// <summary>V2's rare failures, simulated again under V2 recommended.</summary>
     internal RareRetries RareRetries => new RareFailures(_findings).Retry(Version, Recommended);
@@ -92,7 +97,7 @@ internal sealed class OpenChoices
         return choices.Needed.Count > 0 ? choices : null;
     }
 
-    internal Variant VariantWith(params Change[] changes) =>
+    private Variant VariantWith(params Change[] changes) =>
         Design.Of(Version).With(changes).AsVariant("v2_with_choices", "V2 with these choices", Version);
 
     /// <summary>V2 with some changes, in the sweep's first scenarios.</summary>

@@ -33,7 +33,8 @@ internal static class StepSection
         }
 
         var (plan, sweep) = (chart.Table.Walk.Plan, chart.Table.Walk.Trials.Sweep);
-        var versions = ProtocolList.InOrder([.. chart.Table.Rows.Select(row => row.Version).DistinctBy(version => version.Name)]);
+        var rows = RowsInFiles(chart.Table, findings.Choices);
+        var versions = ProtocolList.InOrder([.. rows.Select(row => row.Version).DistinctBy(version => version.Name)]);
         var file = new ReportConfig($"{Id}.json", sweep.Sibling("-steps", "What does each step change?", sweep.Count, versions));
         return new(Id, $"Why does {plan.To.Label} differ from {plan.From.Label}?")
         {
@@ -45,13 +46,25 @@ internal static class StepSection
                     + "if it comes last. A timer cannot come last, because the later rules have none.",
                 .. plan.Steps.Select(step => $"\"{StepWords.For(plan, step).Label}\" sets {step.Spelled}."),
             ],
-            Tables = [Table(chart.Table)],
+            Tables = [Table(chart.Table, rows)],
             Configs = [file],
             Commands = [new("Run the steps as a sweep, with its own safety test", $"walsweep run {findings.UsualPathOf(file)}")],
         };
     }
 
-    private static ReportTable Table(StepTable steps)
+    /// <summary>Scripts also expect V2 with only the choices that it needs, which the chart leaves out.</summary>
+    private static List<StepRow> RowsInFiles(StepTable steps, OpenChoices? choices)
+    {
+        List<StepRow> rows = [.. steps.Rows];
+        if (rows[^1] is { Name: StepTable.Recommended, IsStep: true } last)
+        {
+            rows.Insert(rows.Count - 1, steps.Simulate("open_choices", last.Words, choices!.WithNeeded));
+        }
+
+        return rows;
+    }
+
+    private static ReportTable Table(StepTable steps, List<StepRow> rows)
     {
         string NameOf(Measure measure) =>
             steps.HasSafetyTest && StepMeasures.OfFailovers.Contains(measure) ? $"test_{measure.Name}" : measure.Name;
@@ -64,7 +77,7 @@ internal static class StepSection
             { "scenarios", "scenarios", line => TableCells.Count(line.Row.ResultFor(line.Measure).CountOf(line.Measure).Trials) },
             { Words("protocol"), line => ReportCell.Of(line.Row.Version.Name) },
         };
-        var lines = steps.Rows.SelectMany(row => StepMeasures.InFile.Select(measure => new Line(row, measure)));
+        var lines = rows.SelectMany(row => StepMeasures.InFile.Select(measure => new Line(row, measure)));
         return columns.Of(Id, "Every measure after each step", lines) with { IsFileOnly = true, IsFolded = true };
     }
 

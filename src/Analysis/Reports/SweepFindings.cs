@@ -187,12 +187,14 @@ internal sealed record SweepFindings(SweepConfig Config, long Scenarios, SweepSu
 internal sealed record SettingFindings(int Main, ProtocolVersion Version, IReadOnlyList<MapCounts> Maps,
     IReadOnlyList<KnobSettings> Varied, IReadOnlyList<KnobPair> Pairs, KnobPair? MostTelling)
 {
-    /// <summary>Null if the sweep varies no setting, has several versions without V2, or has only V2 recommended.</summary>
+    /// <summary>Null if the sweep varies no setting that the version reads, or has several versions without V2.</summary>
     internal static SettingFindings? Of(IReadOnlyList<ProtocolVersion> versions, IReadOnlyList<MapCounts> maps)
     {
-        MapCounts[] settingMaps = [.. maps.Where(map => map.Map.IsOfKnobs)];
+        var unread = versions is [{ Rules: { ReservesToBreakEven: true, ReplaysToBreakEven: true } }] ? FourChoices.UnreadSettings : [];
+        bool IsRead(MapQuantity quantity) => unread.All(setting => setting.Column != quantity.Axis.Column);
+        MapCounts[] settingMaps = [.. maps.Where(map => map.Map.IsOfKnobs && IsRead(map.Map.X) && IsRead(map.Map.Y))];
         var main = versions.Count == 1 ? 0 : versions.ToList().IndexOf(ProtocolVersion.V2);
-        if (settingMaps.Length == 0 || main < 0 || versions[main].Rules?.ReservesToBreakEven == true)
+        if (settingMaps.Length == 0 || main < 0)
         {
             return null;
         }

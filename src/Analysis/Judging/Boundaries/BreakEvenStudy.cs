@@ -19,7 +19,7 @@ internal sealed record TriedBoundary(double At, Measured SlowestS, Measured Exce
 /// <param name="Compared">How many recover under every design. All means cover only these.</param>
 /// <param name="Factors">By ascending multiple of the break-even gap.</param>
 /// <param name="Retentions">By ascending retention.</param>
-/// <param name="GapBytes">The median break-even gap; 0 if the writes outrun the replay.</param>
+/// <param name="GapBytes">The median break-even gap; 0 if the writes outrun the replay, and ∞ if they fill a shared link.</param>
 /// <param name="IsOneGap">Whether all scenarios have that gap, as in one cluster.</param>
 /// <param name="HighPeakBytes">The p99 of V2 recommended's peak WAL.</param>
 internal sealed record BreakEvenStudy(
@@ -38,24 +38,27 @@ internal sealed record BreakEvenStudy(
 
     public TriedBoundary At(double factor) => Factors.Find(point => point.At == factor)!;
 
-    /// <summary>Simulates all of the config's scenarios.</summary>
-    public static BreakEvenStudy For(SweepConfig config, SavedTrials saved, CancellationToken stop) =>
-        saved.GetOrSimulate("the break-even gap", config, $"{config.Count}", () => Simulate(config, stop));
+    /// <summary>Simulates all of the config's scenarios, with the settings of the version that a report studies.</summary>
+    public static BreakEvenStudy For(SweepConfig config, ProtocolVersion studied, SavedTrials saved, CancellationToken stop)
+    {
+        var recommended = Design.Of(studied) with { Rules = RecommendedRules.List };
+        return saved.GetOrSimulate(
+            "the break-even gap", config, $"{config.Count} {recommended.SettingsKey}", () => Simulate(config, recommended, stop));
+    }
 
     /// <summary>V2 with the other three choices, and without the budgets that would end a long replay.</summary>
-    private static Design WithRetention(double bytes) => Design.Of(ProtocolVersion.V2).With(
-        FourChoices.LiveCopy, FourChoices.Establish, V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
+    private static Design WithRetention(Design recommended, double bytes) => recommended.With(
+        Change.Of(Rule.Retention, Behaviour.V2), Change.Of(Rule.Convergence, Behaviour.V2), V2Limit.Rounds.Lift, V2Limit.Expiry.Lift,
         new Move(VolumeParameters.RetentionBytes, bytes).Change);
 
-    private static Design WithFactor(double factor) =>
-        Design.Of(ProtocolVersion.V2Recommended).With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change);
-
-    private static BreakEvenStudy Simulate(SweepConfig config, CancellationToken stop)
+    private static BreakEvenStudy Simulate(SweepConfig config, Design recommended, CancellationToken stop)
     {
-        var gaps = SortedGaps(config, stop);
+        var gaps = SortedGaps(config, recommended, stop);
         var medianGap = gaps[gaps.Length / 2];
-        var retentions = RetentionsToTry(config, medianGap, gaps[^1]).FindAll(bytes => WithRetention(bytes).Suits(config.Specs));
-        Design[] designs = [.. _factors.Select(WithFactor), .. retentions.Select(WithRetention)];
+        var retentions = RetentionsToTry(config.Specs.With(recommended.Settings), medianGap, gaps[^1])
+            .FindAll(bytes => WithRetention(recommended, bytes).Suits(config.Specs));
+        var scaled = _factors.Select(factor => recommended.With(new Move(RecoveryParameters.BreakEvenFactor, factor).Change));
+        Design[] designs = [.. scaled, .. retentions.Select(bytes => WithRetention(recommended, bytes))];
         var trials = InParallel.Map(designs, design => Run(config, design, stop), stop).ToList();
 
         var own = trials[Array.IndexOf(_factors, 1)];
@@ -68,27 +71,35 @@ internal sealed record BreakEvenStudy(
     }
 
     /// <summary>Each scenario's break-even gap in bytes, at its usual write rate and for a copy of the whole volume.</summary>
-    private static double[] SortedGaps(SweepConfig config, CancellationToken stop)
+    private static double[] SortedGaps(SweepConfig config, Design recommended, CancellationToken stop)
     {
-        var drawn = new VersionTrials(config, ProtocolVersion.V2Recommended, stop).Drawn;
+        var drawn = new VersionTrials(config, recommended.AsVariant(), stop).Drawn;
         var gaps = new double[config.Count];
         for (var scenario = 0; scenario < gaps.Length; scenario++)
         {
             drawn.Draw(scenario);
-            var p = drawn.Parameters;
-            p.CopyLive();
-            var entries = ProtocolV21.BreakEvenEntries(p.CatchupRatePerS, p.WriteRatePerS, p.VolumeBytes, in p);
-            gaps[scenario] = Math.Max(0, entries) * p.EntryBytes;
+            gaps[scenario] = GapBytesOf(in drawn.Parameters);
         }
 
         Array.Sort(gaps);
         return gaps;
     }
 
-    /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>
-    private static List<double> RetentionsToTry(SweepConfig config, double medianGapBytes, double largestGapBytes)
+    private static double GapBytesOf(in ScenarioParameters p)
     {
-        var fittingBytes = _mostOfDevice * config.Specs.Support(VolumeParameters.WalCapacityBytes).Max;
+        if (p.SharedBytesPerS >= p.RebuildRateBytesPerS)
+        {
+            return double.PositiveInfinity;
+        }
+
+        var gainBytesPerS = Math.Max(0, p.CatchupRatePerS - p.WriteRatePerS) * p.EntryBytes;
+        return gainBytesPerS * (p.PlanDelayS + (p.VolumeBytes / p.CopyBytesPerS));
+    }
+
+    /// <summary>A ladder from the default retention, and the gap itself, which is the tuned retention of one cluster.</summary>
+    private static List<double> RetentionsToTry(SpaceSpecs specs, double medianGapBytes, double largestGapBytes)
+    {
+        var fittingBytes = _mostOfDevice * specs.Support(VolumeParameters.WalCapacityBytes).Max;
         var mostBytes = Math.Min(fittingBytes, Math.Max(_mostGaps * largestGapBytes, RecommendedRules.RetentionBytes));
         List<double> retentions = [mostBytes, Math.Min(mostBytes, Math.Max(medianGapBytes, RecommendedRules.RetentionBytes))];
         for (var bytes = RecommendedRules.RetentionBytes; bytes < mostBytes; bytes *= _retentionStep)

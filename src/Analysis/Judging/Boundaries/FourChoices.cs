@@ -31,12 +31,23 @@ internal static class FourChoices
     /// <summary>The three that each cure a flaw. The fourth only makes recovery faster.</summary>
     internal static IReadOnlyList<Change> ForSoundness { get; } = [Stream, Beside, Establish];
 
-    /// <summary>V2 recommended, or a variant of it if the version has other settings or rules than V2.</summary>
-    internal static ProtocolVersion MadeBy(ProtocolVersion version)
+    /// <summary>The limits that the break-even gap replaces.</summary>
+    internal static IReadOnlyList<ParameterDefinition> UnreadSettings { get; } =
+    [
+        VolumeParameters.RetentionBytes, VolumeParameters.RetentionTime, RecoveryParameters.ReservationTtl,
+        RecoveryParameters.ReservationBytes, RecoveryParameters.MaxRounds, RecoveryParameters.NoProgressRounds,
+        RecoveryParameters.MaxSessions, RecoveryParameters.MaxCatchupEntries, RecoveryParameters.MaxCatchupTime,
+    ];
+
+    /// <summary>V2 recommended. It is a variant if the version differs from V2, or the sweep uses that name for another.</summary>
+    internal static ProtocolVersion MadeBy(ProtocolVersion version, IEnumerable<ProtocolVersion> sweep)
     {
         var recommended = ProtocolVersion.V2Recommended;
         var design = Design.Of(version).With(LiveCopy, Establish, _breakEven);
-        return design == Design.Of(recommended) ? recommended : design.AsVariant("own_recommended", "V2 recommended, adapted", recommended);
+        var isNameTaken = sweep.Except([recommended]).Any(other => other.IsCalled(recommended.Name) || other.IsCalled(recommended.Label));
+        return design == Design.Of(recommended) && !isNameTaken
+            ? recommended
+            : design.AsVariant("v2_four_choices", "V2 with four choices", recommended);
     }
 
     /// <summary>One choice or all three, as an action; null for none.</summary>

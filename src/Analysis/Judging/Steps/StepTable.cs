@@ -23,7 +23,7 @@ internal sealed record StepRow(string Name, StepWords Words, ProtocolVersion Ver
 /// <summary>The results of a <see cref="StepWalk"/>: a row for each design, and which measures each step clearly moves.</summary>
 internal sealed class StepTable
 {
-    public const string OpenChoices = "open_choices";
+    public const string Recommended = "recommended";
 
     private readonly List<StepRow> _rows = [];
 
@@ -47,7 +47,7 @@ internal sealed class StepTable
 
         if (recommended is not null)
         {
-            Add(OpenChoices, new StepWords("four choices", Action: "making the open choices", Cause: ""), recommended, isStep: true);
+            Add(Recommended, new StepWords("four choices", Action: "making the open choices", Cause: ""), recommended, isStep: true);
         }
     }
 
@@ -84,13 +84,12 @@ internal sealed class StepTable
         return isWideGap || contrast.Weight > Weight.None ? change : 0;
     }
 
+    public StepRow Simulate(string name, StepWords words, ProtocolVersion version) =>
+        new(name, words, version, Walk.Trials.AsSwept(version), Walk.Trials.WithFailingPrimary(version));
+
     private void AddStart(ProtocolVersion version) =>
         Add(version.Name, new StepWords(version.Label, Action: "", Cause: ""), version, isStep: false);
 
-    private void Add(string name, StepWords words, ProtocolVersion version, bool isStep)
-    {
-        var asSwept = Walk.Trials.AsSwept(version);
-        var inFailovers = Walk.Trials.WithFailingPrimary(version);
-        _rows.Add(new(name, words, version, asSwept, inFailovers) { IsStep = isStep });
-    }
+    private void Add(string name, StepWords words, ProtocolVersion version, bool isStep) =>
+        _rows.Add(Simulate(name, words, version) with { IsStep = isStep });
 }

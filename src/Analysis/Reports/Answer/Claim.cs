@@ -189,7 +189,8 @@ internal sealed record Claim(string Headline)
     {
         // V2's flaws may come from choices that its design leaves open, and that we made for it. Other choices can make it safe too.
         var openChoices = findings.Choices;
-        if (pair.IsSafer && openChoices is { IsSound: true } && openChoices.Version == pair.Rival)
+        var hasLost = findings.Versions.Contains(ProtocolVersion.V2Recommended) && pair.Choice != ProtocolVersion.V2Recommended;
+        if (pair.IsSafer && !hasLost && openChoices is { IsSound: true } && openChoices.Version == pair.Rival)
         {
             var build = $"Build {openChoices.Recommended.Label}";
             var isOurs = pair.Choice.Equals(openChoices.Recommended) || VariantText.IsAmended(pair.Choice);

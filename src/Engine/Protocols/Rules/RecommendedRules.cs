@@ -101,7 +101,7 @@ internal readonly struct RecommendedRules : IRules
     public int PromotionPolicy(ReadOnlySpan<CandidateReport> reports, in PromotionView view) =>
         ProtocolV2.PromoteFromNewestEpoch(reports, in view);
 
-    /// <summary>None while commits have stopped. At first, a higher rate than usual is taken for a burst.</summary>
+    /// <summary>Zero while commits have stopped. At first, a higher rate than usual is taken for a burst.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static double ExpectedWritesPerS(in ReplayView view)
     {

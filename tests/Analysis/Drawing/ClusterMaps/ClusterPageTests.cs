@@ -26,7 +26,7 @@ public sealed class ClusterPageTests : IClassFixture<Browser>, IDisposable
         var locked = File.ReadAllBytes(_folder["config.lock.json"]);
         TestCli.Expect(ExitCode.Done, "report", _folder.Path, "--no-slides", "--up", "volume_bytes", "--at", "write_rate=8192/s");
         Assert.Equal(locked, File.ReadAllBytes(_folder["config.lock.json"]));
-        MessageAssert.InOrder(File.ReadAllText(_folder["report/cluster-map.svg"]), "volume bytes", "writes 8.19k/s");
+        MessageAssert.InOrder(File.ReadAllText(_folder["report/cluster-map.svg"]), "volume bytes", "writes 32 MiB/s");
 
         // 1 GiB of WAL lasts 32 s at this rate, for a volume of any size.
         var corners = StoredRows.OfCsv(File.ReadAllText(_folder["report/cluster-map.csv"])).FindAll(row =>

@@ -171,7 +171,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         string[] figures =
         [
             "regions", "regions-ratio", "regions-detail", "steps", "lost-writes", "boundary-examples", "boundary-replay-or-copy",
-            "boundary-retention-bytes", "cluster-map", "recovery",
+            "boundary-break-even", "boundary-retention-bytes", "cluster-map", "recovery",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {

@@ -13,8 +13,13 @@ public sealed class BreakEvenTests
     {
         var row = RowOf(StudyOf("\"10000MiB\""));
         MessageAssert.Fits("A retention of 10 GiB ties with the break-even gap…", Plain(row.Title));
-        MessageAssert.InOrder(Plain(row.Text), "Here it is 10 GiB", FourChoices.Condition);
+        MessageAssert.InOrder(Plain(row.Text), "that is 10 GiB", FourChoices.Condition);
     }
+
+    /// <summary>The live writes leave 90 MiB/s for the copy, so it takes 100 s again.</summary>
+    [Fact]
+    public void A_shared_link_makes_the_gap_larger() =>
+        Assert.Equal(10, StudyOf("\"9000MiB\", \"rebuild_tail\": \"shared\"").GapBytes / _gib, precision: 6);
 
     [Fact]
     public void A_boundary_that_no_outage_reaches_gets_no_chart() =>
@@ -33,7 +38,7 @@ public sealed class BreakEvenTests
     [InlineData(-20, 5, 0, "A retention of 4 GiB recovers 20 % sooner than the break-even gap here")]
     [InlineData(1, 0.5, 0, "A retention of 4 GiB ties with the break-even gap, which needs 75 % less WAL")]
     [InlineData(20, 30, 0, "A retention of 4 GiB ties with…")]
-    [InlineData(20, 5, 50, "A retention of 4 GiB strands fewer replicas than the break-even gap here: 0 against 50")]
+    [InlineData(20, 5, 50, "A retention of 4 GiB leaves 0 scenarios unrecovered here, and the break-even gap 50")]
     public void The_title_says_what_was_found(double excessS, double errorS, int stranded, string title)
     {
         Measured Around(double value) => new(value, new(value - errorS, value + errorS));
@@ -58,6 +63,6 @@ public sealed class BreakEvenTests
               "wal_capacity_bytes": "200GiB", "volume_bytes": {{volume}}
             }
             """);
-        return BreakEvenStudy.For(config.EndingAt(300), new(), default);
+        return BreakEvenStudy.For(config.EndingAt(300), ProtocolVersion.V2, new(), default);
     }
 }

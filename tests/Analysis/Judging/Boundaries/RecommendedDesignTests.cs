@@ -18,7 +18,7 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
         output.WriteLine($"{slower} of {clusters} are slower, and the worst takes {rivalries.Max(one => one.Ratio):F3} times as long");
         Assert.InRange(slower, 0, clusters / 20);
         Assert.All(rivalries, one => Assert.InRange(one.Own.Stranded, 0, one.Rival.Stranded));
-        Assert.All(rivalries, one => Assert.InRange(one.Own.WithoutWritesS, 0, (1.15 * one.Rival.WithoutWritesS) + 2));
+        Assert.All(rivalries, one => Assert.InRange(one.Own.WithoutWritesS, 0, (1.1 * one.Rival.WithoutWritesS) + 1));
     }
 
     [Theory]
@@ -30,6 +30,30 @@ public sealed class RecommendedDesignTests(Xunit.Abstractions.ITestOutputHelper 
         var command = "check --protocols v2_recommended --durability sync_quorum,sync_all --faults 3 --random 1M --strict";
         var answer = TestCli.Expect(ExitCode.Done, [.. command.Split(' '), "--set", $"parameters.extent_fraction={extentFraction}"]).Output;
         MessageAssert.InOrder(answer, "sync_quorum", "keeps all five promises", "sync_all", "keeps all five promises");
+    }
+
+    [Fact]
+    [Heavy]
+    public void On_a_shared_link_V2_amended_is_a_fallback_only_if_it_does_not_stream()
+    {
+        static int Stranded(ProtocolVersion version, string tail)
+        {
+            var config = ConfigReader.LoadChanged(ShippedConfigs.PathOf("boundaries"), [new("--set", "parameters.rebuild_tail", tail)]);
+            return Rivalry.Simulate(config.EndingAt(10_000), version).Count(trial => trial.Ended != Ending.Completed);
+        }
+
+        Assert.InRange(Stranded(ProtocolVersion.V2Recommended, "shared"), 20, 100);
+        Assert.InRange(Stranded(Variant.V2Amended, "shared"), 20, 100);
+        Assert.Equal(0, Stranded(Variant.V2Amended, "held"));
+    }
+
+    [Fact]
+    public void The_settings_that_reports_call_unread_change_no_outcome()
+    {
+        var config = ConfigReader.Load(ShippedConfigs.PathOf("boundaries")).EndingAt(200);
+        var tightest = FourChoices.UnreadSettings.Select(setting => new Move(setting, setting.Unit == UnitKind.Size ? 4096 : 1).Change);
+        var tightened = Design.Of(ProtocolVersion.V2Recommended).With(tightest).AsVariant();
+        Assert.Equal(Rivalry.Simulate(config, ProtocolVersion.V2Recommended), Rivalry.Simulate(config.With([tightened]), tightened));
     }
 
     [Fact]

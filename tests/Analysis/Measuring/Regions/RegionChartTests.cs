@@ -29,7 +29,7 @@ public sealed class RegionChartTests
             row.Number("outage_s") * BytesPerS(row) / Math.Min(row.Number("retention_bytes"), row.Number("wal_capacity_bytes"));
 
         var cells = Table("regions-cells");
-        Assert.Equal(6 + 6 + 1, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
+        Assert.Equal(6 + 6 + 2, cells.DistinctBy(cell => (cell["protocol"], cell["retention_bytes"])).Count());
         Assert.Contains(cells, cell => cell.Number("not_recovered") > 0);
         Assert.All(cells, cell => AssertCounts(cell, rows[cell["protocol"]].Where(row =>
             (cell["retention_bytes"] == "" || row.Number("retention_bytes") == cell.Number("retention_bytes"))

@@ -33,10 +33,10 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private IEnumerable<TriedBoundary> All => study.Factors.Concat(study.Retentions);
 
-    /// <summary>Null if too few scenarios recover, or if the boundary makes no difference to them.</summary>
+    /// <summary>Null if too few scenarios recover, or if every retention is as good for them.</summary>
     internal BoundaryRow? Build()
     {
-        if (study.Compared < _leastScenarios || study.Retentions.Count == 0 || All.All(IsTie) || _own.SlowestS.Value == 0)
+        if (study.Compared < _leastScenarios || !study.Retentions.Exists(Matters) || _own.SlowestS.Value == 0)
         {
             return null;
         }
@@ -62,6 +62,8 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private bool IsTie(TriedBoundary point) => !IsSlower(point) && !IsFaster(point);
 
+    private bool Matters(TriedBoundary point) => !IsTie(point) && Math.Abs(point.ExcessS.Value) >= Clearly.InAdvice.LeastS;
+
     /// <summary>The smallest retention that is about as fast as the fastest.</summary>
     private TriedBoundary BestRetention()
     {
@@ -76,7 +78,7 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
         var strandedShare = (double)(_own.Stranded - best.Stranded) / study.Scenarios;
         if (strandedShare > Clearly.InAdvice.LeastShare)
         {
-            return $"{retention} strands fewer replicas than the break-even gap here: {best.Stranded} against {_own.Stranded}";
+            return $"{retention} leaves {best.Stranded} scenarios unrecovered here, and the break-even gap {_own.Stranded}";
         }
 
         if (IsSlower(best))
@@ -96,9 +98,11 @@ internal sealed class BreakEvenRow(BreakEvenStudy study)
 
     private string Caption()
     {
-        var size = $"{(study.IsOneGap ? "Here it is" : "Its median here is")} {NumberText.Bytes(study.GapBytes)}.";
+        var size = double.IsFinite(study.GapBytes)
+            ? $"For a full copy, {(study.IsOneGap ? "that" : "its median")} is {NumberText.Bytes(study.GapBytes)} here."
+            : "On this shared link, most copies never end.";
         return $"Break-even gap = {FourChoices.Formula}. {size} "
-            + $"The peak WAL reaches {NumberText.Bytes(study.HighPeakBytes)} in one scenario in 100. {FourChoices.Condition}";
+            + $"The p99 of the peak WAL is {NumberText.Bytes(study.HighPeakBytes)}. {FourChoices.Condition}";
     }
 
     private string Origin()

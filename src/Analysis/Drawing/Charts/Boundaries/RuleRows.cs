@@ -17,7 +17,7 @@ internal sealed class RuleRows(LimitStudy study, SavedTrials saved, Cancellation
 
     private const int _leastPoints = 3;
 
-    private Design Recommended => Design.Of(FourChoices.MadeBy(study.Version));
+    private Design Recommended => Design.Of(FourChoices.MadeBy(study.Version, sweep: []));
 
     private bool CanOutrun
     {

@@ -36,13 +36,14 @@ internal sealed class RegionMapFigure : Figure
 
         // On the page, the reader can hide the last row, so each row needs its own ticks.
         var isOnPage = frame.HeightPx is null;
+        var forTitlePx = Math.Ceiling(DisplayText.WidthPx(map.Panels[0].Cells.Y.Label, Theme.DetailSizePx)) - _headingPx;
         var place = new PanelRows(map.Panels.Count, columns, TopPx - 10, WidthPx)
         {
             LeftPx = 92,
             GapPx = 26,
             AbovePx = _headingPx,
             BelowPx = isOnPage ? _ticksPx : 0,
-            PlotHeightPx = (roomPx / rows) - _headingPx ?? Math.Clamp(300 / rows, 110, 200),
+            PlotHeightPx = (roomPx / rows) - _headingPx ?? Math.Max(Math.Clamp(300 / rows, 110, 200), forTitlePx),
         };
         var lastRow = map.Panels.Count - columns;
         var panels = map.Panels.Select((panel, index) => PanelIn(place[index], panel) with

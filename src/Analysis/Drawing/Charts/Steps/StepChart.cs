@@ -91,7 +91,7 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
 
     internal string LabelOf(StepRow row)
     {
-        var hasName = row.Version == Table.Walk.Plan.To || row.Name == StepTable.OpenChoices;
+        var hasName = row.Version == Table.Walk.Plan.To || row.Name == StepTable.Recommended;
         var name = row.Version == ProtocolVersion.V2Recommended ? " =\u00a0V2\u00a0recommended" : $" = {row.Version.Label}";
         return !row.IsStep ? row.Words.Label : $"+ {row.Words.Label}{(hasName ? name : "")}";
     }
@@ -99,7 +99,7 @@ internal sealed record StepChart(StepTable Table, bool CountsLaterRebuilds)
     /// <summary>None if no step between the two versions clearly moves the measure.</summary>
     private IEnumerable<Finding> FindingOn(Measure measure, string noun)
     {
-        var steps = Table.Rows.Where(row => row.IsStep && row.Name != StepTable.OpenChoices);
+        var steps = Table.Rows.Where(row => row.IsStep && row.Name != StepTable.Recommended);
         var largest = steps.MaxBy(row => Math.Abs(Table.ClearChange(row, measure)))!;
         if (Table.ClearChange(largest, measure) == 0)
         {
