@@ -28,8 +28,9 @@ internal sealed record SettingChoice(string Sentence, ReportTable Table, JsonObj
     /// <summary>Null if no setting varies, or its values have too few scenarios to compare.</summary>
     internal static SettingChoice? For(SweepFindings findings, ProtocolVersion chosen)
     {
+        // V2 recommended needs a large WAL device. In a small sweep, the smallest would win only because nothing beats it yet.
         var settings = findings.Settings;
-        if (settings is null)
+        if (settings is null || settings.Version.Rules?.ReservesToBreakEven == true)
         {
             return null;
         }
