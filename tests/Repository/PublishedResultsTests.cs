@@ -14,7 +14,7 @@ public sealed class PublishedResultsTests
     [Fact]
     public void Published_results_use_their_config_and_the_current_model_version()
     {
-        var config = ConfigReader.Load(Golden.PathOf(Config)).AsInRelease9();
+        var config = ConfigReader.Load(Golden.PathOf(Config));
         var facts = Table("sweep.csv").ToDictionary(row => row["fact"], row => row["value"]);
         Assert.True(facts["config_sha256"] == ConfigLock.Digest(config), $"{Config} has changed. {Outdated}");
         Assert.True(facts["model_version"] == $"{Simulation.ModelVersion}", $"The model version has changed. {Outdated}");
@@ -25,9 +25,8 @@ public sealed class PublishedResultsTests
     public void The_first_published_scenarios_still_give_the_same_outcomes()
     {
         using var folder = new TemporaryFolder();
-        var published = string.Join(',', Table("summary.csv").Select(row => row["protocol"]));
-        TestCli.Expect(
-            ExitCode.Done, "run", Golden.PathOf(Config), "--protocols", published, "--count", "2000", "--out", folder.Path, "--no-report");
+        Assert.Equal(
+            ExitCode.Done, TestCli.Run("run", Golden.PathOf(Config), "--count", "2000", "--out", folder.Path, "--no-report").ExitCode);
         var today = TestCli.Run("analyze", folder.Path, "--table", "causes", "--format", "csv").Output;
         Assert.True(today == Golden.Read($"{Folder}/causes-of-first-2000.csv"), $"The simulator gives other outcomes. {Outdated}");
     }
@@ -47,7 +46,7 @@ public sealed class PublishedResultsTests
     public void The_results_README_quotes_the_published_numbers()
     {
         string text = Golden.Read("results/README.md");
-        string[] shown = ["v1", "v1_5", "v2", "v2_amended"];
+        string[] shown = ["v1", "v1_5", "v2", "v2_amended", "v2_recommended"];
         var summary = Array.ConvertAll(shown, name => Table("summary.csv").Single(row => row["protocol"] == name));
         string[] Shares(Fate fate) =>
             [.. summary.Select(row => NumberText.Percent(Number(row[Fates.Column(fate)]) / Number(row["trials"])).Replace('\u00a0', ' '))];
