@@ -85,9 +85,8 @@ internal sealed record VersionRegions(ProtocolVersion Version, List<RegionTrial>
     /// <summary>If nearly all scenarios lie on one side of the line, a high score proves nothing. So each side must agree too.</summary>
     internal bool FollowsFormula => EndsAtFormula && RightShare >= _leastRightShare;
 
-    /// <summary>V1 and some variants do not.</summary>
-    internal static bool UsesSweptRetention(ProtocolVersion version) => version.Retention != RetentionRule.CheckpointOnly
-        && version.Rules?.ReservesToBreakEven != true
+    /// <summary>A variant with a retention of its own does not.</summary>
+    internal static bool UsesSweptRetention(ProtocolVersion version) => RetainedWal.FollowsSetting(version)
         && !(version is Variant variant && variant.Settings.ContainsKey(VolumeParameters.RetentionBytes));
 
     internal static VersionRegions Simulate(

@@ -5,6 +5,10 @@ namespace WalSweep.Analysis.Trials;
 /// <summary>The WAL that a primary keeps for an absent replica. Every chart that compares missed WAL with the retention uses it.</summary>
 internal static class RetainedWal
 {
+    /// <summary>False for V1 and V2 recommended, which ignore <c>retention_bytes</c>.</summary>
+    internal static bool FollowsSetting(ProtocolVersion version) =>
+        version.Retention != RetentionRule.CheckpointOnly && version.Rules?.ReservesToBreakEven != true;
+
     /// <summary>The retention, but at least the checkpoint window, and at most the WAL device.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal static double Bytes(double retentionBytes, double windowBytes, double deviceBytes) =>

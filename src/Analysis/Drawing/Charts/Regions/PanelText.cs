@@ -1,6 +1,7 @@
 using WalSweep.Analysis.Maps;
 using WalSweep.Analysis.Regions;
 using WalSweep.Analysis.Text;
+using WalSweep.Analysis.Trials;
 
 namespace WalSweep.Analysis.Charts;
 
@@ -19,8 +20,7 @@ internal static class PanelText
     /// <summary>It also says what is really kept, if the checkpoint window or the WAL device overrules the retention.</summary>
     internal static string Heading(RegionPanel panel, bool isShort = false)
     {
-        var ignoresRetention = panel.Version.Retention == RetentionRule.CheckpointOnly || panel.Version.Rules?.ReservesToBreakEven == true;
-        if (panel.Retention is not { } retention || ignoresRetention)
+        if (panel.Retention is not { } retention || !RetainedWal.FollowsSetting(panel.Version))
         {
             return panel.Version.Label;
         }

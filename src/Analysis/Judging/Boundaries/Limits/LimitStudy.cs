@@ -219,8 +219,7 @@ internal sealed record LimitStudy(SweepConfig Config, ProtocolVersion Version, i
 
         var listedSizes = settings.Contains(RetentionBytes) ? V2Limit.ChoicesOf(RetentionBytes, trials.Specs) : [];
         var advisesListedSize = listedSizes.Any(size => moves.Contains(new(RetentionBytes, size)));
-        var readsRetention = Version.Retention != RetentionRule.CheckpointOnly && Version.Rules?.ReservesToBreakEven != true;
-        var canRetentionMatter = readsRetention && now[Measure.NotRecovered] < 1;
+        var canRetentionMatter = RetainedWal.FollowsSetting(Version) && now[Measure.NotRecovered] < 1;
         if (listedSizes.Count > 1 && !advisesListedSize && canRetentionMatter)
         {
             study = study with { Pick = search.PickRetention(listedSizes) };
