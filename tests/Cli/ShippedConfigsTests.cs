@@ -43,14 +43,27 @@ public sealed class ShippedConfigsTests
     }
 
     [Fact]
-    public void The_config_list_has_titles_and_goes_from_the_first_sweeps_to_the_superseded_ones()
+    public void The_config_list_has_titles_and_its_last_screen_has_the_sweeps()
     {
         string list = TestCli.RunAt(500, "configs").Output;
         Assert.All(
             _shipped.Where(path => Path.GetFileName(path) is not ("quickstart.json" or "overnight.json")),
             path => Assert.Contains($"  {new ShippedConfig("", "", path).Title()}\n", list, StringComparison.Ordinal));
-        MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries ", list);
+        const int ScreenLines = 24;
+        string lastScreen = string.Join('\n', list.Split('\n').TakeLast(ScreenLines));
+        MessageAssert.Has("Sweeps: …\n  regions …\n  boundaries …\n  my-cluster ", lastScreen);
         MessageAssert.Has("Superseded…\n  quickstart …regions…\n  overnight …boundaries…\n\nTo edit", list);
+    }
+
+    [Theory]
+    [InlineData("init")]
+    [InlineData("new")]
+    public void A_guessed_command_for_a_first_config_points_to_that_of_the_guide(string word)
+    {
+        MessageAssert.Names(TestCli.Expect(ExitCode.Usage, word).Errors, "walsweep configs my-cluster --out .");
+        string printed = TestCli.Expect(ExitCode.Done, "configs", "my-cluster").Output;
+        string afterSchema = printed[printed.IndexOf("\"name\"", StringComparison.Ordinal)..];
+        Assert.Contains(afterSchema, Golden.Read("docs/guide/2-your-cluster.md"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -46,6 +46,12 @@ internal static class CommandMistakes
 
     private static string UnknownCommand(string word, IEnumerable<string> rest, Command root)
     {
+        if (word is "init" or "new")
+        {
+            string copy = CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".");
+            return $"Unknown command \"{word}\". To start a config of your own, copy this one and edit it:\n{copy}";
+        }
+
         string[] commands = [.. root.Subcommands.Select(command => command.Name)];
         var nearest = NearestWord.To(word, commands);
         return word.StartsWith('-') ? UnknownOption(word, root)

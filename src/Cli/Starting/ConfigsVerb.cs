@@ -9,26 +9,29 @@ namespace WalSweep.Cli;
 /// <summary><c>configs</c>: lists, prints or copies the shipped configs.</summary>
 internal sealed class ConfigsVerb : Verb
 {
-    /// <summary>What each group is for, and the verb that takes its files.</summary>
+    /// <summary>What each group is for, and the verb that takes its files. The sweeps come last, so they stay on the screen.</summary>
     private static readonly (string Group, string Purpose, string Verb)[] _groups =
     [
-        (ShippedConfigs.Sweeps, "Sweeps", "run"),
-        (ShippedConfigs.Questions, "Which value of a setting is best", "settings"),
-        (ShippedConfigs.Server, "A server with many volumes", "server"),
-        (ShippedConfigs.Scripts, "Scripted scenarios", "compare"),
-        (ShippedConfigs.Incidents, "Incidents from public reports", "compare"),
         (ShippedConfigs.WeakSpots, "Weak spots of V2 and its successors", "compare"),
+        (ShippedConfigs.Incidents, "Incidents from public reports", "compare"),
+        (ShippedConfigs.Scripts, "Scripted scenarios", "compare"),
+        (ShippedConfigs.Server, "A server with many volumes", "server"),
+        (ShippedConfigs.Questions, "Which value of a setting is best", "settings"),
+        (ShippedConfigs.Sweeps, "Sweeps", "run"),
     ];
 
     /// <summary>Every config and scenario has one of these. Many other JSON files have a name or a schema.</summary>
     private static readonly string[] _tellingKeys = ["count", "protocols", "parameters", "weather", "timeline"];
 
-    /// <summary>The sweeps to start with, and those that they supersede, in the same order.</summary>
-    private static readonly string[] _first = ["regions", "boundaries"], _superseded = ["quickstart", "overnight"];
+    /// <summary>The sweeps to start with.</summary>
+    private static readonly string[] _first = ["regions", "boundaries", ShippedConfigs.Starter];
+
+    /// <summary>Each is superseded by the sweep at its place in <see cref="_first"/>.</summary>
+    private static readonly string[] _superseded = ["quickstart", "overnight"];
 
     public override string Name => "configs";
 
-    public override string Example => "walsweep configs regions --out .";
+    public override string Example => $"walsweep configs {ShippedConfigs.Starter} --out .";
 
     public override Command Build(Streams streams)
     {
@@ -73,7 +76,7 @@ internal sealed class ConfigsVerb : Verb
 
         streams.Give("Superseded sweeps, with more versions:");
         streams.Give([.. streams.Fit(_superseded.Zip(_first, (old, next) => ($"  {old}", $"Use {next} instead"))), ""]);
-        streams.Give($"To edit a copy: {CommandText.Of("configs", "NAME", "--out", ".")}");
+        streams.Give($"To edit a copy: {CommandText.Of("configs", ShippedConfigs.Starter, "--out", ".")}");
         return ExitCode.Done;
     }
 

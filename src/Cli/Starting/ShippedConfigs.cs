@@ -13,6 +13,9 @@ internal static class ShippedConfigs
     /// <summary>A group of its own, although its one config is stored with the sweeps.</summary>
     public const string Server = ServerSpec.Key;
 
+    /// <summary>The sweep to copy for a cluster of one's own.</summary>
+    public const string Starter = "my-cluster";
+
     private const string _folder = "configs";
     private const string _ending = ".json";
 

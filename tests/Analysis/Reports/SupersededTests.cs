@@ -15,7 +15,8 @@ public sealed class SupersededTests : IDisposable
         string[] paths =
         [
             .. ((string[])["configs", "configs/questions"]).SelectMany(folder => Directory.GetFiles(Golden.PathOf(folder), "*.json"))
-                .Where(path => Path.GetFileNameWithoutExtension(path) is not ("walsweep.schema" or "server" or "regions" or "boundaries")),
+                .Where(path => Path.GetFileNameWithoutExtension(path)
+                    is not ("walsweep.schema" or "server" or "regions" or "boundaries" or "my-cluster")),
         ];
         var comparing = paths.Select(path => ConfigReader.Load(path))
             .Where(config => config.Protocols.Count > 1 && !config.Name.StartsWith("ablations", StringComparison.Ordinal)).ToList();
