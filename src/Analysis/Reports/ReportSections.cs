@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Pages;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
@@ -13,6 +14,14 @@ namespace WalSweep.Analysis.Reports;
 /// </summary>
 internal static class ReportSections
 {
+    internal const string ExamplesId = "examples";
+
+    private const string _reproduceId = "reproduce";
+
+    /// <summary>No file has all that these sections show, so they always stay on the page.</summary>
+    private static readonly string[] _alwaysOnPage =
+        [RegionSection.Id, ClusterSection.Id, PromiseSection.Id, BoundarySection.Id, _reproduceId];
+
     internal static IReadOnlyList<Func<SweepFindings, ReportSection?>> All { get; } =
     [
         ClusterSection.Build, RegionSection.Build, BoundarySection.Build, RecoverySection.Build, SafetySection.Build,
@@ -69,9 +78,8 @@ internal static class ReportSections
     }
 
     /// <summary>
-    /// Follows the order of the slides: the regions, the steps, lost writes, V2's limits, what to choose and rare failures. A sweep about
-    /// settings or rules has its <paramref name="own"/> section instead. The first picture is lifted to the first screen. Other sections
-    /// are folded, and come last.
+    /// Follows the order of the slides. A sweep about settings or rules has its <paramref name="own"/> section instead. The first
+    /// picture moves up below the headline. The other sections come last, and most are only links to their files.
     /// </summary>
     internal static IReadOnlyList<ReportSection> Arrange(IReadOnlyList<ReportSection> sections, string? own)
     {
@@ -80,11 +88,11 @@ internal static class ReportSections
         var lead = Drawn(own)?.Figures.FirstOrDefault(figure => figure.Wide.Name is "frontier" or "ablation-questions") ?? map?.Figures[0];
         var rare = sections.FirstOrDefault(section => section.Id == RareSection.Id && section.Remarks.Count > 0);
         List<string?> story = own is null
-            ? [map?.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
+            ? [StepSection.Id, ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id, rare?.Id]
             : [own, map?.Id];
 
-        // A map that is on the first screen may leave only its guide behind.
-        if (map is not null && map.Figures.All(figure => ReferenceEquals(figure, lead) || figure.IsFolded))
+        // The slides have nothing of the map's section but the map.
+        if (map is not null && ReferenceEquals(map.Figures[0], lead))
         {
             story.Remove(map.Id);
         }
@@ -94,10 +102,30 @@ internal static class ReportSections
             Figures = [.. section.Figures.Select(figure => ReferenceEquals(figure, lead) ? figure with { IsLead = true } : figure)],
             Tables = [.. section.Tables.Select(table =>
                 section.Id == own && section.Figures.Count > 0 ? table with { IsFolded = true } : table)],
-            IsFolded = sections.Count > 1 && !story.Contains(section.Id),
+            Display = sections.Count == 1 || story.Contains(section.Id) ? SectionDisplay.Open : DisplayOutsideStory(section),
             FoldsCommands = story.Contains(section.Id),
         };
-        return [.. sections.Select(Placed).OrderBy(section => section.IsFolded ? story.Count : story.IndexOf(section.Id))];
+        var placed = sections.SelectMany(WithExamplesApart).Select(Placed);
+        return [.. placed.OrderBy(section => story.Contains(section.Id) ? story.IndexOf(section.Id) : story.Count)];
+    }
+
+    private static SectionDisplay DisplayOutsideStory(ReportSection section)
+    {
+        var hasFiles = section.Figures.Count > 0 || section.Tables.Any(table => !table.IsOfPageOnly);
+        return hasFiles && !_alwaysOnPage.Contains(section.Id) ? SectionDisplay.FilesOnly : SectionDisplay.Folded;
+    }
+
+    /// <summary>The examples are charted with V2's limits, but the slides show them earlier.</summary>
+    private static ReportSection[] WithExamplesApart(ReportSection section)
+    {
+        var examples = section.Verdicts.FirstOrDefault(verdict => verdict.Chart.Wide.Name == $"boundary-{ExampleRow.Name}");
+        if (examples is null)
+        {
+            return [section];
+        }
+
+        var rest = section with { Verdicts = [.. section.Verdicts.Except([examples])] };
+        return [new(ExamplesId, "What happens in a single outage?") { Verdicts = [examples] }, rest];
     }
 
     private static ReportSection Others(IReadOnlyList<MissingData> missing) => new("others", "What other sweeps answer")
@@ -125,7 +153,7 @@ internal static class ReportSections
             ("program_version", HostFacts.ProgramVersion.Replace("+", ", commit ", StringComparison.Ordinal), HostFacts.ProgramVersion),
         ];
         string[] ofOthers = [.. config.Protocols.Where(version => !version.IsBuiltIn).Select(version => version.Label)];
-        return new ReportSection("reproduce", "Repeat it")
+        return new ReportSection(_reproduceId, "Repeat it")
         {
             Paragraphs =
             [

@@ -167,25 +167,6 @@ public sealed class OverviewMapsTests
                 .Distinct());
     }
 
-    [Fact]
-    public void A_page_that_is_too_large_leaves_the_notes_of_folded_figures_to_their_files()
-    {
-        string PageWith(int letters) => PageWriter.Write(new ReportPage("t", "", "", [], [], [RegionSection.Build(_findings) with
-        {
-            Paragraphs = [.. Enumerable.Repeat(new string('a', 1000), letters / 1000)],
-        }]));
-        var small = PageWith(0);
-        var large = PageWith(PageWriter.MostBytes - Encoding.UTF8.GetByteCount(small) + 1000);
-        Assert.InRange(Encoding.UTF8.GetByteCount(large), 0, PageWriter.MostBytes);
-        Assert.Equal((4, 3), (small.Split("application/json").Length, large.Split("application/json").Length));
-        Assert.Contains("open <a href=\"regions-detail.svg\">", large, StringComparison.Ordinal);
-
-        // If that is not enough, the figure itself goes.
-        var full = PageWith(PageWriter.MostBytes);
-        Assert.Contains("too large for the page:</span>\n<a href=\"regions-retention.svg\">", full, StringComparison.Ordinal);
-        Assert.DoesNotContain("id=\"regions-retention-figure\"", full, StringComparison.Ordinal);
-    }
-
     private static SweepConfig ConfigOf(string retention) => Configs.Parse($$"""
         {
           "name": "calm", "count": {{Count}}, "protocols": ["v1", "v1_5", "v2"],

@@ -6,15 +6,12 @@ using WalSweep.Sweep.Running;
 namespace WalSweep.Analysis.Pages;
 
 /// <summary>
-/// Writes a report as one self-contained HTML file. Equal pages give equal bytes. Unfolded figures are included in both layouts, which
+/// Writes a report as one self-contained HTML file. Equal pages give equal bytes. Figures are included in both layouts, which
 /// share their hover texts; CSS shows one.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class PageWriter
 {
-    /// <summary>The size budget of a page, which is published with its slides and tables.</summary>
-    internal const int MostBytes = 1_150_000;
-
     private static readonly string _script = Read("page.js") + Read("cluster-map.js");
 
     /// <summary>Writes the page.</summary>
@@ -28,17 +25,13 @@ public static class PageWriter
     public static string Write(ReportPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        List<IFigure> figures =
-        [
-            .. page.Sections.SelectMany(section => section.Figures.Concat(section.Verdicts.Select(verdict => verdict.Chart)))
-                .SelectMany(one => one.Shapes.Union(one.InPage)),
-        ];
+        var shapes = page.Sections.SelectMany(section => section.Figures.SelectMany(figure => figure.Shapes).Union(section.ShownShapes));
         RequireDistinct("sections", page.Sections.Select(section => section.Id));
-        RequireDistinct("figures", figures.Select(figure => figure.Name));
+        RequireDistinct("figures", shapes.Select(figure => figure.Name));
         RequireDistinct("tables", page.Sections.SelectMany(section => section.Tables).Select(table => table.Name));
-        return WithinSize(Html.Of(
+        return Html.Write(Html.Of(
             "html", ("lang", "en"),
-            Head(page.Title, figures),
+            Head(page.Title, [.. page.Sections.SelectMany(section => section.ShownShapes)]),
             Html.Of(
                 "body",
                 Html.Of("a", "To the content", ("class", "skip"), ("href", "#main")),
@@ -48,46 +41,10 @@ public static class PageWriter
                     Html.Of("h1", page.Finding ?? page.Title, ("dir", "auto")),
                     page.Cautions.Count == 0 ? null : Html.Of("p", string.Join(' ', page.Cautions), ("class", "cautions")),
                     page.Warning is null ? null : Html.Of("p", page.Warning, ("class", "warning"))),
-                Html.Of(
-                    "main", ("id", "main"), Opening(page), Contents(page.Sections), Controls(page.Versions),
-                    InParallel.Map(page.Sections, SectionWriter.Write)),
+                Content(page),
                 Html.Of("div", ("id", "tip"), ("role", "tooltip"), ("hidden", "")),
                 Html.Of("div", ("id", "said"), ("role", "status"), ("class", "unseen")),
                 Html.Own("script", _script))));
-    }
-
-    /// <summary>While the page is too large, drops the hover texts of folded figures, and then the figures, longest first.</summary>
-    private static string WithinSize(XElement page)
-    {
-        var html = Html.Write(page);
-        bool IsTooLarge() => Encoding.UTF8.GetByteCount(html) > MostBytes - SlideLinks.MostBytes;
-        if (!IsTooLarge())
-        {
-            return html;
-        }
-
-        List<XElement> figures = [.. page.Descendants("details").Elements("figure").Where(one => one.Element("figcaption")!.HasElements)];
-        static int Folds(XElement part) => part.Ancestors("details").Count();
-
-        // A figure with switches goes last, because its file has only one of its views.
-        static bool HasViews(XElement figure) => figure.Elements().Attributes("data-view").Any();
-        var allNotes = figures.Where(one => !HasViews(one)).Elements("script").OrderByDescending(one => (Folds(one), one.Value.Length));
-        foreach (var notes in allNotes.TakeWhile(_ => IsTooLarge()))
-        {
-            notes.Parent!.Element("figcaption")!.AddFirst("For the numbers of its cells, open ");
-            notes.Remove();
-            html = Html.Write(page);
-        }
-
-        var largestFirst = figures.OrderBy(HasViews).ThenByDescending(one => (Folds(one), one.Value.Length));
-        foreach (var figure in IsTooLarge() ? largestFirst.TakeWhile(_ => IsTooLarge()) : [])
-        {
-            var link = figure.Element("figcaption")!.Element("a");
-            figure.ReplaceWith(Html.Of("p", ("class", "files"), Html.Of("span", "This figure is too large for the page:"), link));
-            html = Html.Write(page);
-        }
-
-        return html;
     }
 
     /// <summary>
@@ -119,31 +76,37 @@ public static class PageWriter
             Html.Own("style", dark, ("id", "dark"), ("media", "screen and (prefers-color-scheme:dark)")));
     }
 
-    /// <summary>The first screen below the heading.</summary>
+    private static XElement Content(ReportPage page)
+    {
+        var sections = page.Sections.ToLookup(section => section.Display);
+        List<ReportSection> open = [.. sections[SectionDisplay.Open]];
+        var files = FileList.Write(page.Sections);
+        return Html.Of(
+            "main", ("id", "main"), Opening(page), Contents(open), Controls(page.Versions),
+            InParallel.Map(open, SectionWriter.Write), files, sections[SectionDisplay.Folded].Select(SectionWriter.Write));
+    }
+
+    /// <summary>What follows the headline: the map, the table, the recommendations, and then the small print.</summary>
     private static XElement Opening(ReportPage page)
     {
         var lead = page.Sections.SelectMany(section => section.Figures).FirstOrDefault(figure => figure.IsLead);
         List<string> remarks = [.. page.Opening.Except(page.Cautions)];
-        var notes = Html.Of(
-            "div", ("class", "beside"),
-            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
-            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
-            page.Note.Split('\n').Where(line => line.Trim().Length > 0)
-                .Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
-            Html.Of("p", page.Origin, ("class", "origin")));
+        var notes = page.Note.Split('\n').Where(line => line.Trim().Length > 0);
         return Html.Of(
             "div", ("class", "opening"),
-            Html.Of(
-                "div", ("class", "form"),
-                page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
-                page.SmallTables.Count == 0 ? null : Html.Of(
-                    "div", ("class", "small"), page.SmallTables.Select(TableWriter.Write),
-                    page.LimitAdvice is null ? null : Html.Of("p", page.LimitAdvice))),
             lead is null ? null : SectionWriter.Lead(lead),
-            notes);
+            page.Numbers is null ? null : Html.Of("div", ("class", "numbers"), TableWriter.Write(page.Numbers)),
+            page.Recommendations.Select(Recommendation),
+            page.Advice.Select(advice => Html.Of("p", advice, ("class", "warning"))),
+            remarks.Count == 0 ? null : Html.Of("p", string.Join(' ', remarks), ("class", "remarks")),
+            notes.Select(line => Html.Of("p", line, ("class", "note"), ("dir", "auto"))),
+            Html.Of("p", page.Origin, ("class", "origin")));
     }
 
-    private static XElement? Contents(IReadOnlyList<ReportSection> sections) => sections.Count < 2 ? null : Html.Of(
+    private static XElement Recommendation(ReportCommand advice) => Html.Of(
+        "div", ("class", "recommendation"), Html.Of("p", advice.Purpose), advice.Line.Length == 0 ? null : Html.Of("code", advice.Line));
+
+    private static XElement? Contents(List<ReportSection> sections) => sections.Count < 2 ? null : Html.Of(
         "nav", ("aria-label", "Contents"),
         Html.Of("ol", sections.Select(section => Html.Of("li", Html.Of("a", section.Heading, ("href", $"#{section.Id}"))))));
 

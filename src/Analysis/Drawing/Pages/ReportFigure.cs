@@ -9,24 +9,20 @@ namespace WalSweep.Analysis.Pages;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ReportFigure(IFigure Wide, IFigure? Narrow = null)
 {
-    /// <summary>Whether the page folds it away under "More".</summary>
+    /// <summary>Whether it is a detail. The page links to its file, or folds it away if it has none.</summary>
     public bool IsFolded { get; init; }
 
-    /// <summary>Whether the page shows it on the first screen instead of in its section.</summary>
+    /// <summary>Whether the page shows it below the headline instead of in its section.</summary>
     internal bool IsLead { get; init; }
 
     /// <summary>Whether the page only links to its file.</summary>
     internal bool IsFileOnly { get; init; }
 
-    /// <summary>A figure of the same section whose hover texts this one shares; null if it has its own.</summary>
-    internal IFigure? NotesFrom { get; init; }
-
     /// <summary>What the reader can switch to in its place; null for nothing.</summary>
     internal FigureViews? Views { get; init; }
 
     /// <summary>The layouts in the page. A folded figure has only the wide one, which scrolls on a phone.</summary>
-    internal IEnumerable<IFigure> InPage =>
-        IsFileOnly ? [] : [.. IsFolded ? [Wide] : Shapes, .. Views?.Others.SelectMany(view => view.Shapes) ?? []];
+    internal IEnumerable<IFigure> InPage => [.. IsFolded ? [Wide] : Shapes, .. Views?.Others.SelectMany(view => view.Shapes) ?? []];
 
     /// <summary>A figure in both its shapes.</summary>
     /// <param name="inShape">Lays it out.</param>

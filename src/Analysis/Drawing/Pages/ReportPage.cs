@@ -27,14 +27,11 @@ public sealed record ReportPage(
     /// <summary>Warnings about the config, shown below the numbers.</summary>
     internal IReadOnlyList<string> Advice { get; init; } = [];
 
-    /// <summary>The key numbers; null if none. They are on the first screen. This table has no file.</summary>
+    /// <summary>The key numbers; null if none. They follow the first figure. This table has no file.</summary>
     public ReportTable? Numbers { get; init; }
 
-    /// <summary>The tables beside <see cref="Numbers"/>.</summary>
-    internal IReadOnlyList<ReportTable> SmallTables { get; init; } = [];
-
-    /// <summary>The advice on limits, below the last small table; null for none.</summary>
-    internal string? LimitAdvice { get; init; }
+    /// <summary>What to do, shown below the numbers: a text, and its command unless that is empty.</summary>
+    internal IReadOnlyList<ReportCommand> Recommendations { get; init; } = [];
 
     /// <summary>The content of verdict.json; null for a page without a verdict.</summary>
     internal JsonObject? Verdict { get; init; }

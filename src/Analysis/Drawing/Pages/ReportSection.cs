@@ -1,3 +1,4 @@
+using WalSweep.Analysis.Charts;
 using WalSweep.Analysis.Text;
 using WalSweep.Sweep.Config;
 
@@ -46,14 +47,34 @@ public sealed record ReportSection(string Id, string Heading)
     /// <summary>The configs that its commands name. They are written beside the page.</summary>
     internal IReadOnlyList<ReportConfig> Configs { get; init; } = [];
 
-    /// <summary>Whether the page shows only its heading until the reader opens it.</summary>
-    internal bool IsFolded { get; init; }
+    internal SectionDisplay Display { get; init; }
 
     /// <summary>Whether its commands have a fold of their own.</summary>
     internal bool FoldsCommands { get; init; }
 
     /// <summary>Commands to type.</summary>
     public IReadOnlyList<ReportCommand> Commands { get; init; } = [];
+
+    /// <summary>The layouts that the page draws.</summary>
+    internal IEnumerable<IFigure> ShownShapes =>
+        Figures.Where(Shows).Concat(Verdicts.Select(verdict => verdict.Chart)).SelectMany(figure => figure.InPage);
+
+    internal bool Shows(ReportFigure figure) => Display != SectionDisplay.FilesOnly && !figure.IsFolded && !figure.IsFileOnly;
+
+    internal bool Shows(ReportTable table) =>
+        Display != SectionDisplay.FilesOnly && !table.IsFileOnly && (table.IsOfPageOnly || !table.IsFolded);
+}
+
+/// <summary>How much of a section the page shows.</summary>
+internal enum SectionDisplay
+{
+    Open,
+
+    /// <summary>Only its heading, until the reader opens it.</summary>
+    Folded,
+
+    /// <summary>Only the links to its files, in the <see cref="FileList"/>.</summary>
+    FilesOnly,
 }
 
 /// <summary>What a sweep lacks for a section.</summary>

@@ -29,7 +29,7 @@ public sealed record ReportTable(string Name, string Caption, IReadOnlyList<Repo
     /// <summary>Whether a narrow page lists each row's values below each other, so that none is scrolled out of sight.</summary>
     internal bool IsStackedOnPhones { get; init; }
 
-    /// <summary>Whether the page folds it away under "More".</summary>
+    /// <summary>Whether it is a detail. The page links to its file, or folds it away if it has none.</summary>
     public bool IsFolded { get; init; }
 
     /// <summary>Writes it as CSV (RFC 4180, but with \n).</summary>

@@ -8,49 +8,39 @@ internal static class SectionWriter
 {
     internal static XElement Write(ReportSection section)
     {
-        ReportFigure[] figures = [.. section.Figures.Where(figure => !figure.IsLead)];
+        ReportFigure[] figures = [.. section.Figures.Where(figure => section.Shows(figure) && !figure.IsLead)];
         var drawn = Draw([.. figures, .. section.Verdicts.Select(verdict => verdict.Chart)]);
 
         IEnumerable<XElement> Charts(bool isFolded) =>
             from verdict in section.Verdicts
             where verdict.Chart.IsFolded == isFolded
             select FigureOf(verdict.Chart, drawn, Html.Of("figcaption", verdict.Text, ("class", "verdict")));
-        XElement[] Data(bool isFolded) =>
-        [
-            .. figures.Where(figure => figure.IsFolded == isFolded).Select(figure => figure.IsFileOnly
-                ? Html.Of("p", ("class", "files"), Html.Of("span", $"{figure.Wide.Title}:"), Link(figure))
-                : FigureOf(figure, drawn, Html.Of("figcaption", ("class", "files"), Link(figure)))),
-            .. section.Tables.Where(table => table.IsFolded == isFolded).Select(TableWriter.Write),
-        ];
-        var (shown, folded) = (Data(isFolded: false), Data(isFolded: true));
-        var more = !figures.Any(figure => figure.IsFolded && !figure.IsFileOnly) ? "Tables"
-            : section.Tables.Any(table => table.IsFolded) ? "More figures and tables" : "More figures";
+        var tables = section.Tables.Where(section.Shows).ToLookup(table => table.IsFolded, TableWriter.Write);
         var heading = Html.Of("h2", section.Heading, ("id", $"{section.Id}-heading"));
-
-        // A folded section that has nothing else to show needs no second fold.
-        var isAllFolded = section.IsFolded && shown.Length == 0;
+        var isFolded = section.Display == SectionDisplay.Folded;
         XElement[] remarks = [.. section.Remarks.Select(remark => Html.Of("p", remark, ("class", "remarks")))];
         XElement?[] content =
         [
             .. section.Paragraphs.Select(paragraph => Html.Of("p", paragraph)),
             section.Missing is null ? null : Html.Of("p", section.Missing.Sentence, ("class", "missing")),
-            .. isAllFolded ? folded : shown,
+            .. figures.Select(figure => FigureOf(figure, drawn, Caption(figure))),
+            .. tables[false],
             .. remarks.Take(section.OpenRemarkCount),
             .. Charts(isFolded: false),
             section.Guide.Count == 0 ? null : Fold("How to read this", [Html.Of("ul", section.Guide.Select(line => Html.Of("li", line)))]),
             Fold("More charts", [.. Charts(isFolded: true)]),
             Fold("Evidence", [.. remarks.Skip(section.OpenRemarkCount)]),
-            isAllFolded ? null : Fold(more, folded),
+            Fold("Tables", [.. tables[true]]),
             Commands(section),
         ];
         return Html.Of(
             "section", ("id", section.Id), ("aria-labelledby", $"{section.Id}-heading"),
-            section.IsFolded ? Html.Of("details", ("class", "section"), Html.Of("summary", heading), content) : heading,
-            section.IsFolded ? null : content);
+            isFolded ? Html.Of("details", ("class", "section"), Html.Of("summary", heading), content) : heading,
+            isFolded ? null : content);
     }
 
-    /// <summary>The figure of the first screen.</summary>
-    internal static XElement Lead(ReportFigure figure) => FigureOf(figure, Draw([figure]), Html.Of("figcaption", Link(figure)));
+    /// <summary>The figure below the headline.</summary>
+    internal static XElement Lead(ReportFigure figure) => FigureOf(figure, Draw([figure]), Caption(figure));
 
     private static XElement? Fold(string summary, XElement[] content) =>
         content.Length == 0 ? null : Html.Of("details", Html.Of("summary", summary), content);
@@ -67,8 +57,11 @@ internal static class SectionWriter
         return section.FoldsCommands ? Fold("Commands", [list]) : list;
     }
 
-    private static XElement Link(ReportFigure figure) =>
-        Html.Of("a", figure.Wide.Name + SvgWriter.Extension, ("href", figure.Wide.Name + SvgWriter.Extension));
+    private static XElement Caption(ReportFigure figure)
+    {
+        var file = figure.Wide.Name + SvgWriter.Extension;
+        return Html.Of("figcaption", ("class", "files"), Html.Of("a", file, ("href", file)));
+    }
 
     private static Dictionary<IFigure, Drawing> Draw(ReportFigure[] figures)
     {
@@ -111,9 +104,9 @@ internal static class SectionWriter
             Html.Data("points", json => views.Pointer.Value.WriteTo(json)),
         ];
         return Html.Of(
-            "figure", ("data-notes", figure.NotesFrom is { } other ? SvgWriter.PageIdOf(other) : null),
+            "figure",
             figure.Views is null ? Layouts(figure) : Switched(figure.Views),
-            grids.Count == 0 || figure.NotesFrom is not null ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json)),
+            grids.Count == 0 ? null : Html.Data("cells", json => new CellNotesWriter().Write(grids, json)),
             caption);
     }
 

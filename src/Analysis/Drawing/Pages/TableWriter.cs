@@ -9,12 +9,6 @@ internal static class TableWriter
     internal static XElement Write(ReportTable table)
     {
         table.RequireRectangle();
-        if (table.IsFileOnly)
-        {
-            return Html.Of(
-                "p", ("class", "files"), Html.Of("span", $"{table.Caption}:"), Html.Of("a", table.FileName, ("href", table.FileName)));
-        }
-
         var caption = table.IsOfPageOnly
             ? Html.Of("caption", table.Caption, ("class", "unseen"))
             : Html.Of(

@@ -268,17 +268,12 @@
   }
 
   document.querySelectorAll("figure").forEach(figure => {
-    const owner = document.getElementById(figure.dataset.notes ?? "")?.closest("figure") ?? figure;
     /** @type {{grids: Omit<Grid, "texts">[], texts: string[]}} */
-    const data = JSON.parse(owner.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
+    const data = JSON.parse(figure.querySelector("script.cells")?.textContent ?? '{"grids":[]}');
     const grids = data.grids.map(grid => ({ ...grid, texts: data.texts }));
     if (grids.length > 0) {
-      // The figure that owns the texts may show more versions.
-      /** @param {Element} rect */
-      const inOwner = rect => owner === figure ? rect
-        : owner.querySelector(`.panel[data-versions="${rect.closest(".panel")?.getAttribute("data-versions")}"] .grid`);
       const rects = /** @type {NodeListOf<SVGElement>} */ (figure.querySelectorAll(".grid"));
-      rects.forEach(rect => follow(rect, grids[Number(inOwner(rect)?.getAttribute("data-grid"))]));
+      rects.forEach(rect => follow(rect, grids[Number(rect.getAttribute("data-grid"))]));
       // A picture has no parts that could be reached; a group has.
       figure.querySelectorAll("svg").forEach(svg => svg.setAttribute("role", "group"));
     }
@@ -302,12 +297,6 @@
       hide();
     }
   });
-  // A link to a folded section opens it.
-  /** @param {string} address */
-  const unfold = address => document.getElementById(address.slice(1))?.querySelector(":scope>details.section")?.setAttribute("open", "");
-  const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("nav a"));
-  links.forEach(link => link.addEventListener("click", () => unfold(link.hash)));
-  unfold(location.hash);
   document.querySelector(".controls")?.removeAttribute("hidden");
   document.documentElement.classList.add("live");
 })();

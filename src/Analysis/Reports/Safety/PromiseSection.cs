@@ -32,13 +32,14 @@ internal static class PromiseSection
             from same in check.Versions.GroupBy(one => Finding(one, promise), one => one.Version.Label)
             where same.Key is not null
             select $"How {DisplayText.Listed(same)} can {CheckText.Harm(promise)}: {same.Key}";
+        string[] openRemarks = [.. AboutRecovery(check), Scope(check)];
         return new(Id, Question)
         {
             Paragraphs = [CheckText.Verdict(check.Versions)],
             Figures = safety.Loss is { } loss ? [ReportFigure.Of(shape => new LossFigure(loss, shape))] : [],
             Tables = [Table(check)],
-            Remarks = [Scope(check), .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
-            OpenRemarkCount = 1,
+            Remarks = [.. openRemarks, .. InPlaceLoss.Remarks(safety.InPlaceLosses)],
+            OpenRemarkCount = openRemarks.Length,
             Guide = [AboutSteps, _aboutHolds, .. sequences],
             Commands =
             [
@@ -75,6 +76,21 @@ internal static class PromiseSection
 
         var table = columns.Of(Id, "Faults that break a promise", groups);
         return table with { IsOfPageOnly = true, IsStackedOnPhones = true, IsTurned = table.Rows.Count > _mostRows };
+    }
+
+    /// <summary>Without this, "broken" seems to contradict the first table, in which all replicas may recover.</summary>
+    internal static string[] AboutRecovery(CheckResult check)
+    {
+        if (!check.Versions.Any(found => Cell(found, Promise.NotRecovered).IsBroken))
+        {
+            return [];
+        }
+
+        return
+        [
+            $"\"{CheckText.Wording(Promise.NotRecovered)}\" can be broken even if recovery completes in 100\u00a0% of the sweep's "
+                + "scenarios. This search adds faults of its own, and one failure is enough to break a promise.",
+        ];
     }
 
     private static string? Finding(VersionResult found, Promise promise) =>

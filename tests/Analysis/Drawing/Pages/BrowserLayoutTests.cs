@@ -51,7 +51,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
             ("card outside", "tip.style.marginLeft = '-1280px'"),
         ])
         {
-            await using var opened = await report.OpenMapsAsync(browser);
+            await using var opened = await browser.OpenAsync(report.Path);
             async Task<bool> IsFound() => (await PageLayout.FaultsAsync(opened)).Concat(await PageLayout.CardFaultsAsync(opened))
                 .Any(found => found.StartsWith(fault, StringComparison.Ordinal));
             Assert.False(await IsFound(), $"{fault} before the damage: {string.Join('\n', await PageLayout.FaultsAsync(opened))}");
@@ -69,7 +69,7 @@ public sealed class BrowserLayoutTests(Browser browser) : IClassFixture<Browser>
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             var folded = await PageLayout.FaultsAsync(opened);
             await opened.UnfoldAsync();
-            const string Cut = "() => [...document.querySelectorAll(':is(.form, #promises, #build, #safety) .scroll')]"
+            const string Cut = "() => [...document.querySelectorAll(':is(.numbers, #promises, #build) .scroll')]"
                 + ".some(box => box.scrollWidth > box.clientWidth)";
             faults.AddRange(widthPx == 1280 && await opened.Page.EvaluateAsync<bool>(Cut) ? ["a main table is cut off"] : []);
             await opened.Page.EvaluateAsync("() => document.querySelectorAll('[data-view]').forEach(view => { view.hidden = false; })");

@@ -6,7 +6,8 @@ namespace WalSweep.Tests.Analysis.Pages;
 [Heavy]
 public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixture<Browser>, IClassFixture<SweptPage>
 {
-    private const string MapOfV2 = "#regions-detail-figure .grid >> nth=2";
+    private const string MapOfV2 = ".opening svg:visible [data-versions=v2] .grid";
+    private const string DetailedMaps = "#regions-detail-figure .grid";
 
     private static readonly string[] _versions = ["v1", "v1_5", "v2"];
 
@@ -16,7 +17,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_page_opens_without_requests_and_escapes_config_text()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         Assert.Equal(SweptPage.Title, await opened.Page.TitleAsync());
         Assert.Equal(SweptPage.Title, await opened.Page.InnerTextAsync("p.title"));
         Assert.Equal("<img src=x onerror=alert(3)>", await opened.Page.InnerTextAsync("p.note"));
@@ -29,9 +30,9 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Hovering_over_a_cell_shows_its_numbers()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
-        await opened.Page.Locator(MapOfV2).ScrollIntoViewIfNeededAsync();
-        var map = (await opened.Page.Locator(MapOfV2).BoundingBoxAsync())!;
+        await using var opened = await browser.OpenAsync(report.PathWithEveryMap);
+        await opened.Page.Locator(DetailedMaps).Last.EvaluateAsync("map => map.scrollIntoView({ block: 'center' })");
+        var map = (await opened.Page.Locator(DetailedMaps).Last.BoundingBoxAsync())!;
         Assert.Null(await opened.CardAsync());
         foreach ((string text, double x, double y) in _places.Select(place => report.CellOfFigure(2, place.X, place.Y)))
         {
@@ -46,7 +47,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task A_cell_of_the_first_map_gives_its_outcomes_and_a_scenario_to_replay()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         var map = opened.Page.Locator("#regions-figure [data-versions=v2] .grid");
         await map.HoverAsync(new() { Position = new() { X = (await map.BoundingBoxAsync())!.Width - 3, Y = 3 } });
         MessageAssert.InOrder(await opened.CardAsync(), "V2, retention 64 MiB", "caught up", "0", "rebuilt", "walsweep replay");
@@ -55,7 +56,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task A_click_pins_the_card_of_a_cell()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         var map = opened.Page.Locator(MapOfV2);
         await map.ClickAsync();
         string? card = await opened.CardAsync();
@@ -69,9 +70,9 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_keyboard_moves_between_cells_and_between_maps()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.PathWithEveryMap);
         var keys = opened.Page.Keyboard;
-        await opened.Page.FocusAsync(SweptPage.FoldOfMaps);
+        await opened.Page.FocusAsync("a[href='regions-ratio.svg']");
         await keys.PressAsync("Tab");
         Assert.StartsWith("V1\n", await opened.CardAsync(), StringComparison.Ordinal);
         await keys.PressAsync("Tab");
@@ -97,25 +98,19 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Switching_a_version_off_hides_it_in_maps_and_tables()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         foreach (int widthPx in (int[])[1280, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
-            Assert.Equal(_versions, await Shown(opened, "#regions-detail-figure g.panel"));
-            Assert.Equal(_versions, await Shown(opened, "#summary thead th"));
+            Assert.Equal(_versions[1..], await Shown(opened, ".opening svg:visible g.panel"));
+            Assert.Equal(_versions, await Shown(opened, ".numbers thead th"));
             var before = await Places(opened);
             await opened.Page.UncheckAsync("input[value=v1]");
-            Assert.Equal(_versions[1..], await Shown(opened, "#regions-detail-figure g.panel"));
-            Assert.Equal(_versions[1..], await Shown(opened, "svg[id^=recovery]:visible g.version"));
-            Assert.Equal(["v1_5 v2"], await Shown(opened, "svg[id^=differences]:visible g.panel"));
-            Assert.Equal(["v1_5 v2"], (await Shown(opened, "svg[id^=pair-times]:visible g.pair")).Distinct());
-            Assert.Equal(_versions[1..], await Shown(opened, "#summary thead th"));
-            Assert.Equal(["cause", "V1.5", "V2"], await Texts(opened, "#causes thead th"));
-            Assert.Equal(["v1_5", "v2"], await Shown(opened, "#causes tbody tr:first-child td"));
+            Assert.Equal(_versions[1..], await Shown(opened, ".numbers thead th"));
+            Assert.Equal(_versions[1..], await Shown(opened, ".numbers tbody tr:first-child td"));
             Assert.DoesNotContain("v1", await Shown(opened, "main [data-versions]"));
 
-            // The remaining maps move up to fill the gap.
-            Assert.Equal(before[..2], (await Places(opened))[..2]);
+            // The remaining map moves up to fill the gap.
             await opened.Page.UncheckAsync("input[value=v1_5]");
             Assert.True(await opened.Page.IsDisabledAsync("input[value=v2]"));
             Assert.Equal(["v2"], await Shown(opened, ".opening svg:visible g.panel"));
@@ -130,7 +125,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     public async Task The_theme_follows_the_system_unless_switched_and_always_prints_light()
     {
         const string Light = "rgb(255, 255, 255)", Dark = "rgb(20, 24, 29)";
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         foreach (var (scheme, system) in new[] { (ColorScheme.Light, Light), (ColorScheme.Dark, Dark) })
         {
             await opened.Page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
@@ -152,7 +147,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Every_table_fits_on_A4_paper()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         await opened.Page.EmulateMediaAsync(new PageEmulateMediaOptions { Media = Media.Print });
         await opened.Page.EvaluateAsync("() => { document.body.style.width = '182mm'; }");
         Assert.Empty(
@@ -164,21 +159,19 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task The_page_fits_a_desktop_and_a_phone()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
-        await opened.Page.ClickAsync("#v2-boundaries>details>summary");
+        await using var opened = await browser.OpenAsync(report.Path);
         await opened.Page.ClickAsync("#cluster>details>summary");
-        await opened.Page.ClickAsync("#recovery-times>details>summary");
         string[] figures =
         [
-            "regions", "regions-ratio", "regions-detail", "steps", "lost-writes", "boundary-examples", "boundary-replay-or-copy",
-            "boundary-break-even", "boundary-retention-bytes", "cluster-map", "recovery",
+            "regions", "steps", "boundary-examples", "lost-writes", "boundary-replay-or-copy",
+            "boundary-break-even", "boundary-retention-bytes", "cluster-map",
         ];
         foreach (int widthPx in (int[])[1280, 601, 600, 360])
         {
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
             Assert.Equal(
-                figures.Select(name => widthPx <= 600 && name != "regions-detail" ? $"{name}-narrow-figure" : $"{name}-figure"),
+                figures.Select(name => widthPx <= 600 ? $"{name}-narrow-figure" : $"{name}-figure"),
                 await opened.Page.Locator("figure svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
 
             // The card of a cell at the edge must not widen the page either.
@@ -194,7 +187,7 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task All_text_has_enough_contrast_in_both_themes()
     {
-        await using var opened = await report.OpenMapsAsync(browser);
+        await using var opened = await browser.OpenAsync(report.Path);
         await opened.UnfoldAsync();
         foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
         {
@@ -209,8 +202,8 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
     [BrowserFact]
     public async Task Without_script_maps_and_tables_are_visible_and_controls_are_hidden()
     {
-        await using var opened = await report.OpenMapsAsync(browser, withScript: false);
-        Assert.True(await opened.Page.IsVisibleAsync("svg:visible .panel >> nth=2"));
+        await using var opened = await browser.OpenAsync(report.Path, withScript: false);
+        Assert.True(await opened.Page.IsVisibleAsync("svg:visible .panel >> nth=1"));
         Assert.True(await opened.Page.IsVisibleAsync("table >> nth=0"));
         Assert.False(await opened.Page.IsVisibleAsync(".controls"));
         Assert.False(await opened.Page.IsVisibleAsync("#tip"));
@@ -234,14 +227,9 @@ public sealed class BrowserTests(Browser browser, SweptPage report) : IClassFixt
         "parts => [...document.querySelectorAll(parts.replace(':visible', ''))].filter(part => part.dataset.versions && "
             + "part.getClientRects().length > 0).map(part => part.dataset.versions)", parts);
 
-    private static async Task<string[]> Texts(OpenPage opened, string parts) =>
-        await opened.Page.EvaluateAsync<string[]>(
-            "parts => [...document.querySelectorAll(parts)].filter(part => part.getClientRects().length > 0).map(part => part.textContent)",
-            parts);
-
     /// <summary>The left edge, width and height of each visible map.</summary>
     private static async Task<string[]> Places(OpenPage opened) => await opened.Page.EvaluateAsync<string[]>(
-        "() => [...document.querySelectorAll('#regions .grid')].filter(map => map.getClientRects().length > 0).map(map => "
+        "() => [...document.querySelectorAll('.opening .grid')].filter(map => map.getClientRects().length > 0).map(map => "
             + "map.getBoundingClientRect()).map(box => [box.left, box.width, box.height].map(Math.round).join())");
 
     private static async Task<(string Page, string Figure)> Grounds(OpenPage opened)

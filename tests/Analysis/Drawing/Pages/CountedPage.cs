@@ -20,7 +20,6 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
     /// <summary>Its replay is slow, so every kind of cell occurs.</summary>
     private const string _config = "configs/earlier/quickstart.release-4.json";
 
-    /// <summary>With all six, the page would reach its size limit and drop the numbers of a map's cells.</summary>
     private const string _versions = "v1,v1_5,v2,v2_shared_control,v2_2";
 
     private readonly TemporaryFolder _folder = new();
@@ -30,15 +29,13 @@ public sealed partial class CountedPage : ICollectionFixture<CountedPage>, IDisp
     {
         File.WriteAllText(_folder["few.json"],
             Golden.Read(_config).Replace("\"count\": 200000", $"\"count\": {_count}", StringComparison.Ordinal));
-        Assert.Equal(
-            ExitCode.Done,
-            CommandLine.Run(["run", "--no-slides", _folder["few.json"], "--protocols", _versions, "--out", _folder["out"]],
-                new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
+        EveryMapPage.Run(_folder["few.json"], _folder["out"], "--protocols", _versions);
         var layout = new ResultsLayout(_folder["out"]);
         Config = SweepFolder.ReadLocked(layout)!;
         Trials = TrialsOf(layout.RowsPath(0));
         Assert.Equal(_count * Config.Protocols.Count, Trials.Count);
-        _grids = [.. Cells().Matches(File.ReadAllText(PathOf("index.html"))).SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
+        var page = File.ReadAllText(PathOf(EveryMapPage.FileName));
+        _grids = [.. Cells().Matches(page).SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
     }
 
     /// <summary>Its maps, and the names that their figures end in.</summary>

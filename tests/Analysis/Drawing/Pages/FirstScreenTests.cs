@@ -9,19 +9,19 @@ namespace WalSweep.Tests.Analysis.Pages;
 [Heavy]
 public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Browser>
 {
-    private const int _screenPx = 800;
+    private const int _screenPx = 800, _leastGapPx = 24;
 
     [BrowserFact]
     [Nightly]
-    public Task The_boundaries_page_answers_on_its_first_screen_and_is_short() => CheckAsync("boundaries", 20_000, 5_999, boundaries: 9);
+    public Task The_boundaries_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("boundaries", 20_000, boundaries: 9);
 
     [BrowserFact]
-    public Task The_regions_page_answers_on_its_first_screen_and_is_short() => CheckAsync("regions", 20_000, 4_999, boundaries: 3);
+    public Task The_regions_page_opens_with_the_answer_and_follows_the_deck() => CheckAsync("regions", 20_000, boundaries: 3);
 
     [GeneratedRegex(@"(?:\(|interval )([^()<>""]+) – \1[)""]")]
     private static partial Regex EqualEnds();
 
-    private async Task CheckAsync(string name, int count, int mostPx, int boundaries)
+    private async Task CheckAsync(string name, int count, int boundaries)
     {
         using var folder = new TemporaryFolder();
         using var terminal = new StringWriter();
@@ -36,13 +36,7 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var page = opened.Page;
         await page.SetViewportSizeAsync(1280, _screenPx);
 
-        var bottomPx = 0f;
-        foreach (var part in (string[])["header .title", "h1", ".opening .form", ".opening .wide:visible .panel"])
-        {
-            var box = (await page.Locator(part).First.BoundingBoxAsync())!;
-            Assert.True(box.Y >= bottomPx - 1 && box.Y + box.Height <= _screenPx, $"{part} spans {box.Y} to {box.Y + box.Height} px");
-            bottomPx = box.Y + box.Height;
-        }
+        await CheckOpeningAsync(opened);
 
         // The page, the terminal, the first slide and verdict.json give the same answer.
         var verdict = JsonNode.Parse(await File.ReadAllTextAsync(folder["out/report/verdict.json"]))!;
@@ -63,28 +57,41 @@ public sealed partial class FirstScreenTests(Browser browser) : IClassFixture<Br
         var tables = lines[1..Array.FindLastIndex(lines, line => line.StartsWith("without limits", StringComparison.Ordinal))];
         Assert.True(lines.Length <= 28 && tables.All(line => line.Length <= 100), printed);
         MessageAssert.InOrder(lines[^1], "walsweep run", folder["out/config.lock.json"], "--set parameters.retention_bytes=");
-        MessageAssert.InOrder(await page.InnerTextAsync(".small"), "now", "as advised", "without limits", "set the retention to");
+        MessageAssert.InOrder(await page.Locator(".recommendation").Last.InnerTextAsync(), "retention", "walsweep run");
         Assert.Equal(2, (await page.InnerTextAsync("body")).Split("faster control plane").Length);
 
-        string[] story = [RegionSection.Id, StepSection.Id, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
+        string[] story = [StepSection.Id, ReportSections.ExamplesId, PromiseSection.Id, BoundarySection.Id, ChangeSection.Id];
         Assert.Equal(
             name == "boundaries" ? [.. story, RareSection.Id] : story,
             await page.Locator("section:has(>h2)").EvaluateAllAsync<string[]>("all => all.map(one => one.id)"));
-        Assert.InRange(await page.EvaluateAsync<int>("() => document.documentElement.scrollHeight"), _screenPx, mostPx);
         Assert.InRange(
             await page.EvaluateAsync<double>(
                 "() => Math.min(...[...document.querySelectorAll('p, td, li, figcaption')]"
                 + ".map(text => parseFloat(getComputedStyle(text).fontSize)))"),
             14, 20);
 
-        Assert.False(await page.Locator("#costs table").IsVisibleAsync());
-        await page.Locator("nav a[href='#costs']").ClickAsync();
-        Assert.True(await page.Locator("#costs table").IsVisibleAsync());
+        var links = await page.Locator("main a").EvaluateAllAsync<string[]>("all => all.map(one => one.getAttribute('href'))");
+        Assert.Empty(Directory.GetFiles(folder["out/report"], "*.csv").Select(Path.GetFileName).Except(links));
+        Assert.All(links.Where(link => link[0] != '#'), link => Assert.True(File.Exists(folder[$"out/report/{link}"]), link));
 
         await CheckSlidesAsync(opened, folder["out/report"]);
         await CheckSafetyOnPhoneAsync(opened);
         await opened.UnfoldAsync();
         Assert.InRange(await page.Locator("svg[id^=boundary-]:visible").CountAsync(), boundaries, 11);
+    }
+
+    /// <summary>The headline, the map, one table and the advice each take the whole width, with room between them.</summary>
+    private static async Task CheckOpeningAsync(OpenPage opened)
+    {
+        var above = (await opened.Page.Locator("h1").BoundingBoxAsync())!;
+        var widthPx = above.Width;
+        foreach (var part in (string[])[".opening .wide>svg:visible", ".opening table", ".recommendation >> nth=0"])
+        {
+            var box = (await opened.Page.Locator(part).BoundingBoxAsync())!;
+            Assert.True(box.Y >= above.Y + above.Height + _leastGapPx, $"{part} starts at {box.Y} px");
+            Assert.True(box.Width >= widthPx - 1, $"{part} is {box.Width} px wide");
+            above = box;
+        }
     }
 
     /// <summary>The first screen links to every slide, and the open charts are those of the deck.</summary>

@@ -10,13 +10,12 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
     [BrowserFact]
     public async Task Every_kind_of_map_shows_the_numbers_of_a_cell_by_mouse_and_by_keyboard()
     {
-        await using var opened = await browser.OpenAsync(sweep.Path("index.html"));
-        await opened.UnfoldAsync();
+        await using var opened = await browser.OpenAsync(sweep.Path(EveryMapPage.FileName));
         foreach (var (figure, panel, name) in ((string, int, string)[])
-            [("plane", 1, "V2"), ("plane-detail", 0, "V1.5"), ("regions-load", 1, "V2"), ("differences", 0, "V2 against V1.5"),
+            [("plane-detail", 0, "V1.5"), ("regions-load", 1, "V2"), ("differences", 0, "V2 against V1.5"),
             ("differences-load", 0, "V2 against V1.5"), ("differences-plane", 0, "V2 against V1.5")])
         {
-            var cells = sweep.CellsOf(figure == "plane" ? "plane-detail" : figure, panel);
+            var cells = sweep.CellsOf(figure, panel);
             Assert.True(cells.Count > 40, $"{figure}: {cells.Count} cells");
             var map = opened.Page.Locator($"#{figure}-figure .grid >> nth={panel}");
             foreach (var cell in new[] { cells[cells.Count / 2], cells[^1] })
@@ -83,10 +82,7 @@ public sealed class MapPagesTests(Browser browser, MapPagesTests.Sweep sweep) : 
                   "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "restart_probability": 0.7, "address_change_probability": 0.7 }
                 }
                 """);
-            Assert.Equal(
-                ExitCode.Done,
-                CommandLine.Run(["run", "--no-slides", config, "--out", _folder["out"]],
-                    new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
+            EveryMapPage.Run(config, _folder["out"]);
         }
 
         public string Path(string file) => System.IO.Path.Combine(_folder["out"], "report", file);

@@ -89,7 +89,7 @@ public sealed partial class PageFigureTests(PageFigureTests.Report report) : ICl
     }
 
     private List<JsonElement> Grids() =>
-        [.. Cells().Matches(File.ReadAllText(Path.Combine(report.Files, "index.html")))
+        [.. Cells().Matches(File.ReadAllText(Path.Combine(report.Files, EveryMapPage.FileName)))
             .SelectMany(block => PageNotes.GridsOf(block.Groups[1].Value))];
 
     [GeneratedRegex("""<script type="application/json" class="cells">(.*?)</script>""", RegexOptions.Singleline)]
@@ -110,7 +110,7 @@ public sealed partial class PageFigureTests(PageFigureTests.Report report) : ICl
                   "weather": { "outage": { "log_uniform": ["100ms", "1h"] }, "address_change_probability": 0.5 }
                 }
                 """);
-            Expect(ExitCode.Done, "run", "--no-slides", config, "--out", Root);
+            EveryMapPage.Run(config, Root);
         }
 
         internal string Root => _folder["out"];

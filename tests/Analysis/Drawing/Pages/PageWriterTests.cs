@@ -98,14 +98,43 @@ public sealed class PageWriterTests
     }
 
     [Fact]
-    public void Guides_and_further_tables_are_folded()
+    public void The_map_comes_before_the_table_and_the_recommendations_follow()
     {
-        Assert.Equal(["How to read this", "Tables"], _page.Named("summary").Select(summary => summary.Value));
-        Assert.Equal("How to read them.", _page.Named("details").First().Named("li").Single().Value);
+        var maps = SamplePages.Maps(10);
+        var page = SamplePages.Page(10) with
+        {
+            Sections = [maps with { Figures = [maps.Figures[0] with { IsLead = true }] }],
+            Recommendations = [new("Build this.", "walsweep check"), new("Keep that.", "")],
+        };
+        var body = SamplePages.Parse(PageWriter.Write(page)).Named("body").Single();
+        MessageAssert.InOrder(body.ToString(), "<h1", "<figure", "<table", "Build this.", "walsweep check", "Keep that.", "<section");
+        Assert.Single(body.Named("code"));
+    }
+
+    [Fact]
+    public void A_further_section_is_only_links_that_say_what_its_files_hold()
+    {
+        var page = SamplePages.Page(10);
+        var html = PageWriter.Write(page with { Sections = ReportSections.Arrange(page.Sections, own: null) });
+        var sections = SamplePages.Parse(html).Named("section").ToList();
+        var map = page.Sections[0].Figures[0].Wide;
+        Assert.Equal([FileList.Id, "lacking"], sections.Select(section => (string?)section.Attribute("id")));
         Assert.Equal(
-            [false, true, false],
-            ((string[])["Few", "Upright", "Turned"]).Select(caption =>
-                Table(caption).Ancestors().Any(element => element.Name.LocalName == "details")));
+            [$"{map.Title}: {map.Name}.svg", "Upright: upright.csv", "Turned: turned.csv"],
+            sections[0].Named("a").Select(link => link.Parent!.Value));
+        Assert.DoesNotContain($"{map.Name}-figure", html, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Guides_are_folded_and_a_further_table_stays_only_if_it_has_no_file()
+    {
+        var page = SamplePages.Page(10);
+        var tables = page.Sections[1].Tables.Select(table => table with { IsFolded = true, IsOfPageOnly = table.IsTurned });
+        var shown = SamplePages.Parse(PageWriter.Write(page with { Sections = [page.Sections[0] with { Tables = [.. tables] }] }));
+        Assert.Equal(["How to read this", "Tables"], shown.Named("section").First().Named("summary").Select(summary => summary.Value));
+        Assert.Equal("How to read them.", shown.Named("details").First().Named("li").Single().Value);
+        Assert.Equal("Turned", shown.Named("details").ElementAt(1).Named("caption").Single().Value);
+        Assert.Equal("upright.csv", shown.Named("section").Last().Named("a").Single().Value);
     }
 
     [Fact]

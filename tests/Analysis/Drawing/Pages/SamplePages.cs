@@ -57,7 +57,7 @@ internal static partial class SamplePages
         [
             new("upright", "Upright", [new("who", "who", IsNumber: false), new("count", "how many"), new("hidden", null)],
                 [new([ReportCell.Of("a"), new("1,000", "1000"), new("", "7")], "v1"),
-                    new([ReportCell.Of("b, c"), new("–", ""), new("", "8")])]) { IsFolded = true },
+                    new([ReportCell.Of("b, c"), new("–", ""), new("", "8")])]),
             new("turned", "Turned", [new("version", "version"), new("count", "how many", BeginsGroup: true)],
                 [new([new("V1", "v1"), ReportCell.Of("1")], "v1"), new([new("V2", "v2"), ReportCell.Of("2")], "v2")]) { IsTurned = true },
         ],

@@ -15,7 +15,7 @@ public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
         using var folder = new TemporaryFolder();
         string config = ConfigFiles.Write(folder, """
             {
-              "name": "knob", "count": 3000, "protocols": ["v1_5", "v2"],
+              "name": "knob", "count": 3000, "protocols": ["v2"],
               "parameters": { "retention_bytes": { "log_uniform": ["1MiB", "1GiB"] } },
               "weather": { "outage": { "log_uniform": ["100ms", "1h"] } }
             }
@@ -23,27 +23,20 @@ public sealed class SettingPageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal(ExitCode.Done, CommandLine.Run(
             ["run", "--no-slides", config, "--out", folder["out"]], new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
         await using var opened = await browser.OpenAsync(Path.Combine(folder["out"], "report", "index.html"));
-        await opened.Page.ClickAsync("#knobs>details>summary");
         foreach (int widthPx in (int[])[1280, 360])
         {
             string suffix = widthPx == 360 ? "-narrow" : "";
             await opened.Page.SetViewportSizeAsync(widthPx, 800);
             Assert.Equal(widthPx, await opened.Page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
-            Assert.Equal([$"knobs{suffix}-figure", $"frontier{suffix}-figure"],
-                await opened.Page.Locator("#knobs svg:visible").EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
-            Assert.Equal(0, await opened.Page.Locator("#knobs .grid").CountAsync());
+            Assert.Equal([$"frontier{suffix}-figure", $"knobs{suffix}-figure"],
+                await opened.Page.Locator(":is(.opening, #knobs) figure svg:visible")
+                    .EvaluateAllAsync<string[]>("all => all.map(svg => svg.id)"));
+            Assert.Equal(0, await opened.Page.Locator(":is(.opening, #knobs) .grid").CountAsync());
             Assert.Contains(
                 "walsweep replay results/knob --scenario ",
                 await opened.Page.Locator($"#frontier{suffix}-figure .knob-efficient title").First.TextContentAsync(),
                 StringComparison.Ordinal);
-            Assert.DoesNotContain("and setting", await opened.Page.Locator("#knobs th").AllTextContentsAsync());
         }
-
-        // Switching a version off hides its lines and its legend sample.
-        await opened.Page.SetViewportSizeAsync(1280, 800);
-        await opened.Page.UncheckAsync("input[value=v1_5]");
-        Assert.Equal(["v2"], await opened.Page.Locator("#knobs-figure g[data-versions]:visible")
-            .EvaluateAllAsync<string[]>("all => [...new Set(all.map(group => group.dataset.versions))]"));
     }
 
     [BrowserFact]

@@ -4,7 +4,7 @@ using WalSweep.Tests.Sweep.Running;
 namespace WalSweep.Tests.Analysis.Pages;
 
 /// <summary>
-/// The pages of the shipped knobs and ablations sweeps, with fewer scenarios, in a browser. Every map must show cards for its cells.
+/// The page of the shipped knobs sweep, with fewer scenarios, in a browser. Every map must show cards for its cells.
 /// </summary>
 [Nightly]
 public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
@@ -38,27 +38,6 @@ public sealed class ShippedPagesTests(Browser browser) : IClassFixture<Browser>
         // The frontier repeats one of the pairs.
         Assert.Equal(10, axes.Count);
         string LabelOf(string line) => Regex.Match(line, "^[a-z ]+(?= )").Value;
-    }
-
-    [BrowserFact]
-    public async Task Every_map_of_a_rule_shows_a_card_with_what_the_rule_changes()
-    {
-        using var folder = new TemporaryFolder();
-        await using var opened = await OpenAsync(folder, "ablations", 50_000, 3_000);
-        string[] names = await opened.Page.Locator("#ablation-differences-figure .grid")
-            .EvaluateAllAsync<string[]>("all => all.map(map => map.getAttribute('aria-label').match(/^Map of (.*?):/)[1])");
-        string[] versions = await opened.Page.Locator("#ablation-differences-figure .panel")
-            .EvaluateAllAsync<string[]>("all => all.map(panel => panel.dataset.versions)");
-        Assert.InRange(names.Length, 3, 5);
-        Assert.Equal(names.Length, versions.Distinct().Count());
-        foreach (var (panel, (name, pair)) in names.Zip(versions).Index())
-        {
-            Assert.StartsWith("V2 against V2 no ", name, StringComparison.Ordinal);
-            Assert.Matches("^v2_no_[a-z_]+ v2$", pair);
-            string[] lines = await CardAsync(opened, "ablation-differences", panel, name);
-            Assert.Matches(@"^[<>]?[\d.]+\u00a0%$", lines[^2]);
-            Assert.Matches($@"^walsweep diff results/ablations --scenario \d+ {pair}$", lines[^1]);
-        }
     }
 
     /// <summary>Runs a sweep that is shipped with fewer scenarios and opens its page.</summary>

@@ -10,8 +10,6 @@ public sealed class SweptPage : IDisposable
 {
     public const string Title = "</title><script>alert(1)</script>\" onload='alert(2)' ]]> & more";
 
-    public const string FoldOfMaps = "#regions details:has(>figure)>summary";
-
     private readonly TemporaryFolder _folder = new();
 
     public SweptPage()
@@ -25,21 +23,12 @@ public sealed class SweptPage : IDisposable
               "weather": { "outage": { "log_uniform": ["100ms", "1h"] } }
             }
             """);
-        Assert.Equal(
-            ExitCode.Done,
-            CommandLine.Run(["run", "--no-slides", config, "--out", _folder["out"]],
-                new Streams(TextWriter.Null, TextWriter.Null, false, false, 80, true)));
+        EveryMapPage.Run(config, _folder["out"]);
     }
 
     public string Path => System.IO.Path.Combine(_folder["out"], "report", "index.html");
 
-    /// <summary>Opens the page, and unfolds the detailed maps as a reader would.</summary>
-    public async Task<OpenPage> OpenMapsAsync(Browser browser, bool withScript = true)
-    {
-        var opened = await browser.OpenAsync(Path, withScript);
-        await opened.Page.ClickAsync(FoldOfMaps);
-        return opened;
-    }
+    public string PathWithEveryMap => System.IO.Path.Combine(_folder["out"], "report", EveryMapPage.FileName);
 
     /// <summary>The text of a cell in the standalone SVG file, at the given fractions of a map's width and height.</summary>
     public (string Text, double X, double Y) CellOfFigure(int panelIndex, double x, double y)

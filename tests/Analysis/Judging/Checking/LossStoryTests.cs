@@ -71,6 +71,10 @@ public sealed class LossStoryTests
             PromiseSection.Table(_overnight.Value).Rows.Select(row => string.Join(" | ", row.Cells.Select(cell => cell.Text))));
     }
 
+    [Fact]
+    public void A_broken_promise_of_recovery_is_set_apart_from_the_share_that_recovers() => MessageAssert.InOrder(
+        Assert.Single(PromiseSection.AboutRecovery(_overnight.Value)), "Every replica recovers", "100", "faults of its own");
+
     /// <summary>Its fast replay rules out the three steps that break V1.5 elsewhere.</summary>
     [Fact]
     public void A_loss_that_only_the_random_scenarios_show_breaks_the_promise_and_gets_a_picture()
