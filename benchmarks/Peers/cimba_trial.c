@@ -1,4 +1,4 @@
-/* Times trials in which cimba only keeps a queue: two timers, each of which sets itself again. See docs/performance.md.
+/* Times trials in which cimba only keeps a queue: two timers, each of which sets itself again. See benchmarks/README.md.
  * Usage: cimba_trial EVENTS TRIALS. Prints the nanoseconds of a trial. */
 #include <stdio.h>
 #include <stdlib.h>

@@ -54,9 +54,9 @@ public sealed class SweepDiffTests
     public void The_documented_diff_example_matches_the_output()
     {
         using var folder = new TemporaryFolder();
-        string[] run = ["run", Golden.PathOf("configs/quickstart.json"), "--count", "10k", "--no-report", "--set", "protocols=[\"v2\"]"];
+        string[] run = ["run", Golden.PathOf("configs/regions.json"), "--count", "10k", "--no-report", "--set", "protocols=[\"v2\"]"];
         Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["before"]]).ExitCode);
-        Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["after"], "--set", "parameters.retention_bytes=1GiB"]).ExitCode);
+        Assert.Equal(ExitCode.Done, TestCli.Run([.. run, "--out", folder["after"], "--set", "parameters.retention_bytes=16GiB"]).ExitCode);
         string printed = TestCli.RunAt(500, "diff", folder["before"], folder["after"]).Output.Split("\n\n")[1]
             .Replace(folder.Path, "results", StringComparison.Ordinal);
         Assert.Equal(

@@ -14,7 +14,7 @@ public sealed partial class LinkTests
         [
             Golden.PathOf("README.md"),
             Golden.PathOf("results/README.md"),
-            .. ((string[])["docs", "tests", "benchmarks"]).SelectMany(PagesIn),
+            .. ((string[])["docs", "tests", "benchmarks", "configs"]).SelectMany(PagesIn),
         ];
         var links = pages.SelectMany(page => Link().Matches(Code().Replace(File.ReadAllText(page), ""))
             .Select(link => (Page: page, File: link.Groups["file"].Value, Heading: link.Groups["heading"].Value))).ToArray();

@@ -2,10 +2,10 @@ using WalSweep.Analysis.Planning;
 
 namespace WalSweep.Tests.Repository.Claims;
 
-/// <summary>Whether the plan in docs/plan.md depends on the numbers that overnight assumes.</summary>
+/// <summary>Whether the plan in docs/gallery/rules.svg depends on the numbers that overnight assumes.</summary>
 public sealed class PlanClaimsTests
 {
-    private const string _file = "tests/Repository/Claims/plans.txt";
+    private const string _file = "tests/Repository/Claims/plans.txt", _page = "tests/Repository/Claims/plans.md";
     private const int _mixes = 200;
 
     private static readonly SweepConfig _overnight = ConfigReader.Load(Golden.PathOf("configs/overnight.json"));
@@ -27,14 +27,14 @@ public sealed class PlanClaimsTests
     }
 
     [Fact]
-    public void The_manual_says_how_often_each_step_stays_the_same()
+    public void The_summary_says_how_often_each_step_stays_the_same()
     {
         var plans = Recorded().Select(line => line.Split(" | ")[1..]).ToList();
         Assert.Equal(_mixes, plans.Count);
         var lines = from claim in _claims
                     let count = plans.Count(claim.Holds)
                     select $"| {(count >= _mixes * 19 / 20 ? "" : "*Not claimed:* ")}{claim.Text} | {count} |";
-        DerivedTable.Check("docs/plan.md", "## How much of it rests on guesses?", ["| claim | holds in |", "|---|--:|", .. lines]);
+        DerivedTable.Check(_page, "## How much of it rests on guesses?", ["| claim | holds in |", "|---|--:|", .. lines]);
     }
 
     private static string[] Recorded() => Golden.Read(_file).Split('\n', StringSplitOptions.RemoveEmptyEntries);

@@ -19,10 +19,8 @@ public partial class ConfigReferenceTests
         CheckSection("## `parameters`: cluster and WAL", VolumeParameters.All);
         CheckSection("## `parameters`: recovery", RecoveryParameters.All);
         CheckSection("## `weather`", WeatherParameters.All);
-        DerivedTable.Check(
-            Parameters,
-            "## `protocols`",
-            ["| key | in reports |", "|---|---|", .. ProtocolVersion.All.Select(version => $"| `{version.Name}` | {version.Label} |")]);
+        var versions = Golden.Read(Parameters).Split("## `protocols`")[1] + Golden.Read("docs/other-versions.md");
+        Assert.All(ProtocolVersion.All, version => Assert.Contains($"`{version.Name}`", versions, StringComparison.Ordinal));
     }
 
     [Fact]

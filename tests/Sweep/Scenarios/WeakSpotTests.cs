@@ -43,9 +43,9 @@ public sealed class WeakSpotTests
     }
 
     [Fact]
-    public void The_V23_page_links_every_weak_spot_file()
+    public void The_README_links_every_weak_spot_file()
     {
-        string page = Golden.Read("docs/other-versions.md");
-        Assert.All(_spots.Value.Keys, name => Assert.Contains($"](../{Folder}/{name}.json)", page, StringComparison.Ordinal));
+        string page = Golden.Read($"{Folder}/README.md");
+        Assert.All(_spots.Value.Keys, name => Assert.Contains($"]({name}.json)", page, StringComparison.Ordinal));
     }
 }

@@ -1,7 +1,7 @@
 namespace WalSweep.Sweep.Parquet;
 
 /// <summary>
-/// A fast Parquet writer (see docs/performance.md) that produces the same bytes for the same rows on any machine.
+/// A fast Parquet writer (see benchmarks/README.md) that produces the same bytes for the same rows on any machine.
 /// </summary>
 /// <remarks>
 /// Each column chunk is one uncompressed version 1 data page, which all readers support, after a dictionary page if that saves

@@ -4,22 +4,16 @@ using WalSweep.Tests.Sweep.Scenarios;
 
 namespace WalSweep.Tests.Analysis.Pages;
 
-/// <summary>
-/// Measures V2 without each of its rules. The full tables go to ablations.md, and the main figures to docs/report.md, between two
-/// comments.
-/// </summary>
+/// <summary>Measures V2 without each of its rules, and writes ablations.md.</summary>
 public sealed class AblationPageTests
 {
     private const string Page = "tests/Analysis/Drawing/Pages/ablations.md";
-    private const string Manual = "docs/report.md";
-    private const string Begin = "<!-- AblationPageTests writes this table. -->\n";
-    private const string End = "<!-- End of the table. -->\n";
 
     private const string Heading = """
         # V2 without each of its rules, measured
 
         An ablation is V2 with one rule replaced by that of V1.5.
-        [The manual](../../../../docs/report.md#what-each-rule-of-v2-is-worth) lists the rules.
+        [The manual](../../../../docs/other-versions.md) lists the rules.
         This page has the measurements, on the same scenarios for every version.
 
         A test writes it: `WALSWEEP_UPDATE_GOLDEN=1 dotnet test tests --filter AblationPageTests`
@@ -54,33 +48,6 @@ public sealed class AblationPageTests
         AppendSafety(text, failover);
         AppendScripts(text);
         Golden.Check(Page, text.ToString());
-        CheckManual(sweep, failover);
-    }
-
-    /// <summary>Checks the table in docs/report.md, which has one measure for the purpose of each rule.</summary>
-    private static void CheckManual(MeasuredTrials sweep, MeasuredTrials failover)
-    {
-        int promised = failover.CountOf(mode => mode != Durability.BestEffort);
-        (string Name, IReadOnlyList<string> Values)[] measures =
-        [
-            ("caught up", sweep.Of(all => Share(all, outcome => FateOf(outcome) == Fate.CaughtUp))),
-            ("rebuilt by accident", sweep.Of(all => Share(all, outcome => FateOf(outcome) == Fate.RebuiltByAccident))),
-            ("recovery, mean", sweep.Of(MeanRecovery)),
-            ($"lose committed data, of {NumberText.Count(promised)} trials", failover.Of(all =>
-                NumberText.Count(all.Count(trial => trial.Mode != Durability.BestEffort && trial.Outcome.LostEntries > 0)))),
-        ];
-        var table =
-            new StringBuilder($"| version | {string.Join(" | ", measures.Select(measure => measure.Name))} |\n"
-                + $"|---|{string.Concat(measures.Select(_ => "---:|"))}\n");
-        foreach (var (index, version) in sweep.Versions.Index())
-        {
-            table.Append(CultureInfo.InvariantCulture,
-                $"| `{version}` | {string.Join(" | ", measures.Select(measure => measure.Values[index]))} |\n");
-        }
-
-        string manual = Golden.Read(Manual);
-        int begin = manual.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
-        Golden.Check(Manual, $"{manual[..begin]}\n{table}\n{manual[manual.IndexOf(End, begin, StringComparison.Ordinal)..]}");
     }
 
     [Theory]
@@ -203,9 +170,6 @@ public sealed class AblationPageTests
 
         public IReadOnlyList<ProtocolVersion> Versions { get; }
 
-        /// <summary>How many scenarios have certain durability modes.</summary>
-        public int CountOf(Func<Durability, bool> which) => _trials[0].Count(trial => which(trial.Mode));
-
         /// <summary>A measure for each version.</summary>
         public IReadOnlyList<string> Of(Func<(Durability Mode, Outcome Outcome)[], string> measure) => [.. _trials.Select(measure)];
 
@@ -213,8 +177,6 @@ public sealed class AblationPageTests
         public IReadOnlyList<string> Of(Func<Outcome[], string> measure) =>
             Of((Func<(Durability Mode, Outcome Outcome)[], string>)(all => measure([.. all.Select(trial => trial.Outcome)])));
     }
-
-    private static Fate FateOf(Outcome outcome) => Fates.Of(outcome.Ended, outcome.Path, outcome.Explicit);
 
     private static string MeanRecovery(Outcome[] all) =>
         NumberText.Duration(all.Where(outcome => outcome.RecoveryS >= 0).Average(outcome => outcome.RecoveryS));

@@ -142,11 +142,12 @@ public sealed class FindingsTests
     public void The_manual_has_the_findings_and_the_second_simulator_agrees_on_every_sequence()
     {
         var result = Run(_usual with { Modes = Enum.GetValues<Durability>() });
+        var shown = result.Versions.Where(found => ProtocolVersion.Generations.Contains(found.Version));
         DerivedTable.Check("docs/check.md", "## What it finds",
         [
             $"| mode | version | {string.Join(" | ", Enum.GetValues<Promise>().Select(promise => $"`{Spelling.Of(promise)}`"))} |",
             "|---|---|--:|--:|--:|--:|--:|",
-            .. result.Versions.Select(found => $"| `{Spelling.Of(found.Mode)}` | {found.Version.Label} | "
+            .. shown.Select(found => $"| `{Spelling.Of(found.Mode)}` | {found.Version.Label} | "
                 + $"{string.Join(" | ", found.Shortest.Select(shortest => shortest is null ? "–" : $"{shortest.Steps.Length}"))} |"),
         ]);
         Assert.All(result.Versions, found => Assert.Equal(0, found.Counts.Undecided));
